@@ -151,13 +151,33 @@ public final class PlacementFunctions {
    * The content is staged beside its destination when the directory is "mine", else in a new directory that
    * is. Validators check names, so they see the file under its own. An old file is kept by a hard link
    * with a name that cannot be guessed.
+   *
+   * What cannot be removed, because the file system became read-only, is noted in "leftovers" in the state
+   * directory. The next file that is placed removes it, unless another file has taken its name.
    */
   public static final String PLACE =
       """
       tidy() {
-        [ -z "$t" ] || rm -f -- "$t"
-        [ -z "$s" ] || { cd .. && rmdir -- "$s"; } 2>/dev/null
+        z=/var/lib/plumb/leftovers
+        [ -O / ] || z=${XDG_STATE_HOME:-$HOME/.local/state}/plumb/leftovers
+        [ ! -s "$z" ] || purge
+        [ -z "$t" ] || rm -f -- "$t" || leftover "$t"
+        [ -z "$s" ] || { cd .. && { rmdir -- "$s" || leftover "$s"; }; }
         [ -z "$y" ] || rm -rf -- "$y"
+      } 2>/dev/null
+      leftover() (
+        here
+        case $h$1 in *[[:cntrl:]]*) exit ;; esac
+        x=$(stat -c %i -- "$1") && mkdir -p -- "${z%/*}" && umask 077 && printf '%s\\n' "$x ${h%/}${1#.}" >>"$z"
+      )
+      purge() {
+        x=$(
+          while IFS= read -r k; do (
+            enter "${k#* }"
+            [ "$(stat -c %i -- "./$a")" != "${k%% *}" ] || rm -f -- "./$a" || rmdir -- "./$a" || printf '%s\\n' "$k"
+          ); done <"$z"
+        )
+        if [ "$x" ]; then printf '%s\\n' "$x" >"$z"; else rm -f -- "$z"; fi
       }
       staged() {
         case $1 in *00) [ -O . ] && [ "$4" = "$x" ] ;; *) return 1 ;; esac

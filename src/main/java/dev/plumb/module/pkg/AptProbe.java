@@ -119,12 +119,7 @@ final class AptProbe {
             : Probe.constant(Map.of());
     Probe<Optional<Duration>> age =
         spec.limitsListsAge() ? listsAge() : Probe.constant(Optional.empty());
-    return Probe.combine(
-        packages,
-        candidates,
-        age,
-        removal(spec),
-        AptProbe::seen);
+    return Probe.combine(packages, candidates, age, removal(spec), AptProbe::seen);
   }
 
   private static Probe<Removal> removal(AptSpec spec) {
@@ -140,8 +135,7 @@ final class AptProbe {
         ended -> removal(ended, spec.packages()));
   }
 
-  private static Reading<Removal> removal(
-      Exec.Exited simulation, List<PackageRequest> requests) {
+  private static Reading<Removal> removal(Exec.Exited simulation, List<PackageRequest> requests) {
     String errors =
         simulation.err().lines().filter(line -> line.startsWith("E: ")).collect(joining("\n"));
     return simulation.succeeded() || !errors.isEmpty()

@@ -115,6 +115,17 @@ final class TestFleet {
   }
 
   Thread startWorker(Path allowed, Map<String, String> environment) {
+    return startWorker(
+        allowed, environment, new UnitEngine(environment(new ByteArrayOutputStream())));
+  }
+
+  /** Starts a worker that runs units in its own way. */
+  Thread startWorker(Worker.UnitRunner runner) {
+    return startWorker(folder.resolve("home/.config/plumb/fleet.key.pub"), variables, runner);
+  }
+
+  private Thread startWorker(
+      Path allowed, Map<String, String> environment, Worker.UnitRunner runner) {
     Worker worker =
         new Worker(
             new Worker.Settings(
@@ -124,9 +135,7 @@ final class TestFleet {
                 folder.resolve("bundles"),
                 Duration.ofSeconds(6)),
             _ -> {});
-    Thread thread =
-        Thread.ofPlatform()
-            .start(() -> worker.run(new UnitEngine(environment(new ByteArrayOutputStream()))));
+    Thread thread = Thread.ofPlatform().start(() -> worker.run(runner));
     open.add(
         () -> {
           worker.stop();
@@ -150,7 +159,7 @@ final class TestFleet {
   /** How a command ended. */
   record Result(int status, String output) {}
 
-  private List<String> applyWords(String... more) {
+  List<String> applyWords(String... more) {
     List<String> words = new ArrayList<>();
     words.addAll(List.of("apply", project + "/site.yml", "-i", project + "/hosts.yml"));
     words.addAll(List.of("--host-keys", "off"));
@@ -169,8 +178,15 @@ final class TestFleet {
   }
 
   Process startPlumb(List<String> words) throws IOException {
+    return startPlumb(List.of(), words);
+  }
+
+  /**
+   * @param options of the JVM
+   */
+  Process startPlumb(List<String> options, List<String> words) throws IOException {
     ProcessBuilder builder =
-        PlumbProcess.of(Main.class, project, List.of(), words.toArray(String[]::new))
+        PlumbProcess.of(Main.class, project, options, words.toArray(String[]::new))
             .redirectOutput(folder.resolve("process.log").toFile());
     builder.environment().putAll(variables);
     Process process = builder.start();

@@ -115,7 +115,9 @@ record FindSpec(
     return any.stream()
         .anyMatch(
             text ->
-                useRegex ? regex(text).matcher(name).find() : Wildcards.compile(text).matcher(name).matches());
+                useRegex
+                    ? regex(text).matcher(name).find()
+                    : Wildcards.compile(text).matcher(name).matches());
   }
 
   /** Conditions for find that no wanted file violates, so that it does not read all others. */
