@@ -630,6 +630,11 @@
                       <linkTarget>/usr/lib/plumb/plumb</linkTarget>
                     </data>
                     <data>
+                      <type>file</type>
+                      <src>${project.basedir}/examples/plumb-worker.service</src>
+                      <dst>/usr/lib/systemd/system/plumb-worker.service</dst>
+                    </data>
+                    <data>
                       <type>link</type>
                       <linkName>/usr/share/doc/plumb/copyright</linkName>
                       <linkTarget>/usr/lib/plumb/LICENSE</linkTarget>

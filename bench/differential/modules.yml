@@ -23,6 +23,8 @@ file:
   always: touch
   on purpose:
   - {pattern: '"hard", "src": "file"', reason: a relative src of a hard link is relative to its directory}
+  - {pattern: '"attributes": "-A".*\n(Ansible changed: ; plumb ok|r\d+.changed: Ansible true)', reason: removing an attribute that a file lacks is no change}
+  - {pattern: '"state": "link".*"(owner|group)".*\nonly \w+: \S+/(file|link) [-l]r', reason: "the owner of a link is that of the link, not of its target"}
 
 command:
   plain: true
@@ -156,6 +158,7 @@ apt:
   result: [r.changed]
   on purpose:
   - {pattern: '"gen\d+>=1.0"', reason: versions are exact or patterns}
+  - {pattern: '"genvirtual\d+", "state": "latest".*\nAnsible failed', reason: the latest version of a virtual package is that of its provider}
   - {pattern: '"name": "".*\n', reason: an empty name is an empty list}
   - {pattern: 'automatic gen', reason: "a package that is installed already keeps its mark as automatic"}
 

@@ -1,33 +1,25 @@
 package dev.plumb.fleet;
 
-import dev.plumb.diagnostic.BadInputException;
-import dev.plumb.fleet.key.Certificates;
 import dev.plumb.value.Value;
 import io.nats.client.Connection;
-import io.nats.client.ErrorListener;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.KeyValue;
-import io.nats.client.Nats;
+import io.nats.client.Message;
 import io.nats.client.ObjectStore;
-import io.nats.client.Options;
 import io.nats.client.PublishOptions;
 import io.nats.client.PurgeOptions;
-import io.nats.client.api.KeyValueConfiguration;
 import io.nats.client.api.KeyValueEntry;
-import io.nats.client.api.ObjectStoreConfiguration;
-import io.nats.client.api.RetentionPolicy;
-import io.nats.client.api.StorageType;
-import io.nats.client.api.StreamConfiguration;
 import io.nats.client.impl.Headers;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /**
  * The connection to the broker, with the streams and buckets of the fleet in it. Requests are
@@ -39,10 +31,8 @@ final class Bus implements AutoCloseable {
   static final String UNITS = "plumb-units";
   static final String EVENTS = "plumb-events";
 
-  /** How long the broker keeps what a run sent. */
-  private static final Duration KEPT = Duration.ofDays(1);
-
-  private static final int NO_SUCH_BUCKET = 404;
+  /** The status of a broker that cannot answer now, as in a cluster without a majority. */
+  private static final int UNAVAILABLE = 503;
 
   /** Something that is asked of the broker. */
   interface BrokerRequest<T> {
@@ -57,123 +47,9 @@ final class Bus implements AutoCloseable {
   /** What was opened: it costs a request. */
   private final Map<String, KeyValue> buckets = new ConcurrentHashMap<>();
 
-  private Bus(Connection connection, Duration patience) {
+  Bus(Connection connection, Duration patience) {
     this.connection = connection;
     this.patience = patience;
-  }
-
-  /**
-   * Connects to a broker that has a fleet.
-   *
-   * @throws BadInputException if it does not exist
-   */
-  static Bus connect(FleetMember member) {
-    return connect(member, open(member));
-  }
-
-  private static Bus connect(FleetMember member, Connection connection) {
-    String url = member.url();
-    try {
-      Duration patience = connection.keyValueManagement().getStatus("plumb-alive").getTtl();
-      return new Bus(connection, Objects.requireNonNull(patience));
-    } catch (JetStreamApiException e) {
-      throw new BadInputException(
-          "No fleet",
-          "The broker at %s has no fleet (%s). Start a worker first:\n    plumb worker --fleet %s --allow FILE"
-              .formatted(url, e.getMessage(), url));
-    } catch (IOException e) {
-      throw unreachable(url, e);
-    }
-  }
-
-  /**
-   * Connects to a broker and creates what a fleet needs there.
-   *
-   * @param patience after how long a silent worker is lost, if the broker has no fleet yet
-   */
-  static Bus found(FleetMember member, Duration patience) {
-    String url = member.url();
-    Connection connection = open(member);
-    try {
-      connection
-          .jetStreamManagement()
-          .addStream(
-              stream(UNITS, "plumb.unit.>").retentionPolicy(RetentionPolicy.WorkQueue).build());
-      connection.jetStreamManagement().addStream(stream(EVENTS, "plumb.event.>").build());
-      createBucket(connection, bucket("plumb-hosts").build());
-      createBucket(connection, bucket("plumb-actions").ttl(KEPT).build());
-      createBucket(connection, bucket("plumb-runs").ttl(KEPT).build());
-      connection
-          .objectStoreManagement()
-          .create(ObjectStoreConfiguration.builder("plumb-bundles").ttl(KEPT).build());
-      // The last one: a submission waits for it.
-      createBucket(connection, bucket("plumb-alive").ttl(patience).build());
-    } catch (JetStreamApiException e) {
-      throw new BadInputException(
-          "Broker not suitable",
-          "The broker at %s must have JetStream: %s".formatted(url, e.getMessage()));
-    } catch (IOException e) {
-      throw unreachable(url, e);
-    }
-    return connect(member, connection);
-  }
-
-  private static StreamConfiguration.Builder stream(String name, String subject) {
-    return StreamConfiguration.builder()
-        .name(name)
-        .subjects(subject)
-        .storageType(StorageType.File)
-        .maxAge(KEPT);
-  }
-
-  private static KeyValueConfiguration.Builder bucket(String name) {
-    return KeyValueConfiguration.builder(name).storageType(StorageType.File);
-  }
-
-  /** The first worker decides; a later one may have another patience. */
-  private static void createBucket(Connection connection, KeyValueConfiguration bucket)
-      throws IOException, JetStreamApiException {
-    try {
-      connection.keyValueManagement().getStatus(bucket.getBucketName());
-    } catch (JetStreamApiException e) {
-      if (e.getErrorCode() != NO_SUCH_BUCKET) {
-        throw e;
-      }
-      connection.keyValueManagement().create(bucket);
-    }
-  }
-
-  private static Connection open(FleetMember member) {
-    String url = member.url();
-    if (url.contains("@")) {
-      throw new BadInputException(
-          "Password in the address",
-          "Other users can see the arguments of a command. Name a file of credentials in the"
-              + " variable PLUMB_FLEET_CREDENTIALS.");
-    }
-    Options.Builder options =
-        new Options.Builder()
-            .server(url)
-            .maxReconnects(-1)
-            .reconnectWait(Duration.ofMillis(500))
-            .errorListener(new ErrorListener() {});
-    Optional.ofNullable(member.variables().get("PLUMB_FLEET_CREDENTIALS"))
-        .ifPresent(options::credentialPath);
-    Optional.ofNullable(member.variables().get("PLUMB_FLEET_TLS"))
-        .ifPresent(file -> options.sslContext(Certificates.read(Path.of(file))));
-    try {
-      return Nats.connect(options.build());
-    } catch (IOException | IllegalArgumentException | IllegalStateException e) {
-      throw unreachable(url, e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw unreachable(url, e);
-    }
-  }
-
-  private static BadInputException unreachable(String url, Exception e) {
-    return new BadInputException(
-        "Broker not reachable", "There is no broker at %s: %s.".formatted(url, e.getMessage()));
   }
 
   /** Returns the time after which a silent worker is lost. */
@@ -280,6 +156,54 @@ final class Bus implements AutoCloseable {
     ask(() -> connection.jetStream().publish(subject, headers, body, options.build()));
   }
 
+  /** Asks another process once; returns nothing if it does not reply in time. */
+  Optional<byte[]> request(String subject, byte[] body, Duration timeout) {
+    try {
+      return Optional.ofNullable(connection.request(subject, body, timeout)).map(Message::getData);
+    } catch (IllegalStateException _) {
+      return Optional.empty();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Replies to requests, each in a separate thread.
+   *
+   * @param prefix the beginning of their subjects
+   * @param server gets the rest of the subject, and the body
+   */
+  void serve(String prefix, BiFunction<String, byte[], byte[]> server) {
+    Consumer<Message> handler =
+        request ->
+            reply(
+                request,
+                server.apply(request.getSubject().substring(prefix.length()), request.getData()));
+    connection
+        .createDispatcher(request -> Thread.startVirtualThread(() -> handler.accept(request)))
+        .subscribe(prefix + ">");
+  }
+
+  /** Confirms each command of {@code plumb fleet}, then passes on who sent it. */
+  void onCommand(String subject, Consumer<String> action) {
+    connection
+        .createDispatcher(
+            request -> {
+              reply(request, new byte[0]);
+              action.accept(new String(request.getData(), StandardCharsets.UTF_8));
+            })
+        .subscribe(subject);
+  }
+
+  private void reply(Message request, byte[] body) {
+    try {
+      connection.publish(request.getReplyTo(), body);
+    } catch (IllegalStateException _) {
+      // The connection is closed; the sender repeats its request.
+    }
+  }
+
   /** Takes back the units of a run that no worker of a zone has begun. */
   void withdrawUnits(String zone, String run) {
     String units = "plumb.unit.%s.%s.>".formatted(zone, run);
@@ -297,9 +221,10 @@ final class Bus implements AutoCloseable {
     while (true) {
       try {
         return request.send();
-      } catch (JetStreamApiException e) {
-        throw new RefusedRequestException(e);
-      } catch (IOException | IllegalStateException e) {
+      } catch (JetStreamApiException | IOException | IllegalStateException e) {
+        if (e instanceof JetStreamApiException refusal && refusal.getErrorCode() != UNAVAILABLE) {
+          throw new RefusedRequestException(refusal);
+        }
         if (lost || System.nanoTime() > deadline) {
           lost = true;
           throw new BrokerLostException(e);

@@ -1,5 +1,6 @@
 package dev.plumb.fleet;
 
+import dev.plumb.fleet.key.FleetMember;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Value;
 import java.time.Duration;
@@ -24,7 +25,7 @@ public final class FleetMonitor implements AutoCloseable {
 
   public FleetMonitor(FleetMember member) {
     this.member = member;
-    this.bus = Bus.connect(member);
+    this.bus = Broker.connect(member);
   }
 
   /**
@@ -38,7 +39,8 @@ public final class FleetMonitor implements AutoCloseable {
   /**
    * Returns the runs, the oldest first, each with {@code run}, {@code name} and {@code version} of
    * the submitter, {@code command}, {@code part}, {@code parts}, and for the current part {@code
-   * hosts} and {@code ended}. A run whose submitter was lost has only the first four.
+   * hosts} and {@code ended}. A run whose submitter was lost has only the first four; a relayed one
+   * has these and {@code relayed}.
    */
   public List<Value.Entries> runs() {
     SortedMap<String, Value.Entries> all = new TreeMap<>();
@@ -102,7 +104,7 @@ public final class FleetMonitor implements AutoCloseable {
   /** Asks a process for something, and returns whether it answered. */
   private boolean request(String subject) {
     byte[] name = Bytes.utf8(member.name()).toArray();
-    return bus.ask(() -> bus.connection().request(subject, name, PATIENCE) != null);
+    return bus.request(subject, name, PATIENCE).isPresent();
   }
 
   @Override

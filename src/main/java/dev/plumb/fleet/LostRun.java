@@ -1,6 +1,7 @@
 package dev.plumb.fleet;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.fleet.key.FleetMember;
 import java.nio.file.Path;
 import java.time.InstantSource;
 
@@ -19,7 +20,7 @@ public record LostRun(Unit plan, Path folder) {
    * @throws BadInputException if it has ended, or this user may not continue it
    */
   public static LostRun fetch(FleetMember member, String run, Path bundles) {
-    try (Bus bus = Bus.connect(member)) {
+    try (Bus bus = Broker.connect(member)) {
       SealedUnit plan = SharedRun.find(bus, member, run).plan();
       return new LostRun(
           plan.unit(), new BundleStore(bus, bundles).open(plan, InstantSource.system().instant()));

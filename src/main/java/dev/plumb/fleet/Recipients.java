@@ -2,14 +2,15 @@ package dev.plumb.fleet;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.fleet.key.FleetKey;
+import dev.plumb.fleet.key.FleetMember;
 import dev.plumb.fleet.key.RunKey;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The workers that get a run: only those whose keys the submitter has listed. */
@@ -42,22 +43,39 @@ record Recipients(Bus bus, FleetMember member, Set<String> trusted) {
       throw new BadInputException(
           "Play in several zones",
           project.plays().get(segment.first()).place(),
-          "One worker must run the play on all hosts, because %s. But they are in the zones %s."
+          "One process must run a play on all its hosts, because %s, and they are in the zones %s."
               .formatted(segment.undivided().get(), String.join(", ", zones.keySet())));
     }
-    for (String zone : zones.keySet()) {
-      Collection<Value.Entries> workers = bus.described("worker." + zone + ".*").values();
-      if (workers.isEmpty()) {
-        throw new BadInputException(
-            "No worker",
-            "No worker is running for the zone \"%s\". Start one:\n    plumb worker --fleet %s --zone %s --allow FILE"
-                .formatted(zone, member.url(), zone));
-      }
-      workers.forEach(this::requireTrusted);
-    }
+    zones.keySet().forEach(this::require);
   }
 
-  private void requireTrusted(Value.Entries worker) {
+  /**
+   * Returns the public keys of a zone's workers, by their signs of life.
+   *
+   * @throws BadInputException if the zone has none, or one that is not trusted
+   */
+  Map<String, String> require(String zone) {
+    Map<String, String> keys = new TreeMap<>();
+    bus.described("worker." + zone + ".*")
+        .forEach((name, worker) -> keys.put(name, trustedKey(worker)));
+    if (keys.isEmpty()) {
+      throw new BadInputException(
+          "No worker",
+          "No worker is running for the zone \"%s\". Start one:\n    plumb worker --fleet %s --zone %s --allow FILE"
+              .formatted(zone, member.url(), zone));
+    }
+    return keys;
+  }
+
+  private String trustedKey(Value.Entries worker) {
+    Value name = worker.get("name").orElse(Value.text(""));
+    String version = worker.get("version").map(Value::toString).orElse("");
+    if (!version.equals(member.version())) {
+      throw new BadInputException(
+          "Worker of another version",
+          "The worker %s has plumb %s, but this is %s. Install the same version on both."
+              .formatted(name, version, member.version()));
+    }
     String publicKey = worker.get("key").map(Value::toString).orElse("");
     if (!trusted.contains(publicKey)) {
       throw new BadInputException(
@@ -67,8 +85,8 @@ record Recipients(Bus bus, FleetMember member, Set<String> trusted) {
           If the file ~/.config/plumb/worker.key.pub of its machine has this key, add it:
               %s\
           """
-              .formatted(
-                  worker.get("name").orElse(Value.text("")), member.file(WORKERS), publicKey));
+              .formatted(name, member.file(WORKERS), publicKey));
     }
+    return publicKey;
   }
 }

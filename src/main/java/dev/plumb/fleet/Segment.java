@@ -171,8 +171,7 @@ record Segment(int first, int end, Optional<String> undivided) {
       throw new BadInputException(
           "Control machine not available",
           task.location().place(),
-          "The task \"%s\" uses the control machine, which the workers of a fleet cannot do. Run the playbook without --fleet."
-              .formatted(task.name()));
+          "The task \"%s\" uses the control machine.".formatted(task.name()));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.plumb.fleet;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.fleet.key.FleetKey;
+import dev.plumb.fleet.key.FleetMember;
 import dev.plumb.json.JsonReader;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.value.Bytes;

@@ -1,5 +1,6 @@
 package dev.plumb.fleet;
 
+import dev.plumb.fleet.key.FleetMember;
 import dev.plumb.json.JsonReader;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.value.Bytes;

@@ -9,12 +9,11 @@ import dev.plumb.engine.event.HostSummary;
 import dev.plumb.fleet.SharedRun.Part;
 import dev.plumb.fleet.files.Bundle;
 import dev.plumb.fleet.key.FleetKey;
+import dev.plumb.fleet.key.FleetMember;
 import dev.plumb.fleet.key.RunKey;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
-import io.nats.client.Message;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -85,7 +84,7 @@ public final class Submission implements AutoCloseable {
     // From here on, no other submission can add to them.
     shared.readSegments();
     this.begunBefore = shared.segments().size();
-    bus.connection().createDispatcher(this::cancel).subscribe(cancelSubject(run));
+    bus.onCommand(cancelSubject(run), this::cancel);
     this.answers = new Answers(bus, run, shared.plan().key());
   }
 
@@ -98,9 +97,9 @@ public final class Submission implements AutoCloseable {
   public static Submission create(FleetMember member, Project project, String run) {
     Bundle files = Bundle.of(project.folder());
     List<Segment> segments = project.segments(files);
-    FleetKey key = FleetKey.at(member.file("fleet.key"), FleetKey.SIGNS, member.name());
+    FleetKey key = member.submitterKey();
     RunKey runKey = RunKey.create();
-    Bus bus = Bus.connect(member);
+    Bus bus = Broker.connect(member);
     try {
       Recipients workers = Recipients.of(bus, member);
       segments.forEach(segment -> workers.require(segment, project));
@@ -125,8 +124,8 @@ public final class Submission implements AutoCloseable {
    */
   public static Submission resume(FleetMember member, Project project, String run) {
     List<Segment> segments = project.segments(Bundle.of(project.folder()));
-    FleetKey key = FleetKey.at(member.file("fleet.key"), FleetKey.SIGNS, member.name());
-    Bus bus = Bus.connect(member);
+    FleetKey key = member.submitterKey();
+    Bus bus = Broker.connect(member);
     try {
       return new Submission(bus, member, project, segments, key, SharedRun.find(bus, member, run));
     } catch (Bus.RefusedRequestException _) {
@@ -143,9 +142,8 @@ public final class Submission implements AutoCloseable {
     return "plumb.cancel." + run;
   }
 
-  private void cancel(Message request) {
-    canceller = Optional.of(new String(request.getData(), StandardCharsets.UTF_8));
-    bus.connection().publish(request.getReplyTo(), new byte[0]);
+  private void cancel(String who) {
+    canceller = Optional.of(who);
     interrupt();
   }
 

@@ -6,6 +6,9 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.Event;
 import dev.plumb.fleet.files.ProjectFiles;
 import dev.plumb.fleet.key.FleetKey;
+import dev.plumb.fleet.key.FleetMember;
+import dev.plumb.fleet.relay.RelayServer;
+import dev.plumb.transport.HostConnection;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Value;
@@ -14,7 +17,6 @@ import io.nats.client.JetStreamStatusCheckedException;
 import io.nats.client.Message;
 import io.nats.client.api.ConsumerConfiguration;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -25,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** Takes the units of a zone, one at a time, and runs them. */
+/** Takes the units of a zone, one at a time, and runs them; relays connections meanwhile. */
 public final class Worker implements AutoCloseable {
 
   /** The file with the key of workers, in the configuration of their user. */
@@ -63,27 +65,31 @@ public final class Worker implements AutoCloseable {
   private final Bus bus;
   private final SignOfLife presence;
   private final ConsumerContext units;
+  private final RelayServer relay;
   private volatile boolean stopping;
   private volatile Optional<Attempt.StopSignal> current = Optional.empty();
 
   /**
    * Connects to the broker.
    *
+   * @param connections makes those that this worker relays
    * @param log takes lines for people
    */
-  public Worker(Settings settings, Consumer<String> log) {
+  public Worker(Settings settings, HostConnection.Factory connections, Consumer<String> log) {
     this.settings = settings;
     this.log = log;
     FleetMember member = settings.member();
     this.key = FleetKey.at(member.file(KEY), FleetKey.DECRYPTS, member.name());
-    this.bus = Bus.found(member, settings.patience());
+    this.bus = Broker.initialize(member, settings.patience());
     this.presence =
         new SignOfLife(
             bus,
             "worker." + settings.zone() + "." + UUID.randomUUID(),
             member,
             Map.of("key", Value.text(key.publicKey())));
-    bus.connection().createDispatcher(this::drain).subscribe(drainSubject(presence.key()));
+    this.relay = new RelayServer(key, settings.allowed(), connections, bus.patience());
+    bus.serve(RelayedRun.subject(presence.key()), relay::reply);
+    bus.onCommand(drainSubject(presence.key()), this::drain);
     ConsumerConfiguration consumer =
         ConsumerConfiguration.builder()
             .durable("zone-" + settings.zone())
@@ -100,10 +106,9 @@ public final class Worker implements AutoCloseable {
     return "plumb.drain." + presence;
   }
 
-  private void drain(Message request) {
+  private void drain(String who) {
     stopping = true;
-    log.accept("drained by " + new String(request.getData(), StandardCharsets.UTF_8));
-    bus.connection().publish(request.getReplyTo(), new byte[0]);
+    log.accept("drained by " + who);
   }
 
   /**
@@ -119,6 +124,7 @@ public final class Worker implements AutoCloseable {
         throw new BrokerLostException(new IOException("the connection was lost for too long"));
       }
     }
+    relay.drain();
   }
 
   private Optional<Message> next() throws IOException, InterruptedException {
@@ -310,12 +316,14 @@ public final class Worker implements AutoCloseable {
   public void stop() {
     if (stopping) {
       current.ifPresent(Attempt.StopSignal::request);
+      relay.close();
     }
     stopping = true;
   }
 
   @Override
   public void close() {
+    relay.close();
     presence.close();
     bus.close();
   }

@@ -28,6 +28,10 @@ record FileObstacles(String attributes, String entry, String folder) {
 
   private static final Pattern UNLOCKS = Pattern.compile("^chattr (?:\\+\\w+ )?-\\w*[ai]");
 
+  /** The reasons of {@link #SCRIPT} that do not prevent a removal. */
+  private static final Pattern ABOUT_OWNER =
+      Pattern.compile("There is no (user|group) |Only root can give ");
+
   /** How programs use {@link PlacementFunctions#ENTER} to create what is missing of a path. */
   private static final Pattern CREATES_FOLDERS = Pattern.compile("visit \"[^\"]+\" ");
 
@@ -140,7 +144,10 @@ record FileObstacles(String attributes, String entry, String folder) {
                 : !entry.isEmpty() || changes.stream().anyMatch(FileObstacles::createsFolders)
                     ? entry
                     : folder;
-    return reason.isEmpty() ? plan : Plan.blocked("File cannot be changed", reason + ".");
+    boolean needsNoOwner = changes.stream().allMatch(change -> change.after().equals("absent"));
+    return reason.isEmpty() || (needsNoOwner && ABOUT_OWNER.matcher(reason).lookingAt())
+        ? plan
+        : Plan.blocked("File cannot be changed", reason + ".");
   }
 
   /** Returns whether a step changes the path or something below it. */

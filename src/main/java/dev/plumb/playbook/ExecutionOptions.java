@@ -25,7 +25,14 @@ public record ExecutionOptions(
     boolean checkOnly,
     Optional<Boolean> diff,
     Optional<Value> throttle,
-    Optional<Value> timeout) {
+    Optional<Value> timeout,
+    Repetition retry) {
+
+  /** Whether a command may run again after the worker that ran it was lost. */
+  public enum Repetition {
+    NEVER,
+    SAFE
+  }
 
   /** The options of a task with none of these keywords. */
   public static final ExecutionOptions DEFAULT =
@@ -38,5 +45,6 @@ public record ExecutionOptions(
           false,
           Optional.empty(),
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          Repetition.NEVER);
 }

@@ -1,8 +1,11 @@
 package dev.plumb.transport;
 
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.remote.Target;
 import dev.plumb.remote.UnreachableException;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A connection to a host that can start processes.
@@ -10,6 +13,13 @@ import java.util.List;
  * <p>Used by one thread at a time, but for {@link #abort()}, {@link #answers()} and {@link #start}.
  */
 public interface HostConnection {
+
+  /** Makes connections. */
+  @FunctionalInterface
+  interface Factory {
+    /** Returns a connection that is not open yet. */
+    HostConnection to(Target target, Consumer<Diagnostic> warnings);
+  }
 
   /**
    * Discards a connection that was lost.

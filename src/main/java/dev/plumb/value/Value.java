@@ -279,7 +279,8 @@ public sealed interface Value {
   }
 
   /**
-   * Returns a value of Java's types: a list, a mapping, true or false, a whole number; else a text.
+   * Returns a value of Java's types: a list, a mapping, true or false, a whole number, an optional
+   * one; else a text.
    */
   static Value of(Object plain) {
     return switch (plain) {
@@ -290,6 +291,7 @@ public sealed interface Value {
         map.forEach((key, value) -> all.put(key.toString(), of(value)));
         yield map(all);
       }
+      case Optional<?> optional -> optional.map(Value::of).orElseGet(Value::nothing);
       case Boolean truth -> bool(truth);
       case Integer number -> number(number);
       case Long number -> number(number);

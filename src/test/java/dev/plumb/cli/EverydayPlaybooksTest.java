@@ -16,6 +16,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What many public playbooks do beside their hosts: copy files from them, ask, include. */
 class EverydayPlaybooksTest {
@@ -274,5 +276,31 @@ class EverydayPlaybooksTest {
     }
     assertThat(folder.resolve("tree/link")).isSymbolicLink();
     assertThat(plumb("apply", playbook)).containsPattern("a +: ok=4 changed=0 ");
+  }
+
+  @Test
+  void copiesADirectoryWithALinkToItself() throws IOException {
+    write("files/a", "a");
+    Files.createSymbolicLink(folder.resolve("files/loop"), Path.of("loop"));
+    String playbook =
+        "- {hosts: a, tasks: [{copy: {src: files/, dest: %s/tree, local_follow: false}}]}"
+            .formatted(folder);
+
+    assertThat(plumb("apply", playbook)).endsWith("status 0\n");
+    assertThat(Files.readSymbolicLink(folder.resolve("tree/loop"))).hasToString("loop");
+    assertThat(plumb("check", playbook)).endsWith("status 0\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"file", "openssl_privatekey", "openssh_keypair"})
+  void removesAFileWhoseOwnerNoLongerExists(String module) throws IOException {
+    String maker = module.equals("file") ? "openssl_privatekey" : module;
+    String playbook =
+        "- {hosts: a, tasks: [{%s: {path: DIR/old, size: 2048}}, {%s: {path: DIR/old, state: absent, owner: nosuchuser}}]}"
+            .formatted(maker, module)
+            .replace("DIR", folder.toString());
+
+    assertThat(plumb("apply", playbook)).endsWith("status 0\n");
+    assertThat(folder.resolve("old")).doesNotExist();
   }
 }

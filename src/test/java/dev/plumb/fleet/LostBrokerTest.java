@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.plumb.fleet.files.ProjectFiles;
+import dev.plumb.fleet.key.FleetMember;
 import dev.plumb.fleet.key.RunKey;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -55,7 +56,7 @@ class LostBrokerTest {
     }
     Process broker = start(port);
     FleetMember member = new FleetMember("nats://127.0.0.1:" + port, Map.of(), "worker", "1.0");
-    try (Bus bus = Bus.found(member, Duration.ofSeconds(3))) {
+    try (Bus bus = Broker.initialize(member, Duration.ofSeconds(3))) {
       EventOutput events =
           new EventOutput(bus, "plumb.event.1.1.1", RunKey.create(), new ProjectFiles(folder));
       broker.destroyForcibly().waitFor();

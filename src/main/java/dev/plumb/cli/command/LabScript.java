@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Runs the script that manages the lab, as a child process on the same terminal. */
-final class LabScript {
+public final class LabScript {
 
   private static final String INVENTORY = "inventory/lab.yml";
   private static final String DEFAULT_NAME = "default";
@@ -41,7 +41,7 @@ final class LabScript {
   }
 
   /** Runs {@code lab/lab WORDS} to its end and returns its exit status. */
-  static int run(List<String> words, ProcessEnvironment environment) {
+  public static int run(List<String> words, ProcessEnvironment environment) {
     Path script =
         environment
             .findFile("lab/lab")

@@ -1,6 +1,7 @@
 package dev.plumb.cli.command;
 
 import dev.plumb.cli.option.Flags;
+import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.ReportFile;
 import dev.plumb.cli.plan.PlanUse;
 import dev.plumb.cli.plan.PlannedRun;
@@ -26,6 +27,7 @@ public final class PlanCommand extends PlaybookCommand {
   public void declare(CommandSpec spec) {
     Flags.positional(spec, "1..*", "PLAYBOOK", "Playbooks to check, or: show FILE.");
     Flags.value(spec, "FILE", "File to save the plan in.", "-o", "--output");
+    HostOptions.declareFleet(spec);
     declareRun(spec);
   }
 

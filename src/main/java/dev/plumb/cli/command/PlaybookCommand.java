@@ -182,6 +182,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
       Flags.flag(spec, "Start the lab, three local hosts, and run on it.", "--lab");
       Flags.value(
           spec, "NAME", "Name of the lab, if there are several; implies --lab.", "--lab-name");
+      HostOptions.declareFleet(spec);
       declareRun(spec);
     }
 

@@ -1,14 +1,15 @@
 package dev.plumb.cli.fleet;
 
+import dev.plumb.cli.command.LabScript;
 import dev.plumb.cli.command.Subcommand;
 import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.cli.process.ExitStatus;
 import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.diagnostic.BadInputException;
-import dev.plumb.fleet.FleetMember;
 import dev.plumb.fleet.FleetMonitor;
 import dev.plumb.fleet.key.Certificates;
+import dev.plumb.fleet.key.FleetMember;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.value.Value;
 import java.io.PrintStream;
@@ -21,7 +22,8 @@ import picocli.CommandLine.ParseResult;
 public final class FleetCommand implements Subcommand<FleetCommand.Options> {
 
   /** The options of the command. */
-  public record Options(List<String> words, String url, String format, ReportOptions reporting) {}
+  public record Options(
+      List<String> words, String url, boolean lab, String format, ReportOptions reporting) {}
 
   @Override
   public Usage usage() {
@@ -36,8 +38,9 @@ public final class FleetCommand implements Subcommand<FleetCommand.Options> {
         spec,
         "1..3",
         "WORD",
-        "status, runs, resume RUN, cancel RUN, drain WORKER, or certificates DIRECTORY BROKER.");
+        "status, runs, resume RUN, cancel RUN, drain WORKER, up --lab, or certificates DIRECTORY BROKER.");
     Flags.value(spec, "URL", "Address of the broker: nats://BROKER.", "--fleet");
+    Flags.flag(spec, "With up: start a broker and two workers on the hosts of the lab.", "--lab");
     Flags.value(spec, "FORMAT", "text (default), json or jsonl.", "--format");
     Flags.values(spec, "FORMAT=FILE", "Write a report of the resumed run.", "--report");
   }
@@ -58,6 +61,7 @@ public final class FleetCommand implements Subcommand<FleetCommand.Options> {
     return new Options(
         Flags.positionals(given),
         Flags.text(given, "--fleet").orElse(""),
+        Flags.has(given, "--lab"),
         format,
         ReportOptions.ofFiles(Flags.all(given, "--report"), environment));
   }
@@ -66,6 +70,20 @@ public final class FleetCommand implements Subcommand<FleetCommand.Options> {
   public int run(Options options, ProcessEnvironment environment) {
     List<String> words = options.words();
     String verb = words.getFirst();
+    FleetMember member =
+        new FleetMember(
+            options.url(),
+            environment.variables(),
+            ProcessEnvironment.description(),
+            ProcessEnvironment.version());
+    if (options.lab() != words.equals(List.of("up"))) {
+      throw Flags.invalid("--lab", "and the word up must be used together");
+    }
+    if (options.lab()) {
+      return LabScript.run(
+          List.of("fleet", System.getProperty("java.home"), member.submitterKey().publicKey()),
+          environment);
+    }
     if (verb.equals("certificates") && words.size() == 3) {
       Certificates.create(environment.workingDirectory().resolve(words.get(1)), words.get(2));
       return ExitStatus.DONE.number();
@@ -74,17 +92,12 @@ public final class FleetCommand implements Subcommand<FleetCommand.Options> {
         && !(List.of("resume", "cancel", "drain").contains(verb) && words.size() == 2)) {
       throw Flags.invalid(
           "fleet",
-          "takes status, runs, resume RUN, cancel RUN, drain WORKER, or certificates DIRECTORY BROKER");
+          "takes status, runs, resume RUN, cancel RUN, drain WORKER, up --lab, or certificates DIRECTORY BROKER");
     }
     if (options.url().isEmpty()) {
       throw Flags.invalid("--fleet", "is required");
     }
-    FleetMember member =
-        new FleetMember(
-            options.url(),
-            environment.variables(),
-            ProcessEnvironment.description(),
-            ProcessEnvironment.version());
+
     if (verb.equals("resume")) {
       return ContinuedRun.run(member, words.get(1), options.reporting(), environment);
     }
@@ -153,7 +166,7 @@ public final class FleetCommand implements Subcommand<FleetCommand.Options> {
         text(run, "name"),
         text(run, "command"),
         run.get("part").isEmpty()
-            ? "submitter lost"
+            ? (run.get("relayed").isPresent() ? "relayed" : "submitter lost")
             : "part %s of %s: %s of %s hosts"
                 .formatted(
                     text(run, "part"), text(run, "parts"), text(run, "ended"), text(run, "hosts")));

@@ -5,10 +5,11 @@ import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.process.ExitStatus;
 import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.cli.process.Signals;
+import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.fleet.BrokerLostException;
-import dev.plumb.fleet.FleetMember;
 import dev.plumb.fleet.Worker;
+import dev.plumb.fleet.key.FleetMember;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -108,7 +109,9 @@ public final class WorkerCommand implements Subcommand<WorkerCommand.Options> {
       boolean connected = false;
       AtomicBoolean stopped = new AtomicBoolean();
       while (!stopped.get()) {
-        try (Worker worker = new Worker(settings, environment.err()::println)) {
+        try (Worker worker =
+            new Worker(
+                settings, Wiring.relayedConnections(environment), environment.err()::println)) {
           Signals.on(
               List.of("INT", "TERM"),
               () -> {

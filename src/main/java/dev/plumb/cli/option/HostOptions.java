@@ -84,6 +84,8 @@ public record HostOptions(
   /** Declares the option of the commands that workers can run. */
   public static void declareFleet(CommandSpec spec) {
     Flags.value(spec, "URL", "Run on the workers of a fleet: nats://BROKER.", "--fleet");
+    Flags.flag(
+        spec, "With --fleet: run the tasks here; workers only connect to the hosts.", "--relay");
   }
 
   public static void declareInventory(CommandSpec spec) {
@@ -100,6 +102,9 @@ public record HostOptions(
   }
 
   public static HostOptions read(ParseResult given, Mode mode, ProcessEnvironment environment) {
+    if (Flags.has(given, "--relay") && !Flags.has(given, "--fleet")) {
+      throw Flags.invalid("--relay", "requires --fleet");
+    }
     VaultDecryption vault = VaultDecryption.read(given, environment);
     Map<String, Value> vars = ExtraVars.read(Flags.all(given, "--extra-vars"), environment, vault);
     if (Flags.has(given, "--verbose")) {

@@ -3,9 +3,11 @@ package dev.plumb.cli.run;
 import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.VaultPasswords;
 import dev.plumb.cli.process.ProcessEnvironment;
+import dev.plumb.cli.process.Prompter;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.Engine;
 import dev.plumb.engine.RunExecutor;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.TaskFilter;
@@ -13,11 +15,12 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.task.ChangeReview;
 import dev.plumb.fleet.BrokerLostException;
-import dev.plumb.fleet.FleetMember;
 import dev.plumb.fleet.Project;
+import dev.plumb.fleet.RelayedRun;
 import dev.plumb.fleet.Submission;
 import dev.plumb.fleet.Unit;
 import dev.plumb.fleet.files.ProjectFiles;
+import dev.plumb.fleet.key.FleetMember;
 import dev.plumb.inventory.InventoryScript;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.module.ClusterModule;
@@ -37,21 +40,34 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Runs playbooks on the workers of a fleet, after everything that can be checked before. */
+/**
+ * Runs playbooks on the workers of a fleet. A run that workers cannot do by themselves is relayed:
+ * this process runs the tasks, over connections that workers make.
+ */
 final class FleetExecutor implements RunExecutor {
 
   /** The variable of a host that names its zone. */
   private static final String ZONE = "plumb_zone";
 
-  private static final Set<String> NOT_SUPPORTED =
-      Set.of("--step", "--start-at-task", "--plan", "--lab", "--lab-name");
+  /** Options that require a relayed run. */
+  private static final Set<String> RELAYED =
+      Set.of("--relay", "--step", "--start-at-task", "--plan", "--lab", "--lab-name");
 
   /** Options with a value that belong to the submission. */
   private static final Set<String> OWN_WITH_VALUE =
       Set.of(
-          "--inventory", "--limit", "--fleet", "--ignore", "--vault-password-file", "--vault-id");
+          "--inventory",
+          "--limit",
+          "--fleet",
+          "--ignore",
+          "--vault-password-file",
+          "--vault-id",
+          "--resume",
+          "--warm");
 
   private static final Set<String> OWN = Set.of("--check", "--drift-only", "--ask-vault-pass");
 
@@ -59,19 +75,23 @@ final class FleetExecutor implements RunExecutor {
   private final ModuleRegistry modules;
   private final EventSink events;
   private final Consumer<String> note;
+  private final List<Prompter.Answer> typed;
   private final ProcessEnvironment environment;
-  private Optional<Submission> submission = Optional.empty();
+  private Runnable onInterrupt = () -> {};
   private boolean interrupted;
 
   /**
    * @param note prints a line for the user
+   * @param typed what the user has answered so far
    */
   FleetExecutor(
       HostOptions hosts,
       ModuleRegistry modules,
       EventSink events,
       Consumer<String> note,
+      List<Prompter.Answer> typed,
       ProcessEnvironment environment) {
+    this.typed = typed;
     this.hosts = hosts;
     this.modules = modules;
     this.events = events;
@@ -81,6 +101,76 @@ final class FleetExecutor implements RunExecutor {
 
   @Override
   public Event.RunEnded run(
+      List<Playbook> playbooks, LiveInventory inventory, RunOptions options, TaskFilter filter) {
+    Instant began = InstantSource.system().instant();
+    Optional<String> lost = hosts.fleet().orElseThrow().lostRun();
+    String id = lost.orElse(String.join("-", Digits.ofTime(began, "", "")));
+    Submission submission;
+    try {
+      Project project = project(playbooks, inventory, options, filter);
+      submission =
+          connect(
+              member ->
+                  lost.isPresent()
+                      ? Submission.resume(member, project, id)
+                      : Submission.create(member, project, unique(id)));
+    } catch (BadInputException e) {
+      if (lost.isPresent()) {
+        throw e;
+      }
+      // Errors of the input or the fleet occur again, with all others.
+      String command =
+          hosts.words().stream()
+              .takeWhile(word -> !word.startsWith("--"))
+              .collect(Collectors.joining(" "));
+      try (RelayedRun relay =
+          connect(member -> new RelayedRun(member, unique(id), command, this::interrupt))) {
+        return relayed(relay, inventory, e.diagnostics().getFirst())
+            .run(playbooks, inventory, options, filter);
+      }
+    }
+    try (submission) {
+      onInterrupt(submission::interrupt);
+      events.accept(
+          new Event.RunStarted(
+              id, options.mode() == RunOptions.Mode.CHECK ? "check" : "apply", began));
+      Event.RunEnded ended = submission.run(events, note);
+      events.accept(ended);
+      return ended;
+    }
+  }
+
+  /** Two submitters may begin in the same millisecond. */
+  private static String unique(String run) {
+    return run + "-" + ProcessHandle.current().pid();
+  }
+
+  private Engine relayed(RelayedRun relay, LiveInventory inventory, Diagnostic reason) {
+    Engine engine =
+        Wiring.relayedEngine(
+            modules,
+            event -> {
+              events.accept(event);
+              if (event instanceof Event.RunStarted && !hosts.words().contains("--relay")) {
+                note.accept(
+                    "This run is relayed: workers only connect it to the hosts. "
+                        + reason.detail());
+              }
+            },
+            environment,
+            hosts.vault(),
+            (target, warnings) ->
+                relay.connection(target, zone(target.host(), inventory), warnings));
+    onInterrupt(engine::interrupt);
+    return engine;
+  }
+
+  /**
+   * Returns the run as workers get it.
+   *
+   * @throws BadInputException if they cannot run it
+   */
+  private Project project(
       List<Playbook> playbooks, LiveInventory inventory, RunOptions options, TaskFilter filter) {
     Path folder = environment.workingDirectory().normalize();
     ProjectFiles files = new ProjectFiles(folder);
@@ -99,59 +189,36 @@ final class FleetExecutor implements RunExecutor {
                 inventory,
                 options,
                 new TaskFilter(filter.accepts(), onlyProjectFiles, Optional.empty()));
-    Project project =
-        new Project(
-            folder,
-            words,
-            playbooks,
-            sources(files, folder),
-            targets,
-            options.limit(),
-            answers(),
-            host -> zone(inventory.current().vars().getOrDefault(host, Map.of())),
-            this::isCluster);
-    Instant began = InstantSource.system().instant();
-    String id =
-        hosts
-            .fleet()
-            .flatMap(HostOptions.Fleet::lostRun)
-            .orElse(String.join("-", Digits.ofTime(began, "", "")));
-    try (Submission submitted = connect(project, id)) {
-      events.accept(
-          new Event.RunStarted(
-              id, options.mode() == RunOptions.Mode.CHECK ? "check" : "apply", began));
-      Event.RunEnded ended = submitted.run(events, note);
-      events.accept(ended);
-      return ended;
-    }
+    return new Project(
+        folder,
+        words,
+        playbooks,
+        sources(files, folder),
+        targets,
+        options.limit(),
+        answers(),
+        host -> zone(host, inventory),
+        this::isCluster);
   }
 
-  private Submission connect(Project project, String id) {
+  private <T> T connect(Function<FleetMember, T> run) {
     try {
-      return submit(project, id);
+      return run.apply(
+          new FleetMember(
+              hosts.fleet().orElseThrow().url(),
+              environment.variables(),
+              ProcessEnvironment.description(),
+              ProcessEnvironment.version()));
     } catch (BrokerLostException e) {
       throw new BadInputException("Broker not reachable", e.getMessage() + ".");
     }
   }
 
-  private synchronized Submission submit(Project project, String id) {
-    HostOptions.Fleet fleet = hosts.fleet().orElseThrow();
-    FleetMember member =
-        new FleetMember(
-            fleet.url(),
-            environment.variables(),
-            ProcessEnvironment.description(),
-            ProcessEnvironment.version());
-    Submission submitted =
-        fleet.lostRun().isPresent()
-            ? Submission.resume(member, project, id)
-            // Two submitters may begin in the same millisecond.
-            : Submission.create(member, project, id + "-" + ProcessHandle.current().pid());
-    submission = Optional.of(submitted);
+  private synchronized void onInterrupt(Runnable action) {
+    onInterrupt = action;
     if (interrupted) {
-      submitted.interrupt();
+      action.run();
     }
-    return submitted;
   }
 
   /** Workers ask for all vault passwords, also for those that are in files here. */
@@ -161,8 +228,7 @@ final class FleetExecutor implements RunExecutor {
                 .map(
                     password ->
                         new Unit.Answer(VaultPasswords.prompt(password.id()), password.secret())),
-            environment.prompter().answers().stream()
-                .map(answer -> new Unit.Answer(answer.prompt(), answer.typed())))
+            typed.stream().map(answer -> new Unit.Answer(answer.prompt(), answer.typed())))
         .toList();
   }
 
@@ -170,7 +236,8 @@ final class FleetExecutor implements RunExecutor {
     return modules.find(module).filter(each -> each.module() instanceof ClusterModule).isPresent();
   }
 
-  private static String zone(Map<String, Value> vars) {
+  private static String zone(HostName host, LiveInventory inventory) {
+    Map<String, Value> vars = inventory.current().vars().getOrDefault(host, Map.of());
     Value zone = vars.getOrDefault(ZONE, Value.text("default"));
     if (!zone.toString().matches("[A-Za-z0-9_-]+")) {
       throw new BadInputException(
@@ -206,7 +273,7 @@ final class FleetExecutor implements RunExecutor {
         .ifPresent(
             program -> {
               throw unsupported(
-                  "The inventory %s is a program, which each worker would run for itself. Use an inventory of files."
+                  "The inventory %s is a program, which each worker would run for itself."
                       .formatted(program));
             });
   }
@@ -215,12 +282,15 @@ final class FleetExecutor implements RunExecutor {
   private List<String> words(RunOptions options, ProjectFiles files) {
     List<String> words = new ArrayList<>();
     words.add(options.mode() == RunOptions.Mode.CHECK ? "check" : "apply");
+    if (hosts.words().getFirst().equals("plan")) {
+      throw unsupported("The key of plans is on the control machine.");
+    }
     boolean inOptions = false;
     for (int i = 1; i < hosts.words().size(); i++) {
       String word = hosts.words().get(i);
       inOptions |= word.startsWith("--");
-      if (NOT_SUPPORTED.contains(word)) {
-        throw unsupported("The option %s cannot be used with --fleet yet.".formatted(word));
+      if (RELAYED.contains(word)) {
+        throw unsupported("The option %s needs the control machine.".formatted(word));
       }
       if (word.equals("--extra-vars") && hosts.words().get(i + 1).startsWith("@")) {
         files.require(hosts.words().get(i + 1).substring(1));
@@ -248,6 +318,6 @@ final class FleetExecutor implements RunExecutor {
   @Override
   public synchronized void interrupt() {
     interrupted = true;
-    submission.ifPresent(Submission::interrupt);
+    onInterrupt.run();
   }
 }

@@ -52,7 +52,7 @@ public final class Inventories {
   /**
    * Checks that there is an inventory, unless all plays are for localhost.
    *
-   * @throws BadInputException if there is none
+   * @throws BadInputException if no source exists
    */
   public static void requireSources(LiveInventory inventory, List<Playbook> playbooks) {
     requireSources(

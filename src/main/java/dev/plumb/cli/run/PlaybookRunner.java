@@ -9,7 +9,6 @@ import dev.plumb.cli.option.RetryFile;
 import dev.plumb.cli.process.ExitStatus;
 import dev.plumb.cli.process.InterruptHandler;
 import dev.plumb.cli.process.ProcessEnvironment;
-import dev.plumb.engine.Engine;
 import dev.plumb.engine.RunExecutor;
 import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.engine.TaskFilter;
@@ -21,6 +20,7 @@ import dev.plumb.module.ModuleRegistry;
 import dev.plumb.playbook.Playbook;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -82,10 +82,7 @@ public record PlaybookRunner(
       }
       DifferenceFilter filter = new DifferenceFilter(reporting.differences(), reports);
       EventSink sink = reporting.differences().all() ? reports : filter;
-      RunExecutor executor =
-          hosts.fleet().isPresent()
-              ? new FleetExecutor(hosts, modules, sink, reports::note, environment)
-              : Wiring.engine(modules, sink, reports.forQuestions(environment), hosts.vault());
+      RunExecutor executor = executor(sink, reports::note, reports.forQuestions(environment));
       try (InterruptHandler _ = InterruptHandler.listen(executor::interrupt, reports::note)) {
         Event.RunEnded ended =
             filter.withoutLeftOut(
@@ -106,7 +103,7 @@ public record PlaybookRunner(
   /** Runs the playbooks without any report. */
   public Event.RunEnded runSilently(
       List<Playbook> playbooks, LiveInventory inventory, EventSink recorder, ChangeReview review) {
-    Engine engine = Wiring.engine(modules, recorder, environment, hosts.vault());
+    RunExecutor engine = executor(recorder, _ -> {}, environment);
     try (InterruptHandler _ =
         InterruptHandler.listen(engine::interrupt, environment.err()::println)) {
       return engine.run(
@@ -115,5 +112,11 @@ public record PlaybookRunner(
           hosts.run(),
           new TaskFilter(TaskFilter.NONE.accepts(), review, Optional.empty()));
     }
+  }
+
+  private RunExecutor executor(EventSink events, Consumer<String> note, ProcessEnvironment asking) {
+    return hosts.fleet().isPresent()
+        ? new FleetExecutor(hosts, modules, events, note, environment.prompter().answers(), asking)
+        : Wiring.engine(modules, events, asking, hosts.vault());
   }
 }

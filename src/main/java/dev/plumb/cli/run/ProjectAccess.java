@@ -32,15 +32,14 @@ final class ProjectAccess implements ControllerAccess {
     if (target.kind() != Target.Kind.SSH) {
       throw new BadInputException(
           "Control machine not available",
-          "The run manages the control machine, which the workers of a fleet cannot do. Run it"
-              + " without --fleet.");
+          "A task uses the control machine, which only a relayed run (--relay) can do.");
     }
     return target;
   }
 
   private static IllegalArgumentException unavailable(String what) {
     return new IllegalArgumentException(
-        what + " of the control machine are not available with --fleet.");
+        what + " of the control machine are available only in a relayed run (--relay).");
   }
 
   private String checked(String path) {

@@ -18,10 +18,13 @@ import dev.plumb.playbook.read.PlaybookLoader;
 import dev.plumb.playbook.yaml.Decryption;
 import dev.plumb.remote.RemoteHost;
 import dev.plumb.remote.Target;
+import dev.plumb.remote.batch.Timeouts;
 import dev.plumb.template.Templates;
 import dev.plumb.template.function.ControllerAccess;
 import dev.plumb.transport.ControlMachine;
+import dev.plumb.transport.HostConnection;
 import dev.plumb.transport.OutputMemory;
+import dev.plumb.transport.ShellHost;
 import dev.plumb.transport.local.LocalHost;
 import dev.plumb.transport.sshj.SshHosts;
 import dev.plumb.value.Secret;
@@ -37,6 +40,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Connects the parts: the only class that knows the implementation of each. */
 public final class Wiring {
@@ -48,15 +53,62 @@ public final class Wiring {
       EventSink events,
       ProcessEnvironment environment,
       Decryption decryption) {
+    return engine(
+        modules,
+        events,
+        environment,
+        decryption,
+        new LocalControllerAccess(environment),
+        connector(environment));
+  }
+
+  private static Engine engine(
+      ModuleRegistry modules,
+      EventSink events,
+      ProcessEnvironment environment,
+      Decryption decryption,
+      ControllerAccess access,
+      Connector connector) {
     return new Engine(
         modules,
         SetupModule::isFact,
-        new Templates(new LocalControllerAccess(environment), Converter::condition),
-        connector(environment),
+        new Templates(access, Converter::condition),
+        connector,
         events,
         steadyClock(),
         environment.redaction(),
         (text, place) -> decrypt(text, place, decryption));
+  }
+
+  /** Returns an engine whose SSH connections the workers of a fleet make. */
+  static Engine relayedEngine(
+      ModuleRegistry modules,
+      EventSink events,
+      ProcessEnvironment environment,
+      Decryption decryption,
+      HostConnection.Factory workers) {
+    OutputMemory memory = new OutputMemory();
+    Consumer<Diagnostic> warnings = warnOnce(environment);
+    Connector connector =
+        connector(
+            environment,
+            memory,
+            target ->
+                new ShellHost(target, workers.to(target, warnings), Timeouts.DEFAULT, memory));
+    return engine(
+        modules,
+        events,
+        environment,
+        decryption,
+        new LocalControllerAccess(environment),
+        connector);
+  }
+
+  /** Returns how a worker connects for submitters. It reads its keys again for each connection. */
+  public static HostConnection.Factory relayedConnections(ProcessEnvironment worker) {
+    ControlMachine machine = ControlMachine.local(worker.variables(), _ -> Optional.empty());
+    return (target, warnings) ->
+        new SshHosts(machine, new OutputMemory(), warnings).connection(target, Timeouts.DEFAULT);
   }
 
   /**
@@ -72,17 +124,13 @@ public final class Wiring {
       Decryption decryption,
       Path folder) {
     Connector connector = connector(environment);
-    return new Engine(
+    return engine(
         modules,
-        SetupModule::isFact,
-        new Templates(
-            new ProjectAccess(new LocalControllerAccess(environment), folder),
-            Converter::condition),
-        target -> connector.to(ProjectAccess.requireRemote(target)),
         events,
-        steadyClock(),
-        environment.redaction(),
-        (text, place) -> decrypt(text, place, decryption));
+        environment,
+        decryption,
+        new ProjectAccess(new LocalControllerAccess(environment), folder),
+        target -> connector.to(ProjectAccess.requireRemote(target)));
   }
 
   /** Decrypts a file that a task copies. Each line of it is secret. */
@@ -104,27 +152,35 @@ public final class Wiring {
 
   private static Connector connector(ProcessEnvironment environment) {
     OutputMemory memory = new OutputMemory();
-    Set<Diagnostic> warned = ConcurrentHashMap.newKeySet();
     SshHosts ssh =
         new SshHosts(
             ControlMachine.local(environment.variables(), text -> askSecret(environment, text)),
             memory,
-            warning -> {
-              if (warned.add(warning)) {
-                environment.printError(printer -> printer.print(List.of(warning)) + "\n");
-              }
-            });
+            warnOnce(environment));
+    return connector(
+        environment, memory, target -> environment.connections().get(target, () -> ssh.to(target)));
+  }
+
+  private static Connector connector(
+      ProcessEnvironment environment, OutputMemory memory, Function<Target, RemoteHost> ssh) {
     return new Connector() {
       @Override
       public RemoteHost to(Target target) {
-        return target.kind() == Target.Kind.SSH
-            ? environment.connections().get(target, () -> ssh.to(target))
-            : new LocalHost(target, memory);
+        return target.kind() == Target.Kind.SSH ? ssh.apply(target) : new LocalHost(target, memory);
       }
 
       @Override
       public String ask(String text, boolean hidden) {
         return askUser(environment, text, hidden);
+      }
+    };
+  }
+
+  private static Consumer<Diagnostic> warnOnce(ProcessEnvironment environment) {
+    Set<Diagnostic> warned = ConcurrentHashMap.newKeySet();
+    return warning -> {
+      if (warned.add(warning)) {
+        environment.printError(printer -> printer.print(List.of(warning)) + "\n");
       }
     };
   }

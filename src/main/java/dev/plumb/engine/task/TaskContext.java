@@ -10,6 +10,7 @@ import dev.plumb.engine.host.Interruption;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.playbook.ExecutionOptions;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.Canonical;
 import java.util.List;
@@ -44,7 +45,7 @@ public record TaskContext(
               "Outcome unknown",
               "The worker that ran this task was lost before it recorded the result. The task is"
                   + " not repeated, because no probe can find out whether it is done. Check the"
-                  + " host, then run the playbook again."));
+                  + " host, then run the playbook again. If the task can be repeated, add:\n    retry: safe"));
 
   /**
    * Returns whether a task still runs on a host: after an interruption only if its change was made
@@ -74,7 +75,7 @@ public record TaskContext(
   /**
    * Begins a change. Returns the outcome instead if the change must not be made: a plan does not
    * have it, or it is an action that an earlier attempt of the run began. An action, a change that
-   * no probe can find done, is made at most once.
+   * no probe can find done, is made at most once, unless its task has {@code retry: safe}.
    *
    * @param session with the host that it changes, which is locked before an action is recorded:
    *     then no other attempt can begin it
@@ -87,14 +88,18 @@ public record TaskContext(
       return objection.map(Outcome::refused);
     }
     session.lock(call.runAs());
+    Optional<Outcome> withoutResult =
+        call.instance().task().inherited().options().retry() == ExecutionOptions.Repetition.SAFE
+            ? Optional.empty()
+            : Optional.of(OUTCOME_UNKNOWN);
     return switch (review.beginAction(host.name(), action(call))) {
       case NOTHING -> Optional.empty();
       case DONE ->
-          Optional.of(
-              isUsed(call.instance())
-                  ? OUTCOME_UNKNOWN
-                  : Outcome.of(Status.CHANGED, false).withMessage("done by an earlier attempt"));
-      case UNKNOWN -> Optional.of(OUTCOME_UNKNOWN);
+          isUsed(call.instance())
+              ? withoutResult
+              : Optional.of(
+                  Outcome.of(Status.CHANGED, false).withMessage("done by an earlier attempt"));
+      case UNKNOWN -> withoutResult;
     };
   }
 

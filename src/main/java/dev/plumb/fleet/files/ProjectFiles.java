@@ -31,7 +31,7 @@ public final class ProjectFiles {
     if (!contain(path)) {
       throw new BadInputException(
           "File outside the project",
-          "The run reads %s, but workers get only the files of the working directory, %s. Copy it there."
+          "The run reads %s, but workers get only the files of the working directory, %s."
               .formatted(path, folder));
     }
   }

@@ -49,7 +49,8 @@ record FileLinkPlanner(FileSpec spec) {
   }
 
   private Plan<FileFound> planLink(FileFound found) {
-    if (!hard() && spec.linkTarget().equals(spec.path().value())) {
+    // The targets of links in a copied directory are not probed: these links stay as they are.
+    if (!hard() && found.source().isPresent() && spec.linkTarget().equals(spec.path().value())) {
       return Plan.failed(
           "Link to itself", "%s cannot be a link to itself; change src.".formatted(spec.path()));
     }

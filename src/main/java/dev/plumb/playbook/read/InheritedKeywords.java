@@ -132,7 +132,8 @@ record InheritedKeywords(
         inner.has("throttle") ? Optional.of(inner.number("throttle", 0)) : outer.throttle(),
         inner.has("timeout")
             ? Optional.of(inner.number("timeout", 0))
-            : inner.has("async") ? Optional.of(inner.number("async", 0)) : outer.timeout());
+            : inner.has("async") ? Optional.of(inner.number("async", 0)) : outer.timeout(),
+        inner.oneOf("retry", ExecutionOptions.Repetition.class).orElse(outer.retry()));
   }
 
   /** Returns default arguments by module, without prefix; inner arguments override outer ones. */

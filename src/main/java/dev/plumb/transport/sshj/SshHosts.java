@@ -5,6 +5,7 @@ import dev.plumb.remote.Target;
 import dev.plumb.remote.batch.Timeouts;
 import dev.plumb.remote.ssh.SshConfig;
 import dev.plumb.transport.ControlMachine;
+import dev.plumb.transport.HostConnection;
 import dev.plumb.transport.OutputMemory;
 import dev.plumb.transport.ShellHost;
 import java.util.function.Consumer;
@@ -35,10 +36,11 @@ public final class SshHosts {
   }
 
   ShellHost to(Target target, Timeouts timeouts) {
-    return new ShellHost(
-        target,
-        new SshConnection(target, control, config, keyFiles, warnings, timeouts.grace()),
-        timeouts,
-        memory);
+    return new ShellHost(target, connection(target, timeouts), timeouts, memory);
+  }
+
+  /** Returns a connection, which opens when it starts its first process. */
+  public HostConnection connection(Target target, Timeouts timeouts) {
+    return new SshConnection(target, control, config, keyFiles, warnings, timeouts.grace());
   }
 }

@@ -58,7 +58,7 @@ authorization {
         "$JS.API.DIRECT.GET.KV_plumb-alive.>", "$JS.API.DIRECT.GET.KV_plumb-runs.>",
         "$JS.API.DIRECT.GET.OBJ_plumb-bundles.>", "$JS.API.CONSUMER.*.KV_plumb-alive.>",
         "$JS.API.CONSUMER.*.KV_plumb-runs.>", "$JS.API.CONSUMER.*.OBJ_plumb-bundles.>",
-        "$JS.API.CONSUMER.*.plumb-events.>", "$JS.FC.>"
+        "$JS.API.CONSUMER.*.plumb-events.>", "$JS.FC.>", "plumb.relay.>"
       ]
       subscribe: [ "_INBOX.>", "plumb.cancel.>" ]
       allow_responses: true
@@ -71,7 +71,7 @@ authorization {
         "$JS.API.CONSUMER.MSG.NEXT.plumb-units.>", "$JS.API.CONSUMER.*.OBJ_plumb-bundles.>",
         "$JS.ACK.plumb-units.>", "$JS.FC.>"
       ]
-      subscribe: [ "_INBOX.>", "plumb.drain.>" ]
+      subscribe: [ "_INBOX.>", "plumb.drain.>", "plumb.relay.>" ]
       allow_responses: true
     } }
     { user: "watch@plumb", permissions: {

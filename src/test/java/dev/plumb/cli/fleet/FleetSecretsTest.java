@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FleetSecretsTest {
 
@@ -32,8 +33,9 @@ class FleetSecretsTest {
     return secret;
   }
 
-  @Test
-  void workersGetSecretsThatTheBrokerCannotRead() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"--no-color", "--relay"})
+  void workersGetSecretsThatTheBrokerCannotRead(String option) throws Exception {
     TestFleet fleet = new TestFleet(folder);
     try {
       VaultPassword main = new VaultPassword("default", Secret.of(secret()));
@@ -87,6 +89,7 @@ class FleetSecretsTest {
           fleet.apply(
               "--fleet",
               fleet.url,
+              option,
               "--vault-password-file",
               folder + "/main",
               "--vault-id",
@@ -101,6 +104,7 @@ class FleetSecretsTest {
               "@" + fleet.project + "/more.yml");
 
       assertThat(run.status()).as(run.output()).isZero();
+      assertThat(run.output()).doesNotContain("This run is relayed");
       assertThat(fleet.base.resolve("h1/all"))
           .hasContent(
               String.join(" ", planted.get(5), planted.get(6), typed.get("Number: "), given));

@@ -7,12 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
 class FleetTest {
@@ -55,12 +57,14 @@ class FleetTest {
         .toList();
   }
 
-  @Test
-  void reportsTheSameAsARunOnThisMachine() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"--no-color", "--relay"})
+  void reportsTheSameAsARunOnThisMachine(String option) throws IOException {
     fleet.startWorker();
     String report = "jsonl=" + folder.resolve("report");
 
-    TestFleet.Result remote = fleet.apply("--fleet", fleet.url, "--report", report);
+    TestFleet.Result remote = fleet.apply("--fleet", fleet.url, option, "--report", report);
+    assertThat(remote.output()).doesNotContain("This run is relayed");
     List<String> ofFleet = report();
     assertThat(fleet.base.resolve("h1/a")).hasContent("text of h1");
     assertThat(fleet.base.resolve("h3/audit")).hasContent("run");
@@ -106,13 +110,14 @@ class FleetTest {
   }
 
   @Test
-  void refusesHostsOnTheMachineOfTheWorker() {
+  void runsLocalTasksOnTheControlMachine() {
     fleet.startWorker();
 
     TestFleet.Result run = fleet.apply("--fleet", fleet.url, "-e", "ansible_connection=local");
 
-    assertThat(run.status()).isEqualTo(5);
-    assertThat(run.output()).contains("Error: Control machine not available");
+    assertThat(run.status()).isEqualTo(3);
+    assertThat(run.output()).contains("This run is relayed");
+    assertThat(fleet.base.resolve("h1/a")).hasContent("text of h1");
   }
 
   @Test
@@ -134,11 +139,9 @@ class FleetTest {
         "site.yml",
         "- {hosts: h1, gather_facts: false, tasks: [{shell: 'touch ${base}/begun; sleep 5'}]}");
     fleet.startWorker();
-    AtomicReference<TestFleet.Result> run = new AtomicReference<>();
-    Thread submitter = Thread.ofPlatform().start(() -> run.set(fleet.apply("--fleet", fleet.url)));
+    CompletableFuture<TestFleet.Result> run = fleet.applyUntil("begun");
     List<String> status = List.of("fleet", "status", "--fleet", fleet.url);
-    while (!Files.exists(fleet.base.resolve("begun"))
-        || !fleet.plumb(status).output().endsWith(": all\n")) {
+    while (!fleet.plumb(status).output().endsWith(": all\n")) {
       Thread.sleep(200);
     }
     String runs;
@@ -149,7 +152,7 @@ class FleetTest {
     String id = runs.split(" ")[0];
     assertThat(runs).endsWith("  apply site.yml  part 1 of 1: 0 of 1 hosts\n");
     assertThat(fleet.plumb(List.of("fleet", "cancel", id, "--fleet", fleet.url)).status()).isZero();
-    submitter.join();
+
     assertThat(run.get().status()).isEqualTo(130);
     assertThat(run.get().output()).contains("Warning: Run cancelled").contains("changed=1");
     assertThat(fleet.plumb(List.of("fleet", "cancel", id, "--fleet", fleet.url)).output())
@@ -171,11 +174,7 @@ class FleetTest {
           tasks: [{shell: 'touch ${base}/begun; sleep 2'}, {shell: 'touch ${base}/ended'}]
         """);
     Thread worker = fleet.startWorker();
-    AtomicReference<TestFleet.Result> run = new AtomicReference<>();
-    Thread submitter = Thread.ofPlatform().start(() -> run.set(fleet.apply("--fleet", fleet.url)));
-    while (!Files.exists(fleet.base.resolve("begun"))) {
-      Thread.sleep(100);
-    }
+    CompletableFuture<TestFleet.Result> run = fleet.applyUntil("begun");
 
     TestFleet.Result unknown = fleet.plumb(List.of("fleet", "drain", "work", "--fleet", fleet.url));
     TestFleet.Result drained =
@@ -184,20 +183,15 @@ class FleetTest {
     assertThat(unknown.output()).contains("No worker \"work\" answers.");
     assertThat(drained.status()).isZero();
     worker.join();
-    submitter.join();
+
     assertThat(run.get().status()).isZero();
     assertThat(fleet.base.resolve("ended")).exists();
   }
 
   @Test
   void aWorkerThatConnectsAgainCanBeStopped() throws Exception {
-    Process worker =
-        fleet.startPlumb(
-            List.of("worker", "--fleet", fleet.url, "--allow", "a", "--patience", "3"));
+    Process worker = fleet.startWorkerProcess(3);
     Path log = folder.resolve("process.log");
-    while (!Files.readString(log).contains("working for zone")) {
-      Thread.sleep(100);
-    }
     fleet.killBroker();
     while (!Files.readString(log).contains("Connecting again")) {
       Thread.sleep(100);

@@ -60,6 +60,7 @@ class FleetTlsTest {
     startWorker("work");
 
     assertThat(as("submit")).extracting(TestFleet.Result::status).isEqualTo(0);
+    assertThat(fleet.apply("--fleet", fleet.url, "--relay").status()).isZero();
     assertThat(as("watch", "fleet", "status", "--fleet", fleet.url).output())
         .isEqualTo("default  worker  unpackaged  idle\n");
     assertThat(as("watch").status()).isEqualTo(5);

@@ -7,8 +7,9 @@ import dev.plumb.cli.Main;
 import dev.plumb.cli.process.PlumbProcess;
 import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.cli.process.Prompter;
-import dev.plumb.fleet.FleetMember;
+import dev.plumb.cli.run.Wiring;
 import dev.plumb.fleet.Worker;
+import dev.plumb.fleet.key.FleetMember;
 import dev.plumb.transport.sshj.OpenSshServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A real broker, an SSH server as the hosts h1, h2 and h3, a project, and workers in this process.
@@ -41,6 +43,9 @@ final class TestFleet {
 
   /** The environment variables of all processes. */
   final Map<String, String> variables = new HashMap<>();
+
+  /** The zone of the next worker. */
+  String zone = "default";
 
   /** Answers what plumb asks. */
   Prompter prompter = Prompter.NONE;
@@ -109,6 +114,35 @@ final class TestFleet {
     Files.writeString(file, text);
   }
 
+  /** Writes a playbook for the host h1. */
+  void writeTasks(String tasks) throws IOException {
+    write("site.yml", "- {hosts: h1, gather_facts: false, tasks: [" + tasks + "]}");
+  }
+
+  /** Starts a run on the fleet, and returns when it has created a file in {@link #base}. */
+  CompletableFuture<Result> applyUntil(String file, String... more) throws InterruptedException {
+    List<String> words = applyWords(more);
+    words.addAll(List.of("--fleet", url));
+    CompletableFuture<Result> run =
+        CompletableFuture.supplyAsync(() -> plumb(words), Thread.ofPlatform()::start);
+    while (!run.isDone() && !Files.exists(base.resolve(file))) {
+      Thread.sleep(50);
+    }
+    return run;
+  }
+
+  /** Starts a worker that can be killed, whose output is in the file process.log. */
+  Process startWorkerProcess(int patience) throws IOException, InterruptedException {
+    String allowed = folder + "/home/.config/plumb/fleet.key.pub";
+    Process worker =
+        startPlumb(
+            List.of("worker", "--fleet", url, "--allow", allowed, "--patience", "" + patience));
+    while (!Files.readString(folder.resolve("process.log")).contains("working for zone")) {
+      Thread.sleep(100);
+    }
+    return worker;
+  }
+
   /** Starts a worker that accepts the runs of {@link #plumb}. */
   Thread startWorker() {
     return startWorker(folder.resolve("home/.config/plumb/fleet.key.pub"), variables);
@@ -130,10 +164,11 @@ final class TestFleet {
         new Worker(
             new Worker.Settings(
                 new FleetMember(url, environment, "worker", "unpackaged"),
-                "default",
+                zone,
                 allowed,
                 folder.resolve("bundles"),
                 Duration.ofSeconds(6)),
+            Wiring.relayedConnections(environment(new ByteArrayOutputStream())),
             _ -> {});
     Thread thread = Thread.ofPlatform().start(() -> worker.run(runner));
     open.add(

@@ -1,4 +1,4 @@
-package dev.plumb.fleet;
+package dev.plumb.fleet.key;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -14,8 +14,13 @@ import java.util.Map;
 public record FleetMember(String url, Map<String, String> variables, String name, String version) {
 
   /** Returns a file of the user's configuration. */
-  Path file(String file) {
+  public Path file(String file) {
     String home = variables.getOrDefault("HOME", "/root");
     return Path.of(variables.getOrDefault("XDG_CONFIG_HOME", home + "/.config"), "plumb", file);
+  }
+
+  /** Returns the key that this user signs runs with; the first call creates it. */
+  public FleetKey submitterKey() {
+    return FleetKey.at(file("fleet.key"), FleetKey.SIGNS, name);
   }
 }
