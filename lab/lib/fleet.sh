@@ -14,6 +14,7 @@ if ! command -v nats-server >/dev/null; then
   apt-get update -qq
   DEBIAN_FRONTEND=noninteractive apt-get install -qq nats-server >/dev/null </dev/null
 fi
+install -d -o nats -g nats -m 700 /var/lib/nats
 echo 'jetstream { store_dir: "/var/lib/nats" }' >/etc/nats-server.conf
 systemctl restart nats-server
 SCRIPT

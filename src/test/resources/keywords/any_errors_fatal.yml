@@ -20,7 +20,7 @@
 # skipped      b, c     fail  [fail playbook.yml:4:7]
 #     the condition inventory_hostname == 'a' does not hold
 #
-# Applied in N s: 2 hosts in sync; 1 failed.
+# Applied in N s: 2 hosts not finished; 1 failed.
 # a : ok=0 changed=0 unknown=0 skipped=0 failed=1
 # b : ok=0 changed=0 unknown=0 skipped=1 failed=0
 # c : ok=0 changed=0 unknown=0 skipped=1 failed=0

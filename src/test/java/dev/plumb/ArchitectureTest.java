@@ -299,6 +299,12 @@ class ArchitectureTest {
               "value",
               "diagnostic"),
           row(
+              "fleet.result",
+              "The results of units, merged into those of one run",
+              "engine.event",
+              "value",
+              "diagnostic"),
+          row(
               "fleet.relay",
               "Connections that workers make for a submitter",
               "fleet.key",

@@ -25,8 +25,16 @@ final class BatchFailures {
     beforeTasks = before;
   }
 
-  boolean failedAsAWhole() {
-    return failed() > before && failed() == hosts.size();
+  /**
+   * Returns whether the batch failed as a whole, which ends the run, as in Ansible. Unlike there,
+   * later plays run if its hosts are only unreachable.
+   *
+   * @param moreBatches whether the play continues with other hosts
+   */
+  boolean stopRun(boolean moreBatches) {
+    return failed() > before
+        && failed() == hosts.size()
+        && (moreBatches || (before == 0 && !hosts.stream().allMatch(HostRun::isUnreachable)));
   }
 
   /** Returns whether the failures so far stop the play after these tasks. */

@@ -94,12 +94,12 @@ final class PlayRun {
     } else {
       instances.forEach(instance -> runNext(instance, hosts));
     }
-    // As in Ansible: a batch that failed as a whole is the last.
-    isStopped |= moreBatches && failures.failedAsAWhole();
+
     boolean force = play.rollout().forceHandlers() || shared.forceHandlers();
     if (!handlers.isEmpty() && (!isStopped || force)) {
-      runHandlers(host -> force ? !host.isUnreachable() : host.isActive());
+      runHandlers(host -> force ? !host.isUnreachable() : host.isActive() && !isStopped);
     }
+    isStopped |= failures.stopRun(moreBatches);
   }
 
   private void runNext(TaskInstance instance, List<HostRun> among) {
@@ -189,6 +189,7 @@ final class PlayRun {
         notified.isEmpty() || context.preparer().clusterModule(handler).isEmpty()
             ? notified
             : hosts(reached));
+    isStopped |= failures.stopPlay(List.of(handler));
     return !notified.isEmpty();
   }
 

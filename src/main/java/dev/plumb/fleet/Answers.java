@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.Event;
 import dev.plumb.fleet.key.RunKey;
+import dev.plumb.fleet.result.MergedEvents;
 import dev.plumb.report.RecordedEvents;
 import io.nats.client.JetStreamSubscription;
 import io.nats.client.Message;

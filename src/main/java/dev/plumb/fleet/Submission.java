@@ -5,12 +5,13 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
-import dev.plumb.engine.event.HostSummary;
 import dev.plumb.fleet.SharedRun.Part;
 import dev.plumb.fleet.files.Bundle;
 import dev.plumb.fleet.key.FleetKey;
 import dev.plumb.fleet.key.FleetMember;
 import dev.plumb.fleet.key.RunKey;
+import dev.plumb.fleet.result.MergedEvents;
+import dev.plumb.fleet.result.RunTotals;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.io.IOException;
@@ -19,10 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -31,8 +30,6 @@ import java.util.function.Consumer;
  * is lost, another one can continue the run.
  */
 public final class Submission implements AutoCloseable {
-
-  private static final HostSummary NOTHING = new HostSummary(0, 0, 0, 0, 0, 0, false, 0);
 
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
 
@@ -49,10 +46,7 @@ public final class Submission implements AutoCloseable {
   /** The number of segments that lost submissions began. */
   private final int begunBefore;
 
-  private final SortedMap<HostName, HostSummary> hosts = new TreeMap<>();
-  private final Set<HostName> stopped = new TreeSet<>();
-  private final Set<HostName> notAttempted = new TreeSet<>();
-  private boolean interrupted;
+  private final RunTotals totals;
   private final AtomicInteger interrupts = new AtomicInteger();
   private volatile Optional<String> canceller = Optional.empty();
 
@@ -66,6 +60,7 @@ public final class Submission implements AutoCloseable {
     this.bus = bus;
     this.project = project;
     this.segments = segments;
+    this.totals = new RunTotals(project.hosts());
     this.url = member.url();
     this.shared = shared;
     this.sender = new UnitSender(bus, project, shared.plan(), key);
@@ -155,23 +150,23 @@ public final class Submission implements AutoCloseable {
    */
   public Event.RunEnded run(EventSink out, Consumer<String> note) {
     long began = System.nanoTime();
-    segments.forEach(segment -> project.hosts(segment).forEach(host -> hosts.put(host, NOTHING)));
+
     MergedEvents events = new MergedEvents(out, this::hostsOfDividedPlay);
     for (int i = 0; i < segments.size() && interrupts.get() == 0; i++) {
       presence.describe("part", Value.number(i + 1));
+      int last = segments.get(i).end() - 1;
+      boolean hadFailed = totals.hasFailedHost(last);
       run(i, events, out, note);
+      if (totals.stopAfter(last, hadFailed)) {
+        break;
+      }
     }
     canceller.ifPresent(
         who ->
             out.accept(
                 new Event.Warned(
                     Diagnostic.warning("Run cancelled", Place.NONE, "Cancelled by " + who + "."))));
-    return new Event.RunEnded(
-        hosts,
-        Duration.ofNanos(System.nanoTime() - began),
-        interrupted || interrupts.get() > 0,
-        List.copyOf(stopped),
-        List.copyOf(notAttempted));
+    return totals.end(Duration.ofNanos(System.nanoTime() - began), interrupts.get() > 0);
   }
 
   private static List<HostName> hostsOf(SortedMap<Integer, Part> units) {
@@ -193,9 +188,7 @@ public final class Submission implements AutoCloseable {
     List<HostName> left =
         number < begunBefore
             ? hostsOf(shared.segments().get(number))
-            : project.hosts(segment).stream()
-                .filter(host -> !hosts.getOrDefault(host, NOTHING).isUnfinished())
-                .toList();
+            : project.hosts(segment).stream().filter(totals::isActive).toList();
     segment
         .undivided()
         .filter(_ -> left.size() > 1)
@@ -223,11 +216,9 @@ public final class Submission implements AutoCloseable {
       out.accept(new Event.Warned(lost));
     }
     units.forEach(
-        (unit, part) -> {
-          Optional<Event.RunEnded> end = Optional.ofNullable(events.ended().get(unit));
-          part.hosts().forEach(host -> add(host, end));
-          end.ifPresent(this::add);
-        });
+        (unit, part) ->
+            totals.add(
+                part.hosts(), Optional.ofNullable(events.ended().get(unit)), interrupts.get() > 0));
   }
 
   private void requirePresence() {
@@ -241,26 +232,6 @@ public final class Submission implements AutoCloseable {
         "Hosts without a result",
         Place.NONE,
         "%s What was done on the hosts shown as unreachable is unknown. %s".formatted(why, advice));
-  }
-
-  private void add(Event.RunEnded end) {
-    stopped.addAll(end.stopped());
-    notAttempted.addAll(end.notAttempted());
-    interrupted |= end.interrupted();
-  }
-
-  /** Adds what a unit did on a host. */
-  private void add(HostName host, Optional<Event.RunEnded> end) {
-    HostSummary counts =
-        end.map(each -> each.hosts().get(host))
-            .orElse(
-                interrupts.get() > 0
-                    ? NOTHING
-                    : end.isPresent()
-                        // The worker could not run the unit, and reported the reason.
-                        ? new HostSummary(0, 0, 0, 0, 1, 0, false, 0)
-                        : new HostSummary(0, 0, 0, 0, 0, 0, true, 0));
-    hosts.merge(host, counts, MergedEvents::sum);
   }
 
   /** Waits until each unit has ended, or its zone has no worker any more. */

@@ -59,7 +59,7 @@ final class KeywordList {
       any_errors_fatal | Whether a failure on one host stops the play on all hosts. | true
       throttle | The maximum number of hosts that run it concurrently. | 1
       timeout | The timeout of each command, in seconds. | 30
-      retry | In a fleet: safe repeats a command whose worker was lost; never (default) stops its host. Not to be confused with retries. | safe
+      retry | In a fleet: safe repeats a command whose worker was lost; never (default) stops its host. | safe
       check_mode | true: only check, also in an apply. | true
       diff | Whether to show changed lines of files. | true
       [block import task]

@@ -126,7 +126,7 @@ public final class HtmlReport extends FileReport {
   }
 
   private static String sentence(RunRecord run, Event.RunEnded ended) {
-    String summary = RunSummary.of(ended.hosts().values(), run.isCheck());
+    String summary = RunSummary.of(ended, run.isCheck());
     return (ended.interrupted() ? "Interrupted: " : "")
         + (summary.isEmpty() ? "No hosts" : summary);
   }

@@ -1,11 +1,14 @@
 package dev.plumb.report;
 
+import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.Status;
-import java.util.Collection;
+import dev.plumb.value.HostName;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** A run in one sentence: how many hosts changed, are in sync or had problems. */
 public final class RunSummary {
@@ -13,13 +16,22 @@ public final class RunSummary {
   private RunSummary() {}
 
   /** Returns the sentence without a period; empty without hosts. */
-  public static String of(Collection<HostSummary> hosts, boolean check) {
+  public static String of(Event.RunEnded run, boolean check) {
     Map<Status, Integer> numbers = new EnumMap<>(Status.class);
-    hosts.forEach(counts -> numbers.merge(worst(counts), 1, Integer::sum));
+    Set<HostName> unfinished = new HashSet<>(run.stopped());
+    unfinished.addAll(run.notAttempted());
+    run.hosts()
+        .forEach(
+            (host, counts) -> {
+              boolean mayDiffer =
+                  worst(counts) == Status.OK && (run.interrupted() || unfinished.contains(host));
+              numbers.merge(mayDiffer ? Status.SKIPPED : worst(counts), 1, Integer::sum);
+            });
     StringBuilder sentence = new StringBuilder();
     add(sentence, numbers, Status.CHANGED, check ? "would change" : "changed", ", ");
     add(sentence, numbers, Status.UNKNOWN, "unknown", ", ");
     add(sentence, numbers, Status.OK, "in sync", ", ");
+    add(sentence, numbers, Status.SKIPPED, "not finished", ", ");
     String separator = "; ";
     for (Status problem : List.copyOf(numbers.keySet())) {
       add(sentence, numbers, problem, problem.toString(), separator);

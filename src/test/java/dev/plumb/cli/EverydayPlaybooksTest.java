@@ -303,4 +303,38 @@ class EverydayPlaybooksTest {
     assertThat(plumb("apply", playbook)).endsWith("status 0\n");
     assertThat(folder.resolve("old")).doesNotExist();
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "hosts: all, serial: 1",
+        "hosts: all, any_errors_fatal: true",
+        "hosts: all, max_fail_percentage: 0",
+        "hosts: a"
+      })
+  void endsTheRunAfterAFailedHandlerAsAfterAFailedTask(String keywords) throws IOException {
+    String playbook =
+        """
+        - {%s, tasks: [{debug: {}, changed_when: true, notify: restart}],
+           handlers: [{name: restart, fail: {}, when: inventory_hostname == "a"}]}
+        - {hosts: b, tasks: [{debug: {msg: "${6 * 7} continued"}}]}
+        """
+            .formatted(keywords);
+
+    assertThat(plumb("check", playbook))
+        .doesNotContain("42 continued", "in sync")
+        .contains("because other hosts failed: b");
+  }
+
+  @Test
+  void continuesAfterAPlayWhoseHostsAreUnreachable() throws IOException {
+    write("host_vars/a.yml", "{ansible_connection: ssh, ansible_host: 127.0.0.1, ansible_port: 1}");
+    String playbook =
+        """
+        - {hosts: a, tasks: [{stat: {path: /}}]}
+        - {hosts: b, tasks: [{debug: {msg: "${6 * 7} continued"}}]}
+        """;
+
+    assertThat(plumb("check", playbook)).contains("42 continued").endsWith("status 4\n");
+  }
 }

@@ -34,7 +34,12 @@ class KeywordPlaybooksTest {
   @TempDir private Path tmp;
 
   static Stream<String> keywords() {
-    return PlaybookKeywords.all().stream().map(Keyword::name).distinct().sorted();
+    // retry has an effect only in a fleet: see LostWorkerTest.
+    return PlaybookKeywords.all().stream()
+        .map(Keyword::name)
+        .filter(name -> !name.equals("retry"))
+        .distinct()
+        .sorted();
   }
 
   @ParameterizedTest

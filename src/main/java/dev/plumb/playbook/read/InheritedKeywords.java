@@ -133,7 +133,18 @@ record InheritedKeywords(
         inner.has("timeout")
             ? Optional.of(inner.number("timeout", 0))
             : inner.has("async") ? Optional.of(inner.number("async", 0)) : outer.timeout(),
-        inner.oneOf("retry", ExecutionOptions.Repetition.class).orElse(outer.retry()));
+        retry(inner).orElse(outer.retry()));
+  }
+
+  private static Optional<ExecutionOptions.Repetition> retry(Fields fields) {
+    if (fields.value("retry").orElse(null) instanceof Value.Num) {
+      fields.reportError(
+          "Invalid keyword value",
+          fields.keyPlace("retry"),
+          "\"retry\" must be safe or never. Did you mean \"retries\"?");
+      return Optional.empty();
+    }
+    return fields.oneOf("retry", ExecutionOptions.Repetition.class);
   }
 
   /** Returns default arguments by module, without prefix; inner arguments override outer ones. */

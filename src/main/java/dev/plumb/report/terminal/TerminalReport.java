@@ -190,7 +190,7 @@ public final class TerminalReport implements EventSink {
           + "."
           + (check ? "" : " Completed changes are kept; the next run continues from here.");
     }
-    String result = RunSummary.of(ended.hosts().values(), check);
+    String result = RunSummary.of(ended, check);
     return (check ? "Checked in " : "Applied in ")
         + time
         + (result.isEmpty() ? "." : ": " + result + ".");

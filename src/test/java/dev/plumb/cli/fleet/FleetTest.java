@@ -201,4 +201,19 @@ class FleetTest {
 
     assertThat(worker.waitFor()).isZero();
   }
+
+  @Test
+  void endsTheRunAfterAPlayThatFailedOnAllHosts() throws IOException {
+    fleet.write(
+        "site.yml",
+        """
+        - {hosts: "h1,h2", gather_facts: false, tasks: [{command: "false"}]}
+        - {hosts: all, gather_facts: false, tasks: [{command: "touch ${base}/later"}]}
+        """);
+    fleet.startWorker();
+
+    assertThat(fleet.apply("--fleet", fleet.url).output())
+        .contains("Not attempted because other hosts failed: h3");
+    assertThat(fleet.base).isEmptyDirectory();
+  }
 }

@@ -1,4 +1,4 @@
-package dev.plumb.fleet;
+package dev.plumb.fleet.result;
 
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
@@ -18,7 +18,7 @@ import java.util.function.IntFunction;
  * lost: each result is reported once, and a change counts for the attempt that made it. Used by one
  * thread.
  */
-final class MergedEvents {
+public final class MergedEvents {
 
   private final EventSink out;
   private final IntFunction<Optional<List<HostName>>> hosts;
@@ -49,7 +49,7 @@ final class MergedEvents {
   /**
    * @param hosts returns the hosts of a unit's play if the unit has only a part of them
    */
-  MergedEvents(EventSink out, IntFunction<Optional<List<HostName>>> hosts) {
+  public MergedEvents(EventSink out, IntFunction<Optional<List<HostName>>> hosts) {
     this.out = out;
     this.hosts = hosts;
   }
@@ -57,7 +57,7 @@ final class MergedEvents {
   /**
    * @param attempt counted from 1
    */
-  void accept(int unit, long attempt, Event event) {
+  public void accept(int unit, long attempt, Event event) {
     if (ended.containsKey(unit)) {
       return;
     }
@@ -123,7 +123,7 @@ final class MergedEvents {
   }
 
   /** Returns how each unit ended that did, by its number. */
-  Map<Integer, Event.RunEnded> ended() {
+  public Map<Integer, Event.RunEnded> ended() {
     return ended;
   }
 

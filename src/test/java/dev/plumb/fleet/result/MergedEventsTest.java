@@ -1,4 +1,4 @@
-package dev.plumb.fleet;
+package dev.plumb.fleet.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
