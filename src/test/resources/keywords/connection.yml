@@ -1,11 +1,10 @@
 - hosts: z
-  connection: local
   tasks:
-    - debug: {msg: "${ansible_connection}"}
+    - stat: {path: /}
+      connection: local
 # It says:
 # Play "z" on z
-# ok           z  debug  [debug playbook.yml:4:7]
-#     local
+# ok           z  stat  [stat playbook.yml:3:7]
 #
 # Applied in N s: 1 host in sync.
 # z : ok=1 changed=0 unknown=0 skipped=0 failed=0

@@ -111,6 +111,7 @@ final class EngineRun {
       }
     } finally {
       context.applied().save(context.executor());
+      context.confirmLogins(shared.hosts().all());
       context.sessions().closeAll();
     }
     Event.RunEnded ended =
@@ -201,11 +202,12 @@ final class EngineRun {
     return hosts.stream().map(HostRun::name).toList();
   }
 
-  /** Returns the upcoming tasks, as long as the plays have the same hosts. */
+  /** Returns the upcoming tasks, as long as the plays have the same hosts and connections. */
   private static List<TaskInstance> upcoming(List<PlayRun> plays) {
     List<TaskInstance> instances = new ArrayList<>();
     for (PlayRun play : plays) {
-      if (!play.hosts().equals(plays.getFirst().hosts())) {
+      if (!play.hosts().equals(plays.getFirst().hosts())
+          || !play.target().sessions().equals(plays.getFirst().target().sessions())) {
         break;
       }
       instances.addAll(play.target().tasks());

@@ -85,9 +85,7 @@ final class PlayRun {
         .publish(
             new Event.PlayStarted(
                 play.name(), play.place(), hosts.stream().map(HostRun::name).toList()));
-    if (play.gatherFacts()) {
-      hosts.forEach(host -> host.vars().factsDue(true));
-    }
+    hosts.forEach(host -> host.begin(play, context.sessions()));
     failures.begin();
     if (play.rollout().free()) {
       runFree();
@@ -221,11 +219,11 @@ final class PlayRun {
     }
     publishTaskStarted(instance, on.getFirst());
     on.forEach(host -> host.enter(instance));
-    Optional<ClusterModule<?, ?>> ofMany = context.preparer().clusterModule(instance);
-    if (ofMany.isPresent()) {
+    Optional<ClusterModule<?, ?>> clusterModule = context.preparer().clusterModule(instance);
+    if (clusterModule.isPresent()) {
       new ClusterTaskRun(
               instance,
-              ofMany.get(),
+              clusterModule.get(),
               on.stream().map(host -> new HostTask(instance, host, context, handlers)).toList(),
               hostsNotProbed(instance),
               shared.hosts(),

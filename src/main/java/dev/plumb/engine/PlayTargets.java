@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.host.HostSession;
 import dev.plumb.engine.host.HostSessions;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -53,6 +54,7 @@ final class PlayTargets {
    * @param batches the hosts as split by {@code serial}
    * @param maxFailPercentage the percentage of a batch's hosts that may fail
    * @param outsideLimit the play's other hosts, which the limit excludes
+   * @param sessions those of the hosts, as far as they are known before the play
    */
   record PlayTarget(
       Play play,
@@ -60,7 +62,8 @@ final class PlayTargets {
       List<HostRun> outsideLimit,
       List<List<HostRun>> batches,
       Optional<BigDecimal> maxFailPercentage,
-      List<TaskInstance> tasks) {}
+      List<TaskInstance> tasks,
+      List<HostSession> sessions) {}
 
   PlayTargets(
       LiveInventory inventory,
@@ -149,7 +152,20 @@ final class PlayTargets {
         rollout
             .maxFailPercentage()
             .map(most -> Batches.percentage(templates.render(most, scope), most.place())),
-        instances);
+        instances,
+        ordered.stream().map(host -> expectedSession(host.name(), play)).toList());
+  }
+
+  /** Connection variables of a later play may use what an earlier one sets. */
+  private HostSession expectedSession(HostName host, Play play) {
+    try {
+      return sessions.open(host, play);
+    } catch (BadInputException e) {
+      if (hasBegun || e.diagnostics().getFirst().summary().equals("Undefined variable")) {
+        return sessions.session(host, play);
+      }
+      throw e;
+    }
   }
 
   /** The variables that are known before hosts are resolved. */

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param diff whether to show changed lines of files; the command line decides when absent
  * @param throttle the maximum number of concurrent hosts
  * @param timeout the timeout of each command in seconds; 0 means the default
+ * @param allowLockout whether its changes stay although plumb can no longer log in
  */
 public record ExecutionOptions(
     Optional<Value> delegateTo,
@@ -26,7 +27,8 @@ public record ExecutionOptions(
     Optional<Boolean> diff,
     Optional<Value> throttle,
     Optional<Value> timeout,
-    Repetition retry) {
+    Repetition retry,
+    boolean allowLockout) {
 
   /** Whether a command may run again after the worker that ran it was lost. */
   public enum Repetition {
@@ -46,5 +48,6 @@ public record ExecutionOptions(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          Repetition.NEVER);
+          Repetition.NEVER,
+          false);
 }

@@ -23,7 +23,7 @@ final class KeywordList {
       tasks | The play's tasks, in order. |
       post_tasks | Tasks to run last, after the handlers of all other tasks. |
       handlers | Tasks that run only when notified, once each, at the end of a section of the play. |
-      connection | The connection type; same as the variable ansible_connection. | local
+      connection | The connection type, unless the variable ansible_connection is set. | local
       serial | The batch size: a number of hosts, a percentage, or a list of these. | [1, '50%']
       max_fail_percentage | The percentage of failed hosts of a batch above which the play stops. | 25
       strategy | linear: finish a task on all hosts before the next; free: each host at its own pace. | free
@@ -40,7 +40,9 @@ final class KeywordList {
       [playbook_import role block import task]
       when | Conditions that must all be true, otherwise it is skipped. | etcd_version?? && port > 1024
       [play role block import task]
-      remote_user | The login user; same as the variable ansible_user. | admin
+      remote_user | The login user; the variable ansible_user overrides that of a play. | admin
+      port | The SSH port; the variable ansible_port overrides that of a play. | 2222
+      allow_lockout | Whether changes of sshd, sudo, PAM or the login user stay although plumb can no longer log in. | true
       become | Whether to run as another user. | true
       become_user | User to become (default: root). | etcd
       become_method | The program to become another user with: sudo, su, doas or run0. | su

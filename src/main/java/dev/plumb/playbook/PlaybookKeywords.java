@@ -64,7 +64,7 @@ public final class PlaybookKeywords {
     words.put("collections", new Remedy.Remove("plumb's modules need no collection."));
     words.put("connection", new Remedy.SetVariable("ansible_connection"));
     words.put("remote_user", new Remedy.SetVariable("ansible_user"));
-    words.put("port", new Remedy.SetVariable("ansible_port"));
+
     words.put("when", new Remedy.Decide("Set it on the tasks, roles or imports."));
     words.put("debugger", new Remedy.Remove("plumb has no interactive debugger."));
     List.of("fact_path", "allow_duplicates", "public", "first_available_file")

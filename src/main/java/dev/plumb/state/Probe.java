@@ -71,7 +71,8 @@ public record Probe<T>(List<Command> questions, Function<List<Exec>, Reading<T>>
                 : unreadable(test, exited));
   }
 
-  private static <T> Reading<T> unreadable(Command question, Exec.Exited exited) {
+  /** Returns the reading of a question that failed. */
+  public static <T> Reading<T> unreadable(Command question, Exec.Exited exited) {
     return Reading.unreadable(
         "%s ended with status %d:\n    %s"
             .formatted(question, exited.status(), exited.err().strip()));

@@ -337,4 +337,46 @@ class EverydayPlaybooksTest {
 
     assertThat(plumb("check", playbook)).contains("42 continued").endsWith("status 4\n");
   }
+
+  @Test
+  void makesNoChangeOfALaterPlayBeforeTheHandlers() throws IOException {
+    String playbook =
+        """
+        - hosts: a
+          tasks: [{copy: {dest: DIR/one, content: a}, notify: restart}]
+          handlers: [{name: restart, command: "false"}]
+        - {hosts: a, tasks: [{copy: {dest: DIR/two, content: a}}]}
+        """
+            .replace("DIR", folder.toString())
+            .replace("restart", "restart " + folder.getFileName());
+
+    assertThat(plumb("apply", playbook)).endsWith("status 3\n");
+    assertThat(folder.resolve("two")).doesNotExist();
+    assertThat(plumb("apply", playbook.replace("false", "true"))).endsWith("status 0\n");
+  }
+
+  @Test
+  void gathersFactsAgainInAPlayAfterAChange() throws IOException {
+    String playbook =
+        """
+        - {hosts: a, tasks: [{set_fact: {before: "${ansible_date_time.epoch}"}}, {command: sleep 1.1}]}
+        - {hosts: a, tasks: [{assert: {that: ansible_date_time.epoch != before}}]}
+        """;
+
+    assertThat(plumb("apply", playbook)).endsWith("status 0\n");
+  }
+
+  @Test
+  void keepsALocalConnectionWithinItsPlay() throws IOException {
+    write("hosts.yml", "all: {hosts: {a: {ansible_host: 127.0.0.1, ansible_port: 1}}}");
+    String playbook =
+        """
+        - {hosts: a, connection: local, tasks: [{stat: {path: /}}]}
+        - {hosts: a, tasks: [{copy: {dest: %s/remote, content: a}}]}
+        """
+            .formatted(folder);
+
+    assertThat(plumb("apply", playbook)).contains("ok=1").endsWith("status 4\n");
+    assertThat(folder.resolve("remote")).doesNotExist();
+  }
 }

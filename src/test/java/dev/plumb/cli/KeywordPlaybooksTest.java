@@ -34,10 +34,10 @@ class KeywordPlaybooksTest {
   @TempDir private Path tmp;
 
   static Stream<String> keywords() {
-    // retry has an effect only in a fleet: see LostWorkerTest.
+    // These have no effect on a local host: see LostWorkerTest and LoginGuardLabTest.
     return PlaybookKeywords.all().stream()
         .map(Keyword::name)
-        .filter(name -> !name.equals("retry"))
+        .filter(name -> !List.of("retry", "allow_lockout").contains(name))
         .distinct()
         .sorted();
   }

@@ -207,7 +207,7 @@ class KeywordsTest {
   void logsInOnceAndRunsTasksOfOtherUsersWithSudo() {
     RunAs deploy = RunAs.user(UserName.of("deploy"));
     run.file("roles/r/tasks/main.yml", "- thing: {name: e, value: '1'}\n");
-    node.expect(get("a"), is("1"));
+    node.expect(RunAs.user(UserName.of("admin")), get("a"), is("1"));
     List.of("b", "c", "d", "e").forEach(name -> node.expect(deploy, get(name), is("1")));
 
     run.apply(

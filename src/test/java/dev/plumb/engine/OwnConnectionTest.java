@@ -38,4 +38,24 @@ class OwnConnectionTest {
     assertThat(run.messages()).last().isEqualTo("node other new true false");
     assertThat(run.statuses()).contains("node d unreachable");
   }
+
+  @Test
+  void connectsEachPlayByItsOwnVariables() {
+    EngineFixture run = new EngineFixture(folder);
+    run.host("node").expect(new Step.Run(Command.of("b")), Exec.Exited.of(0, "node", ""));
+    run.host("address").expect(new Step.Run(Command.of("a")), Exec.Exited.of(0, "other", ""));
+    run.host("new").expect(new Step.Run(Command.of("c")), Exec.Exited.of(0, "new", ""));
+
+    run.apply(
+        """
+        - {hosts: node, vars: {ansible_host: address}, tasks: [{command: a, register: a}]}
+        - hosts: node
+          tasks: [{command: b, register: b}, {set_fact: {found: new}}]
+        - hosts: node
+          vars: {ansible_host: "${found}"}
+          tasks: [{command: c, register: c}, {debug: {msg: "${a.stdout} ${b.stdout} ${c.stdout}"}}]
+        """);
+
+    assertThat(run.messages()).last().isEqualTo("other node new");
+  }
 }

@@ -1,7 +1,7 @@
 package dev.plumb.lab;
 
+import static dev.plumb.lab.LabHosts.output;
 import static dev.plumb.lab.LabHosts.plumb;
-import static dev.plumb.lab.LabHosts.told;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.lab.LabHosts.Ran;
@@ -32,7 +32,7 @@ class DeclaredModulesLabTest {
 
   @AfterAll
   static void removesThem() {
-    told(
+    output(
         "node0", "DEBIAN_FRONTEND=noninteractive apt-get -qq -y purge nginx-light postgresql* >&2");
   }
 
@@ -43,12 +43,12 @@ class DeclaredModulesLabTest {
   }
 
   private static String psql(String sql) {
-    return told("node0", "cd / && su postgres -c \"psql -qtAc \\\"" + sql + "\\\"\"");
+    return output("node0", "cd / && su postgres -c \"psql -qtAc \\\"" + sql + "\\\"\"");
   }
 
   /** What the modules can change. */
   private static String state() {
-    return told("node0", "find /etc/nginx -printf '%p %y %m %T@ %l\\n' | sort")
+    return output("node0", "find /etc/nginx -printf '%p %y %m %T@ %l\\n' | sort")
         + psql("SELECT rolname, rolconnlimit FROM pg_roles ORDER BY 1");
   }
 
@@ -61,10 +61,10 @@ class DeclaredModulesLabTest {
 
     example("apply", "--skip-tags=npm").endedWith(0);
     assertThat(example("check", "--skip-tags=npm").endedWith(0).count("changed")).isZero();
-    assertThat(told("node0", "curl -s -o /dev/null -w '%{http_code}' http://localhost:8080/"))
+    assertThat(output("node0", "curl -s -o /dev/null -w '%{http_code}' http://localhost:8080/"))
         .isEqualTo("404");
 
-    told("node0", "rm /etc/nginx/sites-enabled/intranet");
+    output("node0", "rm /etc/nginx/sites-enabled/intranet");
     psql("ALTER ROLE app CONNECTION LIMIT 5");
     assertThat(example("check", "--skip-tags=npm").endedWith(2).out())
         .contains("site: disabled -> enabled", "connections: 5 -> 20");
@@ -82,7 +82,7 @@ class DeclaredModulesLabTest {
         .contains("version: absent -> 7.6.0");
     example("apply", "-t", "npm").endedWith(0);
     example("check", "-t", "npm").endedWith(0);
-    told("node0", "npm uninstall --global semver");
+    output("node0", "npm uninstall --global semver");
     example("check", "-t", "npm").endedWith(2);
   }
 

@@ -2,8 +2,8 @@ package dev.plumb.lab;
 
 import static dev.plumb.lab.LabHosts.address;
 import static dev.plumb.lab.LabHosts.on;
+import static dev.plumb.lab.LabHosts.output;
 import static dev.plumb.lab.LabHosts.plumb;
-import static dev.plumb.lab.LabHosts.told;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.json.JsonReader;
@@ -48,13 +48,13 @@ class DockerLabTest {
 
     assertThat(pids()).isEqualTo(pids);
     // The running dockerd uses the new level.
-    assertThat(told("node1", "docker version >/dev/null; journalctl -u docker -n 20 -o cat"))
+    assertThat(output("node1", "docker version >/dev/null; journalctl -u docker -n 20 -o cat"))
         .contains("level=debug");
     assertForeseen("{\"docker_settings\": {\"debug\": false}}", 3);
     assertThat(pids()).isEqualTo(pids);
     // dockerd changes the level a moment after it has logged the reload.
     assertThat(
-            told(
+            output(
                 "node1",
                 """
                 for i in $(seq 20); do
@@ -100,12 +100,12 @@ class DockerLabTest {
         .contains("dockerd answers and is connected to its store " + store)
         .contains("it failed on node0");
     assertThat(pids().subList(1, 3)).isEqualTo(pids.subList(1, 3));
-    assertThat(told("node1", "cat /etc/docker/daemon.json")).doesNotContain(":9\"");
+    assertThat(output("node1", "cat /etc/docker/daemon.json")).doesNotContain(":9\"");
   }
 
   @Test
   void reportsAFlagThatIsAlsoInTheFileBeforeItChangesAnyHost() {
-    told(
+    output(
         "node1",
         "printf '[Service]\\n"
             + "ExecStart=\\n"
@@ -131,7 +131,7 @@ class DockerLabTest {
     List<String> ids = each("docker network ls --no-trunc -q --filter name=labnet");
     assertThat(ids).hasSize(3).doesNotContain("").containsOnly(ids.getFirst());
 
-    told("node2", "docker network rm labnet");
+    output("node2", "docker network rm labnet");
 
     assertThat(changes(network("check", "state: present").endedWith(2)))
         .containsExactly("node0 network: absent -> present");
@@ -143,8 +143,8 @@ class DockerLabTest {
   @Test
   void doesNotTakeANetworkFromItsContainersOnAnyHost() {
     network("apply", "state: present").endedWith(0);
-    told("node1", "tar -c -C / bin/true | docker import - holds");
-    told("node1", "docker create --network labnet --name holder holds /bin/true");
+    output("node1", "tar -c -C / bin/true | docker import - holds");
+    output("node1", "docker create --network labnet --name holder holds /bin/true");
 
     assertThat(network("apply", "labels: {a: b}").endedWith(6).out())
         .contains("node0: labels is {}, not {a=b}");
@@ -152,7 +152,7 @@ class DockerLabTest {
         .contains("on node1: holder");
     assertThat(network("apply", "state: absent").endedWith(6).out()).contains("on node1: holder");
 
-    told("node1", "docker rm holder");
+    output("node1", "docker rm holder");
     assertThat(changes(network("apply", "labels: {a: b}, allow_recreate: true").endedWith(0)))
         .containsExactly("node0 labels: {} -> {a=b}", "node0 network: removed -> recreated");
     assertThat(each("docker network inspect --format '{{.Labels.a}}' labnet")).containsOnly("b");
@@ -231,7 +231,7 @@ class DockerLabTest {
   }
 
   private static List<String> each(String line) {
-    return HOSTS.stream().map(host -> told(host, line)).toList();
+    return HOSTS.stream().map(host -> output(host, line)).toList();
   }
 
   private static List<String> pids() {
@@ -252,8 +252,8 @@ class DockerLabTest {
         "busctl get-property org.freedesktop.systemd1"
             + " /org/freedesktop/systemd1/unit/docker_2eservice org.freedesktop.systemd1.Unit ";
     return new long[] {
-      Long.parseLong(told(host, property + "ActiveExitTimestamp").substring(2)),
-      Long.parseLong(told(host, property + "ActiveEnterTimestamp").substring(2))
+      Long.parseLong(output(host, property + "ActiveExitTimestamp").substring(2)),
+      Long.parseLong(output(host, property + "ActiveEnterTimestamp").substring(2))
     };
   }
 }

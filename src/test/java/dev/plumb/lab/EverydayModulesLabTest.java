@@ -1,6 +1,6 @@
 package dev.plumb.lab;
 
-import static dev.plumb.lab.LabHosts.told;
+import static dev.plumb.lab.LabHosts.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.lab.LabHosts.Ran;
@@ -24,7 +24,7 @@ class EverydayModulesLabTest {
 
   @AfterAll
   static void removesThePrograms() {
-    told(
+    output(
         "node0",
         "DEBIAN_FRONTEND=noninteractive apt-get -qq -y purge 'mariadb*' 'postgresql*' apache2 >&2;"
             + " rm -rf /srv/everyday");
@@ -46,7 +46,7 @@ class EverydayModulesLabTest {
     plumb("check").endedWith(0);
 
     assertThat(folder.resolve("fetched/node0/etc/hostname")).hasContent("node0");
-    assertThat(told("node0", "mysql -uapp -psecret -e 'SELECT 1' app && locale -a"))
+    assertThat(output("node0", "mysql -uapp -psecret -e 'SELECT 1' app && locale -a"))
         .contains("1", "de_DE.utf8");
   }
 }

@@ -5,9 +5,9 @@ import static dev.plumb.lab.LabHosts.apply;
 import static dev.plumb.lab.LabHosts.check;
 import static dev.plumb.lab.LabHosts.gateway;
 import static dev.plumb.lab.LabHosts.on;
+import static dev.plumb.lab.LabHosts.output;
 import static dev.plumb.lab.LabHosts.plumb;
 import static dev.plumb.lab.LabHosts.roundTrips;
-import static dev.plumb.lab.LabHosts.told;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.lab.LabHosts.Ran;
@@ -55,16 +55,16 @@ class FirewallLabTest {
   }
 
   private static String rules() {
-    return told("node0", "iptables -S 2>/dev/null");
+    return output("node0", "iptables -S 2>/dev/null");
   }
 
   @Test
   void stopsThePacketsOfWhomeverAVariableNames() {
-    told(
+    output(
         "node0",
         "for p in 80 81; do systemctl is-active -q web$p || systemd-run -q --unit=web$p"
             + " python3 -m http.server $p; done");
-    String mac = told("node2", "cat /sys/class/net/host0/address");
+    String mac = output("node2", "cat /sys/class/net/host0/address");
 
     firewall("{\"firewall_refuse\": [\"" + address("node1") + "\"]}");
     assertThat(pings("node1")).isFalse();
@@ -102,15 +102,16 @@ class FirewallLabTest {
     firewall("{}");
     assertThat(pings("node1")).isTrue();
     assertThat(connects("node1", 81)).isTrue();
-    told("node0", "systemctl stop web80 web81");
+    output("node0", "systemctl stop web80 web81");
   }
 
   @Test
   void repairsWhatHandsHaveDoneAndLeavesDockersRulesAlone() {
     plumb("run", "node0", "-m", "apt", "-a", "name=docker.io install_recommends=false")
         .endedWith(0);
-    told("node0", "systemctl start docker");
-    String dockers = told("node0", "iptables-save 2>/dev/null | grep -v '^[:#]' | grep -v plumb-");
+    output("node0", "systemctl start docker");
+    String dockers =
+        output("node0", "iptables-save 2>/dev/null | grep -v '^[:#]' | grep -v plumb-");
     assertThat(dockers).contains("DOCKER");
     apply(folder, "node0", WEB).endedWith(0);
     String kept = rules();
@@ -124,17 +125,17 @@ class FirewallLabTest {
           "iptables -D INPUT -j plumb-INPUT",
           "iptables -P INPUT DROP; iptables -I plumb-INPUT -j ACCEPT",
         }) {
-      told("node0", hand);
+      output("node0", hand);
       Ran repaired = apply(folder, "node0", WEB).endedWith(0);
       assertThat(repaired.count("changed")).as(hand).isEqualTo(1);
       assertThat(repaired.out()).doesNotContain("persisted");
-      told("node0", "iptables -D INPUT -s 192.0.2.9 -j ACCEPT 2>/dev/null || true");
+      output("node0", "iptables -D INPUT -s 192.0.2.9 -j ACCEPT 2>/dev/null || true");
       assertThat(rules()).as(hand).isEqualTo(kept);
     }
-    assertThat(told("node0", "iptables-save 2>/dev/null | grep -v '^[:#]' | grep -v plumb-"))
+    assertThat(output("node0", "iptables-save 2>/dev/null | grep -v '^[:#]' | grep -v plumb-"))
         .isEqualTo(dockers);
 
-    told("node0", "echo >>/etc/plumb/iptables/iptables_filter_INPUT.rules");
+    output("node0", "echo >>/etc/plumb/iptables/iptables_filter_INPUT.rules");
     assertThat(check(folder, "node0", WEB).endedWith(2).out())
         .contains("persisted rules: different")
         .doesNotContain("rule:");
@@ -222,8 +223,8 @@ class FirewallLabTest {
   void distinguishesTheTwoPacketFiltersAndKnowsIpv6() {
     String one = "- iptables: {chain: FORWARD, source: 192.0.2.7, jump: DROP%s}\n";
     apply(folder, "node0", one.formatted(", backend: legacy")).endedWith(0);
-    assertThat(told("node0", "iptables-legacy -S FORWARD")).contains("192.0.2.7");
-    assertThat(told("node0", "iptables-nft -S FORWARD")).doesNotContain("192.0.2.7");
+    assertThat(output("node0", "iptables-legacy -S FORWARD")).contains("192.0.2.7");
+    assertThat(output("node0", "iptables-nft -S FORWARD")).doesNotContain("192.0.2.7");
 
     assertThat(apply(folder, "node0", one.formatted("")).endedWith(3).out())
         .contains("Two packet filters hold rules");
@@ -233,7 +234,7 @@ class FirewallLabTest {
         "- iptables: {chain: INPUT, ip_version: ipv6, source: '2001:DB8::7', jump: REJECT%s}\n";
     apply(folder, "node0", six.formatted("")).endedWith(0);
     assertThat(apply(folder, "node0", six.formatted("")).endedWith(0).count("changed")).isZero();
-    assertThat(told("node0", "ip6tables -S INPUT")).contains("2001:db8::7");
+    assertThat(output("node0", "ip6tables -S INPUT")).contains("2001:db8::7");
     apply(folder, "node0", six.formatted(", state: absent")).endedWith(0);
   }
 }

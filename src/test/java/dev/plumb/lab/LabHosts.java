@@ -181,13 +181,13 @@ public final class LabHosts {
   }
 
   /** Runs a line of shell that must succeed, and returns its output. */
-  static String told(String host, String line) {
+  static String output(String host, String line) {
     return on(host, line).endedWith(0).out().strip();
   }
 
   /** Reboots a host and waits until it is up again. */
   static void reboot(String host) {
-    String before = told(host, "cat /proc/1/stat | cut -d' ' -f22");
+    String before = output(host, "cat /proc/1/stat | cut -d' ' -f22");
     on(host, "systemctl reboot");
     for (int i = 0; i < 600; i++) {
       pause(500);

@@ -3,8 +3,8 @@ package dev.plumb.lab;
 import static dev.plumb.lab.LabHosts.apply;
 import static dev.plumb.lab.LabHosts.check;
 import static dev.plumb.lab.LabHosts.on;
+import static dev.plumb.lab.LabHosts.output;
 import static dev.plumb.lab.LabHosts.plumb;
-import static dev.plumb.lab.LabHosts.told;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
@@ -74,7 +74,7 @@ class LinksLabTest {
     assertThat(pings("red", "10.20.0.1")).isTrue();
     assertThat(links("check", "").endedWith(0).count("changed")).isZero();
 
-    told("node1", "ip link set br0 down");
+    output("node1", "ip link set br0 down");
     links("check", "").endedWith(2);
     for (String hand :
         new String[] {
@@ -85,14 +85,14 @@ class LinksLabTest {
           "ip link del v-blue",
           "ip netns exec red ip link set eth0 down",
         }) {
-      told("node1", hand);
+      output("node1", hand);
       Ran repaired = links("apply", "").endedWith(0);
       assertThat(repaired.count("changed")).as(hand).isPositive();
       assertThat(repaired.out()).doesNotContain("persisted");
       assertThat(pings("blue", "10.20.0.3")).as(hand).isTrue();
       assertThat(pings("red", "10.20.0.1")).as(hand).isTrue();
     }
-    told("node1", "rm /etc/systemd/network/30-plumb-br0.netdev");
+    output("node1", "rm /etc/systemd/network/30-plumb-br0.netdev");
     assertThat(links("apply", "").endedWith(0).out())
         .contains("persisted /etc/systemd/network/30-plumb-br0.netdev: absent -> as specified")
         .doesNotContain("link:");
@@ -119,7 +119,7 @@ class LinksLabTest {
     links("apply", vlan).endedWith(0);
 
     String seen =
-        told(
+        output(
             "node1",
             "timeout 5 tcpdump -c 2 -n -e -i v-blue vlan 10 and icmp 2>/dev/null & sleep 1;"
                 + " ping -c 2 -W 1 10.30.0.2 >/dev/null; wait; true");
@@ -129,7 +129,7 @@ class LinksLabTest {
 
   @Test
   void areNotTakenFromUnderPlumb() {
-    String before = told("node1", "ip -o addr show host0; ip route");
+    String before = output("node1", "ip -o addr show host0; ip route");
 
     for (String task :
         new String[] {
@@ -149,7 +149,7 @@ class LinksLabTest {
             .endedWith(3);
 
     assertThat(risked.out()).contains("The host has taken the change back");
-    assertThat(told("node1", "ip -o addr show host0; ip route")).isEqualTo(before);
+    assertThat(output("node1", "ip -o addr show host0; ip route")).isEqualTo(before);
   }
 
   @Test

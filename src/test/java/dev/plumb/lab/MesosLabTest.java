@@ -2,9 +2,9 @@ package dev.plumb.lab;
 
 import static dev.plumb.lab.LabHosts.address;
 import static dev.plumb.lab.LabHosts.on;
+import static dev.plumb.lab.LabHosts.output;
 import static dev.plumb.lab.LabHosts.pause;
 import static dev.plumb.lab.LabHosts.plumb;
-import static dev.plumb.lab.LabHosts.told;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.lab.LabHosts.Ran;
@@ -49,14 +49,14 @@ class MesosLabTest {
   static void bringsItUp() {
     plumb("apply", "playbooks/etcd.yml", "playbooks/docker.yml").endedWith(0);
     plumb("run", "node0", "-m", "apt", "-a", "name=busybox-static").endedWith(0);
-    told("node0", IMAGE);
+    output("node0", IMAGE);
     mesos("apply", "").endedWith(0);
   }
 
   @AfterAll
   static void leavesNoServiceBehind() {
     mesos("apply", "\"mesos_services\": []").endedWith(0);
-    told("node0", "docker network rm testnet; docker rmi test/web");
+    output("node0", "docker network rm testnet; docker rmi test/web");
   }
 
   /** With more variables, as a mapping without its braces. */
@@ -67,7 +67,7 @@ class MesosLabTest {
 
   private static String leader() {
     String redirect =
-        told(
+        output(
             "node0",
             "curl -s -o /dev/null -w '%{redirect_url}' http://"
                 + address("node0")
@@ -103,7 +103,7 @@ class MesosLabTest {
   @Order(1)
   void electsOneLeaderRegistersThreeAgentsAndServesThePage() {
     String metrics =
-        told(
+        output(
             "node0",
             "for a in %s %s %s; do curl -s http://$a:5050/metrics/snapshot; echo; done"
                 .formatted(address("node0"), address("node1"), address("node2")));
@@ -117,7 +117,7 @@ class MesosLabTest {
   @Order(2)
   void findsAndRepairsTheLeadersEnd() {
     String leader = leader();
-    told(leader, "systemctl stop mesos-master");
+    output(leader, "systemctl stop mesos-master");
     isFoundAndRepaired(leader, "running");
     assertThat(leader()).isNotEqualTo(leader);
   }
@@ -125,9 +125,9 @@ class MesosLabTest {
   @Test
   @Order(2)
   void findsAndRepairsAnAgentAServerOfZookeeperAndTheScheduler() {
-    told("node1", "systemctl stop mesos-agent");
-    told("node2", "systemctl stop zookeeper");
-    told("node0", "systemctl kill -s KILL mesos-scheduler; systemctl stop mesos-scheduler");
+    output("node1", "systemctl stop mesos-agent");
+    output("node2", "systemctl stop zookeeper");
+    output("node0", "systemctl kill -s KILL mesos-scheduler; systemctl stop mesos-scheduler");
     String check = mesos("check", "").endedWith(2).out();
     assertThat(check)
         .containsPattern("would change .*\\bnode1\\b.* run the agents\n    running: no -> yes")
@@ -141,16 +141,16 @@ class MesosLabTest {
   @Test
   @Order(2)
   void findsAndRepairsAContainerThatWasKilled() {
-    String before = told("node0", "docker ps -q --filter ancestor=test/web");
-    told("node0", "docker kill " + before);
+    String before = output("node0", "docker ps -q --filter ancestor=test/web");
+    output("node0", "docker kill " + before);
     isFoundAndRepaired("node0", "command");
-    assertThat(told("node0", "docker ps -q --filter ancestor=test/web")).isNotEqualTo(before);
+    assertThat(output("node0", "docker ps -q --filter ancestor=test/web")).isNotEqualTo(before);
   }
 
   @Test
   @Order(2)
   void findsAndRepairsARouteThatWasDeleted() {
-    told(
+    output(
         "node0",
         "curl -sf -X DELETE -H \"Authorization: token $(sed s/.*=// /etc/http-proxy/token.env)\""
             + " http://127.0.0.1:8001/api/routes/");
@@ -161,16 +161,16 @@ class MesosLabTest {
   @Order(2)
   void refusesAnotherAgentUnlessItIsMeant() {
     String attributes = "\"mesos_agent_attributes\": {\"rack\": \"2\"}";
-    String before = told("node2", "readlink /var/lib/mesos/agent/meta/slaves/latest");
+    String before = output("node2", "readlink /var/lib/mesos/agent/meta/slaves/latest");
     assertThat(mesos("check", attributes).endedWith(6).out())
         .contains("Agent would need a new id", "attributes is not set, but rack:2 is declared");
 
     String leave = attributes + ", \"mesos_allow_agent_id_change\": true";
     mesos("apply", leave).endedWith(0);
 
-    assertThat(told("node2", "readlink /var/lib/mesos/agent/meta/slaves/latest"))
+    assertThat(output("node2", "readlink /var/lib/mesos/agent/meta/slaves/latest"))
         .isNotEqualTo(before);
-    assertThat(told("node2", "curl -s http://" + address("node2") + ":5051/state"))
+    assertThat(output("node2", "curl -s http://" + address("node2") + ":5051/state"))
         .contains("\"attributes\":{\"rack\":2.0}");
     pageIsShown();
     mesos("apply", "\"mesos_allow_agent_id_change\": true").endedWith(0);
@@ -180,7 +180,7 @@ class MesosLabTest {
   @Test
   @Order(2)
   void namesAnAddressThatGivesNothingBeforeAnythingIsStopped() {
-    String ran = told("node0", "systemctl show -P MainPID mesos-master");
+    String ran = output("node0", "systemctl show -P MainPID mesos-master");
     assertThat(
             mesos(
                     "apply",
@@ -191,6 +191,6 @@ class MesosLabTest {
                 .endedWith(3)
                 .out())
         .contains("http://127.0.0.1:9/mesos-master");
-    assertThat(told("node0", "systemctl show -P MainPID mesos-master")).isEqualTo(ran);
+    assertThat(output("node0", "systemctl show -P MainPID mesos-master")).isEqualTo(ran);
   }
 }

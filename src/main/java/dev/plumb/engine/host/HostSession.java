@@ -31,10 +31,10 @@ import java.util.function.Supplier;
 public final class HostSession {
 
   private final HostName host;
-  private final PendingChanges pendingChanges = new PendingChanges();
+  private final PendingChanges pendingChanges;
   private final RemoteHost remote;
   private final boolean local;
-  private final Interruption interruption;
+
   private final StepRunner runner;
   private final HostLock lock;
   private final AtomicInteger globalStepCount;
@@ -60,15 +60,15 @@ public final class HostSession {
       HostName host,
       RemoteHost remote,
       boolean local,
+      PendingChanges pendingChanges,
       StepRunner runner,
-      Interruption interruption,
       AtomicInteger globalStepCount,
       HostLock.Settings lock,
       SlowHosts slowHosts) {
     this.host = host;
     this.remote = remote;
     this.local = local;
-    this.interruption = interruption;
+    this.pendingChanges = pendingChanges;
     this.runner = runner;
     this.lock = new HostLock(host, remote, runner, lock);
     this.globalStepCount = globalStepCount;
@@ -327,11 +327,11 @@ public final class HostSession {
   /** Probes are safe to repeat: retries once over a new connection. */
   private List<Reply> sendWithRetry(List<Request> questions) {
     List<Reply> replies = slowHosts.await(host, () -> runner.send(remote, questions));
-    if (!isLost(replies) || interruption.isRequested()) {
+    if (!isLost(replies) || runner.isInterrupted()) {
       return replies;
     }
     replies = slowHosts.await(host, () -> runner.send(remote, questions));
-    if (isLost(replies) && !interruption.isRequested()) {
+    if (isLost(replies) && !runner.isInterrupted()) {
       throw new UnreachableException(
           Diagnostic.error(
               "Connection lost",

@@ -1,6 +1,7 @@
 package dev.plumb.engine.host;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.engine.pending.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.vars.ConnectionVars;
@@ -11,6 +12,7 @@ import dev.plumb.remote.RemoteHost;
 import dev.plumb.remote.Target;
 import dev.plumb.value.HostName;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -28,11 +30,12 @@ public final class HostSessions {
   private final ConnectionVars connectionVars;
   private final Connector connector;
   private final StepRunner runner;
-  private final Interruption interruption;
+
   private final HostLock.Settings lock;
   private final SlowHosts slowHosts;
   private final AtomicInteger globalStepCount = new AtomicInteger();
-  private final Map<HostName, HostSession> byHost = new ConcurrentHashMap<>();
+  private final Map<HostName, HostSession> forFacts = new ConcurrentHashMap<>();
+  private final Map<List<Object>, PendingChanges> pendingByMachine = new ConcurrentHashMap<>();
   private final Map<Target, HostSession> byTarget = new ConcurrentHashMap<>();
   private final Queue<HostSession> opened = new ConcurrentLinkedQueue<>();
 
@@ -47,71 +50,81 @@ public final class HostSessions {
     this.connectionVars = connectionVars;
     this.connector = connector;
     this.runner = new StepRunner(connector, executor, interruption);
-    this.interruption = interruption;
+
     this.lock = lock;
     this.slowHosts = new SlowHosts(lock.waiting(), PATIENCE);
   }
 
   /**
-   * Returns the session with a host; the first play that uses it decides how to log in. A host with
-   * invalid connection variables is unreachable.
+   * Returns the session that the variables of a host lead to in a play. A host with invalid
+   * connection variables is unreachable.
    */
   public HostSession session(HostName host, Play play) {
-    return byHost.computeIfAbsent(
-        host,
-        _ -> {
-          try {
-            return create(host, play);
-          } catch (BadInputException e) {
-            return create(host, new InvalidHost(e.diagnostics().getFirst()), false);
-          }
-        });
-  }
-
-  /**
-   * Opens the session with a host of the run, whose variables are known by now.
-   *
-   * @throws BadInputException when a connection variable is invalid
-   */
-  public HostSession open(HostName host, Play play) {
-    HostSession session = create(host, play);
-    byHost.put(host, session);
-    return session;
+    try {
+      return open(host, play);
+    } catch (BadInputException e) {
+      return invalid(host, e);
+    }
   }
 
   /** Returns the session for a task that has its own connection variables. */
   public HostSession session(ModuleCall<?, ?> call, HostName host) {
     TaskInstance instance = call.instance();
     try {
-      Target target =
+      return to(
           connectionVars.target(
-              vars.host(host), instance.play(), Optional.of(instance.task()), call.loopVars());
-      return byTarget.computeIfAbsent(
-          target, other -> create(host, connector.to(other), other.kind() == Target.Kind.LOCAL));
+              vars.host(host), instance.play(), Optional.of(instance.task()), call.loopVars()));
     } catch (BadInputException e) {
-      return create(host, new InvalidHost(e.diagnostics().getFirst()), false);
+      return invalid(host, e);
     }
   }
 
-  /** Returns the session with a host whose connection variables have changed. */
-  public HostSession reopen(HostName host, Play play) {
-    byHost.remove(host);
-    return session(host, play);
-  }
-
-  private HostSession create(HostName host, Play play) {
+  /**
+   * Returns the session that the variables of a host lead to in a play.
+   *
+   * @throws BadInputException when a connection variable is invalid
+   */
+  public HostSession open(HostName host, Play play) {
     Target target = connectionVars.target(vars.host(host), play, Optional.empty(), Map.of());
     if (target.kind() == Target.Kind.SSH) {
       vars.host(host).loginUser(target.login().user().orElse(""));
     }
-    return byTarget.computeIfAbsent(
-        target, other -> create(host, connector.to(other), other.kind() == Target.Kind.LOCAL));
+    return to(target);
   }
 
-  private HostSession create(HostName host, RemoteHost remote, boolean local) {
+  /**
+   * Sets the session of the last play that gathers facts; returns whether it was another before.
+   */
+  public boolean useForFacts(HostName host, HostSession session) {
+    HostSession before = forFacts.put(host, session);
+    return before != null && !before.equals(session);
+  }
+
+  /** Returns where facts are gathered: a play that only uses them may have another connection. */
+  public HostSession forFacts(HostName host, Play play) {
+    return Optional.ofNullable(forFacts.get(host)).orElseGet(() -> session(host, play));
+  }
+
+  private HostSession to(Target target) {
+    PendingChanges pending =
+        pendingByMachine.computeIfAbsent(
+            List.of(target.host(), target.kind(), target.address()), _ -> new PendingChanges());
+    return byTarget.computeIfAbsent(
+        target,
+        _ ->
+            create(
+                target.host(), connector.to(target), target.kind() == Target.Kind.LOCAL, pending));
+  }
+
+  private HostSession invalid(HostName host, BadInputException reason) {
+    return create(
+        host, new InvalidHost(reason.diagnostics().getFirst()), false, new PendingChanges());
+  }
+
+  private HostSession create(
+      HostName host, RemoteHost remote, boolean local, PendingChanges pending) {
     HostSession session =
-        new HostSession(
-            host, remote, local, runner, interruption, globalStepCount, lock, slowHosts);
+        new HostSession(host, remote, local, pending, runner, globalStepCount, lock, slowHosts);
     opened.add(session);
     return session;
   }

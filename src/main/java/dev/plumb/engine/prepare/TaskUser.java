@@ -36,7 +36,7 @@ record TaskUser(
             .orElse(UserName.ROOT));
   }
 
-  /** A run logs in to a host once: tasks of other login users run with sudo. */
+  /** A play logs in to a host once: tasks of other login users run with sudo. */
   private RunAs loginUser() {
     if (host.loginUser().isEmpty()
         || task.inherited().options().delegateTo().isPresent()

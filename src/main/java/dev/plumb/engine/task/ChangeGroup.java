@@ -5,6 +5,7 @@ import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.engine.host.EarlyChange;
 import dev.plumb.engine.host.HostSession;
+import dev.plumb.engine.login.LoginFiles;
 import dev.plumb.engine.pending.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
@@ -72,10 +73,13 @@ final class ChangeGroup {
     return group.found;
   }
 
+  @SuppressWarnings("ReferenceEquality") // A playbook may import the same play twice.
   private boolean accepts(TaskInstance instance) {
     Task other = instance.task();
     ExecutionOptions options = other.inherited().options();
     return other.has(ModuleTrait.CHANGES_ONLY_NAMED_FILES)
+        // Handlers run between plays.
+        && instance.play() == task.instance().play()
         && !ConnectionVars.leadElsewhere(other)
         && options.delegateTo().isEmpty()
         && options.throttle().isEmpty()
@@ -160,7 +164,7 @@ final class ChangeGroup {
       if (step instanceof Step.Write write) {
         bytes += write.content().size();
       }
-      if (step.splitsRequest()) {
+      if (step.splitsRequest() || LoginFiles.mayChange(step)) {
         return false;
       }
     }

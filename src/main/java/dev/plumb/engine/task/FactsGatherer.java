@@ -90,7 +90,7 @@ public final class FactsGatherer implements RunVars.FactsSource {
   private <S extends Record, T> Map<String, Value> facts(
       TaskModule<S, T> gatherer, HostVars host, Play play) {
     S spec = gatherer.argReader().read(Value.map(Map.of()), Place.NONE, UnrenderedArgs.INSTANCE);
-    return switch (sessions.session(host.host(), play).query(RunAs.LOGIN, gatherer.probe(spec))) {
+    return switch (sessions.forFacts(host.host(), play).query(RunAs.LOGIN, gatherer.probe(spec))) {
       case Reading.Observed<T>(T state) -> gatherer.facts(spec, state);
       case Reading.Unreadable<T>(String why) ->
           throw new BadInputException(

@@ -6,6 +6,8 @@ import dev.plumb.engine.event.Status;
 import dev.plumb.engine.host.CallCollector;
 import dev.plumb.engine.host.HostHandlers;
 import dev.plumb.engine.host.HostSession;
+import dev.plumb.engine.host.HostSessions;
+import dev.plumb.engine.login.LoginGuard;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.Preparer;
@@ -13,6 +15,7 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.playbook.Block;
+import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
@@ -33,6 +36,7 @@ public final class HostRun {
 
   private final HostVars vars;
   private HostSession session;
+  private final LoginGuard login = new LoginGuard();
   private final Preparer preparer;
   private final Map<TaskInstance, PreparedTask> cache = new HashMap<>();
   private int generation;
@@ -48,9 +52,10 @@ public final class HostRun {
 
   private final HostHandlers handlers = new HostHandlers();
 
-  public HostRun(HostVars vars, HostSession line, Preparer preparer) {
+  public HostRun(HostVars vars, HostSession session, Preparer preparer) {
     this.vars = vars;
-    this.session = line;
+    this.session = session;
+
     this.preparer = preparer;
   }
 
@@ -64,7 +69,26 @@ public final class HostRun {
 
   /** Continues with another session, after a task has set connection variables. */
   void continueWith(HostSession other) {
+    if (!other.equals(session)) {
+      vars.homes().clear();
+      cache.clear();
+    }
     session = other;
+  }
+
+  /** Begins a play, which has its own connection variables and, as in Ansible, new facts. */
+  public void begin(Play play, HostSessions sessions) {
+    continueWith(sessions.session(name(), play));
+    if (play.gatherFacts()) {
+      vars.factsDue(true);
+      if (vars.expireFacts(sessions.useForFacts(name(), session))) {
+        cache.clear();
+      }
+    }
+  }
+
+  LoginGuard login() {
+    return login;
   }
 
   public HostSession session() {

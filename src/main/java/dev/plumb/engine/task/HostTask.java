@@ -150,7 +150,7 @@ public final class HostTask {
 
   /** Connects again, if connection variables that the task has set lead to another machine. */
   void continueElsewhere() {
-    host.continueWith(context.sessions().reopen(host.name(), instance.play()));
+    host.continueWith(context.sessions().session(host.name(), instance.play()));
   }
 
   /** Returns the variables of the host that receives the call's facts. */
@@ -170,6 +170,7 @@ public final class HostTask {
     if (changed.needsFactsBeforeChange()) {
       context.facts().gather(changed, instance.play(), true);
     }
+    changed.noteChange(!task.neverChanges());
     entry.changing();
   }
 

@@ -3,6 +3,7 @@ package dev.plumb.engine.task;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.host.BackupFile;
 import dev.plumb.engine.host.FileTextLoader;
@@ -154,6 +155,13 @@ final class ModuleRun<S extends Record, T> {
     List<Step> steps = new ArrayList<>(notification.markerSteps(call.delegate().isPresent()));
     int own = steps.size();
     List<Step> requested = call.steps(changes);
+    if (session.equals(task.host().session())) {
+      task.host()
+          .login()
+          .before(session, call, requested)
+          .map(Event.Warned::new)
+          .ifPresent(task.context().events()::publish);
+    }
     Optional<Step> job = isInBackground() ? BackgroundJob.start(requested) : Optional.empty();
     steps.addAll(job.map(List::of).orElse(requested));
     boolean compares = call.instance().task().has(ModuleTrait.COMPARES_STATES);

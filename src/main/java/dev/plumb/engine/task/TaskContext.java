@@ -13,6 +13,7 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.playbook.ExecutionOptions;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.Canonical;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -133,6 +134,22 @@ public record TaskContext(
         || task.failedWhen().isPresent()
         || task.retry().isPresent()
         || !instance.play().tasks().contains(task);
+  }
+
+  /** Reports a second result for a task after which plumb can no longer log in to its host. */
+  public void confirmLogins(Collection<HostRun> hosts) {
+    executor.runUntilBlocked(
+        hosts.stream()
+            .filter(host -> host.login().needsConfirmation(host.session(), host.isUnreachable()))
+            .toList(),
+        host -> {
+          Outcome outcome =
+              HostTask.catching(
+                  () -> host.login().confirm().map(Outcome::refused).orElse(Outcome.ok(Map.of())));
+          if (outcome.status() != Status.OK) {
+            new HostTask(host.login().task(), host, this, List.of()).end(outcome);
+          }
+        });
   }
 
   /** Returns how many of the hosts may run a task at the same time. */

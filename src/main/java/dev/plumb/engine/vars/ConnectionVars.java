@@ -11,6 +11,7 @@ import dev.plumb.remote.ssh.SshDirective;
 import dev.plumb.template.Templates;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
+import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +33,16 @@ public final class ConnectionVars {
           "ansible_host",
           "ansible_ssh_host",
           "ansible_port",
-          "ansible_ssh_port");
+          "ansible_ssh_port",
+          "ansible_ssh_args",
+          "ansible_ssh_common_args",
+          "ansible_ssh_extra_args",
+          "ansible_ssh_private_key_file",
+          "ansible_private_key_file",
+          "ansible_password",
+          "ansible_ssh_pass",
+          "ansible_become_password",
+          "ansible_become_pass");
 
   private static final int MAX_TIMEOUT = 86_400;
   private static final int MAX_PORT = 65_535;
@@ -143,10 +153,21 @@ public final class ConnectionVars {
       for (String name : names) {
         Optional<Value> found = scope.lookup(name);
         if (found.isPresent()) {
-          return Optional.of(templates.render(found.get(), scope));
+          return Optional.of(render(name, found.get()));
         }
       }
       return Optional.empty();
+    }
+
+    private Value render(String name, Value written) {
+      try {
+        return templates.render(written, scope);
+      } catch (UnknownValueException e) {
+        throw new BadInputException(
+            "Undefined variable",
+            written.place(),
+            "\"%s\" is needed to connect, but %s.".formatted(name, e.getMessage()));
+      }
     }
 
     private Optional<String> text(String... names) {

@@ -183,7 +183,7 @@ public final class HostScope implements Scope {
     boolean stale = notYetSet.test(HostVars.FACTS);
     boolean missing = !host.factsGathered() && (play.gatherFacts() || host.awaitsFacts());
     Optional<Value> known = pick(host.facts(), name);
-    if (!stale && (known.isPresent() || !missing)) {
+    if (!stale && ((known.isPresent() && !host.factsExpired()) || !missing)) {
       return known;
     }
     if (ahead) {

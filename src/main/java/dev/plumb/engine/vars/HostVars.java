@@ -29,6 +29,8 @@ public final class HostVars {
   private volatile Optional<String> loginUser = Optional.empty();
   private volatile boolean factsDue;
   private volatile boolean factsUsed;
+  private volatile boolean factsExpired;
+  private volatile boolean changedSinceFacts;
 
   public HostVars(HostName host, Map<String, Value> inventory) {
     this.host = host;
@@ -92,7 +94,30 @@ public final class HostVars {
     if (!factsGathered) {
       addFacts(gathering.get());
       factsGathered = true;
+      factsExpired = false;
+      changedSinceFacts = false;
     }
+  }
+
+  /** Records that a task runs steps, and whether they may change the host. */
+  public synchronized void noteChange(boolean changes) {
+    changedSinceFacts |= changes;
+  }
+
+  /**
+   * Makes the next use of a fact gather them again, if they may be outdated; returns whether they
+   * are.
+   *
+   * @param otherConnection whether they are now gathered over another connection
+   */
+  public synchronized boolean expireFacts(boolean otherConnection) {
+    factsExpired |= factsGathered && (changedSinceFacts || otherConnection);
+    factsGathered &= !factsExpired;
+    return factsExpired;
+  }
+
+  boolean factsExpired() {
+    return factsExpired;
   }
 
   public synchronized void clearFacts() {
@@ -111,16 +136,16 @@ public final class HostVars {
   }
 
   /** Returns the known home directories by user; that of the login user has no name. */
-  Map<String, String> homes() {
+  public Map<String, String> homes() {
     return homes;
   }
 
-  /** Records the user that the run has logged in as; empty if it is the user of an ssh client. */
+  /** Records the user that a play logs in as; empty if it is the user of an ssh client. */
   public void loginUser(String user) {
-    loginUser = Optional.of(user);
+    loginUser = Optional.of(loginUser.orElse(user).equals(user) ? user : "");
   }
 
-  /** Returns the user that the run has logged in as; empty without a login. */
+  /** Returns the user that all plays log in as, or an empty text; nothing without a login. */
   public Optional<String> loginUser() {
     return loginUser;
   }

@@ -74,11 +74,11 @@ record InheritedKeywords(
             inner.has("notify") ? inner.texts("notify") : inherited.notifies()));
   }
 
-  /** Returns the variables that keywords set: of the login user, and of how to become another. */
+  /** Returns the variables that keywords set: how to log in, and how to become another user. */
   static Value.Entries connection(Fields fields) {
     Map<String, Value> vars = new LinkedHashMap<>();
     fields.text("remote_user").ifPresent(user -> vars.put("ansible_user", user));
-    for (String keyword : List.of("become_method", "become_exe", "become_flags")) {
+    for (String keyword : List.of("port", "become_method", "become_exe", "become_flags")) {
       fields.text(keyword).ifPresent(value -> vars.put("ansible_" + keyword, value));
     }
     return Value.map(vars);
@@ -133,7 +133,8 @@ record InheritedKeywords(
         inner.has("timeout")
             ? Optional.of(inner.number("timeout", 0))
             : inner.has("async") ? Optional.of(inner.number("async", 0)) : outer.timeout(),
-        retry(inner).orElse(outer.retry()));
+        retry(inner).orElse(outer.retry()),
+        inner.flag("allow_lockout").orElse(outer.allowLockout()));
   }
 
   private static Optional<ExecutionOptions.Repetition> retry(Fields fields) {

@@ -65,7 +65,7 @@ final class PlayReader {
     allHandlers.addAll(handlers.all());
 
     Value.Entries stronger = varsFiles(fields).overriddenBy(around.inherited().vars());
-    Value.Entries vars = vars(fields).overriddenBy(stronger);
+    Value.Entries vars = fields.vars("vars").overriddenBy(stronger);
     List<Prompt> prompts = prompts(fields, stronger);
     boolean gatherFacts = fields.flag("gather_facts").orElse(true);
     Rollout rollout = rollout(fields);
@@ -80,7 +80,7 @@ final class PlayReader {
                 prompts,
                 gatherFacts,
                 rollout,
-                lists.roles().sharedDefaults(),
+                connection(fields).overriddenBy(lists.roles().sharedDefaults()),
                 lists.roles().sharedVars(),
                 tasks,
                 allHandlers.all()));
@@ -146,14 +146,13 @@ final class PlayReader {
     return false;
   }
 
-  /** Reads the play's own variables. */
-  private Value.Entries vars(Fields fields) {
+  /** Reads the keywords of the connection. As in Ansible, every variable overrides them. */
+  private static Value.Entries connection(Fields fields) {
     return fields
         .text("connection")
         .map(value -> Value.map(Map.of("ansible_connection", value)))
         .orElse(Value.Entries.EMPTY)
-        .overriddenBy(InheritedKeywords.connection(fields))
-        .overriddenBy(fields.vars("vars"));
+        .overriddenBy(InheritedKeywords.connection(fields));
   }
 
   /** Reads the play's variables files; they override the play's own variables. */

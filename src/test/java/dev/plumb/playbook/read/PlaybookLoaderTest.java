@@ -72,9 +72,9 @@ class PlaybookLoaderTest {
       assertThat(play.name()).isEqualTo("etcd");
       assertThat(play.hosts()).isEqualTo(Value.text("etcd:!old"));
       assertThat(play.gatherFacts()).isFalse();
-      assertThat(play.vars())
-          .hasToString(
-              "{ansible_connection: local, ansible_user: admin, port: 2379, url: http://${port}}");
+      assertThat(play.vars()).hasToString("{port: 2379, url: http://${port}}");
+      assertThat(play.roleDefaults())
+          .hasToString("{ansible_connection: local, ansible_user: admin}");
       assertThat(play.handlers().getFirst().listen()).containsExactly("all", "some");
     }
 
