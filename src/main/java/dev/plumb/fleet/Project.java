@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -96,13 +97,29 @@ public record Project(
     }
     ProjectFiles files = new ProjectFiles(folder);
     sources.forEach(source -> files.require(folder.resolve(source).toString()));
-    return Segment.of(
-        plays(),
-        isCluster,
-        bundle.texts().entrySet().stream()
-            .filter(file -> !sources.contains(file.getKey()))
-            .map(file -> file.getValue())
-            .toList());
+    bundle
+        .texts()
+        .forEach(
+            (file, text) -> {
+              if (file.matches(".*(\\.ftl|(templates|vars|defaults)/.*)")) {
+                Segment.requireNoLocalFunction("The file " + file, text);
+              }
+            });
+    List<Segment> segments =
+        Segment.of(
+            plays(),
+            isCluster,
+            bundle.texts().entrySet().stream()
+                .filter(file -> !sources.contains(file.getKey()))
+                .map(Map.Entry::getValue)
+                .toList());
+    return words.getFirst().equals("check") && segments.size() > 1
+        ? List.of(
+            new Segment(
+                0,
+                plays().size(),
+                Optional.of("a check must know what earlier plays would change")))
+        : segments;
   }
 
   /** Returns a path as workers know it, below the project's directory. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -26,6 +27,10 @@ record Segment(int first, int end, Optional<String> undivided) {
   /** Names through which a task sees other hosts of the play. */
   private static final Pattern OTHER_HOSTS =
       Pattern.compile("\\b(hostvars|ansible_play_hosts(_all)?|ansible_play_batch|play_hosts)\\b");
+
+  /** Functions that use the control machine. */
+  private static final Pattern LOCAL_FUNCTION =
+      Pattern.compile("(?<![\\w.])(env|pipe|password)\\(");
 
   /**
    * Why a play cannot be divided.
@@ -68,6 +73,7 @@ record Segment(int first, int end, Optional<String> undivided) {
     Play play = plays.get(index);
     List<Task> tasks = Stream.concat(play.tasks().stream(), play.handlers().stream()).toList();
     tasks.forEach(Segment::requireNoControlMachine);
+    requireNoLocalFunction("The play \"" + play.name() + "\"", Canonical.text(play));
     int last = plays.size() - 1;
     // It may end the run for the hosts of later plays, or change which hosts they have.
     Optional<String> controlsRest =
@@ -141,6 +147,9 @@ record Segment(int first, int end, Optional<String> undivided) {
           "the play \"" + later.name() + "\" may use facts without gathering them itself");
     }
     String text = Canonical.text(later);
+    if (play.gatherFacts() && isNamed("hostvars", text, texts)) {
+      return Optional.of("the play \"" + later.name() + "\" may use facts of other hosts");
+    }
     return first(
         tasks,
         task ->
@@ -172,6 +181,16 @@ record Segment(int first, int end, Optional<String> undivided) {
           "Control machine not available",
           task.location().place(),
           "The task \"%s\" uses the control machine.".formatted(task.name()));
+    }
+  }
+
+  /** A call may depend on results of hosts, so that rendering before the run does not reach it. */
+  static void requireNoLocalFunction(String source, String text) {
+    Matcher call = LOCAL_FUNCTION.matcher(text);
+    if (call.find()) {
+      throw new BadInputException(
+          "Control machine not available",
+          "%s calls \"%s\", which uses the control machine.".formatted(source, call.group(1)));
     }
   }
 }

@@ -7,6 +7,7 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.template.function.ControllerAccess;
 import dev.plumb.value.JinjaExpression;
+import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,6 +72,7 @@ public final class Templates {
                   new Rendering(compiler, outside, scope)
                       .expression(TemplateSource.expression(text)));
       case Value.Bool _, Value.Num _ -> expression;
+      case Value.Unknown(String why, _) -> throw new UnknownValueException(why);
       default -> throw notAnExpression(expression);
     };
   }
@@ -88,6 +90,7 @@ public final class Templates {
             case "false", "False", "no", "off" -> false;
             default -> holds(text, scope);
           };
+      case Value.Unknown(String why, _) -> throw new UnknownValueException(why);
       default -> throw notAnExpression(expression);
     };
   }

@@ -11,6 +11,9 @@ public record UserName(String value) {
       throw new IllegalArgumentException(
           "must be a user or group name such as \"etcd\", but was \"" + value + "\"");
     }
+    if (value.startsWith("0")) {
+      value = value.replaceFirst("^0+(?=[0-9]+$)", "");
+    }
   }
 
   public static UserName of(String value) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What many public playbooks do beside their hosts: copy files from them, ask, include. */
@@ -378,5 +379,36 @@ class EverydayPlaybooksTest {
 
     assertThat(plumb("apply", playbook)).contains("ok=1").endsWith("status 4\n");
     assertThat(folder.resolve("remote")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ansible_become: false",
+        "ansible_become_user: root",
+        "ansible_user: root",
+        "ansible_become_password: x1y2z3"
+      })
+  void setsVariablesOfTheConnection(String variable) throws IOException {
+    assertThat(
+            plumb(
+                "apply",
+                "- {hosts: a, tasks: [{set_fact: {%s}}, {command: id}]}".formatted(variable)))
+        .endsWith("status 0\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      wait_for: {path: /dev/zero, search_regex: a, timeout: 2} | /dev/zero is not a regular file
+      cron: {name: a, job: b, minute: 61}                      | takes numbers up to 59 in "minute"
+      cron: {name: a, job: b, hour: 20-24}                     | takes numbers up to 23 in "hour"
+      group: {name: root, state: absent}                       | is the primary group of the user root
+      file: {path: /, owner: "00"}                             | 1 host in sync
+      """)
+  void predictsTheOutcome(String task, String expected) throws IOException {
+    assertThat(plumb("check", "- {hosts: a, tasks: [{%s}]}".formatted(task))).contains(expected);
   }
 }

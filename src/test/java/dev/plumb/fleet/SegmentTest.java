@@ -117,6 +117,7 @@ class SegmentTest {
     assertThat(segments(playbook, "a: ${other}")).hasSize(2);
     assertThat(segments(playbook, "a: ${first_date.stdout}")).hasSize(1);
     assertThat(segments(playbook, "<#list hostvars as h>"))
+        .hasSize(1)
         .allMatch(segment -> segment.undivided().isPresent());
   }
 
@@ -131,5 +132,11 @@ class SegmentTest {
     assertThatThrownBy(() -> segmentsOfTask(task))
         .isInstanceOf(BadInputException.class)
         .hasMessageContaining("Control machine not available: The task \"it\" uses");
+  }
+
+  @Test
+  void findsFunctionsOfTheControlMachineBehindConditions() {
+    assertThatThrownBy(() -> segmentsOfTask("debug: {msg: \"${env('A')}\"}, when: r.rc == 0"))
+        .hasMessageContaining("The play \"all\" calls \"env\", which uses the control machine.");
   }
 }

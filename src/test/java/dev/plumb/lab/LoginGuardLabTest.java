@@ -73,7 +73,7 @@ class LoginGuardLabTest {
           .endedWith(0);
 
       String afterTimer =
-          "while ls -d /run/plumb-login-* >&2; do sleep 1; done; cat /etc/sudoers.d/zz";
+          "while ls -d /run/plumb-login-* >/dev/null 2>&1; do sleep 1; done; cat /etc/sudoers.d/zz";
       assertThat(output("node0", afterTimer)).isEqualTo("# harmless");
       assertThat(output("node1", afterTimer)).startsWith("deploy");
     } finally {

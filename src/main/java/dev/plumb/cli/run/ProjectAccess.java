@@ -45,7 +45,7 @@ final class ProjectAccess implements ControllerAccess {
   private String checked(String path) {
     if (!files.contain(path)) {
       throw new IllegalArgumentException(
-          "The file \"%s\" is outside the working directory, so workers do not get it."
+          "The file \"%s\" is hidden or outside the working directory, so workers do not get it."
               .formatted(path));
     }
     return path;

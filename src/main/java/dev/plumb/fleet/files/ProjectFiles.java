@@ -19,7 +19,9 @@ public final class ProjectFiles {
 
   /** Returns whether a path, relative to the working directory or absolute, is one of them. */
   public boolean contain(String path) {
-    return Path.of(path).toAbsolutePath().normalize().startsWith(folder);
+    Path absolute = Path.of(path).toAbsolutePath().normalize();
+    // Hidden files at the top are not sent.
+    return absolute.startsWith(folder) && !folder.relativize(absolute).toString().startsWith(".");
   }
 
   /**
@@ -31,7 +33,7 @@ public final class ProjectFiles {
     if (!contain(path)) {
       throw new BadInputException(
           "File outside the project",
-          "The run reads %s, but workers get only the files of the working directory, %s."
+          "The run reads %s, but workers get only the visible files of the working directory, %s."
               .formatted(path, folder));
     }
   }

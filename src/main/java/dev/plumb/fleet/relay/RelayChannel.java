@@ -119,7 +119,7 @@ public final class RelayChannel {
         pause();
       }
     }
-    throw new IOException("the worker that relays the connection was lost");
+    throw new IOException("the broker or the relaying worker was lost");
   }
 
   /** Executes an operation whose failure means that nothing is left to close. */

@@ -194,6 +194,7 @@ public final class WaitForModule implements TaskModule<WaitForModule.Spec, WaitF
           + """
           f=gone
           if exists "$1" && [ -e "$1" ]; then
+            [ -f "$1" ] || { echo "$1 is not a regular file" >&2; exit 2; }
             grep -Pzq -e "(?m)$3" -- "$1" 2>/dev/null
             s=$?
             if [ "$s" = 2 ]; then

@@ -17,13 +17,13 @@ record PackageRequest(String name, Optional<String> version) {
   PackageRequest {
     if (name.matches("[*?]+")) {
       throw new IllegalArgumentException(
-          "must be a package, but \"%s\" stands for all packages".formatted(name));
+          "must have a package, but \"%s\" stands for all packages".formatted(name));
     }
     // apt-get removes the package before a last "-".
     if (!name.matches(
         "[a-z0-9*?\\[]([a-z0-9+.*?!\\[\\]-]*[a-z0-9+.*?\\]])?(:[a-z0-9-]*[a-z0-9])?")) {
       throw new IllegalArgumentException(
-          "must be a package such as \"etcd-server\" or \"etcd-server=3.4*\", but was \""
+          "must have a package such as \"etcd-server\" or \"etcd-server=3.4*\", but was \""
               + name
               + "\"");
     }

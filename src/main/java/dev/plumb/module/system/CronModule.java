@@ -99,6 +99,11 @@ public final class CronModule
       if (fields.stream().anyMatch(field -> !field.matches("\\S+"))) {
         throw new IllegalArgumentException("takes time fields without spaces");
       }
+      requireAtMost(59, "minute", minute);
+      requireAtMost(23, "hour", hour);
+      requireAtMost(31, "day", day);
+      requireAtMost(12, "month", month);
+      requireAtMost(7, "weekday", weekday);
       if (specialTime.isPresent() && fields.stream().anyMatch(field -> !field.equals("*"))) {
         throw new IllegalArgumentException(
             "takes either \"special_time\" or time fields, not both");
@@ -243,5 +248,16 @@ public final class CronModule
     return table.lines().stream().allMatch(String::isBlank)
         ? FileCommands.remove(file, false)
         : Step.Write.of(file, new Content.Inline(table.text()), Optional.empty());
+  }
+
+  /** cron ignores a whole file in /etc/cron.d for one such number. Steps may be larger. */
+  private static void requireAtMost(int most, String argument, String field) {
+    for (String number : field.replaceAll("/\\d+", "").split("\\D+")) {
+      if (!number.isEmpty() && Double.parseDouble(number) > most) {
+        throw new IllegalArgumentException(
+            "takes numbers up to %d in \"%s\", but was given \"%s\""
+                .formatted(most, argument, field));
+      }
+    }
   }
 }

@@ -48,6 +48,9 @@ public final class GroupModule implements TaskModule<GroupModule.Spec, GroupModu
 
     /** Another group has the requested ID. */
     record TakenId(String owner) implements State {}
+
+    /** The group must be absent, but is the primary one of a user. */
+    record Primary(String user) implements State {}
   }
 
   @Override
@@ -57,11 +60,27 @@ public final class GroupModule implements TaskModule<GroupModule.Spec, GroupModu
 
   @Override
   public Probe<State> probe(Spec spec) {
-    return Probe.of(
-        new CommandBuilder("getent", "group", spec.name().value())
-            .add(uniqueId(spec).map(String::valueOf).stream().toArray(String[]::new))
-            .build(),
-        getent -> parse(spec, getent));
+    Probe<State> group =
+        Probe.of(
+            new CommandBuilder("getent", "group", spec.name().value())
+                .add(uniqueId(spec).map(String::valueOf).stream().toArray(String[]::new))
+                .build(),
+            getent -> parse(spec, getent));
+    return spec.state() == Presence.ABSENT
+        ? group.and(Probe.output("cat", "/etc/passwd"), GroupModule::withUsers)
+        : group;
+  }
+
+  private static State withUsers(State group, String passwd) {
+    String gid =
+        group instanceof State.Present(Optional<Integer> id) ? id.orElseThrow().toString() : "none";
+    return passwd
+        .lines()
+        .map(line -> line.split(":"))
+        .filter(fields -> fields.length > 3 && fields[3].equals(gid))
+        .<State>map(fields -> new State.Primary(fields[0]))
+        .findFirst()
+        .orElse(group);
   }
 
   private static Optional<Integer> uniqueId(Spec spec) {
@@ -94,6 +113,11 @@ public final class GroupModule implements TaskModule<GroupModule.Spec, GroupModu
     return switch (state) {
       case State.TakenId(String owner) ->
           Plan.blocked(UserProbe.takenId("group", spec.gid().orElseThrow(), owner));
+      case State.Primary(String user) ->
+          Plan.blocked(
+              "Group in use",
+              "The group %s is the primary group of the user %s. Remove or change the user first."
+                  .formatted(name, user));
       case State.Absent _ when spec.state() == Presence.ABSENT -> Plan.inSync();
       case State.Absent _ ->
           Plan.of(List.of(Change.of("group", "absent", "present", add(spec))), wanted);

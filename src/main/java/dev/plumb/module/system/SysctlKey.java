@@ -54,4 +54,9 @@ record SysctlKey(String text) {
   public String toString() {
     return text;
   }
+
+  /** The kernel reads hexadecimal numbers, and prints most of them as decimal ones. */
+  static String decimal(String value) {
+    return value.matches("0[xX]\\p{XDigit}{1,15}") ? Long.decode(value).toString() : value;
+  }
 }

@@ -141,7 +141,8 @@ public final class SysctlModule
     List<Change> changes = new ArrayList<>();
     RunningValue running = found.running();
     String value = spec.value().orElse("");
-    if (running instanceof RunningValue.Present(String now) && !now.equals(value)) {
+    if (running instanceof RunningValue.Present(String now)
+        && !SysctlKey.decimal(now).equals(SysctlKey.decimal(value))) {
       changes.add(
           Change.of("value", now, value, Step.run("sysctl", "-w", spec.name() + "=" + value)));
       running = new RunningValue.Present(value);

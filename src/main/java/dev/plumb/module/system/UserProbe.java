@@ -43,6 +43,8 @@ final class UserProbe {
           spelled.add(id);
         }
       }
+      // A task may have both the name and the ID of a group.
+      membership.stream().skip(1).filter(requested::contains).forEach(spelled::add);
       return spelled;
     }
   }

@@ -216,4 +216,17 @@ class FleetTest {
         .contains("Not attempted because other hosts failed: h3");
     assertThat(fleet.base).isEmptyDirectory();
   }
+
+  @Test
+  void checksWithThePendingChangesOfEarlierPlays() throws IOException {
+    fleet.write(
+        "site.yml",
+        """
+        - {hosts: all, tasks: [{file: {path: "${base}/new", state: directory}}]}
+        - {hosts: all, tasks: [{copy: {dest: "${base}/new/a", content: a}}]}
+        """);
+    fleet.startWorker();
+
+    assertThat(fleet.apply("--fleet", fleet.url, "--check").status()).isEqualTo(2);
+  }
 }

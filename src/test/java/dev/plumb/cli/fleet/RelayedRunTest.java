@@ -130,7 +130,7 @@ class RelayedRunTest {
     fleet.killBroker();
 
     assertThat(run.get().status()).isEqualTo(4);
-    assertThat(run.get().output()).contains("the worker that relays the connection was lost");
+    assertThat(run.get().output()).contains("the broker or the relaying worker was lost");
     assertThat(fleet.base.resolve("later")).doesNotExist();
   }
 }

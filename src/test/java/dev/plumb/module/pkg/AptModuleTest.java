@@ -473,7 +473,7 @@ class AptModuleTest {
     void rejectsInvalidName() {
       apt.rejects(
           "name: Etcd_Server",
-          "Invalid arguments: The module apt must be a package such as \"etcd-server\" or"
+          "Invalid arguments: The module apt must have a package such as \"etcd-server\" or"
               + " \"etcd-server=3.4*\", but was \"Etcd_Server\".");
     }
   }

@@ -120,7 +120,7 @@ class PackageModuleTest {
         .plan("name: https://example.com/x.rpm", new Found.Debian(missing))
         .isBlocked("Invalid package")
         .withDetail(
-            "On this host, which runs Debian, a task must be a package such as \"etcd-server\" or"
+            "On this host, which runs Debian, a task must have a package such as \"etcd-server\" or"
                 + " \"etcd-server=3.4*\", but was \"https://example.com/x.rpm\".");
   }
 

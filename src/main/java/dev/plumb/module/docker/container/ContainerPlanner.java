@@ -72,8 +72,8 @@ final class ContainerPlanner {
           case PRESENT -> found.running();
         };
     List<Change> differences = differences(found);
-    boolean reconnect = !spec.recreate() && canReconnect(found, differences);
-    boolean replace = spec.recreate() || !(differences.isEmpty() || reconnect);
+    boolean replace =
+        spec.recreate() || !differences.stream().allMatch(one -> changesInPlace(found, one));
     List<Change> changes = new ArrayList<>();
     if (replace) {
       // A new container has nothing of the old one but what the task declares.
@@ -89,8 +89,10 @@ final class ContainerPlanner {
         replacement.add(steps.start());
       }
       changes.addAll(Change.withSteps(differences, replacement));
-    } else if (reconnect) {
-      changes.addAll(Change.withSteps(differences, reconnection(found, differences)));
+    } else if (!differences.isEmpty()) {
+      List<Step> updates = new ArrayList<>(reconnection(found, differences));
+      steps.update(differences).ifPresent(updates::add);
+      changes.addAll(Change.withSteps(differences, updates));
     }
     if (runs && !found.running()) {
       changes.add(change("running", "no", "yes", List.of(steps.start())));
@@ -126,17 +128,26 @@ final class ContainerPlanner {
         .orElse(inSync);
   }
 
-  /** Returns whether only networks differ, which docker changes without a new container. */
-  private static boolean canReconnect(Present found, List<Change> differences) {
-    String mode = found.fields().values().getOrDefault("network_mode", "");
-    return !differences.isEmpty()
-        && differences.stream().allMatch(one -> argument(one.property()).equals("networks"))
-        && !mode.matches("host|none|container:.*");
+  /** Returns whether docker makes a change without a new container. It cannot remove a limit. */
+  private static boolean changesInPlace(Present found, Change difference) {
+    return switch (argument(difference.property())) {
+      case "networks" ->
+          !found
+              .fields()
+              .values()
+              .getOrDefault("network_mode", "")
+              .matches("host|none|container:.*");
+      case "restart_policy", "memory", "memory_reservation", "cpus" ->
+          !difference.after().equals("0");
+      default -> false;
+    };
   }
 
   private List<Step> reconnection(Present found, List<Change> differences) {
     Set<String> networks = new TreeSet<>();
-    differences.forEach(one -> networks.add(one.property().split(" ")[1]));
+    differences.stream()
+        .filter(one -> argument(one.property()).equals("networks"))
+        .forEach(one -> networks.add(one.property().split(" ")[1]));
     Set<String> connected = new TreeSet<>(networks);
     connected.removeIf(network -> !found.fields().values().containsKey("networks " + network));
     return steps.reconnect(networks, connected);

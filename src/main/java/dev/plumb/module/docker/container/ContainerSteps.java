@@ -1,6 +1,8 @@
 package dev.plumb.module.docker.container;
 
+import dev.plumb.change.Change;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Bytes;
 import java.time.Duration;
@@ -56,6 +58,37 @@ final class ContainerSteps {
 
   Step restart() {
     return Step.run("docker", "restart", "--", spec.name());
+  }
+
+  /** Changes the restart policy and the limits among the differences, if there are any. */
+  Optional<Step> update(List<Change> differences) {
+    List<String> words = new ArrayList<>();
+    for (Change change : differences) {
+      switch (change.property()) {
+        case "restart_policy" -> option("--restart", restartPolicy(), words);
+        // The limit with swap must not be the smaller one. A new container gets twice its memory.
+        case "memory" ->
+            words.addAll(
+                List.of(
+                    "--memory=" + change.after(),
+                    "--memory-swap=" + 2 * Long.parseLong(change.after())));
+        case "memory_reservation", "cpus" ->
+            words.add("--" + change.property().replace('_', '-') + "=" + change.after());
+        default -> {}
+      }
+    }
+    return words.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new CommandBuilder("docker", "update")
+                .add(words.toArray(String[]::new))
+                .add("--", spec.name())
+                .step());
+  }
+
+  private Optional<String> restartPolicy() {
+    return spec.restartPolicy()
+        .map(policy -> policy + spec.restartRetries().map(n -> ":" + n).orElse(""));
   }
 
   /** Connects networks with the declared options, and disconnects those no longer declared. */
@@ -114,10 +147,7 @@ final class ContainerSteps {
     option("--hostname", spec.hostname(), words);
     option("--user", spec.user(), words);
     option("--workdir", spec.workingDir(), words);
-    option(
-        "--restart",
-        spec.restartPolicy().map(p -> p + spec.restartRetries().map(n -> ":" + n).orElse("")),
-        words);
+    option("--restart", restartPolicy(), words);
     option("--network", spec.networkMode(), words);
     spec.networks().stream()
         .findFirst()

@@ -322,6 +322,18 @@ class DockerContainerModuleTest {
     }
 
     @Test
+    void changesPolicyAndLimitsWithoutAReplacement() {
+      container
+          .plan(spec("restart_policy: always\nmemory: 1G"), made("env: {B: secret}\nmemory: 2G"))
+          .needs(
+              """
+              memory: 2147483648 -> 1073741824
+                run docker update --memory=1073741824 --memory-swap=2147483648 --restart always -- web
+              restart_policy: absent -> always
+              """);
+    }
+
+    @Test
     void namesWhatAReplacementLoses() {
       container
           .plan(spec("user: a"), made("user: b\nrestart_policy: always\nenv: {B: secret}"))
