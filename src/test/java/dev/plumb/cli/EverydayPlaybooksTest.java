@@ -411,4 +411,21 @@ class EverydayPlaybooksTest {
   void predictsTheOutcome(String task, String expected) throws IOException {
     assertThat(plumb("check", "- {hosts: a, tasks: [{%s}]}".formatted(task))).contains(expected);
   }
+
+  @Test
+  void probesAgainAfterAChangeOverAnotherConnection() throws IOException {
+    write("file", "a");
+    String playbook =
+        """
+        - hosts: a
+          tasks:
+            - {copy: {dest: FILE, content: a}}
+            - {copy: {dest: FILE, content: b}, become_flags: -H}
+            - {copy: {dest: FILE, content: a}}
+        """
+            .replace("FILE", folder + "/file");
+
+    assertThat(plumb("apply", playbook)).contains("changed=2");
+    assertThat(folder.resolve("file")).hasContent("a");
+  }
 }

@@ -2,7 +2,6 @@ package dev.plumb.engine.host;
 
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
-import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.remote.RunAs;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +46,6 @@ public final class CallCollector {
         }
         // Calls on other machines are probed when they run.
         if (call.delegate().isEmpty()
-            && !ConnectionVars.leadElsewhere(call.instance().task())
             && !call.probe().questions().isEmpty()
             && !session.isCached(call)) {
           calls.add(call);

@@ -25,6 +25,7 @@ public final class LoginGuard {
 
   private Optional<Backup> backup = Optional.empty();
   private boolean disabled;
+  private boolean hasOtherLogin;
 
   /** Must be called before steps run. Returns a warning if they are not protected. */
   public Optional<Diagnostic> before(HostSession session, ModuleCall<?, ?> call, List<Step> steps) {
@@ -51,6 +52,7 @@ public final class LoginGuard {
       case Reading.Observed<Bytes>(Bytes files) -> {
         if (files.size() > 0) {
           backup = Optional.of(new Backup(session, call.instance(), call.runAs(), user, files));
+          hasOtherLogin = false;
         }
         yield Optional.empty();
       }
@@ -67,16 +69,19 @@ public final class LoginGuard {
                 + why));
   }
 
+  /** Records the session of the following tasks. */
+  public void continueWith(HostSession session) {
+    if (!session.isLocal()) {
+      hasOtherLogin = backup.filter(saved -> !saved.session().equals(session)).isPresent();
+    }
+  }
+
   /**
-   * Returns whether a login must be confirmed: not if the playbook has continued with another one.
-   *
-   * @param last the session of the host's last play
-   * @param unreachable whether that session has failed
+   * Returns whether the login must be confirmed: not if the playbook has continued with another one
+   * that works, or has lost the connection over which the files could be restored.
    */
-  public boolean needsConfirmation(HostSession last, boolean unreachable) {
-    return !disabled
-        && backup.isPresent()
-        && (backup.get().session().equals(last) ? !unreachable : unreachable || last.isLocal());
+  public boolean needsConfirmation(boolean unreachable) {
+    return !disabled && backup.isPresent() && hasOtherLogin == unreachable;
   }
 
   /** Returns the first task that may have changed the files. */
@@ -108,7 +113,7 @@ public final class LoginGuard {
       throw new UnreachableException(
           Diagnostic.error(
               "Login not confirmed",
-              "This task or a later one changed how plumb logs in. Neither a new login nor the return to the old settings could be confirmed. Check the host."));
+              "This task or a later one changed how plumb logs in. Neither a new login nor the return to the old settings could be confirmed. Check the host. If the playbook changes the password or the host key, add:\n    allow_lockout: true"));
     }
     return Optional.of(
         Diagnostic.error(

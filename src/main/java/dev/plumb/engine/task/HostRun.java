@@ -12,6 +12,7 @@ import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.playbook.Block;
@@ -74,6 +75,7 @@ public final class HostRun {
       cache.clear();
     }
     session = other;
+    login.continueWith(other);
   }
 
   /** Begins a play, which has its own connection variables and, as in Ansible, new facts. */
@@ -227,7 +229,11 @@ public final class HostRun {
       TaskInstance current, List<PreparedTask.Item> rest, boolean throughActions) {
     return (most, only) -> {
       CallCollector found = new CallCollector(session, most, only, throughActions);
-      visitUpcoming(current, rest, (_, items) -> found.addAll(items));
+      // A change over another connection does not invalidate the probes of this one.
+      visitUpcoming(
+          current,
+          rest,
+          (next, items) -> !ConnectionVars.leadElsewhere(next.task()) && found.addAll(items));
       return found.calls();
     };
   }

@@ -140,7 +140,7 @@ public record TaskContext(
   public void confirmLogins(Collection<HostRun> hosts) {
     executor.runUntilBlocked(
         hosts.stream()
-            .filter(host -> host.login().needsConfirmation(host.session(), host.isUnreachable()))
+            .filter(host -> host.login().needsConfirmation(host.isUnreachable()))
             .toList(),
         host -> {
           Outcome outcome =
