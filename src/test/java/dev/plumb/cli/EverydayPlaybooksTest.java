@@ -428,4 +428,18 @@ class EverydayPlaybooksTest {
     assertThat(plumb("apply", playbook)).contains("changed=2");
     assertThat(folder.resolve("file")).hasContent("a");
   }
+
+  @Test
+  void writesATemplateWithOtherLineEndsAndAnotherEncoding() throws IOException {
+    write("a.ftl", "é\n");
+    String playbook =
+        "- {hosts: a, tasks: [{template: {src: a.ftl, dest: %s/a, newline_sequence: '\\r\\n', output_encoding: latin-1}}]}"
+            .formatted(folder);
+
+    assertThat(plumb("apply", playbook)).endsWith("status 0\n");
+    assertThat(folder.resolve("a")).hasBinaryContent(new byte[] {(byte) 0xe9, '\r', '\n'});
+    assertThat(plumb("apply", playbook.replace("latin-1", "ascii")))
+        .contains("with all characters of the text")
+        .endsWith("status 5\n");
+  }
 }

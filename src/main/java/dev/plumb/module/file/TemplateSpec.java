@@ -7,7 +7,11 @@ import dev.plumb.host.files.LabelledModule;
 import dev.plumb.host.files.ValidationCommand;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.Content;
 import dev.plumb.value.FileSource;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -32,12 +36,54 @@ record TemplateSpec(
                 "Whether a symbolic link at the destination is followed. By default the file"
                     + " replaces it.")
         boolean follow,
+    @Arg(
+            doc =
+                "The line end of the file: \\n, \\r\\n or \\r. By default, those of the template stay.",
+            example = "'\\r\\n'")
+        Optional<String> newlineSequence,
+    @Arg(
+            doc = "The encoding of the file. The template itself is UTF-8.",
+            example = "iso-8859-1",
+            defaultValue = "utf-8")
+        String outputEncoding,
     WriteOptions write,
     ValidationCommand.Option validation,
     FileLabels labels)
     implements LabelledModule.Labelled {
 
   private static final Pattern ENDING = Pattern.compile("\\.ftlh?$");
+
+  TemplateSpec {
+    newlineSequence = newlineSequence.map(end -> end.replace("\\r", "\r").replace("\\n", "\n"));
+    if (newlineSequence.filter(end -> !end.matches("\r?\n|\r")).isPresent()) {
+      throw new IllegalArgumentException("must have \\n, \\r\\n or \\r in \"newline_sequence\"");
+    }
+    Charset charset = charset(outputEncoding);
+    if ((newlineSequence.isPresent() || !charset.equals(StandardCharsets.UTF_8))
+        && src
+            instanceof FileSource.Upload(String name, Content.Inline(Bytes rendered), var mode)) {
+      String text = rendered.utf8().replaceAll("\r?\n", newlineSequence.orElse("$0"));
+      if (!charset.newEncoder().canEncode(text)) {
+        throw new IllegalArgumentException(
+            "must have an \"output_encoding\" with all characters of the text, but has " + charset);
+      }
+      src = FileSource.upload(name, new Content.Inline(Bytes.of(text.getBytes(charset))), mode);
+    }
+  }
+
+  private static Charset charset(String name) {
+    try {
+      return name.isEmpty()
+          ? StandardCharsets.UTF_8
+          : Charset.forName(name.replace("latin-", "latin"));
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "must have an encoding such as iso-8859-1 in \"output_encoding\", but has \""
+              + name
+              + "\"",
+          e);
+    }
+  }
 
   /** A template is copied as the text it renders to. */
   CopySpec asCopy() {
