@@ -84,6 +84,9 @@ public final class Functions {
       List<Value> args = new ArrayList<>();
       TemplateSource here = TemplateSource.text(Value.text(function.name()));
       for (Object argument : arguments) {
+        if (argument == null) {
+          requireOptional(args.size(), arguments.size());
+        }
         args.add(ResultConverter.value((TemplateModel) argument, here, rendering));
       }
       if (args.size() < function.min() || args.size() > function.max()) {
@@ -101,6 +104,29 @@ public final class Functions {
         return rendering.model(result, "");
       } catch (IllegalArgumentException e) {
         throw wrong(String.valueOf(e.getMessage()));
+      }
+    }
+
+    /** Rejects an argument without a value, which would otherwise become the text "null". */
+    private void requireOptional(int index, int count) {
+      Optional<String> name = rendering.undefined().filter(_ -> count == 1);
+      boolean missing = !rendering.usedNull();
+      boolean rejected =
+          switch (function.name()) {
+            case "default", "mandatory", "type_debug" -> false;
+            case "ternary" -> missing && index == 0;
+            // Results lack some keys that are null or false in Ansible.
+            case "truthy", "bool" -> missing && name.isPresent();
+            default ->
+                missing
+                    || (index == 0
+                        && function.signature().matches("\\w+\\((text|path|password).*"));
+          };
+      if (rejected) {
+        throw new BadInputException(
+            "Undefined variable",
+            "Argument %d of the function \"%s\" has no value. Set the variable, or specify a default:\n    %s!\"...\""
+                .formatted(index + 1, function.name(), name.orElse("NAME")));
       }
     }
 

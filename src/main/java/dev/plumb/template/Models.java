@@ -6,6 +6,7 @@ import freemarker.template.TemplateBooleanModel;
 import freemarker.template.TemplateCollectionModel;
 import freemarker.template.TemplateHashModelEx2;
 import freemarker.template.TemplateModel;
+import freemarker.template.TemplateModelException;
 import freemarker.template.TemplateModelIterator;
 import freemarker.template.TemplateNumberModel;
 import freemarker.template.TemplateScalarModel;
@@ -173,5 +174,13 @@ final class Models {
     INSTANCE;
 
     static final String NAME = "omit";
+  }
+
+  static boolean truth(TemplateBooleanModel bool) {
+    try {
+      return bool.getAsBoolean();
+    } catch (TemplateModelException e) {
+      throw new IllegalStateException("A boolean has no value. This is a bug in plumb.", e);
+    }
   }
 }

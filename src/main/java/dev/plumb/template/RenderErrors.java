@@ -1,5 +1,6 @@
 package dev.plumb.template;
 
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Place;
@@ -269,5 +270,17 @@ final class RenderErrors {
       return "a function";
     }
     return words;
+  }
+
+  /** Explains a variable that is among those whose rendering is in progress. */
+  static BadInputException cycle(Value.Text text, String path, Set<String> inProgress) {
+    String steps =
+        inProgress.stream()
+            .dropWhile(step -> !step.equals(path))
+            .collect(Collectors.joining(" -> "));
+    return new BadInputException(
+        "Variable cycle",
+        text.place(),
+        "The value of \"%s\" depends on itself:\n    %s -> %s".formatted(path, steps, path));
   }
 }

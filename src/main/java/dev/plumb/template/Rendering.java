@@ -12,7 +12,6 @@ import freemarker.template.TemplateBooleanModel;
 import freemarker.template.TemplateException;
 import freemarker.template.TemplateHashModel;
 import freemarker.template.TemplateModel;
-import freemarker.template.TemplateModelException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -46,6 +45,12 @@ final class Rendering implements TemplateHashModel {
   /** Variables whose rendering is in progress, outermost first. */
   private final Set<String> inProgress = new LinkedHashSet<>();
 
+  /** FreeMarker passes null to a function for a value that is null and for one that is missing. */
+  private boolean usedNull;
+
+  /** The name that was evaluated last, if it has no variable. */
+  private Optional<String> undefined = Optional.empty();
+
   Rendering(TemplateCompiler compiler, ControllerAccess outside, Scope scope) {
     this.compiler = compiler;
     this.controller = outside;
@@ -54,6 +59,14 @@ final class Rendering implements TemplateHashModel {
 
   ControllerAccess controller() {
     return controller;
+  }
+
+  boolean usedNull() {
+    return usedNull;
+  }
+
+  Optional<String> undefined() {
+    return undefined;
   }
 
   Scope scope() {
@@ -66,6 +79,7 @@ final class Rendering implements TemplateHashModel {
     if (value.isEmpty() && name.equals(Models.Omitted.NAME)) {
       return Models.Omitted.INSTANCE;
     }
+    undefined = Optional.of(name).filter(_ -> value.isEmpty() && !Functions.names().contains(name));
     return value.isPresent() ? model(value.get(), name) : Functions.find(name, this).orElse(null);
   }
 
@@ -80,6 +94,8 @@ final class Rendering implements TemplateHashModel {
    * @param path how a template refers to it: {@code etcd.port}
    */
   @Nullable TemplateModel model(Value value, String path) {
+    usedNull |= value instanceof Value.Null;
+    undefined = Optional.empty();
     return switch (value) {
       case Value.Text text when text.template() -> model(variable(text, path), path);
       case Value.Text text -> new Models.OfText(noted(text, path));
@@ -105,7 +121,7 @@ final class Rendering implements TemplateHashModel {
       return known;
     }
     if (!inProgress.add(path)) {
-      throw cycleError(text, path);
+      throw RenderErrors.cycle(text, path, inProgress);
     }
     try {
       Rendering there = scope.scopeOf(path).map(this::in).orElse(this);
@@ -124,21 +140,6 @@ final class Rendering implements TemplateHashModel {
         .filter(path -> scope.scopeOf(path).isPresent())
         .forEach(there.inProgress::add);
     return there;
-  }
-
-  private BadInputException cycleError(Value.Text text, String path) {
-    StringBuilder steps = new StringBuilder();
-    boolean inCircle = false;
-    for (String step : inProgress) {
-      inCircle |= step.equals(path);
-      if (inCircle) {
-        steps.append(step).append(" -> ");
-      }
-    }
-    return new BadInputException(
-        "Variable cycle",
-        text.place(),
-        "The value of \"%s\" depends on itself:\n    %s%s".formatted(path, steps, path));
   }
 
   /** Renders all templates in a value. Reports all problems at once. */
@@ -253,7 +254,7 @@ final class Rendering implements TemplateHashModel {
         compiler.compile(written),
         model -> {
           if (model instanceof TemplateBooleanModel bool) {
-            return truth(bool);
+            return Models.truth(bool);
           }
           Value value = ResultConverter.value(model, written, this);
           return switch (value.toString()) {
@@ -262,14 +263,6 @@ final class Rendering implements TemplateHashModel {
             default -> throw new BadInputException(RenderErrors.notBoolean(written, value));
           };
         });
-  }
-
-  private static boolean truth(TemplateBooleanModel bool) {
-    try {
-      return bool.getAsBoolean();
-    } catch (TemplateModelException e) {
-      throw new IllegalStateException("A boolean has no value. This is a bug in plumb.", e);
-    }
   }
 
   /** Prevents half converted playbooks from writing Jinja2 to hosts. */

@@ -442,4 +442,26 @@ class EverydayPlaybooksTest {
         .contains("with all characters of the text")
         .endsWith("status 5\n");
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "b64encode(typo)",
+        "to_json(map.typo)",
+        "password_hash(typo, 'sha512', 'salt')",
+        "format('%s', typo)",
+        "truthy(typo)",
+        "int(typo)",
+        "quote(empty)"
+      })
+  void rejectsAnArgumentWithoutAValue(String call) throws IOException {
+    String playbook =
+        "- {hosts: a, vars: {map: {}, empty: }, tasks: [{debug: {msg: \"${CALL}\"}}]}";
+
+    assertThat(plumb("check", playbook.replace("CALL", call)))
+        .contains("has no value")
+        .endsWith("status 5\n");
+    assertThat(plumb("check", playbook.replace("CALL", "default(typo, 'a') + to_json(empty)")))
+        .contains("anull");
+  }
 }

@@ -67,6 +67,12 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
               false,
               Optional.empty()));
     }
+    if (spec.state().isEmpty()
+        && spec.enabled().isEmpty()
+        && spec.masked().isEmpty()
+        && spec.restartWhenNewer().isEmpty()) {
+      return Plan.inSync();
+    }
     return Plan.blocked(
         "Unit not found",
         // Playbooks search for Ansible's words.
@@ -87,6 +93,11 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
         .map(s -> s == ServiceSpec.State.STOPPED ? s : ServiceSpec.State.STARTED)
         .ifPresent(s -> result.put("state", Value.text(word(s))));
     spec.enabled().ifPresent(enabled -> result.put("enabled", Value.bool(enabled)));
+    if (state instanceof UnitState.NotFound) {
+      result.put(
+          "status",
+          Value.object("LoadState", "not-found", "ActiveState", "inactive", "SubState", "dead"));
+    }
     if (state instanceof UnitState.Found found) {
       // The names are systemd's, as in Ansible.
       result.put(

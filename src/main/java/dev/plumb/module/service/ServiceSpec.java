@@ -9,7 +9,8 @@ import java.util.Optional;
 
 record ServiceSpec(
     @Arg(
-            doc = "The unit; .service is added when it has no type.",
+            doc =
+                "The unit; .service is added when it has no type. Without other arguments, the task only returns its status.",
             example = "etcd",
             aliases = {"unit", "service"})
         Optional<NamedUnit> name,
@@ -82,11 +83,6 @@ record ServiceSpec(
     if (name.isEmpty() && (asksAUnit || !daemonReload)) {
       throw new IllegalArgumentException(
           "must have a \"name\" (only \"daemon_reload: true\" can do without)");
-    }
-    if (name.isPresent() && !asksAUnit && !daemonReload) {
-      throw new IllegalArgumentException(
-          "must have at least one of \"state\", \"enabled\", \"masked\", \"daemon_reload\" or"
-              + " \"restart_when_newer\"");
     }
     if (masked.orElse(false)
         && (enabled.orElse(false)

@@ -456,11 +456,8 @@ class ServiceModuleTest {
     }
 
     @Test
-    void requiresAStateToKeep() {
-      service.rejects(
-          "name: etcd",
-          "Invalid arguments: The module service must have at least one of \"state\", \"enabled\","
-              + " \"masked\", \"daemon_reload\" or \"restart_when_newer\".");
+    void acceptsANameAloneToReturnItsStatus() {
+      service.plan("name: etcd", new UnitState.NotFound()).isInSync();
     }
   }
 }
