@@ -152,35 +152,47 @@ public final class PlacementFunctions {
    * is. Validators check names, so they see the file under its own. An old file is kept by a hard link
    * with a name that cannot be guessed.
    *
-   * What cannot be removed, because the file system became read-only, is noted in "leftovers" in the state
-   * directory. The next file that is placed removes it, unless another file has taken its name.
+   * Root notes each temporary file and directory in a journal, with the process and the inode of a directory.
+   * prune removes those that a process left, because the power failed or the file system became read-only.
    */
   public static final String PLACE =
       """
-      tidy() {
-        z=/var/lib/plumb/leftovers
-        [ -O / ] || z=${XDG_STATE_HOME:-$HOME/.local/state}/plumb/leftovers
-        [ ! -s "$z" ] || purge
-        [ -z "$t" ] || rm -f -- "$t" || leftover "$t"
-        [ -z "$s" ] || { cd .. && { rmdir -- "$s" || leftover "$s"; }; }
-        [ -z "$y" ] || rm -rf -- "$y"
+      journal=/var/lib/plumb/temporary
+      note() {
+        [ -O / ] || return 0
+        case $h$2 in *[[:cntrl:]]*) return 0 ;; esac
+        [ -e $journal ] || ( umask 022; mkdir -p ${journal%/*}; umask 077; true >>$journal )
+        read -r boot </proc/sys/kernel/random/boot_id &&
+          printf '%s\\n' "$boot $$ $1 ${h%/}/$2" >>$journal || true
       } 2>/dev/null
-      leftover() (
-        here
-        case $h$1 in *[[:cntrl:]]*) exit ;; esac
-        x=$(stat -c %i -- "$1") && mkdir -p -- "${z%/*}" && umask 077 && printf '%s\\n' "$x ${h%/}${1#.}" >>"$z"
+      prune() {
+        [ -O $journal ] && read -r boot </proc/sys/kernel/random/boot_id || return 0
+        set --
+        while IFS=' ' read -r b i k f; do
+          [ -e "$f" ] || continue
+          { [ "$b" = "$boot" ] && [ -d "/proc/$i" ]; } || discard "$k" "$f" || true
+          [ ! -e "$f" ] || set -- "$@" "$b $i $k $f"
+        done <$journal
+        for k; do printf '%s\\n' "$k"; done >$journal || true
+      } 2>/dev/null
+      discard() (
+        enter "$2"
+        case $1:$a in
+          file:.plumb-*) mine && rm -f -- "./$a" ;;
+          *:.plumb-*)
+            into "$a"
+            [ -O . ] && [ "$(stat -c %i .)" = "$1" ] && find . -xdev -mindepth 1 -delete && cd .. && rmdir -- "./$a"
+            ;;
+        esac
       )
-      purge() {
-        x=$(
-          while IFS= read -r k; do (
-            enter "${k#* }"
-            [ "$(stat -c %i -- "./$a")" != "${k%% *}" ] || rm -f -- "./$a" || rmdir -- "./$a" || printf '%s\\n' "$k"
-          ); done <"$z"
-        )
-        if [ "$x" ]; then printf '%s\\n' "$x" >"$z"; else rm -f -- "$z"; fi
+      tidy() {
+        [ -z "$t" ] || rm -f -- "$t"
+        [ -z "$s" ] || { cd .. && rmdir -- "$s"; } 2>/dev/null
+        [ -z "$y" ] || rm -rf -- "$y"
+        prune
       }
       staged() {
-        case $1 in *00) [ -O . ] && [ "$4" = "$x" ] ;; *) return 1 ;; esac
+        case $1 in *00) [ -O . ] && [ "$4" = "$x" ] && note "${2#*:}" "${k#./}" ;; *) return 1 ;; esac
       }
       stage() {
         x=$(stat -c %d:%i .)
@@ -232,6 +244,7 @@ public final class PlacementFunctions {
         if mine; then
           o=./$a t=./.plumb-$i.$a
           [ "${#a}" -le 200 ] || t=./.plumb-$i
+          note file "${t#./}"
         else
           stage
           o=../$a t=./$a

@@ -1,20 +1,24 @@
 package dev.plumb.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlacementFunctionsTest {
 
-  private static final String FILL = "fill() { echo new; }\nreceived() { :; }\n";
-
   /** Places the file a, and returns what is printed. */
-  private static String place(Path folder, String check, int id)
+  private static String place(Path folder, String received, int id)
       throws IOException, InterruptedException {
     ProcessBuilder shell =
         new ProcessBuilder(
@@ -22,40 +26,52 @@ class PlacementFunctionsTest {
                 "-c",
                 PlacementFunctions.ENTER
                     + PlacementFunctions.PLACE
-                    + FILL
-                    + check
-                    + "q= v=yes n=\nplace \"$1/a\" 644 '' '' '' '' "
+                    + "fill() { echo new; }\nreceived() { %s; }\n".formatted(received)
+                    + "q= v= n=\nplace \"$1/a\" 644 '' '' '' '' "
                     + id,
                 "sh",
                 folder.toString())
             .redirectErrorStream(true);
-    shell.environment().put("XDG_STATE_HOME", folder.resolve("state").toString());
+
     Process process = shell.start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     process.waitFor();
     return output;
   }
 
-  @Test
-  void removesLaterWhatCannotBeRemoved(@TempDir Path folder) throws Exception {
-    String output = place(folder, "check() { rm() { return 1; }; return 1; }\n", 1);
-    assertThat(output).contains("its validation exited with status 1");
-    assertThat(folder.resolve(".plumb-1.a")).exists();
+  @BeforeEach
+  void requireRoot() {
+    assumeTrue("root".equals(System.getProperty("user.name")), "only root has a journal");
+  }
 
-    assertThat(place(folder, "check() { :; }\n", 2)).isEmpty();
+  private static List<Path> entries(Path folder) throws IOException {
+    try (Stream<Path> all = Files.list(folder)) {
+      return all.toList();
+    }
+  }
 
-    assertThat(folder.resolve("a")).hasContent("new");
-    assertThat(folder.resolve(".plumb-1.a")).doesNotExist();
+  @ParameterizedTest
+  @ValueSource(ints = {0700, 0777})
+  void removesWhatAKilledProcessLeft(int mode, @TempDir Path folder) throws Exception {
+    Files.setAttribute(folder, "unix:mode", mode);
+    place(folder, "kill -9 $$", 1);
+    assertThat(entries(folder)).singleElement().asString().contains(".plumb-");
+
+    assertThat(place(folder, ":", 2)).isEmpty();
+
+    assertThat(entries(folder)).containsExactly(folder.resolve("a"));
   }
 
   @Test
-  void keepsAFileThatTookTheNameOfALeftover(@TempDir Path folder) throws Exception {
-    place(folder, "check() { rm() { return 1; }; return 1; }\n", 1);
-    Files.move(folder.resolve(".plumb-1.a"), folder.resolve("moved"));
-    Files.writeString(folder.resolve(".plumb-1.a"), "other");
+  void keepsADirectoryThatTookTheNameOfALeftover(@TempDir Path folder) throws Exception {
+    Files.setAttribute(folder, "unix:mode", 0777);
+    place(folder, "kill -9 $$", 1);
+    Path leftover = entries(folder).getFirst();
+    Files.move(leftover, folder.resolve("moved"));
+    Files.writeString(Files.createDirectory(leftover).resolve("data"), "kept");
 
-    assertThat(place(folder, "check() { :; }\n", 2)).isEmpty();
+    assertThat(place(folder, ":", 2)).isEmpty();
 
-    assertThat(folder.resolve(".plumb-1.a")).hasContent("other");
+    assertThat(leftover.resolve("data")).hasContent("kept");
   }
 }

@@ -165,7 +165,7 @@ public final class UnarchiveModule
           s=
           visit "$dest"
           exec 6<.
-          trap 'cd -P /proc/self/fd/6 && rm -rf -- "$s"' EXIT
+          trap 'cd -P /proc/self/fd/6 && rm -rf -- "$s"; prune' EXIT
           stage
           if [ -z "$archive" ]; then tar -xf - || exit; archive=../archive; fi
           mkdir files && cd files || exit

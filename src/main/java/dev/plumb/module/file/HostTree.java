@@ -66,7 +66,7 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
           exec 7<.
           visit "$root" own
           exec 6<.
-          trap 'cd -P /proc/self/fd/6 && rm -rf -- "$s"' EXIT
+          trap 'cd -P /proc/self/fd/6 && rm -rf -- "$s"; prune' EXIT
           stage
           mkdir files && cd files || exit
           { ( cd -P /proc/self/fd/7 && tar -cf - $links . ) && : >../complete; } | tar -xopf - || exit

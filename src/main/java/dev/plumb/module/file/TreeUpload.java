@@ -31,7 +31,7 @@ final class TreeUpload {
           s=
           visit "$1"
           exec 6<.
-          trap 'cd -P /proc/self/fd/6 && rm -rf -- "$s"' EXIT
+          trap 'cd -P /proc/self/fd/6 && rm -rf -- "$s"; prune' EXIT
           stage
           tar -xmpf - || exit
           [ -e ./end ] || no "the connection was lost before all files had arrived"
