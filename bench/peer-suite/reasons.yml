@@ -4,7 +4,7 @@ plumb's texts, and what failures and checks return, are different:
   - 'has no "(msg|rc|warnings|src|md5sum|path_content)"'
   - "contains\\((copy|template)_result, '(src|md5sum)'\\)"
   - 'argument_errors|warnings'
-  - '"length" failed\. The argument .* nothing|nothing cannot contain'
+  - 'function "(length|contains)" has no value|"length" failed\. The argument .* nothing|nothing cannot contain'
   - 'diff_output\.diff|diff\.before|examined ==|mimetype|_result[56]\.cmd'
   - 'type_debug|foo\[0\]|ansible_search_path =='
   - 'has no "(name|src)"'
@@ -27,8 +27,8 @@ Handlers that notify each other run once, and listen accepts templates:
   - 'infinite_loop|test_templating_in_handlers'
 Settings and expressions of Jinja2 that FreeMarker lacks:
   - 'trim_blocks|lstrip_blocks|comment_start_string|custom_comment_string|Jinja2|FreeMarker'
-  - 'template/(72615|in_template_overrides|lazy_eval|undefined|tasks/main.yml:(279|320))'
-  - 'loops/tasks/main.yml:(42|46)|template/tasks/main.yml:(700|726|748|778|789|797)'
+  - 'template/(72262|72615|in_template_overrides|lazy_eval|undefined|tasks/main.yml:(279|320))'
+  - 'loops/tasks/main.yml:(42|46)|template/tasks/main.yml:(692|700|726|748|778|789|797)'
 Modules and arguments that plumb lacks:
   - 'plumb has no module|has no argument|must begin with the name of a module|modification_time'
 Follow from another difference, on the host or in the playbook:
@@ -43,6 +43,8 @@ An installed package keeps its mark, and files of packages (deb) need no Python:
   - 'showmanual|python3-apt must be installed'
 Escapes such as \0 in conditions:
   - 'cmdline.stdout'
+Two hosts of the test are one machine, and find the pending handlers of each other:
+  - 'test_flush_handlers_rescue_always'
 Not investigated (Ansible reports a change when it disables a new unit):
   - 'service/tasks/tests.yml:1 '
 A role without arguments is not validated:
