@@ -279,7 +279,7 @@ final class PlayRun {
     return Stream.of(
             hosts.stream().filter(host -> host.isSkippedByFailure(instance)),
             target.hosts().stream().filter(host -> !hosts.contains(host)),
-            target.outsideLimit().stream())
+            target.outsideLimit().get().stream())
         .flatMap(each -> each)
         .toList();
   }

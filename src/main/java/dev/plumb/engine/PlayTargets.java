@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Resolves which hosts and tasks take part in which play. */
@@ -53,13 +54,14 @@ final class PlayTargets {
    *
    * @param batches the hosts as split by {@code serial}
    * @param maxFailPercentage the percentage of a batch's hosts that may fail
-   * @param outsideLimit the play's other hosts, which the limit excludes
+   * @param outsideLimit the play's other hosts, which the limit excludes; there may be thousands,
+   *     and few tasks need them
    * @param sessions those of the hosts, as far as they are known before the play
    */
   record PlayTarget(
       Play play,
       List<HostRun> hosts,
-      List<HostRun> outsideLimit,
+      Supplier<List<HostRun>> outsideLimit,
       List<List<HostRun>> batches,
       Optional<BigDecimal> maxFailPercentage,
       List<TaskInstance> tasks,
@@ -133,11 +135,12 @@ final class PlayTargets {
     List<HostName> all = members(play, mayChange);
     List<HostName> limited = applyLimit(all);
     List<HostRun> members = limited.stream().map(name -> host(name, play)).toList();
-    List<HostRun> leftOut =
-        all.stream()
-            .filter(name -> !limited.contains(name))
-            .map(name -> hostOutside(name, play))
-            .toList();
+    Supplier<List<HostRun>> leftOut =
+        () ->
+            all.stream()
+                .filter(name -> !limited.contains(name))
+                .map(name -> hostOutside(name, play))
+                .toList();
     Rollout rollout = play.rollout();
     List<HostRun> ordered =
         Batches.order(members, rollout.order(), new Random(clock.instant().toEpochMilli()));

@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -25,7 +26,7 @@ final class EventOutput extends OutputStream {
   private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
   private final Thread sender;
   private int sent;
-  private boolean closed;
+  private final CountDownLatch closed = new CountDownLatch(1);
   private volatile boolean complete;
 
   /**
@@ -55,7 +56,7 @@ final class EventOutput extends OutputStream {
     do {
       byte[] next;
       synchronized (this) {
-        last = closed;
+        last = closed.getCount() == 0;
         next = pending.toByteArray();
         pending.reset();
       }
@@ -69,7 +70,7 @@ final class EventOutput extends OutputStream {
           String name = subject + "." + sent++;
           bus.publish(subject, new Headers(), key.encrypt(part, name), name);
         }
-        TimeUnit.MILLISECONDS.sleep(last || next.length > MAX_MESSAGE ? 0 : 50);
+        boolean _ = closed.await(next.length > MAX_MESSAGE ? 0 : 50, TimeUnit.MILLISECONDS);
       } catch (BrokerLostException | InterruptedException _) {
         // The unit is repeated by a worker that has a connection.
         return;
@@ -86,9 +87,7 @@ final class EventOutput extends OutputStream {
   /** Waits until everything is sent, or the broker is lost. */
   @Override
   public void close() {
-    synchronized (this) {
-      closed = true;
-    }
+    closed.countDown();
     try {
       sender.join();
     } catch (InterruptedException _) {
