@@ -101,7 +101,7 @@ class GitModuleTest {
     assertThat(file()).hasContent("one");
     apply(", version: next");
     assertThat(file()).hasContent("two");
-    apply(", version: " + repo("rev-parse", "main"));
+    apply(", version: '" + repo("rev-parse", "main") + "'");
     assertThat(file()).hasContent("three");
     apply(", version: '" + repo("rev-parse", "--short=9", "v1^{}") + "'");
     assertThat(file()).hasContent("one");
