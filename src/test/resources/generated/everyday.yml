@@ -20,6 +20,7 @@
       become_user: postgres
       block:
         - postgresql_db: {name: app}
+        - postgresql_ext: {name: pgcrypto, db: app}
         - postgresql_user: {name: "${item}", password: secret}
           loop: [app, reader]
         - command: psql -qc 'CREATE TABLE IF NOT EXISTS t (a int); CREATE SCHEMA IF NOT EXISTS s' app

@@ -46,3 +46,8 @@ ls -l /etc/alternatives /etc/localtime | grep -E 'gen|localtime' | sed 's/.* \(.
 grep ' /srv/gen' /proc/mounts
 perl -00 -ne 's/\n/ /g, print "$_\n" if /^Name: gen/' /var/cache/debconf/config.dat /var/cache/debconf/passwords.dat
 ls /srv/venv/lib/python3*/site-packages | sed -n 's/^genpip/pip &/p'
+rpm -qa 2>/dev/null | sed 's/^/rpm /'
+docker ps -aqf name=^gen 2>/dev/null | xargs -r docker inspect -f '{{.Name}} {{.State.Running}}
+  {{- with .Config}} {{.Image}} {{.Cmd}} {{.Labels}} {{.User}} {{.WorkingDir}}{{end}}
+  {{- with .HostConfig}} {{or .RestartPolicy.Name "no"}} {{.Binds}} {{.ReadonlyRootfs}} {{.CapAdd}} {{.NetworkMode}} {{range .PortBindings}}{{range .}}{{.HostPort}}{{end}}{{end}}{{end}}
+  {{- range .Config.Env}}{{println}}{{$.Name}} {{.}}{{end}}'

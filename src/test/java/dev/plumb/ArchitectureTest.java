@@ -186,6 +186,7 @@ class ArchitectureTest {
               "engine.files",
               "Files of the control machine that tasks name",
               "playbook",
+              "remote",
               "value",
               "diagnostic"),
           row(

@@ -15,7 +15,9 @@ import dev.plumb.playbook.Task;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +37,10 @@ final class PreRenderer {
   private final List<PlayTargets.PlayTarget> targets;
   private final TaskRenderer tasks;
 
+  /** The plays with a host that is the control machine. */
+  private final Set<PlayTargets.PlayTarget> localPlays =
+      Collections.newSetFromMap(new IdentityHashMap<>());
+
   /** Renders a task for a host, with variables that earlier tasks set but have not set yet. */
   interface TaskRenderer {
     PreparedTask render(HostRun host, TaskInstance instance, Set<String> notYetSet);
@@ -49,6 +55,9 @@ final class PreRenderer {
     this.executor = executor;
     this.targets = targets;
     this.tasks = tasks;
+    targets.stream()
+        .filter(target -> target.hosts().stream().anyMatch(host -> host.session().isLocal()))
+        .forEach(localPlays::add);
   }
 
   /**
@@ -122,7 +131,7 @@ final class PreRenderer {
                       .delegateTo()
                       .filter(name -> name.toString().matches("localhost|127\\.0\\.0\\.1"))
                       .isPresent()
-                  || target.hosts().stream().anyMatch(each -> each.session().isLocal())));
+                  || localPlays.contains(target)));
     }
 
     private boolean runsHere(TaskInstance instance, PlayTargets.PlayTarget target) {

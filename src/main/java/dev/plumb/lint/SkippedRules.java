@@ -96,6 +96,7 @@ public record SkippedRules(Set<String> everywhere) {
             .flatMap(playbook -> playbook.plays().stream())
             .flatMap(SkippedRules::places)
             .map(Place::source)
+            .distinct()
             .filter(source -> !source.isHidden() && source.text().contains(MARK))
             .collect(Collectors.toSet());
     List<Diagnostic> problems = new ArrayList<>();

@@ -62,6 +62,8 @@ public enum ModuleTrait {
   USES_OWN_HOST,
   /** Leaves its command running on the host; the playbook declares it. */
   RUNS_IN_BACKGROUND,
+  /** Shuts its host down, which therefore must not be the control machine. */
+  STOPS_HOST,
   /** Asks the person who runs plumb, once for all hosts. */
   ASKS_USER,
   /** Controls the play: flushes handlers, ends the play. */

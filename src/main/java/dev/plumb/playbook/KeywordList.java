@@ -52,6 +52,7 @@ final class KeywordList {
       ignore_errors | Whether to continue after a failure. | true
       ignore_unreachable | Whether an unreachable host stays in the play. | true
       no_log | Whether to hide arguments and results in every output. | true
+      collections | Collections in which roles with a short name are searched first. plumb's modules need none. | [acme.web]
       module_defaults | Default arguments of modules, for tasks that do not set them. | {file: {owner: etcd}}
       [role block import task]
       delegate_to | The host to run on instead of the task's own host. | ${groups['proxy'][0]}

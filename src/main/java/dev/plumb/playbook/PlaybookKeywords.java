@@ -61,7 +61,6 @@ public final class PlaybookKeywords {
     Map<String, Remedy> words = new LinkedHashMap<>();
     Remedy gathered = new Remedy.Remove("Facts are gathered only when used.");
     List.of("gather_subset", "gather_timeout").forEach(each -> words.put(each, gathered));
-    words.put("collections", new Remedy.Remove("plumb's modules need no collection."));
     words.put("connection", new Remedy.SetVariable("ansible_connection"));
     words.put("remote_user", new Remedy.SetVariable("ansible_user"));
 

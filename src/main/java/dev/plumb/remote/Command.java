@@ -35,7 +35,10 @@ public record Command(
     if (words.isEmpty()) {
       throw new IllegalArgumentException("must have a program");
     }
-    environment = Collections.unmodifiableMap(new TreeMap<>(environment));
+    environment =
+        environment.size() < 2
+            ? Map.copyOf(environment)
+            : Collections.unmodifiableMap(new TreeMap<>(environment));
   }
 
   public static Command of(String... words) {

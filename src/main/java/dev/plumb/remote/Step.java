@@ -210,7 +210,10 @@ public sealed interface Step {
 
   /** Whether it changes nothing on the host. */
   default boolean leavesHostUnchanged() {
-    return this instanceof Await || this instanceof Save || this instanceof Ask;
+    return this instanceof Await
+        || this instanceof Save
+        || this instanceof Ask
+        || this instanceof Reconnect;
   }
 
   static Step run(String... words) {

@@ -1,7 +1,9 @@
 package dev.plumb.transport;
 
+import dev.plumb.remote.FileFingerprint;
 import dev.plumb.remote.batch.Script;
 import dev.plumb.value.Content;
+import dev.plumb.value.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,6 +11,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 
 /** Sends a script and its payloads. Files are sent in pieces. */
 final class ScriptSender {
@@ -83,20 +86,20 @@ final class ScriptSender {
   private static String sendFile(Content.LocalFile file, OutputStream out) throws IOException {
     long left = file.size();
     String verdict = "ok";
+    MessageDigest digest = FileFingerprint.digestFor(file);
+    byte[] buffer = new byte[Math.clamp(left, 1, BUFFER_SIZE)];
     InputStream in = null;
     try {
       in = Files.newInputStream(Path.of(file.path()));
     } catch (IOException e) {
       verdict = file.path() + " could not be read: " + e;
     }
-    try (InputStream source = in;
-        SideDigest digest = new SideDigest(file.size(), BUFFER_SIZE)) {
+    try (InputStream source = in) {
       while (left > 0) {
-        SideDigest.Piece piece = digest.next();
         int wanted = (int) Math.min(left, BUFFER_SIZE);
         int n = -1;
         try {
-          n = source == null ? -1 : source.read(piece.buffer, 0, wanted);
+          n = source == null ? -1 : source.read(buffer, 0, wanted);
         } catch (IOException e) {
           verdict = file.path() + " could not be read: " + e;
         }
@@ -104,11 +107,11 @@ final class ScriptSender {
           // The host expects the promised size and discards these bytes.
           n = wanted;
         }
-        digest.add(piece, n);
-        out.write(piece.buffer, 0, n);
+        digest.update(buffer, 0, n);
+        out.write(buffer, 0, n);
         left -= n;
       }
-      if (verdict.equals("ok") && !digest.finish().equals(file.sha256())) {
+      if (verdict.equals("ok") && !Sha256.of(digest).equals(file.fingerprint())) {
         verdict = file.path() + " changed while it was sent";
       }
     }

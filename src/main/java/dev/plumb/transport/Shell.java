@@ -135,7 +135,10 @@ final class Shell implements AutoCloseable {
           readGreeting();
         }
         case BackgroundReader.ReadResult.TimedOut() ->
-            throw notThere(outputBeforeGreeting(), false);
+            throw notThere(
+                "plumb: gave up after %d seconds\n%s"
+                    .formatted(atMost.toSeconds(), outputBeforeGreeting()),
+                false);
         case BackgroundReader.ReadResult.Ended(var why) ->
             throw why == null ? notThere(outputBeforeGreeting(), false) : notThere(why, true);
       }
@@ -209,7 +212,7 @@ final class Shell implements AutoCloseable {
     }
     sent = Optional.empty();
     if (!greeted) {
-      awaitGreeting(limits.grace());
+      awaitGreeting(limits.question());
     }
     try (OutputMemory.Room room = memory.room()) {
       return read(script, new ReplyParser(script, room), limits, killer);

@@ -11,7 +11,6 @@ import dev.plumb.remote.batch.Timeouts;
 import dev.plumb.value.Secret;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +18,9 @@ import java.util.function.BooleanSupplier;
 
 /** Starts the shells of a host. */
 final class ShellStarter {
+
+  /** More are hardly ever a small script, and would be compiled twice. */
+  private static final int MAX_EARLY_QUESTIONS = 2000;
 
   private final Target target;
   private final HostConnection link;
@@ -57,7 +59,9 @@ final class ShellStarter {
             : BecomeCommand.of(target.become(), as.toString(), greeting, prompt);
     Optional<Script> script =
         first
-            .filter(request -> request.steps().isEmpty())
+            .filter(
+                request ->
+                    request.steps().isEmpty() && request.questions().size() <= MAX_EARLY_QUESTIONS)
             .map(request -> Script.of(request, nonce(), limits))
             .filter(ScriptSender::isSmall);
     return new Shell(
@@ -70,13 +74,13 @@ final class ShellStarter {
 
   Shell startGreeted(RunAs user) throws IOException, Shell.StartException {
     Shell shell = start(user, Optional.empty());
-    shell.awaitGreeting(greetingLimit());
+    shell.awaitGreeting(limits.question());
     return shell;
   }
 
   void awaitGreeting(RunAs user, Shell shell) throws IOException {
     try {
-      shell.awaitGreeting(greetingLimit());
+      shell.awaitGreeting(limits.question());
     } catch (Shell.StartException e) {
       if (e.connectionLost) {
         throw new IOException(e.output());
@@ -88,10 +92,6 @@ final class ShellStarter {
   UnreachableException failed(RunAs user, Shell.StartException e) {
     return new UnreachableException(
         ConnectErrors.shellFailed(target, link.loginUser(), user, e), user.user().isPresent());
-  }
-
-  private Duration greetingLimit() {
-    return target.connectTimeout().plus(limits.grace());
   }
 
   /** Returns unguessable hexadecimal digits. */

@@ -29,8 +29,14 @@ public sealed interface Content {
    * A file on the control machine; it is streamed, never loaded completely.
    *
    * @param path its path on the control machine
+   * @param fingerprint verifies what is sent: {@code sha256}, or a faster digest of a large file
    */
-  record LocalFile(String path, long size, Sha256 sha256) implements Content {
+  record LocalFile(String path, long size, Sha256 sha256, Sha256 fingerprint) implements Content {
+
+    public LocalFile(String path, long size, Sha256 sha256) {
+      this(path, size, sha256, sha256);
+    }
+
     @Override
     public String toString() {
       return path + " (" + size + " bytes)";

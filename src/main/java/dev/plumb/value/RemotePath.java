@@ -16,7 +16,9 @@ public record RemotePath(String value) implements Comparable<RemotePath> {
     if (value.indexOf('\0') >= 0) {
       throw new IllegalArgumentException("must be a path without NUL characters");
     }
-    value = SLASHES.matcher(value).replaceAll("/");
+    if (value.contains("//")) {
+      value = SLASHES.matcher(value).replaceAll("/");
+    }
     if (value.length() > 1 && value.endsWith("/")) {
       value = value.substring(0, value.length() - 1);
     }

@@ -4,21 +4,29 @@ import dev.plumb.openssl.OpenSsl;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.regex.Pattern;
 
 /** A SHA-256 digest: 64 lower-case hexadecimal digits. */
 public record Sha256(String hex) {
-
-  private static final Pattern DIGITS = Pattern.compile("[0-9a-f]{64}");
 
   /** From here on, OpenSSL is faster although its functions must be found first. */
   private static final long LARGE = 8L << 20;
 
   public Sha256 {
-    if (!DIGITS.matcher(hex).matches()) {
+    if (!isDigest(hex)) {
       throw new IllegalArgumentException(
           "must be a SHA-256 digest of 64 lower-case hexadecimal digits, but was \"" + hex + "\"");
     }
+  }
+
+  /** A regular expression takes a tenth of the time to compare a large directory. */
+  private static boolean isDigest(String hex) {
+    for (int i = 0; i < hex.length(); i++) {
+      char digit = hex.charAt(i);
+      if ((digit < '0' || digit > '9') && (digit < 'a' || digit > 'f')) {
+        return false;
+      }
+    }
+    return hex.length() == 64;
   }
 
   public static Sha256 of(byte[] bytes) {

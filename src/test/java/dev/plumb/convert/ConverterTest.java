@@ -422,7 +422,7 @@ class ConverterTest {
         "site.yml",
         """
         - hosts: all
-          collections: [debops.debops]
+          debugger: never
           tasks:
             - debug: {msg: a}
               connection: local
@@ -436,8 +436,8 @@ class ConverterTest {
         .isEqualTo(
             """
             - hosts: all
-              # not needed: plumb's modules need no collection. Remove it.
-              # collections: [debops.debops]
+              # not needed: plumb has no interactive debugger. Remove it.
+              # debugger: never
               tasks:
                 - debug: {msg: a}
                   connection: local

@@ -328,4 +328,28 @@ class RolesTest {
         .last()
         .isEqualTo("failed true false the condition false does not hold");
   }
+
+  @Test
+  void areSearchedInTheCollectionsOfTheirCaller() {
+    String roles = "collections/ansible_collections/my/%s/roles/%s/tasks/main.yml";
+    run.file(roles.formatted("a", "web"), "- debug: {msg: a}\n");
+    run.file(roles.formatted("b", "web"), "- debug: {msg: b}\n");
+    run.file(roles.formatted("b", "site"), "- include_role: {name: \"${'web'}\"}\n");
+    run.file("roles/web/tasks/main.yml", "- debug: {msg: own}\n");
+    run.file("roles/plain/tasks/main.yml", "- import_role: {name: web}\n");
+    run.file("roles/listing/meta/main.yml", "{collections: [my.b], dependencies: [web]}\n");
+
+    run.apply(
+        """
+        - hosts: all
+          collections: [community.general, my.a]
+          roles: [web, plain, listing, my.b.site]
+          tasks:
+            - {include_role: {name: site}, collections: my.b}
+        """);
+
+    assertThat(run.messages())
+        .filteredOn(message -> !message.isEmpty())
+        .containsExactly("a", "own", "b", "b", "b");
+  }
 }

@@ -92,6 +92,20 @@ final class GeneratedTasks {
     LabHosts.on(host, text("software.sh") + text("host.sh")).endedWith(0);
   }
 
+  /** Prepares a host for a module that needs more; {@link #restore} must follow. */
+  static void prepare(String host, String module) {
+    String script = "prepare/" + module + ".sh";
+    if (Files.exists(FOLDER.resolve(script))) {
+      LabHosts.on(host, text(script)).endedWith(0);
+    }
+  }
+
+  /** Makes apt the package manager of a host again, and removes generated containers. */
+  static void restore(String host) {
+    LabHosts.on(
+        host, "mv /srv/debian_version /etc; docker ps -aqf name=^gen | xargs -r docker rm -f");
+  }
+
   /** Links what tasks copy into a playbook's folder. */
   static void linkFiles(Path folder) throws IOException {
     for (String name : List.of("files", "templates")) {

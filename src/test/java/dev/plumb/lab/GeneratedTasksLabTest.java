@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,9 +42,15 @@ class GeneratedTasksLabTest {
     return GeneratedTasks.modules().filter(module -> !module.equals("systemd"));
   }
 
+  @AfterEach
+  void restore() {
+    GeneratedTasks.restore("node0");
+  }
+
   @ParameterizedTest
   @MethodSource("modules")
   void checkPredictsAndASecondRunIsInSync(String module, @TempDir Path folder) throws IOException {
+    GeneratedTasks.prepare("node0", module);
     GeneratedTasks.linkFiles(folder);
     Random random = new Random(module.hashCode());
     GeneratedTasks.run("apply", folder, "node0", GeneratedTasks.of(module, random));

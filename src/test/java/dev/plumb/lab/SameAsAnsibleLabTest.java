@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,11 +42,21 @@ class SameAsAnsibleLabTest {
     return GeneratedTasks.modules().filter(module -> !module.equals("iptables_chain"));
   }
 
+  @AfterEach
+  void restore() {
+    List.of(PLUMB, ANSIBLE).forEach(GeneratedTasks::restore);
+  }
+
   @ParameterizedTest
   @MethodSource("modules")
   void endsInTheSameState(String module, @TempDir Path folder) throws IOException {
-    GeneratedTasks.prepare(PLUMB);
-    GeneratedTasks.prepare(ANSIBLE);
+    Stream.of(PLUMB, ANSIBLE)
+        .parallel()
+        .forEach(
+            host -> {
+              GeneratedTasks.prepare(host);
+              GeneratedTasks.prepare(host, module);
+            });
     GeneratedTasks.linkFiles(folder);
     Random random = new Random(module.hashCode() + SEED);
     String results = GeneratedTasks.results(module);

@@ -187,7 +187,7 @@ public final class LocalModuleRunner {
   private static void write(Content content, Path to) throws IOException {
     switch (content) {
       case Content.Inline(Bytes bytes) -> Files.write(to, bytes.toArray());
-      case Content.LocalFile(String from, long _, var _) ->
+      case Content.LocalFile(String from, long _, var _, var _) ->
           Files.copy(Path.of(from), to, StandardCopyOption.REPLACE_EXISTING);
     }
   }

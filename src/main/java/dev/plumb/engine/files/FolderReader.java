@@ -1,5 +1,7 @@
 package dev.plumb.engine.files;
 
+import dev.plumb.remote.FileFingerprint;
+import dev.plumb.remote.PlacementFunctions;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
@@ -18,6 +20,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Reads a local directory and computes the digests of its files. */
@@ -115,14 +118,23 @@ final class FolderReader extends SimpleFileVisitor<Path> {
   static Content.LocalFile digest(Path path) throws IOException {
     long expected = Files.size(path);
     MessageDigest digest = Sha256.digest(expected);
+    Optional<MessageDigest> fast =
+        expected < PlacementFunctions.LARGE
+            ? Optional.empty()
+            : Optional.of(new FileFingerprint(path));
     try (InputStream in = Files.newInputStream(path)) {
       byte[] buffer = new byte[Math.clamp(expected, 1, 64 * 1024)];
       long size = 0;
       for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
         digest.update(buffer, 0, n);
+        if (fast.isPresent()) {
+          fast.get().update(buffer, 0, n);
+        }
         size += n;
       }
-      return new Content.LocalFile(path.toString(), size, Sha256.of(digest));
+      Sha256 sha256 = Sha256.of(digest);
+      return new Content.LocalFile(
+          path.toString(), size, sha256, fast.map(Sha256::of).orElse(sha256));
     }
   }
 }

@@ -5,6 +5,7 @@ import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.module.ClusterModule;
+import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -69,6 +70,12 @@ public final class TaskRun {
 
   private <S extends Record, T> Outcome attempt(
       ModuleCall<S, T> call, List<PreparedTask.Item> rest) {
+    if (call.instance().task().has(ModuleTrait.STOPS_HOST) && task.session(call).isLocal()) {
+      return Outcome.refused(
+          Diagnostic.error(
+              "Host is the control machine",
+              "The task has a local connection, so it would shut down the machine that runs plumb. Remove \"connection: local\" or \"delegate_to\", or use a command."));
+    }
     return switch (call.module()) {
       case TaskModule<S, T> module -> {
         Notification notification = task.start(call);

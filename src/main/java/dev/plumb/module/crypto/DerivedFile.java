@@ -77,7 +77,17 @@ record DerivedFile(
       received() { [ -s "$t" ] || no "openssl printed nothing"; }
       """;
 
+  /** Returns a file that must not exist, whatever it was made from. */
+  static DerivedFile absent(FileOptions options) {
+    return new DerivedFile(
+        "", options, Presence.ABSENT, false, "", List.of(), "", Map.of(), Bytes.EMPTY);
+  }
+
   Probe<Found> probe() {
+    if (state == Presence.ABSENT) {
+      return FileEntry.probe(options.path().value())
+          .map(file -> new Found(file, Comparison.ABSENT, Optional.empty()));
+    }
     String[] paths =
         Stream.concat(Stream.of(options.path()), inputs.stream())
             .map(RemotePath::value)

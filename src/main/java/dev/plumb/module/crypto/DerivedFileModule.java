@@ -36,7 +36,9 @@ interface DerivedFileModule<S extends Record>
     DerivedFile file = file(spec);
     Map<String, Value> result = found.file().result(file.options().path());
     result.put("filename", Value.text(file.options().path().value()));
-    result.put(file.source(), Value.text(file.inputs().getFirst().value()));
+    file.inputs().stream()
+        .findFirst()
+        .ifPresent(input -> result.put(file.source(), Value.text(input.value())));
     return result;
   }
 }

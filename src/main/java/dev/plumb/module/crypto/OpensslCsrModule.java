@@ -24,8 +24,10 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
 
   record Spec(
       @Arg(doc = "The file of the request.", example = "/etc/ssl/web.csr") RemotePath path,
-      @Arg(doc = "The private key.", example = "/etc/ssl/private/web.key")
-          RemotePath privatekeyPath,
+      @Arg(
+              doc = "The private key. Required unless the request is absent.",
+              example = "/etc/ssl/private/web.key")
+          Optional<RemotePath> privatekeyPath,
       @Arg(doc = "The passphrase of the private key.", example = "${key_passphrase}")
           Optional<Secret> privatekeyPassphrase,
       Subject subject,
@@ -67,6 +69,9 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
       implements LabelledModule.Labelled {
 
     Spec {
+      if (state == Presence.PRESENT && privatekeyPath.isEmpty()) {
+        throw new IllegalArgumentException("must have a \"privatekey_path\"");
+      }
       if (!digest.matches("\\w+")) {
         throw new IllegalArgumentException("must have the name of a \"digest\"");
       }
@@ -167,17 +172,22 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
 
   @Override
   public DerivedFile file(Spec spec) {
+    FileOptions options =
+        new FileOptions(spec.path(), spec.access(), spec.write(), Optional.empty(), false, true);
+    if (spec.state() == Presence.ABSENT) {
+      return DerivedFile.absent(options);
+    }
     return new DerivedFile(
         "certificate request",
-        new FileOptions(spec.path(), spec.access(), spec.write(), Optional.empty(), false, true),
+        options,
         spec.state(),
         spec.force(),
         "privatekey",
-        List.of(spec.privatekeyPath()),
+        List.of(spec.privatekeyPath().orElseThrow()),
         FUNCTIONS,
         Map.of(
             "PLUMB_DIGEST", spec.digest(),
-            "PLUMB_KEY", spec.privatekeyPath().value(),
+            "PLUMB_KEY", spec.privatekeyPath().orElseThrow().value(),
             "PLUMB_EMPTY", spec.subject().all().isEmpty() ? "-subj /" : "",
             "PLUMB_CONFIGURATION", spec.configuration()),
         Bytes.utf8(spec.privatekeyPassphrase().map(Secret::reveal).orElse("") + "\n"));

@@ -31,11 +31,12 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
 
   record Spec(
       @Arg(doc = "The file of the certificate.", example = "/etc/ssl/web.crt") RemotePath path,
-      @Arg(doc = "The request that it answers.", example = "/etc/ssl/web.csr") RemotePath csrPath,
+      @Arg(doc = "The request that it answers.", example = "/etc/ssl/web.csr")
+          Optional<RemotePath> csrPath,
       @Arg(
               doc = "Who signs: selfsigned for the key of the request, ownca for an own authority.",
               example = "selfsigned")
-          Provider provider,
+          Optional<Provider> provider,
       @Arg(doc = "With provider selfsigned: the private key.", example = "/etc/ssl/private/web.key")
           Optional<RemotePath> privatekeyPath,
       @Arg(doc = "Its passphrase.", example = "${key_passphrase}")
@@ -65,8 +66,13 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
       implements LabelledModule.Labelled {
 
     Spec {
-      if (isSelfSigned(provider) != privatekeyPath.isPresent()
-          || isSelfSigned(provider) == (owncaPath.isPresent() && owncaPrivatekeyPath.isPresent())) {
+      if (state == Presence.PRESENT && (csrPath.isEmpty() || provider.isEmpty())) {
+        throw new IllegalArgumentException("must have a \"csr_path\" and a \"provider\"");
+      }
+      if (state == Presence.PRESENT
+          && (isSelfSigned(provider) != privatekeyPath.isPresent()
+              || isSelfSigned(provider)
+                  == (owncaPath.isPresent() && owncaPrivatekeyPath.isPresent()))) {
         throw new IllegalArgumentException(
             "must have \"privatekey_path\" with the provider selfsigned, and \"ownca_path\" and"
                 + " \"ownca_privatekey_path\" with ownca");
@@ -84,8 +90,8 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
       }
     }
 
-    private static boolean isSelfSigned(Provider provider) {
-      return provider == Provider.SELFSIGNED;
+    private static boolean isSelfSigned(Optional<Provider> provider) {
+      return provider.orElseThrow() == Provider.SELFSIGNED;
     }
 
     boolean isSelfSigned() {
@@ -139,18 +145,24 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
 
   @Override
   public DerivedFile file(Spec spec) {
+    FileOptions options =
+        new FileOptions(spec.path(), spec.access(), spec.write(), Optional.empty(), false, true);
+    if (spec.state() == Presence.ABSENT) {
+      return DerivedFile.absent(options);
+    }
+    RemotePath request = spec.csrPath().orElseThrow();
     return new DerivedFile(
         "certificate",
-        new FileOptions(spec.path(), spec.access(), spec.write(), Optional.empty(), false, true),
+        options,
         spec.state(),
         spec.force(),
         "csr",
         spec.owncaPath()
-            .map(authority -> List.of(spec.csrPath(), spec.key(), authority))
-            .orElseGet(() -> List.of(spec.csrPath(), spec.key())),
+            .map(authority -> List.of(request, spec.key(), authority))
+            .orElseGet(() -> List.of(request, spec.key())),
         FUNCTIONS,
         Map.of(
-            "PLUMB_CSR", spec.csrPath().value(),
+            "PLUMB_CSR", request.value(),
             "PLUMB_CA", spec.owncaPath().map(RemotePath::value).orElse(""),
             "PLUMB_KEY", spec.key().value(),
             "PLUMB_DIGEST", spec.isSelfSigned() ? spec.selfsignedDigest() : spec.owncaDigest(),

@@ -5,10 +5,12 @@ import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileErrors;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.RemotePath;
@@ -37,13 +39,28 @@ public final class FilesystemModule implements TaskModule<FilesystemModule.Spec,
   record Spec(
       @Arg(doc = "The device or image file.", example = "/dev/vdb1", aliases = "device")
           RemotePath dev,
-      @Arg(doc = "The type of the file system.", example = "ext4", aliases = "type") Type fstype,
+      @Arg(
+              doc = "The type of the file system. Required unless it is absent.",
+              example = "ext4",
+              aliases = "type")
+          Optional<Type> fstype,
+      @Arg(
+              doc = "Whether the file system exists. One that is mounted is not removed.",
+              example = "absent",
+              defaultValue = "present")
+          Presence state,
       @Arg(
               doc =
                   "Whether to destroy another file system on the device. A device with partitions"
                       + " is refused all the same.")
           boolean force,
-      @Arg(doc = "Options for mkfs.", example = "-L data") Optional<String> opts) {}
+      @Arg(doc = "Options for mkfs.", example = "-L data") Optional<String> opts) {
+    Spec {
+      if (state == Presence.PRESENT && fstype.isEmpty()) {
+        throw new IllegalArgumentException("must have an \"fstype\"");
+      }
+    }
+  }
 
   // blkid has a cache; -p reads the device. It ends with status 2 if it finds nothing.
   private static final String QUERY =
@@ -79,7 +96,11 @@ public final class FilesystemModule implements TaskModule<FilesystemModule.Spec,
 
   @Override
   public Plan<String> plan(Spec spec, String found) {
-    String wanted = spec.fstype().word();
+    if (spec.state() == Presence.ABSENT) {
+      return remove(spec.dev(), found);
+    }
+    Type type = spec.fstype().orElseThrow();
+    String wanted = type.word();
     if (found.equals(wanted)) {
       return Plan.inSync();
     }
@@ -96,11 +117,9 @@ public final class FilesystemModule implements TaskModule<FilesystemModule.Spec,
                   .formatted(spec.dev(), found));
     }
     boolean ext = wanted.startsWith("ext");
-    boolean forces = spec.force() && (spec.fstype() == Type.XFS || spec.fstype() == Type.BTRFS);
+    boolean forces = spec.force() && (type == Type.XFS || type == Type.BTRFS);
     CommandBuilder make =
-        spec.fstype() == Type.SWAP
-            ? new CommandBuilder("mkswap")
-            : new CommandBuilder("mkfs", "-t", wanted);
+        type == Type.SWAP ? new CommandBuilder("mkswap") : new CommandBuilder("mkfs", "-t", wanted);
     spec.opts().ifPresent(options -> make.add(options.strip().split("\\s+")));
     return Plan.of(
         List.of(
@@ -110,5 +129,21 @@ public final class FilesystemModule implements TaskModule<FilesystemModule.Spec,
                 wanted,
                 make.addIf(ext, "-F").addIf(forces, "-f").add(spec.dev().value()).step())),
         wanted);
+  }
+
+  private static Plan<String> remove(RemotePath device, String found) {
+    return switch (found) {
+      case "", "missing" -> Plan.inSync();
+      case "partitions" ->
+          Plan.refused(
+              "Device is in use",
+              "%s has partitions. Remove them with the module parted.".formatted(device));
+      default ->
+          Plan.of(
+              List.of(
+                  Change.of(
+                      "file system", found, "none", Step.run("wipefs", "--all", device.value()))),
+              "");
+    };
   }
 }

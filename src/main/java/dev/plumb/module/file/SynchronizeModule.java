@@ -83,9 +83,10 @@ public final class SynchronizeModule
     }
 
     private boolean includes(String path) {
-      return rsyncOpts.stream()
-          .filter(option -> option.startsWith(EXCLUDE))
-          .noneMatch(option -> matches(option.substring(EXCLUDE.length()), path));
+      return rsyncOpts.isEmpty()
+          || rsyncOpts.stream()
+              .filter(option -> option.startsWith(EXCLUDE))
+              .noneMatch(option -> matches(option.substring(EXCLUDE.length()), path));
     }
 
     /** A pattern with a slash is about whole paths, another one about any name in them. */
@@ -281,7 +282,7 @@ public final class SynchronizeModule
   }
 
   private static String name(String path) {
-    return path.replaceFirst("/$", "");
+    return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
   }
 
   private static boolean isWithin(String path, String folder) {

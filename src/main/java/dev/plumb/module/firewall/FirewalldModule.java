@@ -43,10 +43,7 @@ public final class FirewalldModule
               doc = "A rule in firewalld's rich language.",
               example = "rule service name=ftp audit limit value=1/m accept")
           Optional<String> richRule,
-      @Arg(
-              doc = "Whether to change the permanent configuration. Default: if not immediate.",
-              example = "true")
-          Optional<Boolean> permanent,
+      @Arg(doc = "Whether to change the permanent configuration.") boolean permanent,
       @Arg(doc = "Whether to change the running firewall. Default: if not permanent.")
           boolean immediate) {
 
@@ -57,17 +54,11 @@ public final class FirewalldModule
             "must have exactly one of \"service\", \"port\", \"source\", \"interface\" and"
                 + " \"rich_rule\"");
       }
-      if (!immediate && permanent.equals(Optional.of(false))) {
-        immediate = true;
-      }
+      immediate |= !permanent;
     }
 
     boolean enabled() {
       return state == Wanted.ENABLED || state == Wanted.PRESENT;
-    }
-
-    boolean changesPermanent() {
-      return permanent.orElse(!immediate);
     }
 
     /** The command for {@code add}, {@code remove} or {@code query}. */
@@ -95,7 +86,7 @@ public final class FirewalldModule
   public Probe<State> probe(Spec spec) {
     return Probe.combine(
         spec.immediate() ? query(spec, false) : Probe.constant(spec.enabled()),
-        spec.changesPermanent() ? query(spec, true) : Probe.constant(spec.enabled()),
+        spec.permanent() ? query(spec, true) : Probe.constant(spec.enabled()),
         State::new);
   }
 
@@ -105,7 +96,8 @@ public final class FirewalldModule
   }
 
   static Reading<Boolean> parse(Exec.Exited answer) {
-    String word = answer.out().strip();
+    // A warning about the zone may precede it.
+    String word = answer.out().strip().replaceFirst("(?s).*\n", "");
     return word.equals("yes") || word.equals("no")
         ? Reading.of(word.equals("yes"))
         : Reading.unreadable(
@@ -118,12 +110,15 @@ public final class FirewalldModule
     List<Change> changes = new ArrayList<>();
     if (state.running() != spec.enabled()) {
       Command change = spec.command(verb, false);
-      // A removed service may be the one that plumb itself needs.
+      // Only a further service or port cannot block plumb itself.
       List<Step> steps =
-          spec.enabled()
+          spec.enabled() && (spec.service().isPresent() || spec.port().isPresent())
               ? List.of(new Step.Run(change))
               : ConfirmedChange.steps(
-                  Command.of("true"), change, spec.command("add", false), Duration.ofSeconds(30));
+                  Command.of("true"),
+                  change,
+                  spec.command(spec.enabled() ? "remove" : "add", false),
+                  Duration.ofSeconds(30));
       changes.add(change("running", state.running(), spec.enabled(), steps));
     }
     if (state.permanent() != spec.enabled()) {

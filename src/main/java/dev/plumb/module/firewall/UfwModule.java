@@ -92,37 +92,50 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
               example = "eth0",
               aliases = {"interface", "if"})
           Optional<String> iface,
-      @Arg(doc = "A comment for the rule.", example = "web") Optional<String> comment) {
+      @Arg(doc = "A comment for the rule.", example = "web") Optional<String> comment,
+      @Arg(doc = "Whether the rule is for forwarded packets.") boolean route,
+      @Arg(doc = "Whether the rule logs new connections.") boolean log,
+      @Arg(doc = "How much ufw logs: off, on, low, medium, high or full.", example = "low")
+          Optional<String> logging) {
 
     Spec {
-      if (state.isEmpty() && policy.isEmpty() && rule.isEmpty()) {
-        throw new IllegalArgumentException("must have a \"state\", \"default\" or \"rule\"");
+      if (state.isEmpty() && policy.isEmpty() && rule.isEmpty() && logging.isEmpty()) {
+        throw new IllegalArgumentException(
+            "must have a \"state\", \"default\", \"rule\" or \"logging\"");
+      }
+      // YAML reads on and off as truth values.
+      logging = logging.map(level -> level.replace("true", "on").replace("false", "off"));
+      if (!logging.orElse("on").matches("off|on|low|medium|high|full")) {
+        throw new IllegalArgumentException(
+            "must have off, on, low, medium, high or full as \"logging\"");
       }
     }
 
     /** The words of the rule behind {@code ufw}. */
-    CommandBuilder rule(String... options) {
+    CommandBuilder rule(boolean deletes, String... options) {
       boolean in = direction.orElse(Direction.IN).isIn();
       return new CommandBuilder("ufw")
           .add(options)
-          .addIf(delete, "delete")
+          .addIf(route, "route")
+          .addIf(deletes, "delete")
           .add(rule.orElseThrow().word())
           .addIf(direction.isPresent() || iface.isPresent(), in ? "in" : "out")
           .option("on", iface)
+          .addIf(log, "log")
           .add("from", fromIp.orElse("any"))
           .option("port", fromPort)
           .add("to", toIp.orElse("any"))
           .option("port", toPort)
           .option("app", name)
           .option("proto", proto)
-          .addIf(comment.isPresent() && !delete, "comment", comment.orElse(""));
+          .addIf(comment.isPresent() && !deletes, "comment", comment.orElse(""));
     }
   }
 
   /**
    * What ufw reports.
    *
-   * @param policies by direction
+   * @param policies by direction, and the level of {@code logging}
    * @param ruleIsSet whether the rule is as the task asks for
    */
   record State(boolean enabled, Map<String, String> policies, boolean ruleIsSet) {}
@@ -135,6 +148,7 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
       # ufw status
       s=$(ufw status) || exit
       printf '%s\\n' "$s" | head -n 1
+      tr -d '"' </etc/ufw/ufw.conf | sed -n 's/^LOGLEVEL=/LOG /p'
       exec sed -n 's/^DEFAULT_\\([A-Z]*\\)_POLICY="\\([A-Z]*\\)"/\\1 \\2/p' /etc/default/ufw
       """;
 
@@ -150,7 +164,9 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
       return status;
     }
     return status.and(
-        Probe.of(spec.rule("--dry-run").build().withEnvironment(ENGLISH), UfwModule::parseRule),
+        Probe.of(
+            spec.rule(spec.delete(), "--dry-run").build().withEnvironment(ENGLISH),
+            UfwModule::parseRule),
         (state, set) -> new State(state.enabled(), state.policies(), set));
   }
 
@@ -160,7 +176,7 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
     }
     Map<String, String> policies = new TreeMap<>();
     Map<String, String> names =
-        Map.of("INPUT", "incoming", "OUTPUT", "outgoing", "FORWARD", "routed");
+        Map.of("INPUT", "incoming", "OUTPUT", "outgoing", "FORWARD", "routed", "LOG", "logging");
     Map<String, String> verdicts = Map.of("ACCEPT", "allow", "DROP", "deny", "REJECT", "reject");
     answer
         .out()
@@ -201,8 +217,8 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
               guarded(
                   state,
                   adds == (spec.rule().orElseThrow() == Verdict.ALLOW),
-                  spec.rule("--force").build(),
-                  reversed(spec))));
+                  spec.rule(!adds).build(),
+                  spec.rule(adds).build())));
     }
     if (spec.policy().isPresent()) {
       String direction = spec.direction().orElse(Direction.IN).policy();
@@ -222,6 +238,12 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
                     Command.of("ufw", "default", before, direction))));
       }
     }
+    String level = policies.getOrDefault("logging", "off");
+    String logging = spec.logging().orElse(level);
+    if (logging.equals("on") ? level.equals("off") : !logging.equals(level)) {
+      policies.put("logging", logging);
+      changes.add(Change.of("logging", level, logging, Step.run("ufw", "logging", logging)));
+    }
     boolean enabled =
         spec.state().map(wanted -> wanted != Firewall.DISABLED).orElse(state.enabled());
     if (enabled != state.enabled()) {
@@ -240,15 +262,6 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
       return new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES);
     }
     return Plan.of(changes, new State(enabled, policies, true));
-  }
-
-  private static Command reversed(Spec spec) {
-    CommandBuilder rule = spec.rule("--force");
-    List<String> words = new ArrayList<>(rule.build().words());
-    if (!words.remove("delete")) {
-      words.add(2, "delete");
-    }
-    return Command.of(words);
   }
 
   /** A change that may block packets is taken back unless plumb can still connect. */

@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
@@ -75,7 +76,8 @@ public final class RebootModule implements TaskModule<RebootModule.Spec, String>
 
   @Override
   public ModuleInfo<Spec> info() {
-    return ModuleInfo.of("reboot", Spec.class, "Reboots the host and waits until it is back.");
+    return ModuleInfo.of("reboot", Spec.class, "Reboots the host and waits until it is back.")
+        .with(ModuleTrait.STOPS_HOST);
   }
 
   /** The id of the running system, and when its first process started: containers share the id. */

@@ -1,7 +1,7 @@
 package dev.plumb.module.net;
 
-import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.TaskModule;
@@ -9,7 +9,6 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import java.time.Duration;
-import java.util.List;
 
 /** Waits until plumb can log in to the host. */
 public final class WaitForConnectionModule
@@ -45,13 +44,11 @@ public final class WaitForConnectionModule
 
   @Override
   public Plan<None> plan(Spec spec, None state) {
-    return new Plan.Action<>(
-        List.of(
-            Change.of(
-                "connection",
-                "any",
-                "new",
-                new Step.Reconnect(Command.of("true"), spec.delay(), spec.timeout()))),
-        Plan.CheckVerdict.UNKNOWN);
+    return new Plan.Waiting<>(
+        new Step.Reconnect(Command.of("true"), spec.delay(), spec.timeout()),
+        Diagnostic.error(
+            "No connection",
+            "plumb could not log in within %d seconds.".formatted(spec.timeout().toSeconds())),
+        true);
   }
 }

@@ -8,6 +8,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.PlacementFunctions;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -67,14 +68,15 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
   /**
    * Fingerprints of keys.
    *
-   * @param trusted all that apt trusts
+   * @param trusted those in the keyring of the task, or else all that apt trusts
    * @param wanted those of the key that the task names
    */
   record State(Set<String> trusted, Set<String> wanted) {}
 
   // The key comes from the standard input, or from the source that the arguments name.
   private static final String KEY =
-      """
+      Gpg.FUNCTIONS
+          + """
       key() {
         case $1 in
           url) curl -fsSL -- "$2" || wget -qO- -- "$2" ;;
@@ -82,18 +84,35 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
           *) cat ;;
         esac
       }
-      prints() { gpg --batch --no-options --show-keys --with-colons "$@" | sed -n '/^pub/,/^fpr/s/^fpr:*\\([0-9A-F]*\\):*$/\\1/p'; }
+      each_keyring() {
+        [ -z "$1" ] || { [ ! -s "$1" ] || "$2" "$1"; return; }
+        ls /etc/apt/trusted.gpg.d >/dev/null || return
+        for f in /etc/apt/trusted.gpg /etc/apt/trusted.gpg.d/*.gpg /etc/apt/trusted.gpg.d/*.asc; do
+          [ ! -s "$f" ] || "$2" "$f" || return
+        done
+      }
+      """;
+
+  // Writes the keys of gpg to a file.
+  private static final String SAVE =
+      PlacementFunctions.ENTER
+          + PlacementFunctions.PLACE
+          + """
+      fill() { case $a in *.asc) gpg --armor --export ;; *) gpg --export ;; esac; }
+      received() { :; }
+      save() (
+        q= v= n=
+        umask 022
+        visit "${1%/*}" :
+        place "$1" 644 '' '' '' yes "${d##*.}"
+      )
       """;
 
   private static final String QUERY =
       "# keys of apt\n"
           + KEY
           + """
-          command -v gpg >/dev/null || { echo 'there is no program gpg on the host; install the package gpg first' >&2; exit 2; }
-          ls /etc/apt/trusted.gpg.d >/dev/null || exit 2
-          for f in /etc/apt/trusted.gpg /etc/apt/trusted.gpg.d/*.gpg /etc/apt/trusted.gpg.d/*.asc "$3"; do
-            [ ! -s "$f" ] || prints "$f" || exit 2
-          done
+          each_keyring "$3" prints || exit 2
           echo
           [ "$1" ] || exit 0
           k=$(key "$1" "$2" | prints) && [ "$k" ] || { echo "no key could be read from the $1" >&2; exit 2; }
@@ -103,36 +122,28 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
   private static final String ADD =
       "# add key\n"
           + KEY
+          + SAVE
           + """
-          umask 022
-          f=$3
-          d=$(mktemp -d) || exit
-          trap 'rm -rf "$d"' EXIT
-          if [ "$1" = keyserver ]; then
-            gpg --batch --no-options --homedir "$d" --keyserver "$2" --recv-keys "$4" || exit
-            gpg --batch --no-options --homedir "$d" --export >"$d/new" || exit
-          else
-            key "$1" "$2" >"$d/key" || exit
-            gpg --batch --no-options --homedir "$d" --import "$d/key" || exit
-            gpg --batch --no-options --homedir "$d" --export >"$d/new" || exit
-          fi
-          mkdir -p -- "${f%/*}" && cp -- "$d/new" "$f.new" && mv -f -- "$f.new" "$f"
+          if [ "$1" = keyserver ]; then gpg --keyserver "$2" --recv-keys "$4"; else key "$1" "$2" | gpg --no-autostart --import; fi || exit
+          gpg --list-keys "$4" >/dev/null || no "the $1 does not have the key $4"
+          [ ! -s "$3" ] || gpg --no-autostart --import "$3" || exit
+          save "$3"
           """;
 
   private static final String REMOVE =
-      """
-      # remove key
-      for f in /etc/apt/trusted.gpg /etc/apt/trusted.gpg.d/*.gpg /etc/apt/trusted.gpg.d/*.asc "$2"; do
-        [ -s "$f" ] || continue
-        k=$(gpg --batch --no-options --show-keys --with-colons "$f") || exit
-        case $k in *"$1:"*) ;; *) continue ;; esac
-        d=$(mktemp -d) || exit
-        gpg --batch --no-options --homedir "$d" --import "$f" && gpg --batch --no-options --homedir "$d" --yes --delete-keys "$1" || exit
-        case $f in *.asc) set -- "$1" "$2" --armor ;; *) set -- "$1" "$2" ;; esac
-        gpg --batch --no-options --homedir "$d" ${3-} --export >"$f.new" || exit
-        if [ -s "$f.new" ]; then mv -f -- "$f.new" "$f"; else rm -f -- "$f" "$f.new"; fi
-        rm -rf "$d"
-      done
+      "# remove key\n"
+          + KEY
+          + SAVE
+          + """
+      id=$1
+      remove() {
+        k=$(prints "$1") || return
+        case $k in *"$id"*) ;; *) return 0 ;; esac
+        rm -f "$d"/pubring.*
+        gpg --no-autostart --import "$1" && gpg --no-autostart --yes --delete-keys "$id" && k=$(gpg --list-keys) || return
+        if [ "$k" ]; then save "$1"; else ( enter "$1"; rm -- "./$a" ); fi
+      }
+      each_keyring "$2" remove
       """;
 
   @Override
@@ -175,24 +186,22 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
                       new Step.Run(command(spec, ADD, source(spec), key)))),
               new State(after, state.wanted()));
     }
-    Optional<String> found =
+    Step[] found =
         state.trusted().stream()
             .filter(trusted -> state.wanted().stream().anyMatch(trusted::endsWith))
-            .findFirst();
-    if (found.isEmpty()) {
+            .map(
+                trusted ->
+                    new Step.Run(
+                        Command.shell(
+                            REMOVE, trusted, spec.keyring().map(RemotePath::value).orElse(""))))
+            .toArray(Step[]::new);
+    if (found.length == 0) {
       return Plan.inSync();
     }
     Set<String> after = new TreeSet<>(state.trusted());
     after.removeIf(trusted -> state.wanted().stream().anyMatch(trusted::endsWith));
     return Plan.of(
-        List.of(
-            Change.of(
-                "key " + key,
-                "present",
-                "absent",
-                new Step.Run(
-                    Command.shell(
-                        REMOVE, found.get(), spec.keyring().map(RemotePath::value).orElse(""))))),
+        List.of(Change.of("key " + key, "present", "absent", found)),
         new State(after, state.wanted()));
   }
 

@@ -32,8 +32,10 @@ enum PackageManager {
   private static final String QUERY =
       """
       # packages
-      latest=$1 m= n=rpm
-      shift
+      state=$1 downgrade=$2 options=$3 m= n=rpm IFS='
+      '
+      shift 3
+      set -f
       if [ -e /etc/debian_version ]; then m=apt; else
         for c in dnf yum zypper apk pacman; do
           if command -v "$c" >/dev/null 2>&1; then m=$c; break; fi
@@ -41,12 +43,35 @@ enum PackageManager {
       fi
       printf '%s\\0' "$m"
       case $m in '' | apt) exit 0 ;; apk) n=apk-tools ;; pacman) n=pacman ;; esac
+      query() {
+        [ "$m" = dnf ] || { echo "only dnf understands \\"$p\\"" >&2; exit 2; }
+        found=$(dnf -q $options repoquery "$@") || exit 2
+        [ "$found" ]
+      }
+      # Sets "$found" to what the manager can be asked for upgrades of.
       installed() {
-        case $m in
-          apk) apk info -e -- "$1" >/dev/null ;;
-          pacman) pacman -T -- "$1" >/dev/null ;;
-          *) rpm -q -- "$1" >/dev/null || rpm -q --whatprovides -- "$1" >/dev/null ;;
+        found=$1
+        case $m:$1 in
+          apk:*) apk info -e -- "$1" >/dev/null ;;
+          pacman:*) pacman -T -- "$1" >/dev/null ;;
+          *' '*) query --installed --qf '%{name}\\n' --whatprovides "$1" && case $1 in *'>'*) ;; *) found= ;; esac ;;
+          *[*?]*) [ "$(rpm -qa -- "$1"; rpm -qa -- "nvra=$1")" ] && has_all "$1" && found=$1 ;;
+          *) rpm -q -- "$1" >/dev/null || found=$(rpm -q --qf '%{NAME}\\n' --whatprovides -- "$1") ;;
         esac
+      }
+      has_all() {
+        [ "$m" != dnf ] || [ "$state" = absent ] || ! query --qf '%{name}\\n' -- "$1" || rpm -q -- $found >/dev/null
+      }
+      newer() {
+        [ "$m:$downgrade" = dnf:false ] && [ "$state" != absent ] || return 1
+        case $1 in
+          *.rpm) found=$(rpm -qp --qf '%{NAME} > %{EVR}' -- "$1") ;;
+          *[*?]*) return 1 ;;
+          *-[0-9]*) query --latest-limit 1 --qf '%{name} > %{evr}\\n' -- "$1" || return 1 ;;
+          *) return 1 ;;
+        esac
+        set -- $found
+        query --installed --whatprovides "$1" -- "${1%% *}"
       }
       outdated() {
         [ "$1" != '*' ] || set --
@@ -55,17 +80,18 @@ enum PackageManager {
           pacman) pacman -Qu "$@" >/dev/null ;;
           zypper) zypper -q --non-interactive list-updates | grep -q -F -e "| ${1-} " ;;
           *)
-            "$m" -q check-update "$@" >/dev/null
+            "$m" -q $options check-update "$@" >/dev/null
             case $? in 100) return 0 ;; 0) return 1 ;; *) exit 2 ;; esac ;;
         esac
       }
       installed "$n" || { echo "the packages of the host cannot be read" >&2; exit 2; }
       for p; do
-        q=$p s=ABSENT
+        q=$p found=$p s=ABSENT
         case $p in *.rpm) q=$(rpm -qp --queryformat '%{NAME}-%{VERSION}-%{RELEASE}' -- "$p") || exit 2 ;; esac
         if [ "$q" = '*' ] || installed "$q"; then
           s=INSTALLED
-          if [ "$latest" = true ] && [ "$p" = "$q" ] && outdated "$p"; then s=OUTDATED; fi
+          if [ "$state" = latest ] && [ "$p" = "$q" ] && [ "$found" ] && outdated $found; then s=OUTDATED; fi
+        elif newer "$p"; then s=INSTALLED
         fi
         printf '%s\\0' "$s"
       done
@@ -73,7 +99,10 @@ enum PackageManager {
 
   static Probe<Found> probe(Spec spec) {
     List<String> arguments = new ArrayList<>();
-    arguments.add(String.valueOf(spec.state() == PackageModule.State.LATEST));
+    arguments.add(
+        spec.state().isAbsent() ? "absent" : spec.state().name().toLowerCase(Locale.ROOT));
+    arguments.add(String.valueOf(spec.allowDowngrade()));
+    arguments.add(String.join("\n", selection(spec)));
     arguments.addAll(spec.names());
     Command question = Command.shell(QUERY, arguments.toArray(String[]::new)).withTimeout(LIMIT);
     return Probe.of(question, answer -> parse(spec.names(), answer));
@@ -97,10 +126,10 @@ enum PackageManager {
     return Reading.of(new Found.Other(valueOf(words[0].toUpperCase(Locale.ROOT)), packages));
   }
 
-  Step refresh() {
+  Step refresh(Spec spec) {
     return run(
         switch (this) {
-          case DNF, YUM -> command("-y", "makecache");
+          case DNF, YUM -> command("-y", "makecache").add(selection(spec));
           case ZYPPER -> command("--non-interactive", "refresh");
           case APK -> command("update");
           case PACMAN -> command("-Sy", "--noconfirm");
@@ -156,11 +185,22 @@ enum PackageManager {
     return command("--non-interactive").addIf(spec.disableGpgCheck(), "--no-gpg-checks").add(words);
   }
 
+  /** Returns options of dnf and yum, which apply them in their order. */
+  private static String[] selection(Spec spec) {
+    List<String> options = new ArrayList<>();
+    spec.disablerepo().forEach(name -> options.add("--disablerepo=" + name));
+    spec.enablerepo().forEach(name -> options.add("--enablerepo=" + name));
+    spec.exclude().forEach(name -> options.add("--exclude=" + name));
+    return options.toArray(String[]::new);
+  }
+
   private CommandBuilder options(Spec spec, CommandBuilder command) {
-    spec.enablerepo().forEach(name -> command.add("--enablerepo=" + name));
-    spec.disablerepo().forEach(name -> command.add("--disablerepo=" + name));
-    spec.exclude().forEach(name -> command.add("--exclude=" + name));
+    boolean hasFiles = spec.names().stream().anyMatch(name -> name.endsWith(".rpm"));
     return command
+        .add(selection(spec))
+        // By default, dnf verifies only the packages of repositories.
+        .addIf(
+            this == DNF && hasFiles && !spec.disableGpgCheck(), "--setopt=localpkg_gpgcheck=True")
         .addIf(spec.disableGpgCheck(), "--nogpgcheck")
         .addIf(
             this == DNF && spec.installWeakDeps().equals(no()), "--setopt=install_weak_deps=False");

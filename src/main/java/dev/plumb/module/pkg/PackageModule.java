@@ -64,9 +64,7 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
       @Arg(doc = "Whether a removal also removes packages that are no longer needed.")
           boolean autoremove,
       @Arg(
-              doc =
-                  "Whether the requested version may be older than the installed one. dnf installs"
-                      + " it anyway.",
+              doc = "Whether the requested version may be older than the installed one.",
               aliases = "oldpackage")
           boolean allowDowngrade,
       @Arg(
@@ -93,7 +91,7 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
         throw new IllegalArgumentException("must have a \"name\" or \"update_cache: true\"");
       }
       for (String one : name.orElse(List.of())) {
-        if (one.isBlank() || one.matches("[-@].*|.*[\\s,].*")) {
+        if (!one.matches("[^-@\\s,][^\\s,]*( (=|[<>]=?) [^\\s,]+)?")) {
           throw new IllegalArgumentException(
               "must have names of packages, but was given \"%s\"; groups of packages are not supported"
                   .formatted(one));
@@ -196,9 +194,9 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
 
   private static Plan<Found> other(
       Spec spec, PackageManager manager, Map<String, Installation> packages) {
-    if (spec.names().isEmpty()) {
+    if (spec.names().isEmpty() && spec.updateCache()) {
       return new Plan.Action<>(
-          List.of(Change.of("package lists", "as they are", "current", manager.refresh())),
+          List.of(Change.of("package lists", "as they are", "current", manager.refresh(spec))),
           Plan.CheckVerdict.CHANGES);
     }
     Installation wanted = spec.state().isAbsent() ? Installation.ABSENT : Installation.INSTALLED;
@@ -214,6 +212,10 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
       expected.put(name, same ? now : wanted);
       if (!same) {
         (now == Installation.ABSENT ? missing : others).add(name);
+        if (now == Installation.ABSENT && isLatest(spec) && name.contains("*")) {
+          // Some of its packages may be installed in an older version.
+          others.add(name);
+        }
         changes.add(
             Change.of(
                 name,
@@ -228,7 +230,7 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
     }
     List<Step> steps = new ArrayList<>();
     if (spec.updateCache() && wanted == Installation.INSTALLED) {
-      steps.add(manager.refresh());
+      steps.add(manager.refresh(spec));
     }
     if (!missing.isEmpty()) {
       steps.add(manager.install(spec, missing));

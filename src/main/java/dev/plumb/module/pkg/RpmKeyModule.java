@@ -34,8 +34,11 @@ public final class RpmKeyModule implements TaskModule<RpmKeyModule.Spec, Boolean
       k=$1
       case $k in
         */*)
-          case $k in /*) k=$(cat -- "$k") ;; *) k=$(curl -fsSL -- "$k") ;; esac || exit 2
-          k=$(printf '%s\\n' "$k" | gpg --batch --no-options --show-keys --with-colons | sed -n 's/^pub:[^:]*:[^:]*:[^:]*:\\([0-9A-F]*\\):.*/\\1/p' | head -n 1)
+      """
+          + Gpg.FUNCTIONS
+          + """
+          case $k in /*) cat -- "$k" ;; *) curl -fsSL -- "$k" ;; esac >"$d/key" || exit 2
+          k=$(prints "$d/key" | head -n 1)
           [ "$k" ] || { echo "no key could be read from $1" >&2; exit 2; } ;;
       esac
       k=$(printf '%s' "$k" | tr A-F a-f | tail -c 8)
@@ -50,7 +53,7 @@ public final class RpmKeyModule implements TaskModule<RpmKeyModule.Spec, Boolean
           """;
 
   private static final String REMOVE =
-      "# remove key\n" + ID + "exec rpm --erase --allmatches \"gpg-pubkey-$k\"\n";
+      "# remove key\n" + ID + "rpm --erase --allmatches \"gpg-pubkey-$k\"\n";
 
   @Override
   public ModuleInfo<Spec> info() {

@@ -206,7 +206,7 @@ final class ImportReader {
         && switch (kind) {
           case TASKS -> !Files.exists(resolve(name.text(), "tasks", around));
           case VARS -> !Files.exists(resolve(name.text(), "vars", around));
-          case ROLE -> !lists.roles().finder().exists(name.text());
+          case ROLE -> !lists.roles().finder().exists(name.text(), around);
         };
   }
 

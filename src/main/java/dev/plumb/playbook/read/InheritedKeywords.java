@@ -25,17 +25,20 @@ import java.util.Set;
  * @param folder the folder of the current file
  * @param blocks the positions in the enclosing blocks, outermost first
  * @param ofHandlers whether handlers inherit them, which may run several times
+ * @param collections where to search for roles first, each as {@code NAMESPACE.NAME}
  */
 record InheritedKeywords(
     Inherited inherited,
     Optional<Role> role,
     String folder,
     List<Block.Position> blocks,
-    boolean ofHandlers) {
+    boolean ofHandlers,
+    List<String> collections) {
 
   /** Nothing is inherited at the top of a file. */
   static InheritedKeywords empty(String folder) {
-    return new InheritedKeywords(Inherited.NONE, Optional.empty(), folder, List.of(), false);
+    return new InheritedKeywords(
+        Inherited.NONE, Optional.empty(), folder, List.of(), false, List.of());
   }
 
   /** Adds the keywords of an inner import, block, role or task. */
@@ -54,8 +57,7 @@ record InheritedKeywords(
    * @param include whether they are those of an include that is read before the run
    */
   InheritedKeywords mergedWith(Fields inner, Value.Entries innerVars, boolean include) {
-    return with(
-        new Inherited(
+    return with(new Inherited(
             inherited.vars().overriddenBy(connection(inner)).overriddenBy(innerVars),
             concat(
                 inherited.when(),
@@ -71,7 +73,12 @@ record InheritedKeywords(
             inner.expression("no_log").or(inherited::noLog),
             options(inherited.options(), inner),
             moduleDefaults(inner),
-            inner.has("notify") ? inner.texts("notify") : inherited.notifies()));
+            inner.has("notify") ? inner.texts("notify") : inherited.notifies()))
+        .withCollections(inner.has("collections") ? RoleFinder.collections(inner) : collections);
+  }
+
+  InheritedKeywords withCollections(List<String> others) {
+    return new InheritedKeywords(inherited, role, folder, blocks, ofHandlers, others);
   }
 
   /** Returns the variables that keywords set: how to log in, and how to become another user. */
@@ -90,21 +97,22 @@ record InheritedKeywords(
   }
 
   private InheritedKeywords with(Inherited other) {
-    return new InheritedKeywords(other, role, folder, blocks, ofHandlers);
+    return new InheritedKeywords(other, role, folder, blocks, ofHandlers, collections);
   }
 
   /** Returns these keywords for handlers. */
   InheritedKeywords forHandlers() {
-    return new InheritedKeywords(inherited, role, folder, blocks, true);
+    return new InheritedKeywords(inherited, role, folder, blocks, true, collections);
   }
 
   InheritedKeywords inFolder(String newFolder) {
-    return new InheritedKeywords(inherited, role, newFolder, blocks, ofHandlers);
+    return new InheritedKeywords(inherited, role, newFolder, blocks, ofHandlers, collections);
   }
 
   /** Enters a role. */
   InheritedKeywords inRole(Role newRole, String newFolder) {
-    return new InheritedKeywords(inherited, Optional.of(newRole), newFolder, blocks, ofHandlers);
+    return new InheritedKeywords(
+        inherited, Optional.of(newRole), newFolder, blocks, ofHandlers, collections);
   }
 
   InheritedKeywords inBlock(Block block, Block.Part part) {
@@ -113,7 +121,8 @@ record InheritedKeywords(
         role,
         folder,
         concat(blocks, List.of(new Block.Position(block, part))),
-        ofHandlers);
+        ofHandlers,
+        collections);
   }
 
   Location location(Place place, Place module) {

@@ -7,35 +7,62 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Finds the directories of roles. */
 final class RoleFinder {
 
+  private static final Pattern IN_COLLECTION =
+      Pattern.compile("/ansible_collections/(\\w+)/(\\w+)/roles/\\w+$");
+
   private final LoadContext loading;
   private final Path playbookFolder;
-  private final Deque<Path> openRoles;
 
-  /**
-   * @param openRoles the directories of the roles that are being read, innermost first
-   */
-  RoleFinder(LoadContext loading, Path playbookFolder, Deque<Path> openRoles) {
+  RoleFinder(LoadContext loading, Path playbookFolder) {
     this.loading = loading;
     this.playbookFolder = playbookFolder;
-    this.openRoles = openRoles;
   }
 
-  boolean exists(String name) {
-    return folders(name).stream().anyMatch(Files::isDirectory);
+  /** Reads the keyword {@code collections}; reports names that are invalid. */
+  static List<String> collections(Fields fields) {
+    List<String> valid = new ArrayList<>();
+    for (String name : fields.names("collections")) {
+      if (name.matches("\\w+\\.\\w+")) {
+        valid.add(name);
+      } else {
+        fields.reportError(
+            "Invalid keyword value",
+            fields.keyPlace("collections"),
+            "The name of a collection must be NAMESPACE.NAME, but was \"%s\".".formatted(name));
+      }
+    }
+    return valid;
+  }
+
+  /**
+   * Returns the collections of a role: the one that contains it, then those of its {@code meta}.
+   */
+  static List<String> collections(Path role, Fields meta) {
+    List<String> all = new ArrayList<>(collections(meta));
+    Matcher own = IN_COLLECTION.matcher(role.toString());
+    if (own.find()) {
+      all.addFirst(own.group(1) + "." + own.group(2));
+    }
+    return all;
+  }
+
+  boolean exists(String name, InheritedKeywords around) {
+    return folders(name, around).stream().anyMatch(Files::isDirectory);
   }
 
   /** Returns the directory of a role; reports a role that does not exist. */
-  Optional<Path> find(String name, Place asked) {
-    List<Path> folders = folders(name);
+  Optional<Path> find(String name, InheritedKeywords around, Place asked) {
+    List<Path> folders = folders(name, around);
     for (Path folder : folders) {
       if (Files.isDirectory(folder)) {
         return Optional.of(folder);
@@ -57,24 +84,25 @@ final class RoleFinder {
    * A role may be beside the one that requires it, beside the playbook, or in a collection beside
    * the playbook.
    */
-  private List<Path> folders(String name) {
-    List<Path> parents = new ArrayList<>(List.of(playbookFolder.resolve("roles")));
+  private List<Path> folders(String name, InheritedKeywords around) {
+    List<Path> parents = new ArrayList<>();
+    around.collections().forEach(collection -> parents.add(rolesOf(collection)));
+    parents.add(playbookFolder.resolve("roles"));
     parents.addAll(loading.roleFolders());
-    if (!openRoles.isEmpty()) {
-      parents.add(openRoles.getFirst().resolveSibling(""));
-    }
+    around.role().ifPresent(role -> parents.add(Path.of(role.folder()).resolveSibling("")));
     parents.add(playbookFolder);
     List<Path> found = new ArrayList<>();
-    parents.forEach(folder -> found.add(folder.resolve(name).normalize()));
+    parents.forEach(folder -> found.add(folder.resolve(name)));
     if (name.matches("\\w+\\.\\w+\\.\\w+")) {
-      String[] parts = name.split("\\.");
-      found.add(
-          playbookFolder
-              .resolve(Path.of("collections", "ansible_collections", parts[0], parts[1]))
-              .resolve(Path.of("roles", parts[2]))
-              .normalize());
+      int dot = name.lastIndexOf('.');
+      found.add(rolesOf(name.substring(0, dot)).resolve(name.substring(dot + 1)));
     }
-    return found.stream().distinct().toList();
+    return found.stream().map(Path::normalize).distinct().toList();
+  }
+
+  private Path rolesOf(String collection) {
+    return playbookFolder.resolve(
+        "collections/ansible_collections", collection.replace('.', '/'), "roles");
   }
 
   private Set<String> knownNames() {

@@ -34,7 +34,7 @@ final class RoleReader {
   RoleReader(LoadContext loading, TaskListReader lists, Path playbookFolder) {
     this.loading = loading;
     this.lists = lists;
-    this.finder = new RoleFinder(loading, playbookFolder, openRoles);
+    this.finder = new RoleFinder(loading, playbookFolder);
     this.argumentSpecs = new RoleArgumentSpecs(loading);
   }
 
@@ -67,9 +67,9 @@ final class RoleReader {
       RoleEntryPoints parts,
       Variables variables,
       Place asked,
-      InheritedKeywords around,
+      InheritedKeywords caller,
       Handlers handlers) {
-    Optional<Path> found = finder.find(name, asked);
+    Optional<Path> found = finder.find(name, caller, asked);
     if (found.isEmpty()) {
       return List.of();
     }
@@ -78,6 +78,9 @@ final class RoleReader {
         && !parts.allowDuplicates()) {
       return List.of();
     }
+    Fields meta = meta(folder, asked);
+    // As in Ansible, a role does not inherit collections.
+    InheritedKeywords around = caller.withCollections(RoleFinder.collections(folder, meta));
     openRoles.push(folder);
     try {
       Role role =
@@ -90,8 +93,7 @@ final class RoleReader {
               around.role());
       List<Task> tasks =
           new ArrayList<>(
-              dependencies(
-                  folder, asked, around.inRole(role, folder.toString()), variables, handlers));
+              dependencies(meta, around.inRole(role, folder.toString()), variables, handlers));
       if (variables.shared()) {
         sharedDefaults = sharedDefaults.overriddenBy(role.defaults());
         sharedVars = sharedVars.overriddenBy(role.vars());
@@ -183,9 +185,9 @@ final class RoleReader {
 
   /** Reads the tasks of the roles that {@code meta} declares as dependencies. */
   private List<Task> dependencies(
-      Path folder, Place asked, InheritedKeywords around, Variables variables, Handlers handlers) {
+      Fields meta, InheritedKeywords around, Variables variables, Handlers handlers) {
     List<Task> tasks = new ArrayList<>();
-    for (Value entry : meta(folder, asked).listOnly("dependencies")) {
+    for (Value entry : meta.listOnly("dependencies")) {
       tasks.addAll(readEntry(entry, "dependencies", around, variables.shared(), handlers));
     }
     return tasks;
@@ -280,7 +282,7 @@ final class RoleReader {
 
   private List<Task> readUnlessUsed(
       String name, Variables variables, Place asked, InheritedKeywords around, Handlers handlers) {
-    Optional<Path> folder = finder.find(name, asked);
+    Optional<Path> folder = finder.find(name, around, asked);
     if (folder.isEmpty()) {
       return List.of();
     }

@@ -14,7 +14,7 @@ public final class SshArguments {
   /** The keyword for {@code -F}. ssh_config has no such keyword. */
   static final String CONFIG_FILE = "-f";
 
-  private static final String WITHOUT_EFFECT = "CTakKnqtTvxXyY";
+  private static final String WITHOUT_EFFECT = "kKnqtTvxXyY";
 
   private static final Map<Character, String> WITH_VALUE =
       Map.of(
@@ -31,9 +31,16 @@ public final class SshArguments {
 
   private static final Map<Character, SshDirective> WITHOUT_VALUE =
       Map.of(
-          '4', new SshDirective("addressfamily", List.of("inet"), Place.NONE),
-          '6', new SshDirective("addressfamily", List.of("inet6"), Place.NONE),
-          'A', new SshDirective("forwardagent", List.of("yes"), Place.NONE));
+          '4',
+          new SshDirective("addressfamily", List.of("inet"), Place.NONE),
+          '6',
+          new SshDirective("addressfamily", List.of("inet6"), Place.NONE),
+          'a',
+          new SshDirective("forwardagent", List.of("no"), Place.NONE),
+          'C',
+          new SshDirective("compression", List.of("yes"), Place.NONE),
+          'A',
+          new SshDirective("forwardagent", List.of("yes"), Place.NONE));
 
   private SshArguments() {}
 
@@ -88,7 +95,7 @@ public final class SshArguments {
         place,
         "plumb does not support the ssh option \"%s\". It supports -o with the keywords of"
                 .formatted(word)
-            + " ssh_config that docs/connection-variables.md lists, and -4, -6, -c, -F, -i,"
+            + " ssh_config that docs/connection-variables.md lists, and -4, -6, -A, -a, -C, -c, -F, -i,"
             + " -J, -l, -m and -p.");
   }
 }

@@ -19,7 +19,9 @@ final class SshKeywords {
           "addressfamily",
           "certificatefile",
           "ciphers",
+          "compression",
           "connecttimeout",
+          "forwardagent",
           "globalknownhostsfile",
           "hashknownhosts",
           "host",
@@ -52,7 +54,7 @@ final class SshKeywords {
               """
               addkeystoagent batchmode canonicaldomains canonicalizefallbacklocal canonicalizemaxdots
               canonicalizepermittedcnames casignaturealgorithms challengeresponseauthentication
-              channeltimeout checkhostip clearallforwardings compression compressionlevel
+              channeltimeout checkhostip clearallforwardings compressionlevel
               connectionattempts controlmaster controlpath controlpersist dynamicforward
               enableescapecommandline enablesshkeysign escapechar exitonforwardfailure fingerprinthash
               forkafterauthentication forwardx11 forwardx11timeout forwardx11trusted gatewayports
@@ -83,9 +85,6 @@ final class SshKeywords {
           entry("bindinterface", new Refused("", true, "Set the route on the control machine.")),
           entry(
               "canonicalizehostname", new Refused("no", true, "Write the full name in HostName.")),
-          entry(
-              "forwardagent",
-              new Refused("no", false, "Programs on the host cannot use ssh-agent.")),
           entry("hostbasedauthentication", new Refused("no", false, "plumb logs in with keys.")),
           entry("knownhostscommand", new Refused("none", true, "Use UserKnownHostsFile.")),
           entry(

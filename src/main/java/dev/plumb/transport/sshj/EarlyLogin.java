@@ -45,9 +45,14 @@ final class EarlyLogin extends UserAuthImpl {
     this.process = process;
   }
 
-  /** Returns whether the connected host accepts early requests. */
-  static boolean isPossible(SmallClient client) {
-    return client.getTransport().getServerVersion().startsWith("OpenSSH_");
+  /**
+   * Returns whether the connected host accepts early requests. Compression begins with the answer
+   * to the login, and an agent must be requested before the process.
+   */
+  static boolean isPossible(SmallClient client, SshSettings host) {
+    return !host.options().flag("compression", false)
+        && host.forwardedAgent().isEmpty()
+        && client.getTransport().getServerVersion().startsWith("OpenSSH_");
   }
 
   @Override

@@ -16,6 +16,7 @@ import net.schmizz.sshj.common.Buffer;
 /** An ssh-agent: holds private keys and signs with them (draft-ietf-sshm-ssh-agent). */
 final class SshAgent {
 
+  private static final byte FAILURE = 5;
   private static final byte REQUEST_IDENTITIES = 11;
   private static final byte IDENTITIES_ANSWER = 12;
   private static final byte SIGN_REQUEST = 13;
@@ -23,7 +24,7 @@ final class SshAgent {
   private static final int RSA_SHA2_512 = 4;
 
   /** As in OpenSSH. */
-  private static final int MAX_ANSWER = 256 * 1024;
+  static final int MAX_MESSAGE = 256 * 1024;
 
   private final Path socket;
   private final Duration timeout;
@@ -80,7 +81,25 @@ final class SshAgent {
   }
 
   private Buffer.PlainBuffer request(Buffer.PlainBuffer message, byte expected) throws IOException {
-    byte[] framed = new Buffer.PlainBuffer().putBytes(message.getCompactData()).getCompactData();
+    Buffer.PlainBuffer answer = new Buffer.PlainBuffer(exchange(message.getCompactData()));
+    if (answer.readByte() != expected) {
+      throw new IOException("ssh-agent refused the request");
+    }
+    return answer;
+  }
+
+  /**
+   * Answers a message of a host, which may list keys and sign, but not change the agent or make it
+   * load a library.
+   */
+  byte[] forward(byte[] message) throws IOException {
+    return message[0] == REQUEST_IDENTITIES || message[0] == SIGN_REQUEST
+        ? exchange(message)
+        : new byte[] {FAILURE};
+  }
+
+  private byte[] exchange(byte[] message) throws IOException {
+    byte[] framed = new Buffer.PlainBuffer().putBytes(message).getCompactData();
     try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
         Selector selector = Selector.open()) {
       channel.write(ByteBuffer.wrap(framed));
@@ -88,15 +107,10 @@ final class SshAgent {
       channel.register(selector, SelectionKey.OP_READ);
       long deadline = System.nanoTime() + timeout.toNanos();
       int size = read(channel, selector, deadline, Integer.BYTES).getInt();
-      if (size < 1 || size > MAX_ANSWER) {
+      if (size < 1 || size > MAX_MESSAGE) {
         throw new IOException("ssh-agent sent an invalid answer");
       }
-      Buffer.PlainBuffer answer =
-          new Buffer.PlainBuffer(read(channel, selector, deadline, size).array());
-      if (answer.readByte() != expected) {
-        throw new IOException("ssh-agent refused the request");
-      }
-      return answer;
+      return read(channel, selector, deadline, size).array();
     }
   }
 

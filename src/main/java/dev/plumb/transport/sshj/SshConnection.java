@@ -161,7 +161,7 @@ final class SshConnection implements HostConnection {
       }
       guard.start(limit);
       fresh.connect(address, host.port());
-      if (!refusesEarly && EarlyLogin.isPossible(fresh)) {
+      if (!refusesEarly && EarlyLogin.isPossible(fresh, host)) {
         early = new EarlyLogin(fresh, first);
       }
       new Login(fresh, early, host, new Identities(host, keyFiles)).run();
@@ -256,7 +256,7 @@ final class SshConnection implements HostConnection {
       if (first != null) {
         return first;
       }
-      Session session = connected.startSession();
+      Session session = AgentForwarding.startSession(connected, settings());
       return new ChannelProcess(session, session.exec(command)).withInput(input);
     } catch (IOException | IllegalStateException | SSHRuntimeException e) {
       refusesEarly |= early != null;

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -177,10 +178,14 @@ final class SshSettings {
 
   /** The socket of ssh-agent. */
   Optional<Path> agent() {
+    return agent("identityagent");
+  }
+
+  private Optional<Path> agent(String keyword) {
     String fromEnvironment = control.variables().getOrDefault("SSH_AUTH_SOCK", "");
     String socket =
         options
-            .first("identityagent")
+            .first(keyword)
             .map(
                 agent ->
                     switch (agent.value()) {
@@ -192,6 +197,15 @@ final class SshSettings {
                     })
             .orElse(fromEnvironment);
     return socket.isEmpty() ? Optional.empty() : Optional.of(path(socket));
+  }
+
+  /** The socket of the ssh-agent that programs on the host may use. */
+  Optional<Path> forwardedAgent() {
+    return switch (options.text("forwardagent").orElse("no").toLowerCase(Locale.ROOT)) {
+      case "no", "false" -> Optional.empty();
+      case "yes", "true" -> agent();
+      default -> agent("forwardagent");
+    };
   }
 
   /** Returns the files that an option names. */

@@ -148,4 +148,12 @@ class DiskModulesTest {
         .isBlocked("Device does not exist")
         .fixableByEarlierTask();
   }
+
+  @Test
+  void removesAFileSystemButNoPartitions() {
+    String task = "{dev: /dev/vdb, state: absent}";
+    filesystem.plan(task, "xfs").needs("file system: xfs -> none\n  run wipefs --all /dev/vdb\n");
+    filesystem.plan(task, "missing").isInSync();
+    filesystem.plan(task, "partitions").isRefused("Device is in use");
+  }
 }

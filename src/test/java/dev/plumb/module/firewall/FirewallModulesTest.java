@@ -7,6 +7,7 @@ import dev.plumb.module.ModuleHarness;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Reading;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +52,11 @@ class FirewallModulesTest {
 
   @Test
   void readsAnswersOfFirewalld() {
-    assertThat(FirewalldModule.parse(Exec.Exited.of(1, "no\n", ""))).isEqualTo(Reading.of(false));
+    assertThat(
+            FirewalldModule.parse(
+                Exec.Exited.of(
+                    1, "You most likely need to use --zone=internal option.\n\nno\n", "")))
+        .isEqualTo(Reading.of(false));
     assertThat(FirewalldModule.parse(Exec.Exited.of(252, "", "FirewallD is not running\n")))
         .isEqualTo(Reading.unreadable("firewalld could not be asked: FirewallD is not running"));
   }
@@ -64,7 +69,7 @@ class FirewallModulesTest {
         .needs(
             """
             rule: absent -> present
-              run ufw --force allow from 192.0.2.0/24 to any port 22 proto tcp comment ssh
+              run ufw allow from 192.0.2.0/24 to any port 22 proto tcp comment ssh
             """);
   }
 
@@ -93,5 +98,24 @@ class FirewallModulesTest {
         .isEqualTo(Reading.of(true));
     assertThat(UfwModule.parseRule(Exec.Exited.of(1, "", "ERROR: Bad port\n")))
         .isEqualTo(Reading.unreadable("ufw rejects the rule: ERROR: Bad port"));
+  }
+
+  @Test
+  void confirmsWhatMayBlockItsOwnAddress() {
+    for (String added : List.of("source: 0.0.0.0/0", "interface: eth0", "rich_rule: rule drop")) {
+      assertReconnects(
+          firewalld
+              .plan(
+                  "{zone: drop, state: enabled, " + added + "}",
+                  new FirewalldModule.State(false, true))
+              .plan());
+    }
+  }
+
+  @Test
+  void setsTheLoggingLevel() {
+    UfwModule.State low = new UfwModule.State(true, Map.of("logging", "low"), true);
+    ufw.plan("logging: 'on'", low).isInSync();
+    ufw.plan("logging: off", low).needs("logging: low -> off\n  run ufw logging off\n");
   }
 }

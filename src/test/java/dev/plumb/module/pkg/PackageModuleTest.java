@@ -72,7 +72,7 @@ class PackageModuleTest {
         .needs(
             """
             curl: absent -> installed
-              run dnf -y makecache
+              run dnf -y makecache --enablerepo=epel
               run dnf -y install --enablerepo=epel --nogpgcheck -- curl vim
             vim: absent -> installed
             """);

@@ -142,7 +142,7 @@ class SshConfigTest {
   void reportsOptionsThatItDoesNotSupport() throws Exception {
     SshConfig config =
         config(
-            "Host a\n CanonicalizeHostname yes\nHost b\n UseKeychain yes\nHost c\n ForwardAgent yes");
+            "Host a\n CanonicalizeHostname yes\nHost b\n UseKeychain yes\nHost c\n HostbasedAuthentication yes");
 
     assertThatThrownBy(() -> config.of("a", List.of()))
         .hasMessageContaining("plumb does not support \"canonicalizehostname yes\"");
@@ -153,8 +153,7 @@ class SshConfigTest {
         .isEmpty();
     assertThat(config.of("c", List.of()).warnings())
         .extracting(Diagnostic::detail)
-        .containsExactly(
-            "plumb ignores \"forwardagent yes\". Programs on the host cannot use ssh-agent.");
+        .containsExactly("plumb ignores \"hostbasedauthentication yes\". plumb logs in with keys.");
   }
 
   @Test

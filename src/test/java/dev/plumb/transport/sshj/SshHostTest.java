@@ -71,6 +71,20 @@ class SshHostTest {
   }
 
   @Test
+  void waitsForAShellThatStartsSlowly() throws Exception {
+    try (LoopbackSshServer server =
+            new LoopbackSshServer(
+                sshd -> {
+                  var commands = sshd.getCommandFactory();
+                  sshd.setCommandFactory(
+                      (channel, line) -> commands.createCommand(channel, "sleep 2; " + line));
+                });
+        ShellHost host = host(server)) {
+      assertThat(ask(host, "echo x")).isEqualTo(Exec.Exited.of(0, "x\n", ""));
+    }
+  }
+
+  @Test
   void reportsATimeoutDuringTheLogin() throws Exception {
     CountDownLatch end = new CountDownLatch(1);
     try (LoopbackSshServer server =

@@ -17,13 +17,16 @@ import dev.plumb.remote.ssh.SshArguments;
 import dev.plumb.transport.ControlMachine;
 import dev.plumb.transport.OutputMemory;
 import dev.plumb.transport.ShellHost;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.HostName;
+import dev.plumb.value.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -200,5 +203,49 @@ class SshRouteTest {
     assertThat(connection("-o KexAlgorithms=sntrup*")).endsWith("127.0.0.1 " + server.port());
     assertThat(refusal("-c no-such").detail())
         .contains("must be a list with an algorithm that plumb supports, but is \"no-such\"");
+  }
+
+  private String output(String arguments, Command command) {
+    try (ShellHost host = host(arguments)) {
+      return ((Exec.Exited)
+              host.send(Request.ask(RunAs.LOGIN, List.of(command))).answers().getFirst())
+          .out();
+    }
+  }
+
+  @Test
+  void forwardsTheAgentByChoiceAndOnlyForSignatures() throws Exception {
+    Path socket = temp.resolve("agent");
+    Process agent = new ProcessBuilder("ssh-agent", "-D", "-a", socket.toString()).start();
+    try {
+      assertThat(agent.inputReader().readLine()).contains("SSH_AUTH_SOCK");
+      OpenSshServer.run(List.of("env", "SSH_AUTH_SOCK=" + socket, "ssh-add", folder + "/lab"));
+      config("HostName 127.0.0.1\nPort %d\nIdentityAgent %s".formatted(server.port(), socket));
+      Command use =
+          Command.shell(
+              "ssh-add -D && echo removed; ssh-add -T \"$1\" && echo signed", folder + "/lab.pub");
+
+      assertThat(output("", use)).isEmpty();
+      assertThat(output("-A", use)).isEqualTo("signed\n");
+      assertThat(output("-o ForwardAgent=" + socket, use)).isEqualTo("signed\n");
+      assertThat(output("-a -o ForwardAgent=yes", use)).isEmpty();
+    } finally {
+      agent.destroy();
+    }
+  }
+
+  /** So much data also changes the cipher. */
+  @Test
+  void compressesByChoice() throws Exception {
+    try (OpenSshServer verbose = start("verbose", "LogLevel DEBUG")) {
+      verbose.authorize(Files.readString(folder.resolve("lab.pub")).strip());
+      config("HostName 127.0.0.1\nPort " + verbose.port());
+      byte[] data = new byte[24 << 20];
+      new Random(1).nextBytes(data);
+
+      assertThat(output("-C", Command.of("sha256sum").withInput(Bytes.of(data))))
+          .startsWith(Sha256.of(data).hex());
+      assertThat(verbose.log()).contains("compression: zlib@openssh.com");
+    }
   }
 }

@@ -104,7 +104,10 @@ public final class Algorithms {
     config.setMACFactories(
         List.of(
             Macs.HMACSHA2256Etm(), Macs.HMACSHA2512Etm(), Macs.HMACSHA2256(), Macs.HMACSHA2512()));
-    config.setCompressionFactories(List.of(new NoneCompression.Factory()));
+    config.setCompressionFactories(
+        options.flag("compression", false)
+            ? List.of(new BoundedZlib(), new NoneCompression.Factory())
+            : List.of(new NoneCompression.Factory()));
     config.setRandomFactory(new SingletonRandomFactory(new JCERandom.Factory()));
     config.setFileKeyProviderFactories(List.of());
     config.setKeepAliveProvider(KeepAliveProvider.HEARTBEAT);

@@ -1,0 +1,23 @@
+package dev.plumb.module.pkg;
+
+/** Reads OpenPGP keys on a host. */
+final class Gpg {
+
+  /**
+   * Shell text that creates the temporary directory {@code $d} and defines two functions: {@code
+   * gpg}, which needs no home directory, and {@code prints [FILE]}, which lists the fingerprints of
+   * keys and subkeys.
+   */
+  static final String FUNCTIONS =
+      """
+      command -v gpg >/dev/null || { echo 'there is no program gpg on the host; install it first' >&2; exit 2; }
+      d=$(mktemp -d) || exit 2
+      trap 'rm -rf "$d"' EXIT
+      gpg() { command gpg --batch --quiet --no-options --homedir "$d" "$@"; }
+      prints() {
+        gpg --with-colons --with-fingerprint --with-fingerprint "$@" >"$d/list" && sed -n 's/^fpr:*\\([0-9A-F]*\\):*$/\\1/p' "$d/list"
+      }
+      """;
+
+  private Gpg() {}
+}

@@ -1,0 +1,81 @@
+package dev.plumb.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.plumb.lab.LabHosts.Ran;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Modules with the real programs that they call, on node0. Each playbook in {@code programs} has
+ * tasks with the tag {@code prepare}, tasks that {@code create} something and tasks that {@code
+ * remove} it. A task with the tag {@code created} fails unless all of it exists. {@code
+ * -Dplumb.programs=A,B} selects playbooks.
+ */
+@OnTheLab
+@Tag("long")
+class RealProgramsLabTest {
+  private static final Path FOLDER = Path.of("src/test/resources/programs");
+
+  static Stream<String> programs() {
+    return Stream.of(
+        System.getProperty("plumb.programs", "system,keys,disks,selinux,docker,ufw,firewalld")
+            .split(","));
+  }
+
+  @ParameterizedTest
+  @MethodSource("programs")
+  void createsAndRemoves(String program) {
+    try {
+      run("apply", program, "prepare").endedWith(0);
+      converges(program, "create");
+      run("apply", program, "created").endedWith(0);
+      converges(program, "remove");
+      run("apply", program, "created").endedWith(3);
+    } finally {
+      run("apply", program, "clean");
+    }
+  }
+
+  private static void converges(String program, String tag) {
+    run("check", program, tag).endedWith(2);
+    Ran first = run("apply", program, tag).endedWith(0);
+    assertThat(first.count("ok")).as("tasks that the check did: %s", first.out()).isZero();
+    Ran second = run("apply", program, tag).endedWith(0);
+    assertThat(second.count("changed")).as(second.out()).isZero();
+    run("check", program, tag).endedWith(0);
+  }
+
+  private static Ran run(String verb, String program, String tag) {
+    return LabHosts.plumb(verb, FOLDER.resolve(program + ".yml").toString(), "-t", tag, "-v");
+  }
+
+  @Test
+  void rebootsAndReadsTheHost() {
+    LabHosts.plumb("apply", FOLDER.resolve("reboot.yml").toString()).endedWith(0);
+  }
+
+  @Test
+  void waitsForAHostThatAcceptsNoConnectionYet(@TempDir Path folder) throws IOException {
+    LabHosts.on("node0", "systemd-run sh -c 'sleep 8; systemctl start ssh' && systemctl stop ssh")
+        .endedWith(0);
+    Path site =
+        Files.writeString(
+            folder.resolve("site.yml"),
+            """
+            - hosts: node0
+              gather_facts: false
+              tasks: [{wait_for_connection: {timeout: 60}}, {ping: {}, notify: h}]
+              handlers: [{name: h, command: 'true'}]
+            """);
+
+    assertThat(LabHosts.plumb("apply", site.toString()).endedWith(0).count("changed")).isZero();
+  }
+}

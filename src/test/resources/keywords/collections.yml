@@ -1,0 +1,3 @@
+- hosts: a
+  collections: [acme.web]
+  roles: [proxy]

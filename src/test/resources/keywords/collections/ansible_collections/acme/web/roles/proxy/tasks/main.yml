@@ -1,0 +1,1 @@
+- debug: {msg: the proxy of acme.web}
