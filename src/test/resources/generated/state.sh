@@ -48,6 +48,6 @@ perl -00 -ne 's/\n/ /g, print "$_\n" if /^Name: gen/' /var/cache/debconf/config.
 ls /srv/venv/lib/python3*/site-packages | sed -n 's/^genpip/pip &/p'
 rpm -qa 2>/dev/null | sed 's/^/rpm /'
 docker ps -aqf name=^gen 2>/dev/null | xargs -r docker inspect -f '{{.Name}} {{.State.Running}}
-  {{- with .Config}} {{.Image}} {{.Cmd}} {{.Labels}} {{.User}} {{.WorkingDir}}{{end}}
+  {{- with .Config}} {{.Image}} {{.Cmd}} a={{index .Labels "a"}} b={{index .Labels "b"}} {{.User}} {{.WorkingDir}}{{end}}
   {{- with .HostConfig}} {{or .RestartPolicy.Name "no"}} {{.Binds}} {{.ReadonlyRootfs}} {{.CapAdd}} {{.NetworkMode}} {{range .PortBindings}}{{range .}}{{.HostPort}}{{end}}{{end}}{{end}}
   {{- range .Config.Env}}{{println}}{{$.Name}} {{.}}{{end}}'

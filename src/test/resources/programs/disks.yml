@@ -17,14 +17,14 @@
         echo 'global { activation = 0 }' >/etc/lvm/lvmlocal.conf
     - tags: create
       block:
-        - parted: {device: /srv/disks/table, label: gpt, number: 1, state: present, part_end: 50%, flags: [lvm]}
+        - parted: {device: /srv/disks/table, label: gpt, number: 1, state: present, unit: MiB, part_start: 1, part_end: 51, flags: [lvm]}
         - filesystem: {dev: /srv/disks/files, fstype: ext4}
         - lvg: {vg: lab, pvs: [/srv/disks/device]}
         - lvol: {vg: lab, lv: web, size: 20m, active: false, opts: -Zn}
     - tags: created
       shell: |
         set -ex
-        parted -sm /srv/disks/table print | grep '^1:.*lvm'
+        parted -sm /srv/disks/table unit MiB print | grep '^1:.*:50.0MiB:.*lvm'
         blkid /srv/disks/files | grep ext4
         lvs lab/web | grep 20.00m
     - tags: remove

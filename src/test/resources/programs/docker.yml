@@ -22,6 +22,7 @@
         - docker_login: {registry_url: 'localhost:5000', username: lab, password: secret}
         - docker_image_pull: {name: 'localhost:5000/pushed', pull: not_present}
         - docker_image_build: {name: built, path: /srv/image}
+        - docker_network: {name: six, enable_ipv6: true, ipam_config: [{subnet: 'fd00:6::/64'}]}
         - docker_volume: {name: data, labels: {a: b}}
         - docker_container: {name: app, image: built, volumes: ['data:/data']}
     - tags: created
@@ -32,6 +33,7 @@
     - tags: remove
       block:
         - docker_container: {name: app, state: absent}
+        - docker_network: {name: six, state: absent}
         - docker_volume: {name: data, state: absent}
         - docker_image: {name: '${item}', state: absent}
           loop: [built, 'localhost:5000/pushed']

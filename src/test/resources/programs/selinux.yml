@@ -5,7 +5,7 @@
       apt: {name: [policycoreutils-python-utils, selinux-policy-default], install_recommends: false, update_cache: true, cache_valid_time: 3600}
     - tags: create
       block:
-        - seport: {ports: [8481], proto: tcp, setype: http_port_t, ignore_selinux_state: true}
+        - seport: {ports: [8481, 8000], proto: tcp, setype: http_port_t, ignore_selinux_state: true}
         - sefcontext: {target: '/srv/lab(/.*)?', setype: httpd_sys_content_t, ignore_selinux_state: true}
         - selinux: {state: disabled}
     - tags: created
@@ -16,7 +16,7 @@
         grep ^SELINUX=disabled /etc/selinux/config
     - tags: remove
       block:
-        - seport: {ports: [8481], proto: tcp, setype: http_port_t, ignore_selinux_state: true, state: absent}
+        - seport: {ports: [8481, 8000], proto: tcp, setype: http_port_t, ignore_selinux_state: true, state: absent}
         - sefcontext: {target: '/srv/lab(/.*)?', setype: httpd_sys_content_t, ignore_selinux_state: true, state: absent}
     - tags: clean
       shell: |

@@ -1,13 +1,15 @@
 - hosts: node0
   tasks:
     - tags: prepare
-      apt: {name: [supervisor], install_recommends: false, update_cache: true, cache_valid_time: 3600}
+      apt: {name: [supervisor, make], install_recommends: false, update_cache: true, cache_valid_time: 3600}
     - tags: prepare
       shell: |
         set -ex
         mkdir -p /srv/system
         echo '<a><b port="1"/></a>' >/srv/system/a.xml
         printf '[program:worker]\ncommand=sleep 999\nautostart=false\n' >/etc/supervisor/conf.d/worker.conf
+        printf '$(warning a warning)\nmade:\n\ttouch made\n' >/srv/system/Makefile
+        echo 'auth required pam_deny.so' >/srv/system/pam
         systemctl restart supervisor
         until supervisorctl pid; do sleep 1; done
     - tags: create
@@ -16,6 +18,9 @@
         - sudoers: {name: games, user: games, commands: [/usr/bin/id]}
         - supervisorctl: {name: worker, state: started}
         - xml: {path: /srv/system/a.xml, xpath: /a/b, attribute: port, value: '2'}
+        - make: {chdir: /srv/system}
+        - pamd: {path: /srv/system, name: pam, type: auth, control: required, module_path: pam_deny.so, state: before, new_type: auth, new_control: required, new_module_path: pam_faillock.so}
+        - pamd: {path: /srv/system, name: pam, type: auth, control: required, module_path: pam_faillock.so, state: args_present, module_arguments: deny=5}
         - synchronize: {src: ../generated/prepare/, dest: /srv/system/tree, delete: true}
     - tags: created
       shell: |

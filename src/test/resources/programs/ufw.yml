@@ -11,6 +11,10 @@
         - ufw: {logging: 'off'}
         - ufw: {state: enabled}
     - tags: created
+      name: a rule that blocks SSH is reverted
+      ufw: {rule: reject, name: OpenSSH}
+      ignore_errors: true
+    - tags: created
       shell: |
         set -ex
         ufw status verbose | grep 'reject (incoming)'

@@ -26,7 +26,8 @@ class RealProgramsLabTest {
 
   static Stream<String> programs() {
     return Stream.of(
-        System.getProperty("plumb.programs", "system,keys,disks,selinux,docker,ufw,firewalld")
+        System.getProperty(
+                "plumb.programs", "system,keys,disks,selinux,docker,databases,npm,ufw,firewalld")
             .split(","));
   }
 

@@ -63,7 +63,9 @@ public final class MakeModule implements TaskModule<MakeModule.Spec, MakeModule.
     return Probe.of(
         spec.make(true),
         answer ->
-            answer.status() <= 1 && answer.err().isBlank()
+            // A make that this one starts passes its answer on as an error.
+            (answer.status() <= 1 || answer.err().contains("] Error 1"))
+                    && !answer.err().contains("Permission denied")
                 ? Reading.of(answer.succeeded() ? TargetState.CURRENT : TargetState.OUTDATED)
                 : Reading.unreadable(
                     "make ended with status %d:\n    %s"

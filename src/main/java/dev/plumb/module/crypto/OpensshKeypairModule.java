@@ -64,7 +64,13 @@ public final class OpensshKeypairModule
               example = "absent",
               defaultValue = "present")
           Presence state,
-      Permissions access) {}
+      Permissions access) {
+
+    Spec {
+      // Such a key has one size, whatever ssh-keygen is given.
+      size = type == KeyType.ED25519 ? Optional.empty() : size;
+    }
+  }
 
   /**
    * A key that exists.
@@ -95,6 +101,17 @@ public final class OpensshKeypairModule
           shift
           rm -f -- "./$a" "./$a.pub"
           exec ssh-keygen -q -N '' -f "./$a" "$@" </dev/null
+          """;
+
+  private static final String RESTORE =
+      "# restore public key\n"
+          + PlacementFunctions.ENTER
+          + PlacementFunctions.PLACE
+          + """
+          key=$1 q= v= n=
+          fill() ( enter "$key" yes; opened; ssh-keygen -y -P '' -f /proc/self/fd/3 3<&3 )
+          received() { :; }
+          place "$1.pub" 644 "$2" "$3" '' '' $$
           """;
 
   private static final String REMOVE =
@@ -172,9 +189,7 @@ public final class OpensshKeypairModule
         return new Plan.Action<>(create(spec, describe(key), type), Plan.CheckVerdict.CHANGES);
       }
       if (same || spec.regenerate() == KeyRegeneration.NEVER) {
-        return Plan.of(
-            spec.access().changes(spec.path(), file),
-            new Found(spec.access().appliedTo(file), found.key()));
+        return keep(spec, file, key);
       }
       if (!spec.regenerate().replaces()) {
         return Plan.failed(
@@ -188,7 +203,23 @@ public final class OpensshKeypairModule
         create(spec, found.key().map(OpensshKeypairModule::describe).orElse("absent"), type),
         new Found(
             spec.access().appliedTo(made),
-            Optional.of(new Key(spec.size().orElse(0), type, "", ""))));
+            Optional.of(new Key(spec.size().orElse(0), type, "", "new"))));
+  }
+
+  private static Plan<Found> keep(Spec spec, FileEntry.Present file, Key key) {
+    List<Change> changes = new ArrayList<>(spec.access().changes(spec.path(), file));
+    Key after = key;
+    if (key.publicKey().isEmpty()) {
+      Command restore =
+          Command.shell(
+              RESTORE,
+              spec.path().value(),
+              spec.access().owner().map(Object::toString).orElse(""),
+              spec.access().group().map(Object::toString).orElse(""));
+      changes.add(Change.of("public key", "absent", "present", new Step.Run(restore)));
+      after = new Key(key.size(), key.type(), key.fingerprint(), "new");
+    }
+    return Plan.of(changes, new Found(spec.access().appliedTo(file), Optional.of(after)));
   }
 
   private static String describe(Key key) {

@@ -28,7 +28,11 @@ public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Boole
   }
 
   record Spec(
-      @Arg(doc = "The database.", example = "app", aliases = "db") String name,
+      @Arg(
+              doc = "The database. With dump and import, all means each one.",
+              example = "app",
+              aliases = "db")
+          String name,
       @Arg(
               doc =
                   "Whether it exists. dump writes it to \"target\" and import runs the statements in"
@@ -55,6 +59,21 @@ public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Boole
         throw new IllegalArgumentException(
             "must have a \"target\" with the states dump and import: a file on the host");
       }
+    }
+
+    boolean isAll() {
+      return name.equals("all") && (state == State.DUMP || state == State.IMPORT);
+    }
+
+    /**
+     * Returns the last arguments of the client. A dump may also have statements for other
+     * databases.
+     */
+    List<String> selection() {
+      if (state == State.DUMP) {
+        return isAll() ? List.of("--all-databases") : List.of("--", name);
+      }
+      return isAll() ? List.of() : List.of("--one-database", "--", name);
     }
   }
 
@@ -103,7 +122,7 @@ public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Boole
                 .mysql(
                     "SELECT COUNT(*) FROM information_schema.schemata WHERE schema_name = "
                         + MysqlLogin.literal(spec.name())))
-        .map(count -> !count.strip().equals("0"));
+        .map(count -> spec.isAll() || !count.strip().equals("0"));
   }
 
   @Override
@@ -150,7 +169,7 @@ public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Boole
         Stream.of(
                 List.of(spec.target().orElseThrow().value()),
                 spec.login().options(),
-                List.of("--", spec.name()))
+                spec.selection())
             .flatMap(List::stream)
             .toList();
     return new Step.Run(

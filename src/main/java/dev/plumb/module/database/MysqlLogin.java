@@ -21,6 +21,16 @@ record MysqlLogin(
     @Arg(doc = "The socket of the server.", example = "/run/mysqld/mysqld.sock")
         Optional<String> loginUnixSocket) {
 
+  // A password in ~/.my.cnf would override that of the environment; its other settings apply.
+  private static final String WITH_PASSWORD =
+      """
+      # with login_password:
+      [ -f ~/.my.cnf ] || exec "$@"
+      h=$(mktemp -d) || exit
+      trap 'rm -rf "$h"' EXIT
+      sed '/^[[:space:]]*pass/d' ~/.my.cnf >"$h/.my.cnf" && HOME=$h "$@"
+      """;
+
   /** Returns the client with statements as its input: arguments would show passwords to others. */
   Command mysql(String statements) {
     return authenticated(
@@ -45,9 +55,13 @@ record MysqlLogin(
 
   /** Gives a command the password, which arguments would show to others. */
   Command authenticated(Command command) {
-    return loginPassword.isPresent()
-        ? command.withEnvironment(Map.of("MYSQL_PWD", loginPassword.get().reveal()))
-        : command;
+    return loginPassword
+        .map(
+            password ->
+                Command.shell(WITH_PASSWORD, command.words().toArray(String[]::new))
+                    .withInput(command.input())
+                    .withEnvironment(Map.of("MYSQL_PWD", password.reveal())))
+        .orElse(command);
   }
 
   /** A name as SQL writes it. */

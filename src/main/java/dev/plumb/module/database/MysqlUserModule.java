@@ -68,6 +68,8 @@ public final class MysqlUserModule
       MysqlLogin login) {
 
     Spec {
+      // As in Ansible: roles pass an empty text for a password that they do not manage.
+      password = password.filter(given -> !given.reveal().isEmpty());
       if (encrypted
           && password.filter(hash -> !hash.reveal().matches("\\*[0-9A-Fa-f]{40}")).isPresent()) {
         throw new IllegalArgumentException(
@@ -179,13 +181,16 @@ public final class MysqlUserModule
       sql.add("ALTER USER " + spec.account() + " REQUIRE " + requires);
     }
     Change.addDifference(changes, "privileges", now, after);
+    // One statement cannot revoke both ALL PRIVILEGES and GRANT OPTION.
     now.without(after)
         .forEach(
             (object, lost) ->
-                sql.add(
-                    "REVOKE %s ON %s FROM %s"
-                        .formatted(
-                            String.join(", ", lost), MysqlGrants.quoted(object), spec.account())));
+                lost.forEach(
+                    privilege ->
+                        sql.add(
+                            "REVOKE %s ON %s FROM %s"
+                                .formatted(
+                                    privilege, MysqlGrants.quoted(object), spec.account()))));
     after.without(now).forEach((object, more) -> sql.add(grant(spec, object, more)));
     return changes.isEmpty()
         ? Plan.inSync()

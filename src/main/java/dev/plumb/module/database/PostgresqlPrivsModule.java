@@ -74,7 +74,11 @@ public final class PostgresqlPrivsModule
               example = "[orders, customers]",
               aliases = "obj")
           List<String> objs,
-      @Arg(doc = "The schema of the objects.", example = "sales") Optional<String> schema,
+      @Arg(
+              doc =
+                  "The schema of the objects. Default: public. For default_privs, not-specified means all.",
+              example = "sales")
+          Optional<String> schema,
       @Arg(doc = "For default_privs: the roles whose new objects it is about.", example = "[owner]")
           List<String> targetRoles,
       @Arg(doc = "Whether the roles may grant the privileges to others.", example = "true")
@@ -157,6 +161,15 @@ public final class PostgresqlPrivsModule
       return quoted(name.substring(0, arguments)) + name.substring(arguments).replace(':', ',');
     }
 
+    private String defaults(String kind) {
+      String in = schema.orElse("public");
+      return "ALTER DEFAULT PRIVILEGES"
+          + (targetRoles.isEmpty() ? "" : " FOR ROLE " + names(targetRoles))
+          + (kind.equals("SCHEMAS") || in.equals("not-specified")
+              ? ""
+              : " IN SCHEMA " + quoted(in));
+    }
+
     /** The statements that grant or revoke. */
     private String sql(List<String> to) {
       boolean grants = state == Presence.PRESENT;
@@ -167,31 +180,27 @@ public final class PostgresqlPrivsModule
         return (grants ? "GRANT " : "REVOKE ")
             + objs.stream().map(PostgresLogin::quoted).collect(Collectors.joining(", "))
             + roles
-            + (option.isEmpty() ? "" : " WITH ADMIN OPTION");
+            + (option.isEmpty() ? "" : " WITH ADMIN OPTION")
+            + (only ? ";\nREVOKE ADMIN OPTION FOR " + names(objs) + " FROM " + names(to) : "");
       }
       String what =
           privs.stream().map(one -> one.toUpperCase(Locale.ROOT)).collect(Collectors.joining(", "));
       if (type == Type.DEFAULT_PRIVS) {
-        String head =
-            "ALTER DEFAULT PRIVILEGES"
-                + (targetRoles.isEmpty()
-                    ? ""
-                    : " FOR ROLE "
-                        + targetRoles.stream()
-                            .map(PostgresLogin::quoted)
-                            .collect(Collectors.joining(", ")))
-                + schema.map(name -> " IN SCHEMA " + quoted(name)).orElse("");
         return objs.stream()
+            .map(kind -> kind.toUpperCase(Locale.ROOT))
+            .flatMap(
+                kind ->
+                    kind.equals("ALL_DEFAULT")
+                        ? Stream.of("TABLES", "SEQUENCES", "FUNCTIONS", "TYPES")
+                        : Stream.of(kind))
+            // As in Ansible, the task replaces the defaults of its roles.
             .map(
                 kind ->
-                    "%s %s %s ON %s%s%s"
-                        .formatted(
-                            head,
-                            grants ? "GRANT" : "REVOKE",
-                            what,
-                            kind.toUpperCase(Locale.ROOT),
-                            roles,
-                            option))
+                    "%s REVOKE ALL ON %s FROM %s".formatted(defaults(kind), kind, names(to))
+                        + (grants
+                            ? ";\n%s GRANT %s ON %s%s%s"
+                                .formatted(defaults(kind), what, kind, roles, option)
+                            : ""))
             .collect(Collectors.joining(";\n"));
       }
       String statement =
@@ -221,8 +230,7 @@ public final class PostgresqlPrivsModule
                   "pg_language lanacl",
                   "pg_tablespace spcacl",
                   "pg_foreign_data_wrapper fdwacl",
-                  "pg_foreign_server srvacl",
-                  "pg_default_acl defaclacl")
+                  "pg_foreign_server srvacl")
               .map(
                   column -> {
                     String[] parts = column.split(" ");
@@ -233,6 +241,8 @@ public final class PostgresqlPrivsModule
                             parts[0].equals("pg_attribute") ? "attrelid || '.' || attnum" : "oid");
                   })
               .collect(Collectors.joining(" UNION ALL "))
+          // A row of these gets a new oid when it is replaced.
+          + " UNION ALL SELECT concat_ws(' ', 'default', defaclrole, defaclnamespace, defaclobjtype, unnest(defaclacl)) FROM pg_default_acl"
           + " UNION ALL SELECT 'member ' || roleid || ' ' || member || ' ' || admin_option FROM"
           + " pg_auth_members) lists";
 

@@ -2,6 +2,7 @@ package dev.plumb.module.disk;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.files.FileErrors;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
@@ -75,7 +76,9 @@ public final class LvgModule implements TaskModule<LvgModule.Spec, LvgModule.Sta
           + FileErrors.EXISTS
           + """
           exists "$1" || exit 0
-          readlink -f -- "$1" || exit 3
+          r=$(readlink -f -- "$1") || exit 3
+          case $r in /dev/dm-*) r=/dev/mapper/$(cat "/sys/block/${r#/dev/}/dm/name") || exit 3 ;; esac
+          printf '%s\\n' "$r"
           t=$(blkid -p -o export -- "$1")
           case $? in
             0) printf '%s\\n' "$t" | sed -n 's/^TYPE=//p;s/^PTTYPE=.*/partitions/p' | head -n 1 ;;
@@ -245,10 +248,12 @@ public final class LvgModule implements TaskModule<LvgModule.Spec, LvgModule.Sta
             .map(Lvm.Volume::name)
             .toList();
     if (!volumes.isEmpty() && !spec.force()) {
-      return Plan.refused(
-          "Volume group has volumes",
-          "The group %s has the logical volumes %s. To destroy them, set:\n    force: true"
-              .formatted(spec.vg(), String.join(", ", volumes)));
+      return new Plan.Refused<>(
+          Diagnostic.error(
+              "Volume group has volumes",
+              "The group %s has the logical volumes %s. To destroy them, set:\n    force: true"
+                  .formatted(spec.vg(), String.join(", ", volumes))),
+          true);
     }
     return Plan.of(
         List.of(

@@ -99,7 +99,7 @@ sealed interface Lvm {
                         lv.text("vg_name"),
                         lv.text("lv_name"),
                         lv.number("lv_size"),
-                        !lv.text("lv_attr").matches("....-.*")))
+                        !lv.text("lv_attr").matches("....[-X].*")))
             .toList());
   }
 

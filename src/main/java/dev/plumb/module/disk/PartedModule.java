@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Creates and removes partitions. */
 public final class PartedModule implements TaskModule<PartedModule.Spec, PartedModule.Disk> {
@@ -75,7 +76,10 @@ public final class PartedModule implements TaskModule<PartedModule.Spec, PartedM
           Optional<String> fsType,
       @Arg(doc = "The alignment of a new partition.", example = "minimal", defaultValue = "optimal")
           Align align,
-      @Arg(doc = "The unit of sizes in the result.", example = "MiB", defaultValue = "KiB")
+      @Arg(
+              doc = "The unit of sizes in the result, and of positions without a unit.",
+              example = "MiB",
+              defaultValue = "KiB")
           String unit) {
 
     Spec {
@@ -220,7 +224,10 @@ public final class PartedModule implements TaskModule<PartedModule.Spec, PartedM
               : spec.partType().name().toLowerCase(Locale.ROOT);
       List<String> words = new ArrayList<>(List.of("mkpart", quoted(first)));
       spec.fsType().ifPresent(words::add);
-      words.addAll(List.of(spec.partStart(), spec.partEnd()));
+      words.addAll(
+          Stream.of(spec.partStart(), spec.partEnd())
+              .map(at -> at.matches("-?[\\d.]+") ? at + spec.unit() : at)
+              .toList());
       changes.add(
           Change.of(
               "partition " + number,

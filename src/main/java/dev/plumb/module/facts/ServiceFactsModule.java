@@ -60,12 +60,11 @@ public final class ServiceFactsModule
       String[] words = line.strip().split("\\s+");
       if (words.length > 3) {
         boolean absent = words[1].equals("not-found") || words[1].equals("masked");
-        states.put(
-            words[0],
-            words[3].equals("running")
-                ? "running"
-                : words[2].equals("failed") ? "failed" : "stopped");
-        statuses.putIfAbsent(words[0], absent ? words[1] : "unknown");
+        states.put(words[0], words[3].equals("running") ? "running" : "stopped");
+        statuses.putIfAbsent(words[0], absent ? words[1] : words[2]);
+        if (words[2].equals("failed")) {
+          statuses.put(words[0], "failed");
+        }
       }
     }
     Map<String, Value> services = new LinkedHashMap<>();

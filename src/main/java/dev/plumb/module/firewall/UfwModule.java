@@ -112,12 +112,12 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
     }
 
     /** The words of the rule behind {@code ufw}. */
-    CommandBuilder rule(boolean deletes, String... options) {
+    Command command(String... options) {
       boolean in = direction.orElse(Direction.IN).isIn();
       return new CommandBuilder("ufw")
           .add(options)
           .addIf(route, "route")
-          .addIf(deletes, "delete")
+          .addIf(delete, "delete")
           .add(rule.orElseThrow().word())
           .addIf(direction.isPresent() || iface.isPresent(), in ? "in" : "out")
           .option("on", iface)
@@ -128,7 +128,8 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
           .option("port", toPort)
           .option("app", name)
           .option("proto", proto)
-          .addIf(comment.isPresent() && !deletes, "comment", comment.orElse(""));
+          .addIf(comment.isPresent() && !delete, "comment", comment.orElse(""))
+          .build();
     }
   }
 
@@ -142,6 +143,10 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
 
   private static final Map<String, String> ENGLISH = Map.of("LC_ALL", "C");
 
+  // A rule has no inverse: it replaces one with another verdict, and their order matters.
+  private static final Command SAVE = Command.shell("cd /etc/ufw && tar -cf - user*.rules");
+  private static final Command RESTORE = Command.shell("cd /etc/ufw && tar -xpf - && ufw reload");
+
   // The policies are in a file, since "ufw status" lists none while ufw is disabled.
   private static final String QUERY =
       """
@@ -150,6 +155,19 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
       printf '%s\\n' "$s" | head -n 1
       tr -d '"' </etc/ufw/ufw.conf | sed -n 's/^LOGLEVEL=/LOG /p'
       exec sed -n 's/^DEFAULT_\\([A-Z]*\\)_POLICY="\\([A-Z]*\\)"/\\1 \\2/p' /etc/default/ufw
+      """;
+
+  // A dry run prints the files that it would write, also if it finds no rule to delete.
+  private static final String TRY_RULE =
+      """
+      # ufw rule
+      new=$("$@") || exit
+      files=/dev/null
+      case $new in *:ufw-user-input*) files="$files /etc/ufw/user.rules" ;; esac
+      case $new in *:ufw6-user-input*) files="$files /etc/ufw/user6.rules" ;; esac
+      old=$(cat $files) || exit
+      rules() { printf '%s\\n' "$1" | grep '^### tuple' | sort -u; }
+      [ "$(rules "$new")" != "$(rules "$old")" ] || echo same
       """;
 
   @Override
@@ -165,7 +183,8 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
     }
     return status.and(
         Probe.of(
-            spec.rule(spec.delete(), "--dry-run").build().withEnvironment(ENGLISH),
+            Command.shell(TRY_RULE, spec.command("--dry-run").words().toArray(String[]::new))
+                .withEnvironment(ENGLISH),
             UfwModule::parseRule),
         (state, set) -> new State(state.enabled(), state.policies(), set));
   }
@@ -193,14 +212,9 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
 
   /** ufw itself compares the rule with its rules. */
   static Reading<Boolean> parseRule(Exec.Exited answer) {
-    String told = answer.out() + answer.err();
-    if (told.contains("Skipping adding existing rule")
-        || told.contains("Could not delete non-existent rule")) {
-      return Reading.of(true);
-    }
     return answer.succeeded()
-        ? Reading.of(false)
-        : Reading.unreadable("ufw rejects the rule: " + told.strip());
+        ? Reading.of(answer.out().equals("same\n"))
+        : Reading.unreadable("ufw rejects the rule: " + answer.err().strip());
   }
 
   @Override
@@ -209,6 +223,7 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
     Map<String, String> policies = new TreeMap<>(state.policies());
     if (!state.ruleIsSet()) {
       boolean adds = !spec.delete();
+      Verdict verdict = spec.rule().orElseThrow();
       changes.add(
           Change.of(
               "rule",
@@ -216,9 +231,11 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
               adds ? "present" : "absent",
               guarded(
                   state,
-                  adds == (spec.rule().orElseThrow() == Verdict.ALLOW),
-                  spec.rule(!adds).build(),
-                  spec.rule(adds).build())));
+                  adds
+                      ? verdict == Verdict.ALLOW
+                      : verdict == Verdict.DENY || verdict == Verdict.REJECT,
+                  spec.command(),
+                  RESTORE)));
     }
     if (spec.policy().isPresent()) {
       String direction = spec.direction().orElse(Direction.IN).policy();
@@ -245,7 +262,10 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
       changes.add(Change.of("logging", level, logging, Step.run("ufw", "logging", logging)));
     }
     boolean enabled =
-        spec.state().map(wanted -> wanted != Firewall.DISABLED).orElse(state.enabled());
+        spec.state()
+            .filter(wanted -> wanted != Firewall.RELOADED)
+            .map(wanted -> wanted == Firewall.ENABLED)
+            .orElse(state.enabled());
     if (enabled != state.enabled()) {
       Command enable = Command.of("ufw", "--force", "enable");
       Command disable = Command.of("ufw", "disable");
@@ -257,7 +277,7 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
               enabled ? "enabled" : "disabled",
               steps.toArray(Step[]::new)));
     }
-    if (spec.state().equals(Optional.of(Firewall.RELOADED))) {
+    if (enabled && spec.state().equals(Optional.of(Firewall.RELOADED))) {
       changes.add(Change.of("firewall", "enabled", "reloaded", Step.run("ufw", "reload")));
       return new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES);
     }
@@ -272,6 +292,6 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
   }
 
   private static List<Step> confirmed(Command change, Command undo) {
-    return ConfirmedChange.steps(Command.of("true"), change, undo, Duration.ofSeconds(30));
+    return ConfirmedChange.steps(SAVE, change, undo, Duration.ofSeconds(30));
   }
 }

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Manages packages of Node.js with npm. */
@@ -35,7 +36,8 @@ public final class NpmModule implements TaskModule<NpmModule.Spec, NpmModule.Fou
               doc = "The package. Default: all that package.json in path lists.",
               example = "configurable-http-proxy")
           Optional<String> name,
-      @Arg(doc = "Its version. Default: any.", example = "4.6.1") Optional<String> version,
+      @Arg(doc = "Its version, or a range. Default: any.", example = "4.6.1")
+          Optional<String> version,
       @Arg(doc = "The directory to install into.", example = "/srv/app") Optional<RemotePath> path,
       @Arg(doc = "Whether to install for all users, instead.") boolean global,
       @Arg(doc = "The wanted state.", example = "latest", defaultValue = "present") State state,
@@ -47,6 +49,15 @@ public final class NpmModule implements TaskModule<NpmModule.Spec, NpmModule.Fou
           String executable) {
 
     Spec {
+      if (version.isEmpty() && name.orElse("").matches("@?[\\w./-]+@[^:/]+")) {
+        int at = name.orElseThrow().lastIndexOf('@');
+        version = name.map(text -> text.substring(at + 1));
+        name = name.map(text -> text.substring(0, at));
+      }
+      if (version.equals(Optional.of("latest")) && state != State.ABSENT) {
+        version = Optional.empty();
+        state = State.LATEST;
+      }
       if (path.isPresent() == global) {
         throw new IllegalArgumentException("must have either \"path\" or \"global\"");
       }
@@ -69,10 +80,18 @@ public final class NpmModule implements TaskModule<NpmModule.Spec, NpmModule.Fou
 
     private Step install() {
       return run(
-          npm(ci && name.isEmpty() ? "ci" : "install")
+          npm(name.isPresent()
+                  ? "install"
+                  : ci ? "ci" : state == State.LATEST ? "update" : "install")
               .addIf(production, "--omit=dev")
               .addIf(ignoreScripts, "--ignore-scripts")
               .add(name.map(this::exact).stream().toArray(String[]::new)));
+    }
+
+    /** Returns whether several versions match. */
+    private boolean hasRange() {
+      return state != State.ABSENT
+          && version.filter(text -> !text.matches("\\d+\\.\\d+\\.\\d+(-\\S+)?")).isPresent();
     }
 
     private String exact(String wanted) {
@@ -101,10 +120,23 @@ public final class NpmModule implements TaskModule<NpmModule.Spec, NpmModule.Fou
         .with(ModuleTrait.INSTALLS_PACKAGES);
   }
 
+  /** "npm ci" always installs; whether an update changed something shows in the versions. */
+  @Override
+  public Set<ModuleTrait> traits(Value args) {
+    return args instanceof Value.Entries given && given.get("ci").isPresent()
+        ? Set.of(ModuleTrait.INSTALLS_PACKAGES)
+        : Set.of(ModuleTrait.INSTALLS_PACKAGES, ModuleTrait.COMPARES_STATES);
+  }
+
   @Override
   public Probe<Found> probe(Spec spec) {
     Probe<JsonView> installed =
-        Probe.of(spec.npm("list", "--json", "--depth=0").build(), NpmModule::list);
+        Probe.of(
+            spec.npm("list", "--json", "--depth=0")
+                .addIf(spec.production(), "--omit=dev")
+                .addIf(spec.hasRange(), spec.exact(spec.name().orElse("")))
+                .build(),
+            NpmModule::list);
     Probe<String> latest =
         spec.state() == State.LATEST && spec.name().isPresent()
             ? Probe.output(spec.npm("view", spec.name().get(), "version").build())
@@ -113,10 +145,14 @@ public final class NpmModule implements TaskModule<NpmModule.Spec, NpmModule.Fou
     return installed.and(latest, NpmModule::found);
   }
 
-  /** npm ends with status 1 if packages are missing, and lists the others all the same. */
+  /**
+   * npm ends with status 1 if packages are missing, and lists the others all the same. It creates a
+   * missing directory.
+   */
   private static Reading<JsonView> list(Exec.Exited answer) {
     return JsonView.parseObject(answer.out())
-        .filter(_ -> answer.status() <= 1)
+        .filter(
+            found -> answer.status() <= 1 || found.object("error").text("code").equals("ENOENT"))
         .map(Reading::of)
         .orElseGet(() -> Reading.unreadable("npm could not be asked: " + answer.err().strip()));
   }
@@ -138,6 +174,13 @@ public final class NpmModule implements TaskModule<NpmModule.Spec, NpmModule.Fou
 
   @Override
   public Plan<Found> plan(Spec spec, Found found) {
+    if (spec.name().isEmpty() && (spec.ci() || spec.state() == State.LATEST)) {
+      return new Plan.Action<>(
+          List.of(
+              Change.of(
+                  "packages", "as they are", spec.ci() ? "as locked" : "newest", spec.install())),
+          spec.ci() ? Plan.CheckVerdict.CHANGES : Plan.CheckVerdict.UNKNOWN);
+    }
     if (spec.name().isEmpty()) {
       return found.incomplete()
           ? Plan.of(
@@ -163,7 +206,8 @@ public final class NpmModule implements TaskModule<NpmModule.Spec, NpmModule.Fou
                     ? found.latest()
                     : now.equals("absent") ? "present" : now);
     after.put(name, wanted);
-    return now.equals(wanted)
+    // npm lists only a version that is in the range.
+    return now.equals(wanted) || (spec.hasRange() && !now.equals("absent"))
         ? Plan.inSync()
         : Plan.of(
             List.of(Change.of(name, now, wanted, spec.install())),

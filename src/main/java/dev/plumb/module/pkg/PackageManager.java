@@ -53,10 +53,10 @@ enum PackageManager {
         found=$1
         case $m:$1 in
           apk:*) apk info -e -- "$1" >/dev/null ;;
-          pacman:*) pacman -T -- "$1" >/dev/null ;;
+          pacman:*) if [ "$state" = absent ]; then pacman -Qq | grep -qxF -- "$1"; else pacman -T -- "$1" >/dev/null; fi ;;
           *' '*) query --installed --qf '%{name}\\n' --whatprovides "$1" && case $1 in *'>'*) ;; *) found= ;; esac ;;
           *[*?]*) [ "$(rpm -qa -- "$1"; rpm -qa -- "nvra=$1")" ] && has_all "$1" && found=$1 ;;
-          *) rpm -q -- "$1" >/dev/null || found=$(rpm -q --qf '%{NAME}\\n' --whatprovides -- "$1") ;;
+          *) rpm -q -- "$1" >/dev/null || { [ "$m:$state" != zypper:absent ] && found=$(rpm -q --qf '%{NAME}\\n' --whatprovides -- "$1"); } ;;
         esac
       }
       has_all() {
@@ -76,9 +76,11 @@ enum PackageManager {
       outdated() {
         [ "$1" != '*' ] || set --
         case $m in
-          apk) [ -n "$(apk version -q -l '<' "$@")" ] ;;
+          apk) u=$(apk version -q -l '<' "$@") || exit 2; [ "$u" ] ;;
           pacman) pacman -Qu "$@" >/dev/null ;;
-          zypper) zypper -q --non-interactive list-updates | grep -q -F -e "| ${1-} " ;;
+          zypper)
+            u=$(zypper -q --non-interactive list-updates) || exit 2
+            case $u in *"| ${1:+$1 }"*) ;; *) return 1 ;; esac ;;
           *)
             "$m" -q $options check-update "$@" >/dev/null
             case $? in 100) return 0 ;; 0) return 1 ;; *) exit 2 ;; esac ;;

@@ -52,7 +52,7 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
       @Arg(
               doc =
                   "Whether to update the package lists before installing. A task whose packages are"
-                      + " all installed updates nothing.",
+                      + " all installed updates nothing. With state latest, apk and pacman always do, which is a change.",
               aliases = {"update-cache", "refresh"})
           boolean updateCache,
       @Arg(
@@ -197,6 +197,20 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
     if (spec.names().isEmpty() && spec.updateCache()) {
       return new Plan.Action<>(
           List.of(Change.of("package lists", "as they are", "current", manager.refresh(spec))),
+          Plan.CheckVerdict.CHANGES);
+    }
+    // These never update their lists by themselves, so the probe saw only old versions.
+    if (isLatest(spec)
+        && spec.updateCache()
+        && (manager == PackageManager.APK || manager == PackageManager.PACMAN)) {
+      return new Plan.Action<>(
+          List.of(
+              Change.of(
+                  "packages",
+                  "as they are",
+                  "latest",
+                  manager.refresh(spec),
+                  manager.upgrade(spec, spec.names()))),
           Plan.CheckVerdict.CHANGES);
     }
     Installation wanted = spec.state().isAbsent() ? Installation.ABSENT : Installation.INSTALLED;

@@ -2,6 +2,7 @@ package dev.plumb.module.selinux;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
@@ -58,8 +59,9 @@ public final class SelinuxModule
    * What is set.
    *
    * @param running the word that getenforce prints
+   * @param hasPolicy whether the policy of the task, if any, is installed
    */
-  record Found(String running, TextFile file) {}
+  record Found(String running, TextFile file, boolean hasPolicy) {}
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -74,6 +76,9 @@ public final class SelinuxModule
     return Probe.combine(
         Probe.output(Command.of("getenforce")).map(word -> word.toLowerCase(Locale.ROOT)),
         TextFile.probe(spec.configfile()),
+        spec.policy()
+            .map(name -> FileEntry.exists(RemotePath.of("/etc/selinux/" + name + "/policy")))
+            .orElse(Probe.constant(true)),
         Found::new);
   }
 
@@ -88,6 +93,12 @@ public final class SelinuxModule
       return Plan.blocked(
           "No configuration of SELinux",
           "There is no file %s on the host. Install a policy first.".formatted(spec.configfile()));
+    }
+    if (!found.hasPolicy() && spec.state() != Mode.DISABLED) {
+      return Plan.blocked(
+          "Policy is not installed",
+          "The host would not boot with the policy %s. Install it first."
+              .formatted(spec.policy().orElseThrow()));
     }
     String before = found.file().text();
     String after = set(before, "SELINUX", spec.state().word());
@@ -117,7 +128,8 @@ public final class SelinuxModule
         changes,
         new Found(
             switches ? wanted : found.running(),
-            new TextFile.Present(((Content.Inline) Content.utf8(after)).bytes())));
+            new TextFile.Present(((Content.Inline) Content.utf8(after)).bytes()),
+            found.hasPolicy()));
   }
 
   private static String set(String text, String key, String value) {

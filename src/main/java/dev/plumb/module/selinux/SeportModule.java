@@ -80,6 +80,8 @@ public final class SeportModule implements TaskModule<SeportModule.Spec, Semanag
   private static Plan<Semanage> plan(Spec spec, Semanage.Records records) {
     Map<String, String> types = types(records.all());
     Map<String, String> own = types(records.local());
+    // semanage also lists the type that a port had before it was changed.
+    types.putAll(own);
     List<Change> changes = new ArrayList<>();
     for (String port : spec.ports()) {
       String now = types.getOrDefault(port, "absent");

@@ -16,7 +16,9 @@ import dev.plumb.state.Probe;
 import dev.plumb.value.Content;
 import dev.plumb.value.RemotePath;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Loads and unloads kernel modules, at once and for later boots. */
 public final class ModprobeModule
@@ -109,13 +111,21 @@ public final class ModprobeModule
   @Override
   public Plan<State> plan(Spec spec, State state) {
     boolean present = spec.state() == Presence.PRESENT;
-    String atBoot = spec.persistent() == Persistence.PRESENT ? spec.name() + "\n" : "";
+    String atBoot =
+        replaced(
+            state.atBoot(),
+            spec.name(),
+            spec.persistent() == Persistence.PRESENT ? spec.name() + "\n" : "");
+    String options =
+        replaced(state.options(), "options\\s+" + spec.name() + "\\s.*", spec.options());
     CommandBuilder load = new CommandBuilder("modprobe", "--", spec.name());
-    spec.params().ifPresent(params -> load.add(params.split("\\s+")));
+    spec.params()
+        .ifPresent(
+            params -> load.add(params.isBlank() ? new String[0] : params.strip().split("\\s+")));
     return Plan.converge(
         state,
-        new State(present, atBoot, spec.options()),
-        Property.of("options at boot", State::options, file(spec.optionsFile(), spec.options())),
+        new State(present, atBoot, options),
+        Property.of("options at boot", State::options, file(spec.optionsFile(), options)),
         Property.of("loaded at boot", State::atBoot, file(spec.loadFile(), atBoot)),
         Property.of(
             "loaded",
@@ -127,5 +137,16 @@ public final class ModprobeModule
     return text.isEmpty()
         ? FileCommands.remove(path, false)
         : Step.Write.of(path, Content.utf8(text), Optional.empty());
+  }
+
+  /** Replaces the lines that match. Others stay, such as one that blacklists the module. */
+  private static String replaced(String text, String pattern, String wanted) {
+    Map<Boolean, String> lines =
+        text.lines()
+            .collect(
+                Collectors.partitioningBy(
+                    line -> line.strip().matches(pattern),
+                    Collectors.mapping(line -> line + "\n", Collectors.joining())));
+    return wanted.equals(lines.get(true)) ? text : lines.get(false) + wanted;
   }
 }

@@ -125,7 +125,12 @@ public final class PamdModule implements TextFileModule<PamdModule.Spec> {
         continue;
       }
       Rule wanted = wanted(spec, rule.get());
-      boolean exists = isAt(old, spec.state() == State.BEFORE ? i - 1 : i + 1, wanted);
+      boolean exists =
+          beginsWith(
+              spec.state() == State.BEFORE
+                  ? old.subList(0, i).reversed()
+                  : old.subList(i + 1, old.size()),
+              wanted);
       switch (spec.state()) {
         case ABSENT -> {}
         case UPDATED, ARGS_PRESENT, ARGS_ABSENT ->
@@ -153,10 +158,14 @@ public final class PamdModule implements TextFileModule<PamdModule.Spec> {
         && rule.module().equals(spec.modulePath());
   }
 
-  private static boolean isAt(List<String> lines, int index, Rule rule) {
-    return index >= 0
-        && index < lines.size()
-        && Rule.parse(lines.get(index)).equals(Optional.of(rule));
+  /** The arguments of the rule do not count: a later task may change them. */
+  private static boolean beginsWith(List<String> lines, Rule rule) {
+    return lines.stream()
+        .filter(line -> !line.matches("\\s*(#.*)?"))
+        .findFirst()
+        .flatMap(Rule::parse)
+        .map(first -> new Rule(first.type(), first.control(), first.module(), rule.arguments()))
+        .equals(Optional.of(rule));
   }
 
   /** Returns the rule that the matching one becomes, or the new one next to it. */

@@ -141,7 +141,7 @@ class DatabaseModulesTest {
             database exists: no -> yes
               run mysql --batch --skip-column-names --raw
             content: as it is -> imported
-              run import database from /b/app.sql -- app
+              run import database from /b/app.sql --one-database -- app
             """);
     mysql.rejects(
         "{name: app, state: dump}",

@@ -65,7 +65,8 @@ class MysqlUserModuleTest {
         .isEqualTo(
             """
             REVOKE INSERT ON `app`.* FROM 'app'@'localhost';
-            REVOKE ALL PRIVILEGES, GRANT OPTION ON `old`.* FROM 'app'@'localhost';
+            REVOKE ALL PRIVILEGES ON `old`.* FROM 'app'@'localhost';
+            REVOKE GRANT OPTION ON `old`.* FROM 'app'@'localhost';
             GRANT UPDATE ON `app`.* TO 'app'@'localhost';
             """);
   }

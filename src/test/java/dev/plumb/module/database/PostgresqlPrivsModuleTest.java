@@ -29,7 +29,7 @@ class PostgresqlPrivsModuleTest {
           {privs: EXECUTE, type: function, objs: ['f(int:text)']} | GRANT EXECUTE ON FUNCTION public."f"(int,text) TO "app"
           {privs: ALL, type: database, session_role: 'o"p'} | SET ROLE "o""p";~GRANT ALL ON DATABASE "db" TO "app"
           {privs: ALL, type: database, fail_on_role: false} | DO $plumb$ BEGIN IF EXISTS (SELECT FROM pg_roles WHERE rolname = 'app') THEN~GRANT ALL ON DATABASE "db" TO "app";~END IF; END $plumb$
-          {privs: SELECT, type: default_privs, objs: TABLES, target_roles: [o], schema: s} | ALTER DEFAULT PRIVILEGES FOR ROLE "o" IN SCHEMA "s" GRANT SELECT ON TABLES TO "app"
+          {privs: SELECT, type: default_privs, objs: TABLES, target_roles: [o], schema: s} | ALTER DEFAULT PRIVILEGES FOR ROLE "o" IN SCHEMA "s" REVOKE ALL ON TABLES FROM "app";~ALTER DEFAULT PRIVILEGES FOR ROLE "o" IN SCHEMA "s" GRANT SELECT ON TABLES TO "app"
           """)
   void writesStatements(String args, String sql) {
     assertThat(

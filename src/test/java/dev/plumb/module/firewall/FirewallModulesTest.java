@@ -41,6 +41,10 @@ class FirewallModulesTest {
                 "{service: ssh, state: disabled, immediate: true}",
                 new FirewalldModule.State(true, false))
             .plan());
+    assertReconnects(
+        ufw.plan(
+                "{rule: limit, port: 22, delete: true}", new UfwModule.State(true, Map.of(), false))
+            .plan());
     assertReconnects(ufw.plan("state: enabled", new UfwModule.State(false, Map.of(), true)).plan());
   }
 
@@ -94,8 +98,7 @@ class FirewallModulesTest {
         .isEqualTo(
             Reading.of(
                 new UfwModule.State(true, Map.of("incoming", "deny", "outgoing", "allow"), true)));
-    assertThat(UfwModule.parseRule(Exec.Exited.of(0, "Skipping adding existing rule\n", "")))
-        .isEqualTo(Reading.of(true));
+    assertThat(UfwModule.parseRule(Exec.Exited.of(0, "same\n", ""))).isEqualTo(Reading.of(true));
     assertThat(UfwModule.parseRule(Exec.Exited.of(1, "", "ERROR: Bad port\n")))
         .isEqualTo(Reading.unreadable("ufw rejects the rule: ERROR: Bad port"));
   }
@@ -117,5 +120,10 @@ class FirewallModulesTest {
     UfwModule.State low = new UfwModule.State(true, Map.of("logging", "low"), true);
     ufw.plan("logging: 'on'", low).isInSync();
     ufw.plan("logging: off", low).needs("logging: low -> off\n  run ufw logging off\n");
+  }
+
+  @Test
+  void doesNotEnableTheFirewallForAReload() {
+    ufw.plan("state: reloaded", new UfwModule.State(false, Map.of(), true)).isInSync();
   }
 }

@@ -185,4 +185,16 @@ class PackageModuleTest {
     String err = new String(process.getErrorStream().readAllBytes(), UTF_8);
     return Exec.Exited.of(process.waitFor(), out, err);
   }
+
+  @Test
+  void updatesTheListsOfApkBeforeItComparesVersions() {
+    ModuleHarness.of(new PackageModule())
+        .withReadOnly("/bin/sh")
+        .plan(
+            "{name: curl, state: latest, update_cache: true}",
+            new Found.Other(PackageManager.APK, Map.of("curl", Installation.INSTALLED)))
+        .acts(
+            Plan.CheckVerdict.CHANGES,
+            "packages: as they are -> latest\n  run apk update\n  run apk add --upgrade -- curl\n");
+  }
 }

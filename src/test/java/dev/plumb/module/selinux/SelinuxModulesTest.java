@@ -40,7 +40,7 @@ class SelinuxModulesTest {
   }
 
   private static SelinuxModule.Found found(String running, String text) {
-    return new SelinuxModule.Found(running, new TextFile.Present(Bytes.utf8(text)));
+    return new SelinuxModule.Found(running, new TextFile.Present(Bytes.utf8(text)), true);
   }
 
   @Test
@@ -62,7 +62,16 @@ class SelinuxModulesTest {
         .plan("state: disabled", found("disabled", text.replace("enforcing", "disabled")))
         .isInSync();
     selinux
-        .plan("state: disabled", new SelinuxModule.Found("disabled", new TextFile.Missing()))
+        .plan("state: disabled", new SelinuxModule.Found("disabled", new TextFile.Missing(), true))
         .isBlocked("No configuration of SELinux");
+  }
+
+  @Test
+  void selectsNoPolicyThatIsMissing() {
+    selinux
+        .plan(
+            "{state: enforcing, policy: mls}",
+            new SelinuxModule.Found("disabled", new TextFile.Present(Bytes.EMPTY), false))
+        .isBlocked("Policy is not installed");
   }
 }

@@ -177,4 +177,14 @@ class SystemSettingsTest {
               run update-alternatives --install /usr/bin/editor editor /bin/nano 40 --slave /bin/e ed /bin/n
             """);
   }
+
+  @Test
+  void keepsTheBlacklistOfAKernelModule() {
+    ModuleHarness.of(new ModprobeModule())
+        .withReadOnly("/bin/sh")
+        .plan(
+            "{name: usb-storage, state: absent, persistent: absent}",
+            new ModprobeModule.State(false, "", "blacklist usb-storage\n"))
+        .isInSync();
+  }
 }

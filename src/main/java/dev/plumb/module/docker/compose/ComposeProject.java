@@ -61,6 +61,12 @@ sealed interface ComposeProject {
   /** The separator of the four parts of the answer. */
   String PART = "\0";
 
+  /**
+   * Ends a hash if the image has no name. docker lists a container so once its tag belongs to a
+   * newer image.
+   */
+  String BY_ID = "+id";
+
   // Arguments: the options that select the project.
   String QUERY =
       "# docker compose config\n"
@@ -78,7 +84,10 @@ sealed interface ComposeProject {
               .replace(
                   "CONTAINER",
                   "{{.Label \"PROJECT\"}} {{.ID}} {{.Label \"com.docker.compose.service\"}}"
-                      + " {{.Label \"com.docker.compose.config-hash\"}} {{.Status}}")
+                      + " {{.Label \"com.docker.compose.config-hash\"}}"
+                      + "{{if eq (printf \"%.7s\" .Image) \"sha256:\"}}"
+                      + BY_ID
+                      + "{{end}} {{.Status}}")
               .replace("PROJECT", "com.docker.compose.project");
 
   static Reading<ComposeProject> parse(Exec.Exited answer) {
@@ -126,7 +135,8 @@ sealed interface ComposeProject {
                 .or(() -> service.get("scale"))
                 .map(number -> Integer.parseInt(number.toString()))
                 .orElse(1);
-        services.put(words[0], new Service(words[1], replicas));
+        boolean byId = service.get("image").map(Value::toString).orElse("").startsWith("sha256:");
+        services.put(words[0], new Service(words[1] + (byId ? BY_ID : ""), replicas));
       }
     }
     return services;

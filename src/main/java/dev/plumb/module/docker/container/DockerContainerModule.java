@@ -56,12 +56,15 @@ public final class DockerContainerModule implements TaskModule<ContainerSpec, Co
             "container",
             Value.map(
                 Map.of(
-                    "Image", Value.text(present.imageId()),
+                    "Image",
+                    Value.text(present.imageId()),
+                    "Config",
+                    Value.object("Image", present.imageName()),
                     "State",
-                        Value.map(
-                            Map.of(
-                                "Running", Value.bool(present.running()),
-                                "Health", Value.text(present.health()))))))
+                    Value.map(
+                        Map.of(
+                            "Running", Value.bool(present.running()),
+                            "Health", Value.text(present.health()))))))
         : Map.of();
   }
 }

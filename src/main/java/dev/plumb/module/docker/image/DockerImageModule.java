@@ -30,7 +30,8 @@ public final class DockerImageModule implements ClusterModule<ImageSpec, ImageSt
 
   @Override
   public Probe<ImageState> probe(ImageSpec spec) {
-    return DockerInspection.probe("image", spec.inspectedNames()).map(ImageState::of);
+    return DockerInspection.probe("image", spec.inspectedNames())
+        .and(Probe.output("uname", "-m"), ImageState::of);
   }
 
   @Override

@@ -49,7 +49,16 @@ final class ImagePlanner {
           hosts.forEach((host, images) -> planNames(host, images.at(image).orElseThrow()));
         }
         case PULL -> hosts.keySet().forEach(this::pull);
-        case BUILD, IMPORT, LOAD -> planShared();
+        case BUILD, IMPORT, LOAD -> {
+          if (hosts.values().stream().map(Images::architecture).distinct().count() > 1) {
+            return new ClusterPlan.Blocked<>(
+                Diagnostic.error(
+                    "Hosts have different architectures",
+                    "One host creates the image and the others copy it, so it would not run on all of them. Write a play for each architecture."),
+                false);
+          }
+          planShared();
+        }
       }
     }
     return changes.isEmpty()

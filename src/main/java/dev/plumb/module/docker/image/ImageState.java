@@ -17,8 +17,9 @@ sealed interface ImageState {
    * Docker answered.
    *
    * @param images by the names of the task, as far as they exist
+   * @param architecture that of the host
    */
-  record Images(Map<String, Image> images) implements ImageState {
+  record Images(Map<String, Image> images, String architecture) implements ImageState {
     public Images {
       images = Map.copyOf(images);
     }
@@ -30,13 +31,13 @@ sealed interface ImageState {
     Images with(List<String> names, Image image) {
       Map<String, Image> all = new LinkedHashMap<>(images);
       names.forEach(name -> all.put(name, image));
-      return new Images(all);
+      return new Images(all, architecture);
     }
 
     Images without(List<String> names) {
       Map<String, Image> all = new LinkedHashMap<>(images);
       names.forEach(all::remove);
-      return new Images(all);
+      return new Images(all, architecture);
     }
   }
 
@@ -55,7 +56,7 @@ sealed interface ImageState {
     }
   }
 
-  static ImageState of(DockerInspection look) {
+  static ImageState of(DockerInspection look, String architecture) {
     if (!(look instanceof DockerInspection.Shown(Map<String, JsonView> found))) {
       return new Unavailable(look);
     }
@@ -63,6 +64,6 @@ sealed interface ImageState {
     found.forEach(
         (name, shown) ->
             images.put(name, new Image(shown.text("Id"), shown.object("Config").map("Labels"))));
-    return new Images(images);
+    return new Images(images, architecture);
   }
 }

@@ -47,7 +47,13 @@ final class NetworkDrift {
   }
 
   private static boolean allSatisfied(List<IpamBlock> declared, List<IpamBlock> found) {
-    return declared.size() == found.size()
+    // docker adds a block of IPv4 by itself.
+    boolean onlyIpv6 = declared.stream().allMatch(NetworkDrift::isIpv6);
+    return declared.size() == found.stream().filter(block -> !onlyIpv6 || isIpv6(block)).count()
         && declared.stream().allMatch(block -> found.stream().anyMatch(block::isSatisfiedBy));
+  }
+
+  private static boolean isIpv6(IpamBlock block) {
+    return block.subnet().contains(":");
   }
 }

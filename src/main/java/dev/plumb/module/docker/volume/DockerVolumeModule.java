@@ -134,7 +134,7 @@ public final class DockerVolumeModule
   /** What the task does not declare is not compared. */
   private static boolean agrees(Spec spec, Volume now) {
     return now.driver().equals(spec.driver())
-        && (spec.driverOptions().isEmpty() || now.options().equals(spec.driverOptions()))
+        && now.options().entrySet().containsAll(spec.driverOptions().entrySet())
         && now.labels().entrySet().containsAll(spec.labels().entrySet());
   }
 

@@ -31,7 +31,7 @@ class DockerImageModuleTest {
   private static final String NEW = "sha256:" + "1".repeat(64);
   private static final String OTHER = "sha256:" + "2".repeat(64);
   private static final Image BASE = new Image(BASE_ID, Map.of());
-  private static final Images NOTHING = new Images(Map.of());
+  private static final Images NOTHING = amd64(Map.of());
 
   private final ClusterHarness<ImageSpec, ImageState> image =
       ClusterHarness.of(new DockerImageModule()).withFolder(app("hello"));
@@ -61,11 +61,11 @@ class DockerImageModuleTest {
   private Images with(String yaml, String id) {
     Map<String, String> labels = new TreeMap<>(ImageFingerprint.of(image.read(yaml)));
     labels.put(ImageFingerprint.BASE, BASE_ID);
-    return new Images(Map.of("base:latest", BASE, "app:1", new Image(id, labels)));
+    return amd64(Map.of("base:latest", BASE, "app:1", new Image(id, labels)));
   }
 
   private static Images base() {
-    return new Images(Map.of("base:latest", BASE));
+    return amd64(Map.of("base:latest", BASE));
   }
 
   private List<HostChange> changes(ImageSpec spec, Images found) {
@@ -292,7 +292,7 @@ class DockerImageModuleTest {
     @Test
     void pullsOnEachHostThatLacksIt() {
       String yaml = "name: debian\ntag: '12'\nsource: pull";
-      Images there = new Images(Map.of("debian:12", new Image(NEW, Map.of())));
+      Images there = amd64(Map.of("debian:12", new Image(NEW, Map.of())));
       on(yaml, NOTHING, there)
           .plan()
           .needs(
@@ -434,14 +434,14 @@ class DockerImageModuleTest {
       return image
           .module()
           .probe(image.read(BUILD))
-          .read(List.of(Exec.Exited.of(status, out, err)));
+          .read(List.of(Exec.Exited.of(status, out, err), Exec.Exited.of(0, "x86_64\n", "")));
     }
 
     @Test
     void inspectsTheImageAndItsBaseInOneCommand() {
       assertThat(image.module().probe(image.read(BUILD)).questions())
-          .singleElement()
-          .hasToString("docker inspect --type image -- app:1 base:latest");
+          .map(Object::toString)
+          .containsExactly("docker inspect --type image -- app:1 base:latest", "uname -m");
     }
 
     @Test
@@ -452,8 +452,7 @@ class DockerImageModuleTest {
                   "[{\"Id\": \"sha256:x\", \"Config\": {\"Labels\": {\"a\": \"b\"}}}]",
                   "Error: No such image: app:1\n"))
           .isEqualTo(
-              Reading.of(
-                  new Images(Map.of("base:latest", new Image("sha256:x", Map.of("a", "b"))))));
+              Reading.of(amd64(Map.of("base:latest", new Image("sha256:x", Map.of("a", "b"))))));
     }
 
     @Test
@@ -465,5 +464,16 @@ class DockerImageModuleTest {
                       + " connect"));
       assertThat(read(0, "[]", "")).isInstanceOf(Reading.Unreadable.class);
     }
+  }
+
+  private static Images amd64(Map<String, Image> images) {
+    return new Images(images, "x86_64");
+  }
+
+  @Test
+  void copiesNoImageToAnotherArchitecture() {
+    on(base(), new Images(Map.of(), "aarch64"))
+        .plan()
+        .isBlocked("Hosts have different architectures");
   }
 }
