@@ -28,7 +28,9 @@ final class SharedRenderings {
    */
   PreparedTask render(HostRun host, TaskInstance instance, Set<String> notYetSet) {
     List<Rendered> kinds = known.computeIfAbsent(instance, _ -> new CopyOnWriteArrayList<>());
-    for (Rendered each : kinds) {
+    // Neighbours in an inventory tend to be alike.
+    for (int i = kinds.size() - 1; i >= 0; i--) {
+      Rendered each = kinds.get(i);
       if (each.task.dependence().isMetBy(each.host.vars(), host.vars())) {
         return each.task;
       }

@@ -52,10 +52,22 @@ final class FileChangingModule<S extends Record, T>
 
   @Override
   public Probe<Found<T>> probe(S spec) {
-    return module
-        .probe(spec)
-        .and(
-            Probe.all(files.targets(spec).stream().map(FileObstacles::probe).toList()), Found::new);
+    return withObstacles(spec, module.probe(spec));
+  }
+
+  @Override
+  public Probe<Found<T>> probeWithoutResult(S spec) {
+    return withObstacles(spec, module.probeWithoutResult(spec));
+  }
+
+  @Override
+  public Probe<Found<T>> probePromisedReadOnly(S spec) {
+    return withObstacles(spec, module.probePromisedReadOnly(spec));
+  }
+
+  private Probe<Found<T>> withObstacles(S spec, Probe<T> probe) {
+    return probe.and(
+        Probe.all(files.targets(spec).stream().map(FileObstacles::probe).toList()), Found::new);
   }
 
   @Override
@@ -67,7 +79,16 @@ final class FileChangingModule<S extends Record, T>
 
   @Override
   public Plan<Found<T>> plan(S spec, Found<T> found) {
-    Plan<T> plan = module.plan(spec, found.state);
+    return checked(spec, found, module.plan(spec, found.state));
+  }
+
+  @Override
+  public Plan<Found<T>> recheck(S spec, Found<T> after) {
+    return checked(spec, after, module.recheck(spec, after.state));
+  }
+
+  private Plan<Found<T>> checked(S spec, Found<T> found, Plan<T> planned) {
+    Plan<T> plan = planned;
     List<ChangesFiles.ChangedPath> targets = files.targets(spec);
     for (int i = 0; i < targets.size(); i++) {
       plan = found.obstacles.get(i).check(plan, targets.get(i).path());
