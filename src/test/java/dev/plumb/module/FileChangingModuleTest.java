@@ -12,7 +12,7 @@ class FileChangingModuleTest {
   void forwardsEveryMethodOfItsModule() {
     assertThat(FileChangingModule.class.getMethods())
         .filteredOn(method -> method.getDeclaringClass() == TaskModule.class)
-        .map(Method::getName)
+        .extracting(Method::getName)
         .isEmpty();
   }
 }
