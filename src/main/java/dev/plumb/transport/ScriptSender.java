@@ -21,6 +21,9 @@ final class ScriptSender {
 
   private static final int BUFFER_SIZE = 64 * 1024;
 
+  /** Each connection keeps a buffer for its largest packet, with a power of two as its size. */
+  private static final int SMALL_PIECE = 4000;
+
   private ScriptSender() {}
 
   /**
@@ -71,7 +74,12 @@ final class ScriptSender {
           }
         }
       }
-      small.writeTo(out);
+      byte[] rest = small.toByteArray();
+      int piece = rest.length > 2 * BUFFER_SIZE ? rest.length : SMALL_PIECE;
+      for (int i = 0; i < rest.length; i += piece) {
+        out.write(rest, i, Math.min(piece, rest.length - i));
+        out.flush();
+      }
       out.flush();
     } catch (IOException _) {
       // The reader of the other direction reports the end.

@@ -4,10 +4,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -23,7 +24,7 @@ public final class HostExecutor {
 
   private final int parallelism;
   private final Interruption interruption;
-  private final ExecutorService helpers;
+  private final ThreadPoolExecutor helpers;
 
   /**
    * Not virtual threads: such a thread starts a poller when it waits for a socket, and a JVM with a
@@ -34,7 +35,11 @@ public final class HostExecutor {
   public HostExecutor(int parallelism, Interruption interruption) {
     this.parallelism = parallelism;
     this.interruption = interruption;
-    this.helpers = Executors.newFixedThreadPool(parallelism, threads());
+    this.helpers =
+        new ThreadPoolExecutor(
+            parallelism, parallelism, 2, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads());
+    // Idle threads end, because a worker and a warm process outlive their runs.
+    helpers.allowCoreThreadTimeOut(true);
   }
 
   /** The platform's own factory of named threads makes classes at run time. */

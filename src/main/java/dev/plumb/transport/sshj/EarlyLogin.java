@@ -82,9 +82,9 @@ final class EarlyLogin extends UserAuthImpl {
   /** Requests the first process, before the host has answered the login. */
   void requestProcess() throws TransportException {
     if (process != null) {
-      FirstChannel first = new FirstChannel(client.getConnection(), process);
+      FirstChannel first = new FirstChannel(client.getConnection());
       channel = first;
-      first.request();
+      first.request(process);
     }
   }
 
@@ -113,23 +113,23 @@ final class EarlyLogin extends UserAuthImpl {
     /** The size of a packet that OpenSSH accepts. */
     private static final int MAX_PIECE = 32 * 1024;
 
-    private final FirstProcess process;
+    private int inputSize;
     private @Nullable Event<ConnectionException> started;
 
-    FirstChannel(Connection connection, FirstProcess process) {
+    FirstChannel(Connection connection) {
       super(connection);
-      this.process = process;
     }
 
     /**
      * Requests the process before the host has announced the number of its channel, which is 0 for
      * the first one, and how much input it accepts, which is 2 MB for a process.
      */
-    void request() throws TransportException {
+    void request(FirstProcess process) throws TransportException {
       trans.write(buildOpenReq());
       started =
           sendChannelRequest("exec", true, new Buffer.PlainBuffer().putString(process.command()));
       byte[] input = process.input().toArray();
+      inputSize = input.length;
       for (int i = 0; i < input.length; i += MAX_PIECE) {
         trans.write(
             newBuffer(Message.CHANNEL_DATA)
@@ -143,7 +143,7 @@ final class EarlyLogin extends UserAuthImpl {
       if (start != null) {
         start.await();
       }
-      rwin.consume(process.input().size());
+      rwin.consume(inputSize);
     }
   }
 }

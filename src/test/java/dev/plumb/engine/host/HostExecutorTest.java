@@ -3,11 +3,13 @@ package dev.plumb.engine.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -120,6 +122,26 @@ class HostExecutorTest {
       latch.await(millis, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /** A worker and a warm process create an executor for each run. */
+  @Test
+  void leavesNoThreads() throws InterruptedException {
+    Phaser all = new Phaser(3);
+    Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    new HostExecutor(3, new Interruption())
+        .runConcurrently(
+            List.of(1, 2, 3),
+            _ -> {
+              threads.add(Thread.currentThread());
+              all.arriveAndAwaitAdvance();
+            });
+    threads.remove(Thread.currentThread());
+
+    assertThat(threads).hasSize(2);
+    for (Thread thread : threads) {
+      assertThat(thread.join(Duration.ofSeconds(30))).isTrue();
     }
   }
 }
