@@ -74,7 +74,7 @@ public final class TaskRun {
       return Outcome.refused(
           Diagnostic.error(
               "Host is the control machine",
-              "The task has a local connection, so it would shut down the machine that runs plumb. Remove \"connection: local\" or \"delegate_to\", or use a command."));
+              "The task has a local connection, so it would shut down the control machine. Remove \"connection: local\" or \"delegate_to\", or use a command."));
     }
     return switch (call.module()) {
       case TaskModule<S, T> module -> {

@@ -75,7 +75,7 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
   }
 
   /** Returns what the steps of a task printed, as a part of its result. */
-  static Map<String, Value> output(List<Exec> ran) {
+  public static Map<String, Value> output(List<Exec> ran) {
     StringBuilder out = new StringBuilder();
     StringBuilder err = new StringBuilder();
     for (Exec ending : ran) {

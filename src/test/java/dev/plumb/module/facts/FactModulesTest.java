@@ -114,7 +114,7 @@ class FactModulesTest {
             Reading.of(
                 Map.of(
                     "cron.service", service("cron.service", "running", "enabled"),
-                    "broken.service", service("broken.service", "failed", "unknown"),
+                    "broken.service", service("broken.service", "stopped", "failed"),
                     "gone.service", service("gone.service", "stopped", "not-found"),
                     "rsync.service", service("rsync.service", "inactive", "disabled"))));
   }

@@ -25,6 +25,7 @@ class SshArgumentsTest {
                 "-C -o ControlMaster=auto -oPort=23 -4qp 24 -J a,b@c:5 -i '~/my key'"
                     + " -o 'ProxyCommand=ssh -W \"%h:%p\" gate' -o \"User me\""))
         .containsExactly(
+            "compression yes",
             "controlmaster auto",
             "port 23",
             "addressfamily inet",

@@ -19,14 +19,14 @@ final class BoundedZlib extends DelayedZlibCompression.Factory {
       @SuppressWarnings("rawtypes")
       @Override
       public void uncompress(Buffer from, Buffer to) throws TransportException {
-        Packet packet = new Packet();
+        BoundedBuffer packet = new BoundedBuffer();
         super.uncompress(from, packet);
         to.putRawBytes(packet.array(), 0, packet.wpos());
       }
     };
   }
 
-  private static final class Packet extends Buffer<Packet> {
+  private static final class BoundedBuffer extends Buffer<BoundedBuffer> {
     @Override
     public void ensureCapacity(int more) {
       if (wpos() + more > MAX_PACKET) {

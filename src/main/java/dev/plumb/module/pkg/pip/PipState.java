@@ -1,4 +1,4 @@
-package dev.plumb.module.pkg;
+package dev.plumb.module.pkg.pip;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.files.FileErrors;

@@ -1,4 +1,4 @@
-package dev.plumb.module.pkg;
+package dev.plumb.module.pkg.pip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

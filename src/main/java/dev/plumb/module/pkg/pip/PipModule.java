@@ -1,4 +1,4 @@
-package dev.plumb.module.pkg;
+package dev.plumb.module.pkg.pip;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
@@ -6,6 +6,7 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.pkg.AptModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;

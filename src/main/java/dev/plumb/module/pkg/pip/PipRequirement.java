@@ -1,4 +1,4 @@
-package dev.plumb.module.pkg;
+package dev.plumb.module.pkg.pip;
 
 import dev.plumb.value.VersionOrder;
 import java.util.Arrays;
