@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.zip.CRC32;
 
 /**
- * Shows whether two readings of a local file found the same content, in a tenth of the time of
- * SHA-256. The inode and its time of change, which only root can set, reveal each write(2) and each
- * replacement. A checksum reveals writes through a memory mapping, which may leave that time.
+ * Shows whether two readings of a local file found the same content, faster than SHA-256. The inode
+ * and its time of change, which only root can set, reveal each write(2) and each replacement. A
+ * checksum reveals writes through a memory mapping, which may leave that time.
  */
 public final class FileFingerprint extends MessageDigest {
 
@@ -25,7 +25,7 @@ public final class FileFingerprint extends MessageDigest {
   public FileFingerprint(Path path) {
     super("fingerprint");
     this.path = path;
-    this.before = state();
+    this.before = state(path);
   }
 
   /** Returns a new digest that gives the fingerprint of a file if it has not changed. */
@@ -35,11 +35,15 @@ public final class FileFingerprint extends MessageDigest {
         : new FileFingerprint(Path.of(file.path()));
   }
 
-  private String state() {
+  /**
+   * Returns a text that changes when a file is written, or replaced even by one with an old date;
+   * empty if it cannot be read.
+   */
+  public static String state(Path path) {
     try {
       return new TreeMap<>(Files.readAttributes(path, "unix:dev,ino,size,ctime")).toString();
-    } catch (IOException e) {
-      return e.toString();
+    } catch (IOException | UnsupportedOperationException _) {
+      return "";
     }
   }
 
@@ -56,7 +60,7 @@ public final class FileFingerprint extends MessageDigest {
   @Override
   protected byte[] engineDigest() {
     return Sha256.digest()
-        .digest((before + checksum.getValue() + state()).getBytes(StandardCharsets.UTF_8));
+        .digest((before + checksum.getValue() + state(path)).getBytes(StandardCharsets.UTF_8));
   }
 
   @Override

@@ -18,7 +18,7 @@ public record Sha256(String hex) {
     }
   }
 
-  /** A regular expression takes a tenth of the time to compare a large directory. */
+  /** Not a regular expression: this runs for each file of a directory that is compared. */
   private static boolean isDigest(String hex) {
     for (int i = 0; i < hex.length(); i++) {
       char digit = hex.charAt(i);

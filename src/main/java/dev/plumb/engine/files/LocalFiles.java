@@ -8,6 +8,7 @@ import dev.plumb.diagnostic.SourceText;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.SearchPath;
 import dev.plumb.playbook.Task;
+import dev.plumb.remote.FileFingerprint;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
@@ -71,7 +72,7 @@ public final class LocalFiles {
     storedTrees.clear();
     folders.clear();
     for (Map<Path, ?> cache : List.of(files, storedFiles, templates)) {
-      cache.keySet().removeIf(path -> !state(path).equals(states.get(path)));
+      cache.keySet().removeIf(path -> !FileFingerprint.state(path).equals(states.get(path)));
     }
   }
 
@@ -79,18 +80,9 @@ public final class LocalFiles {
     return cache.computeIfAbsent(
         path,
         found -> {
-          states.put(found, state(found));
+          states.put(found, FileFingerprint.state(found));
           return reader.apply(found);
         });
-  }
-
-  private static String state(Path path) {
-    try {
-      // Its inode changes also if a file with an old date replaces it.
-      return Files.readAttributes(path, "unix:ctime,size,ino").toString();
-    } catch (IOException | UnsupportedOperationException e) {
-      return "";
-    }
   }
 
   /**

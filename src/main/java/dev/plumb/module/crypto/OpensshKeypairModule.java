@@ -5,7 +5,10 @@ import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileErrors;
+import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.Permissions;
+import dev.plumb.host.files.PlacementScript;
+import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
 import dev.plumb.module.ModuleInfo;
@@ -104,15 +107,10 @@ public final class OpensshKeypairModule
           """;
 
   private static final String RESTORE =
-      "# restore public key\n"
-          + PlacementFunctions.ENTER
-          + PlacementFunctions.PLACE
-          + """
-          key=$1 q= v= n=
-          fill() ( enter "$key" yes; opened; ssh-keygen -y -P '' -f /proc/self/fd/3 3<&3 )
-          received() { :; }
-          place "$1.pub" 644 "$2" "$3" '' '' $$
-          """;
+      """
+      fill() ( enter "$source" yes; opened; ssh-keygen -y -P '' -f /proc/self/fd/3 3<&3 )
+      received() { :; }
+      """;
 
   private static final String REMOVE =
       "# remove SSH key\n"
@@ -210,12 +208,21 @@ public final class OpensshKeypairModule
     List<Change> changes = new ArrayList<>(spec.access().changes(spec.path(), file));
     Key after = key;
     if (key.publicKey().isEmpty()) {
+      FileOptions target =
+          new FileOptions(
+              RemotePath.of(spec.path() + ".pub"),
+              spec.access(),
+              new WriteOptions(false, false),
+              Optional.empty(),
+              false,
+              false);
       Command restore =
-          Command.shell(
+          PlacementScript.command(
+              "restore public key",
               RESTORE,
               spec.path().value(),
-              spec.access().owner().map(Object::toString).orElse(""),
-              spec.access().group().map(Object::toString).orElse(""));
+              target,
+              Optional.of(new FileMode(0644)));
       changes.add(Change.of("public key", "absent", "present", new Step.Run(restore)));
       after = new Key(key.size(), key.type(), key.fingerprint(), "new");
     }

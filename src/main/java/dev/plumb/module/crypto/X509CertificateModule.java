@@ -31,7 +31,10 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
 
   record Spec(
       @Arg(doc = "The file of the certificate.", example = "/etc/ssl/web.crt") RemotePath path,
-      @Arg(doc = "The request that it answers.", example = "/etc/ssl/web.csr")
+      @Arg(
+              doc =
+                  "The request that it answers. Required, with provider, unless the certificate is absent.",
+              example = "/etc/ssl/web.csr")
           Optional<RemotePath> csrPath,
       @Arg(
               doc = "Who signs: selfsigned for the key of the request, ownca for an own authority.",

@@ -210,7 +210,7 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
     return Reading.of(new State(answer.out().startsWith("Status: active"), policies, true));
   }
 
-  /** ufw itself compares the rule with its rules. */
+  /** Reads whether the dry run would leave the rules as they are. */
   static Reading<Boolean> parseRule(Exec.Exited answer) {
     return answer.succeeded()
         ? Reading.of(answer.out().equals("same\n"))

@@ -79,10 +79,9 @@ public final class NpmModule implements TaskModule<NpmModule.Spec, NpmModule.Fou
     }
 
     private Step install() {
+      String forAll = ci ? "ci" : state == State.LATEST ? "update" : "install";
       return run(
-          npm(name.isPresent()
-                  ? "install"
-                  : ci ? "ci" : state == State.LATEST ? "update" : "install")
+          npm(name.isPresent() ? "install" : forAll)
               .addIf(production, "--omit=dev")
               .addIf(ignoreScripts, "--ignore-scripts")
               .add(name.map(this::exact).stream().toArray(String[]::new)));

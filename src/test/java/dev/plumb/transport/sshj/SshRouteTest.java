@@ -85,10 +85,7 @@ class SshRouteTest {
   }
 
   private String connection(String arguments) {
-    try (ShellHost host = host(arguments)) {
-      Request request = Request.ask(RunAs.LOGIN, List.of(Command.shell("echo $SSH_CONNECTION")));
-      return ((Exec.Exited) host.send(request).answers().getFirst()).out().strip();
-    }
+    return output(arguments, Command.shell("echo $SSH_CONNECTION")).strip();
   }
 
   private Diagnostic refusal(String arguments) {
