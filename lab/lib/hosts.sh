@@ -164,6 +164,10 @@ wait_for_host() {
   done
 }
 
+need_host() {
+  is_host "$1" || fail $exit_usage "there is no host '$1' in the lab; there are: ${hosts[*]}"
+}
+
 ssh_command() {
   local user=root host=${1-}
   need_linux
@@ -173,7 +177,7 @@ ssh_command() {
     user=${host%@*}
     host=${host##*@}
   fi
-  is_host "$host" || fail $exit_usage "there is no host '$host' in the lab; there are: ${hosts[*]}"
+  need_host "$host"
   need_root ssh
   [[ $(host_state "$host") == running ]] ||
     fail $exit_unreachable "$host is $(host_state "$host"); start it with: $lab_command up"
@@ -188,13 +192,25 @@ ssh_to() {
     -o HostKeyAlias="$host" -l "$user" "$(address_of "$host")" "$@"
 }
 
+power_off() {
+  local pid
+  if pid=$(supervisor_of "$1"); then
+    kill -KILL "$pid" || true
+  fi
+}
+
+remove_host() {
+  power_off "$1"
+  end_processes "$1"
+  link_packages "$lab_dir/hosts/$1" "$cache_dir/apt"
+  rm -rf "$lab_dir/hosts/$1"
+}
+
 # Powers all hosts off at once and removes them.
 remove_hosts() {
-  local host pid
+  local host
   for host in "${hosts[@]}"; do
-    if pid=$(supervisor_of "$host"); then
-      kill -KILL "$pid" || true
-    fi
+    power_off "$host"
   done
   end_processes
   remove_cgroups
