@@ -12,6 +12,7 @@ import net.schmizz.sshj.common.SSHPacket;
 import net.schmizz.sshj.connection.Connection;
 import net.schmizz.sshj.connection.ConnectionException;
 import net.schmizz.sshj.connection.channel.OpenFailException;
+import net.schmizz.sshj.connection.channel.WindowedOutput;
 import net.schmizz.sshj.connection.channel.direct.Session;
 import net.schmizz.sshj.connection.channel.direct.SessionChannel;
 import net.schmizz.sshj.connection.channel.forwarded.AbstractForwardedChannel;
@@ -92,10 +93,8 @@ final class AgentForwarding implements ForwardedChannelOpener {
       for (int size = in.readInt(); size > 0 && size <= SshAgent.MAX_MESSAGE; size = in.readInt()) {
         byte[] request = new byte[size];
         in.readFully(request);
-        channel
-            .getOutputStream()
+        new WindowedOutput(channel)
             .write(new Buffer.PlainBuffer().putBytes(agent.forward(request)).getCompactData());
-        channel.getOutputStream().flush();
       }
     } catch (IOException _) {
       // The program on the host has ended, or reports that the agent does not answer.

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import net.schmizz.sshj.connection.channel.WindowedOutput;
 import net.schmizz.sshj.connection.channel.direct.Session;
 
 /** A process on a host: the command of a channel. */
@@ -12,7 +13,7 @@ record ChannelProcess(Session session, Session.Command command) implements Remot
 
   @Override
   public OutputStream input() {
-    return command.getOutputStream();
+    return new WindowedOutput(command);
   }
 
   @Override

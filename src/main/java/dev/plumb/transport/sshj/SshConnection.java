@@ -21,6 +21,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.SSHRuntimeException;
+import net.schmizz.sshj.connection.channel.WindowedOutput;
 import net.schmizz.sshj.connection.channel.direct.DirectConnection;
 import net.schmizz.sshj.connection.channel.direct.Session;
 import org.jspecify.annotations.Nullable;
@@ -134,8 +135,7 @@ final class SshConnection implements HostConnection {
     // The watchdog ends a login without progress.
     fresh.getTransport().setTimeoutMs(Integer.MAX_VALUE);
     fresh.addHostKeyVerifier(check);
-    // A channel's writer waits this long for a host that is busy with a command. Timeouts of
-    // commands are enforced elsewhere.
+    // Watchdogs and the timeouts of commands end the wait for a host.
     fresh.getConnection().setTimeoutMs(Integer.MAX_VALUE);
     fresh.getConnection().setWindowSize(WINDOW_SIZE);
     fresh.getConnection().setMaxPacketSize(PACKET_SIZE);
@@ -205,7 +205,7 @@ final class SshConnection implements HostConnection {
       DirectConnection channel = before.newDirectConnection(host.address(), host.port());
       return new StreamSocket(
           channel.getInputStream(),
-          next.output(channel.getOutputStream()),
+          next.output(new WindowedOutput(channel)),
           host.port(),
           before::disconnect);
     } catch (IOException e) {

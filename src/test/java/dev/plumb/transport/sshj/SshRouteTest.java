@@ -11,6 +11,7 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.LoginOptions;
 import dev.plumb.remote.Request;
 import dev.plumb.remote.RunAs;
+import dev.plumb.remote.Step;
 import dev.plumb.remote.Target;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.remote.ssh.SshArguments;
@@ -18,7 +19,9 @@ import dev.plumb.transport.ControlMachine;
 import dev.plumb.transport.OutputMemory;
 import dev.plumb.transport.ShellHost;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.Content;
 import dev.plumb.value.HostName;
+import dev.plumb.value.RemotePath;
 import dev.plumb.value.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +33,10 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** OpenSSH's configuration files and host keys, with OpenSSH's own server. */
 class SshRouteTest {
@@ -243,6 +249,32 @@ class SshRouteTest {
       assertThat(output("-C", Command.of("sha256sum").withInput(Bytes.of(data))))
           .startsWith(Sha256.of(data).hex());
       assertThat(verbose.log()).contains("compression: zlib@openssh.com");
+    }
+  }
+
+  /** The file is larger than what the host accepts while the step before it runs. */
+  @ParameterizedTest
+  @ValueSource(strings = {"false", "kill -9 $shell", "kill -9 $(ps -o ppid= $shell)"})
+  @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void answersAgainAfterAFailureDuringATransfer(String failure) throws Exception {
+    config("HostName 127.0.0.1\nPort " + server.port());
+    Path file = temp.resolve("large");
+    Content large = new Content.Inline(Bytes.of(new byte[6 << 20]));
+    List<Step> steps =
+        List.of(
+            new Step.Run(Command.shell("shell=$PPID; sleep 0.5; " + failure + "; false")),
+            Step.Write.of(RemotePath.of(file.toString()), large, Optional.empty()));
+    try (ShellHost host = host("")) {
+      var _ = host.send(new Request(RunAs.LOGIN, steps, List.of()));
+
+      assertThat(host.send(Request.ask(RunAs.LOGIN, List.of(Command.of("echo", "x")))).answers())
+          .containsExactly(Exec.Exited.of(0, "x\n", ""));
+      assertThat(file).doesNotExist();
+    }
+    for (Thread thread : Thread.getAllStackTraces().keySet()) {
+      if (thread.getName().equals("plumb-transfer")) {
+        thread.join();
+      }
     }
   }
 }
