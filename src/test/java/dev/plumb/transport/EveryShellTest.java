@@ -16,6 +16,7 @@ import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.Target;
 import dev.plumb.remote.UnreachableException;
+import dev.plumb.remote.batch.Script;
 import dev.plumb.remote.batch.Timeouts;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -340,6 +341,26 @@ class EveryShellTest {
           .isInstanceOfSatisfying(
               UnreachableException.class,
               refused -> assertThat(refused.reason().detail()).contains(explanation));
+    }
+  }
+
+  @ParameterizedTest
+  @FieldSource("dev.plumb.transport.EveryShellTest#SHELLS")
+  void sendsEqualContentOnce(String shell, @TempDir Path temp) {
+    String equal = "new\0".repeat(20_000);
+    List<String> texts = List.of(equal, "other", equal, equal, "last");
+    List<Step> steps = new ArrayList<>();
+    for (String text : texts) {
+      RemotePath path = RemotePath.of(temp + "/" + steps.size());
+      steps.add(Step.Write.of(path, Content.utf8(text), Optional.empty()));
+    }
+    Request request =
+        new Request(RunAs.LOGIN, steps, List.of(Command.shell("cat \"$1\"/*", temp.toString())));
+
+    assertThat(Script.of(request, "0123", Timeouts.DEFAULT).payloads()).hasSize(3);
+    try (ShellHost host = host(shell)) {
+      assertThat(host.send(request).answers())
+          .containsExactly(Exec.Exited.of(0, String.join("", texts), ""));
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.plumb.engine.files;
 
+import dev.plumb.remote.FileFingerprint;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileTree;
@@ -76,7 +77,7 @@ public final class TarWriter {
   }
 
   private void copy(Content.LocalFile file) throws IOException {
-    MessageDigest digest = Sha256.digest(file.size());
+    MessageDigest digest = FileFingerprint.digestFor(file);
     try (InputStream in = open(file)) {
       long left = file.size();
       while (left > 0) {
@@ -86,7 +87,7 @@ public final class TarWriter {
         left -= n;
       }
     }
-    if (!Sha256.of(digest).equals(file.sha256())) {
+    if (!Sha256.of(digest).equals(file.fingerprint())) {
       throw new FileChangedException(file.path() + " changed while it was sent");
     }
   }

@@ -7,11 +7,14 @@ import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
+import dev.plumb.value.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * One request as text for {@link ShellLoop}, and the payloads that follow on its standard input.
@@ -27,10 +30,18 @@ public final class Script {
   /** The outputs that {@code begin} opened. A command can remove their directory. */
   private static final String OPENED = " >&5 2>&6";
 
+  /** Sending less again is faster than storing it on the host. In bytes. */
+  private static final int MIN_SHARED = 4096;
+
+  /** The loop's directory may be in memory. */
+  private static final int MAX_SHARED = 1 << 20;
+
   private final String nonce;
   private final StringBuilder text = new StringBuilder();
   private final List<Content> payloads = new ArrayList<>();
   private final List<Job> jobs = new ArrayList<>();
+  private final Set<Sha256> shared = new HashSet<>();
+  private final Set<Sha256> stored = new HashSet<>();
   private final Timeouts limits;
   private final int questions;
   private boolean alone;
@@ -39,6 +50,15 @@ public final class Script {
     this.nonce = nonce;
     this.limits = limits;
     this.questions = request.questions().size();
+    Set<Sha256> seen = new HashSet<>();
+    for (Step step : request.steps()) {
+      if (step instanceof Step.Write write
+          && write.content().size() >= MIN_SHARED
+          && write.content().size() <= MAX_SHARED
+          && !seen.add(write.content().sha256())) {
+        shared.add(write.content().sha256());
+      }
+    }
   }
 
   /**
@@ -147,9 +167,11 @@ public final class Script {
         jobs.add(new Job.StepJob(limit, limit));
       }
       case Step.Write write -> {
-        payloads.add(write.content());
+        String input = send(write.content());
         text.append("begin ").append(job).append("; ");
-        text.append(WriteScript.call(job, write, nonce)).append(redirections(job, true));
+        text.append(WriteScript.call(job, write, nonce))
+            .append(redirections(job, true))
+            .append(input);
         text.append("; sent ").append(job).append(" $?");
         // A slow connection must not abort a large file: 50 kB/s are enough.
         Duration limit = limits.step().plusSeconds(write.content().size() / 50_000);
@@ -183,6 +205,21 @@ public final class Script {
           throw new IllegalArgumentException("must be steps over one connection");
     }
     text.append("; [ $_s = 0 ] || ").append(otherwise).append('\n');
+  }
+
+  /** Adds a file's content, once if several files have it. Returns the redirection to read it. */
+  private String send(Content content) {
+    if (shared.isEmpty() || !shared.contains(content.sha256())) {
+      payloads.add(content);
+      return "";
+    }
+    String file = "\"$_d/" + content.sha256().hex() + "\"";
+    if (stored.add(content.sha256())) {
+      payloads.add(content);
+      text.append("ready; { take ").append(content.size());
+      text.append(" && IFS= read -r _x && echo \"$_x\"; } >").append(file).append(" || full; ");
+    }
+    return " <" + file;
   }
 
   private void add(QuestionMerger.MergedQuestion process) {

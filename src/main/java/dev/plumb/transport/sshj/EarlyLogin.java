@@ -52,7 +52,7 @@ final class EarlyLogin extends UserAuthImpl {
   static boolean isPossible(SmallClient client, SshSettings host) {
     return !host.options().flag("compression", false)
         && host.forwardedAgent().isEmpty()
-        && client.getTransport().getServerVersion().startsWith("OpenSSH_");
+        && client.isOpenSsh();
   }
 
   @Override

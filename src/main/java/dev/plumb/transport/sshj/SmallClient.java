@@ -94,9 +94,17 @@ final class SmallClient extends SSHClient {
     };
   }
 
-  /** Changes to a faster cipher if much is transferred from now on. Called after the login. */
-  void expectLargeData() {
-    rekeying = RekeyingService.install(trans);
+  /**
+   * Changes the algorithms if much is transferred from now on. Called after the login.
+   *
+   * @param mayCompress whether compression may begin later, which only OpenSSH is known to support
+   */
+  void expectLargeData(boolean mayCompress) {
+    rekeying = RekeyingService.install(trans, mayCompress && isOpenSsh());
+  }
+
+  boolean isOpenSsh() {
+    return trans.getServerVersion().startsWith("OpenSSH_");
   }
 
   /** Returns the output to connect with. */
@@ -104,10 +112,11 @@ final class SmallClient extends SSHClient {
     return new FilterOutputStream(socket) {
       @Override
       public void write(byte[] from, int start, int size) throws IOException {
+        long began = System.nanoTime();
         out.write(from, start, size);
         RekeyingService counting = rekeying;
         if (counting != null) {
-          counting.count(size);
+          counting.sent(size, System.nanoTime() - began);
         }
         Following next = following;
         if (next != null && next.thread() == Thread.currentThread()) {

@@ -165,7 +165,8 @@ final class SshConnection implements HostConnection {
         early = new EarlyLogin(fresh, first);
       }
       new Login(fresh, early, host, new Identities(host, keyFiles)).run();
-      fresh.expectLargeData();
+      // A jump host, which has no first process, only passes on encrypted data.
+      fresh.expectLargeData(first != null && host.options().flag("compression", true));
     } catch (KeyFile.LockedException e) {
       guard.stop();
       disconnect(fresh);

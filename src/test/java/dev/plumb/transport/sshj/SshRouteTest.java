@@ -277,4 +277,25 @@ class SshRouteTest {
       }
     }
   }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void compressesWhenTheNetworkIsSlow(boolean allowed) throws Exception {
+    Path relay = temp.resolve("relay");
+    Files.writeString(
+        relay,
+        """
+        exec 3<>/dev/tcp/127.0.0.1/$1
+        cat <&3 &
+        while dd bs=32k count=1 of="$0.part" status=none && [ -s "$0.part" ]; do
+          tee -a "$0.sent" <"$0.part" >&3; sleep 0.02
+        done
+        """);
+    config("ProxyCommand bash %s %d".formatted(relay, server.port()));
+    Bytes text = Bytes.utf8("a line of text\n".repeat(200_000));
+
+    assertThat(output(allowed ? "" : "-o Compression=no", Command.of("sha256sum").withInput(text)))
+        .startsWith(text.sha256().hex());
+    assertThat(Files.size(temp.resolve("relay.sent")) < text.size()).isEqualTo(allowed);
+  }
 }

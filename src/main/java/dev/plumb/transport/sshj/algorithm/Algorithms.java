@@ -104,10 +104,10 @@ public final class Algorithms {
     config.setMACFactories(
         List.of(
             Macs.HMACSHA2256Etm(), Macs.HMACSHA2512Etm(), Macs.HMACSHA2256(), Macs.HMACSHA2512()));
-    config.setCompressionFactories(
-        options.flag("compression", false)
-            ? List.of(new BoundedZlib(), new NoneCompression.Factory())
-            : List.of(new NoneCompression.Factory()));
+    config.setCompressionFactories(List.of(new NoneCompression.Factory()));
+    if (options.flag("compression", false)) {
+      preferCompression(config);
+    }
     config.setRandomFactory(new SingletonRandomFactory(new JCERandom.Factory()));
     config.setFileKeyProviderFactories(List.of());
     config.setKeepAliveProvider(KeepAliveProvider.HEARTBEAT);
@@ -155,6 +155,17 @@ public final class Algorithms {
         Stream.concat(Stream.of(fast), offered.stream().filter(Predicate.not(same(fast))))
             .toList());
     return true;
+  }
+
+  /**
+   * Prefers compression for the next exchange of keys.
+   *
+   * @return whether that is a change
+   */
+  public static boolean preferCompression(Config config) {
+    boolean isChange = config.getCompressionFactories().size() == 1;
+    config.setCompressionFactories(List.of(new BoundedZlib(), new NoneCompression.Factory()));
+    return isChange;
   }
 
   private static List<Factory.Named<KeyAlgorithm>> withCertificates(
