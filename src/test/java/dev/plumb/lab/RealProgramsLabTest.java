@@ -27,7 +27,8 @@ class RealProgramsLabTest {
   static Stream<String> programs() {
     return Stream.of(
         System.getProperty(
-                "plumb.programs", "system,keys,disks,selinux,docker,databases,npm,ufw,firewalld")
+                "plumb.programs",
+                "system,keys,disks,selinux,docker,compose,databases,npm,pacman,zypper,ufw,firewalld")
             .split(","));
   }
 

@@ -60,9 +60,34 @@ public final class PendingChanges {
     return paths.isEmpty() && !installsPackages;
   }
 
-  /** Returns whether earlier tasks would make all these changes. */
-  public synchronized boolean contains(List<Change> others) {
-    return others.stream().allMatch(change -> changes.contains(change.hashCode()));
+  /** Returns the pending change that may make the changes of a task unnecessary, in words. */
+  public synchronized Optional<String> findForChanges(ModuleCall<?, ?> call, List<Change> planned) {
+    if (planned.stream().allMatch(change -> changes.contains(change.hashCode()))) {
+      return Optional.of("an earlier task makes the same change");
+    }
+    if (isEmpty()) {
+      return Optional.empty();
+    }
+    PathArguments arguments = new PathArguments(call);
+    if (!usesTrees(call, arguments)
+        && planned.stream()
+            .flatMap(change -> change.file().stream())
+            .anyMatch(file -> staysNeeded(call, file.path()))) {
+      return Optional.empty();
+    }
+    // A task that creates a file may create its directory.
+    return findFor(
+        call, arguments, planned.stream().anyMatch(change -> change.after().equals("directory")));
+  }
+
+  /**
+   * Returns whether a new text of a file is reported, with its diff, whatever is pending. That an
+   * archive, for example, brings exactly the text of a template is too unlikely.
+   */
+  private boolean staysNeeded(ModuleCall<?, ?> call, RemotePath file) {
+    return has(call, ModuleTrait.EDITS_TEXT)
+        ? text(file).isPresent()
+        : !has(call, ModuleTrait.USES_WHOLE_FILES) || !paths.containsKey(file.value());
   }
 
   /** Adds a task of a check that may change what it manages, in a way that only an apply shows. */
@@ -169,6 +194,17 @@ public final class PendingChanges {
     }
     PathArguments arguments = new PathArguments(call);
     boolean foundNothing = foundNothing(result.get()) || arguments.has(Set.of("removes"));
+    return findFor(call, arguments, foundNothing)
+        .or(
+            () ->
+                arguments.named().stream()
+                    .findFirst()
+                    .filter(_ -> installsPackages && foundNothing)
+                    .map(path -> "an earlier task installs packages, which may bring " + path));
+  }
+
+  private Optional<String> findFor(
+      ModuleCall<?, ?> call, PathArguments arguments, boolean foundNothing) {
     boolean readsBelow = foundNothing || usesTrees(call, arguments);
     Set<Kind> relevant = EnumSet.of(Kind.EXISTENCE);
     if (has(call, ModuleTrait.USES_WHOLE_FILES)) {
@@ -180,8 +216,7 @@ public final class PendingChanges {
     if (arguments.has(PERMISSIONS)) {
       relevant.add(Kind.PERMISSIONS);
     }
-    Set<String> named = arguments.named();
-    for (String path : named) {
+    for (String path : arguments.named()) {
       for (Map.Entry<String, Set<Kind>> pending : paths.entrySet()) {
         String changed = pending.getKey();
         for (Kind kind : pending.getValue()) {
@@ -195,10 +230,7 @@ public final class PendingChanges {
         }
       }
     }
-    return installsPackages && foundNothing && !named.isEmpty()
-        ? Optional.of(
-            "an earlier task installs packages, which may bring " + named.iterator().next())
-        : Optional.empty();
+    return Optional.empty();
   }
 
   /**

@@ -85,10 +85,15 @@ final class ModuleCheck<S extends Record, T> {
     if (now instanceof Plan.InSync && plan instanceof Plan.Needed) {
       return HostTask.unknownUntilApply("an earlier task changes the text");
     }
-    Outcome outcome = foresee(plan instanceof Plan.Needed ? now : plan, later);
-    if (plan instanceof Plan.Needed<T>(var changes, _)) {
-      pending.add(call, changes);
+    if (!(plan instanceof Plan.Needed<T>(var changes, _))) {
+      return foresee(plan, later);
     }
+    Outcome outcome =
+        pending
+            .findForChanges(call, changes)
+            .map(HostTask::unknownUntilApply)
+            .orElseGet(() -> foresee(now, later));
+    pending.add(call, changes);
     return outcome;
   }
 
@@ -96,9 +101,11 @@ final class ModuleCheck<S extends Record, T> {
     return switch (plan) {
       case Plan.InSync<T> _ -> orUnknown(state, () -> run.inSync(state, List.of()));
       case Plan.Needed<T>(var changes, _) ->
-          session.pendingChanges().contains(changes)
-              ? HostTask.unknownUntilApply("an earlier task makes the same change")
-              : wouldChange(changes, true);
+          session
+              .pendingChanges()
+              .findForChanges(call, changes)
+              .map(HostTask::unknownUntilApply)
+              .orElseGet(() -> wouldChange(changes, true));
       case Plan.Action<T>(var changes, var foresight) ->
           switch (foresight) {
             case CHANGES -> orUnknown(state, () -> wouldChange(changes, false));

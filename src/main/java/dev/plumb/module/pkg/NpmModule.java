@@ -122,7 +122,8 @@ public final class NpmModule implements TaskModule<NpmModule.Spec, NpmModule.Fou
   /** "npm ci" always installs; whether an update changed something shows in the versions. */
   @Override
   public Set<ModuleTrait> traits(Value args) {
-    return args instanceof Value.Entries given && given.get("ci").isPresent()
+    return args instanceof Value.Entries given
+            && given.get("ci").filter(ci -> !ci.toString().equals("false")).isPresent()
         ? Set.of(ModuleTrait.INSTALLS_PACKAGES)
         : Set.of(ModuleTrait.INSTALLS_PACKAGES, ModuleTrait.COMPARES_STATES);
   }

@@ -77,7 +77,10 @@ enum PackageManager {
         [ "$1" != '*' ] || set --
         case $m in
           apk) u=$(apk version -q -l '<' "$@") || exit 2; [ "$u" ] ;;
-          pacman) pacman -Qu "$@" >/dev/null ;;
+          pacman)
+            # Its status is 1 both without upgrades and without the list of a repository.
+            pacman -Slq >/dev/null || exit 2
+            pacman -Qu "$@" >/dev/null ;;
           zypper)
             u=$(zypper -q --non-interactive list-updates) || exit 2
             case $u in *"| ${1:+$1 }"*) ;; *) return 1 ;; esac ;;

@@ -120,19 +120,10 @@ final class LocalConnection implements HostConnection {
 
     @Override
     public void close() {
-      process.destroy();
-      // A process of another user cannot be killed, but its input can be closed. Closing may
-      // wait for a writer, and the writer for the process: not here.
-      Thread.ofPlatform()
-          .daemon()
-          .start(
-              () -> {
-                try {
-                  process.getOutputStream().close();
-                } catch (IOException _) {
-                  // The process has exited.
-                }
-              });
+      process.toHandle().destroy();
+      // A process of another user cannot be killed, but its streams can be closed. That may wait
+      // for a writer, and the writer for the process.
+      Thread.ofPlatform().daemon().start(process::destroy);
     }
   }
 }

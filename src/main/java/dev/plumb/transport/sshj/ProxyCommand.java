@@ -2,10 +2,9 @@ package dev.plumb.transport.sshj;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** A command that passes the data to a host and back, instead of a network connection. */
 final class ProxyCommand {
@@ -36,19 +35,21 @@ final class ProxyCommand {
     }
   }
 
-  /**
-   * Returns the streams of the command as a connection.
-   *
-   * @param output wraps its output
-   */
-  Socket socket(int port, UnaryOperator<OutputStream> output) {
+  /** Returns the streams of the command as the connection of a client. */
+  Socket socket(int port, SmallClient client) {
     return new StreamSocket(
-        process.getInputStream(), output.apply(process.getOutputStream()), port, this::end);
+        client.counted(process.getInputStream()),
+        client.output(process.getOutputStream()),
+        port,
+        this::end);
   }
 
   /** Process.destroy would also close the error output, which may not be read yet. */
   private void end() throws IOException {
-    process.toHandle().destroy();
+    // The command may be a child of the shell. As long as it runs, reading and writing may block.
+    Stream.concat(process.descendants(), Stream.of(process.toHandle()))
+        .toList()
+        .forEach(ProcessHandle::destroy);
     process.getOutputStream().close();
     process.getInputStream().close();
   }

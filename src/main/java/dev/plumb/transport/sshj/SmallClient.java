@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import net.schmizz.sshj.Config;
 import net.schmizz.sshj.SSHClient;
+import net.schmizz.sshj.Service;
 import net.schmizz.sshj.common.Message;
 import net.schmizz.sshj.common.SSHPacket;
 import net.schmizz.sshj.transport.PacketDecoder;
@@ -74,7 +75,7 @@ final class SmallClient extends SSHClient {
 
   /** Returns the input to connect with. */
   InputStream input(InputStream socket) {
-    return new FilterInputStream(socket) {
+    return new FilterInputStream(counted(socket)) {
       @Override
       public int read(byte[] into, int from, int most) throws IOException {
         if (Thread.currentThread() instanceof Reader sshjReader) {
@@ -84,6 +85,16 @@ final class SmallClient extends SSHClient {
           sshjReader.interrupt();
           throw new InterruptedIOException();
         }
+        return in.read(into, from, most);
+      }
+    };
+  }
+
+  /** Returns the input to connect with if sshj is to read it. */
+  InputStream counted(InputStream socket) {
+    return new FilterInputStream(socket) {
+      @Override
+      public int read(byte[] into, int from, int most) throws IOException {
         return count(in.read(into, from, most));
       }
 
@@ -140,9 +151,15 @@ final class SmallClient extends SSHClient {
     return result;
   }
 
-  /** Returns how often something was received. */
-  int reads() {
-    return reads.get();
+  /** Returns a watchdog that ends the connection when nothing is received. */
+  Watchdog watchdog(Runnable closeSocket) {
+    return new Watchdog(
+        () -> {
+          closeSocket.run();
+          // sshj forgets a request that is made while the connection ends.
+          ((Service) conn).notifyError(new TransportException("Socket closed"));
+        },
+        reads::get);
   }
 
   private void readPackets(InputStream in) {
@@ -150,7 +167,7 @@ final class SmallClient extends SSHClient {
     int needed = 1;
     try {
       while (true) {
-        int count = count(in.read(buffer, 0, Math.min(needed, buffer.length)));
+        int count = in.read(buffer, 0, Math.min(needed, buffer.length));
         if (count < 0) {
           throw new TransportException("EOF: the host closed the connection");
         }

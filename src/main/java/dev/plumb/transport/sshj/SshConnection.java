@@ -139,7 +139,7 @@ final class SshConnection implements HostConnection {
     fresh.getConnection().setTimeoutMs(Integer.MAX_VALUE);
     fresh.getConnection().setWindowSize(WINDOW_SIZE);
     fresh.getConnection().setMaxPacketSize(PACKET_SIZE);
-    Watchdog guard = new Watchdog(this::closeSocket, fresh::reads);
+    Watchdog guard = fresh.watchdog(this::closeSocket);
     ProxyCommand proxy = null;
     EarlyLogin early = null;
     String address = host.address();
@@ -148,7 +148,7 @@ final class SshConnection implements HostConnection {
       Optional<SshSettings> jump = host.jumpHost();
       if (proxied.isPresent()) {
         proxy = new ProxyCommand(proxied.get());
-        Socket through = proxy.socket(host.port(), fresh::output);
+        Socket through = proxy.socket(host.port(), fresh);
         socket = through;
         fresh.setSocketFactory(new SshSocketFactory(() -> through));
       } else if (jump.isPresent()) {
@@ -202,16 +202,23 @@ final class SshConnection implements HostConnection {
   /** Connects to the last jump host, and from there to the host. */
   private Socket through(SshSettings jump, SshSettings host, SmallClient next) {
     SSHClient before = open(jump, null).client();
+    Watchdog guard = new Watchdog(this::closeSocket, () -> 0);
     try {
+      guard.start(next.getConnectTimeout());
       DirectConnection channel = before.newDirectConnection(host.address(), host.port());
       return new StreamSocket(
-          channel.getInputStream(),
+          next.counted(channel.getInputStream()),
           next.output(new WindowedOutput(channel)),
           host.port(),
           before::disconnect);
     } catch (IOException e) {
       disconnect(before);
-      throw new UnreachableException(SshConnectErrors.notForwarded(host, jump, e));
+      throw new UnreachableException(
+          guard.hasFired()
+              ? SshConnectErrors.timedOut(host)
+              : SshConnectErrors.notForwarded(host, jump, e));
+    } finally {
+      guard.stop();
     }
   }
 
@@ -250,7 +257,7 @@ final class SshConnection implements HostConnection {
       early = opened.early();
       client = connected;
     }
-    Watchdog guard = new Watchdog(this::closeSocket, connected::reads);
+    Watchdog guard = connected.watchdog(this::closeSocket);
     try {
       guard.start(answerTimeout.toMillis());
       RemoteProcess first = early == null ? null : early.process();
@@ -281,7 +288,7 @@ final class SshConnection implements HostConnection {
     if (connected == null) {
       return false;
     }
-    Watchdog guard = new Watchdog(this::closeSocket, connected::reads);
+    Watchdog guard = connected.watchdog(this::closeSocket);
     try {
       guard.start(answerTimeout.toMillis());
       connected
@@ -301,7 +308,11 @@ final class SshConnection implements HostConnection {
     SmallClient connected = client;
     client = null;
     if (connected != null) {
+      // Disconnecting waits for a writer, and that may wait for the host.
+      Watchdog guard = new Watchdog(this::closeSocket, () -> 0);
+      guard.start(answerTimeout.toMillis());
       disconnect(connected);
+      guard.stop();
     }
     closeSocket();
   }

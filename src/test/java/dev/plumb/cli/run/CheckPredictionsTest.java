@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Generated playbooks: a check must not report a task as in sync that an apply then changes. For
- * more of them: {@code -Dplumb.seed=100 -Dplumb.playbooks=1000}.
+ * Generated playbooks: a check must not report a task as in sync that an apply then changes, nor
+ * the reverse. For more of them: {@code -Dplumb.seed=100 -Dplumb.playbooks=1000}.
  */
 class CheckPredictionsTest {
 
@@ -28,17 +28,19 @@ class CheckPredictionsTest {
     int first = Integer.getInteger("plumb.seed", 0);
     for (int seed = first; seed < first + PLAYBOOKS; seed++) {
       Path host = folder.resolve("host" + seed);
-      GeneratedTasks tasks = new GeneratedTasks(folder, host, seed);
+      DependentTasks tasks = new DependentTasks(folder, host, seed);
       tasks.createFiles();
-      String playbook = GeneratedTasks.playbook(tasks.next(8));
+      String playbook = DependentTasks.playbook(tasks.next(8));
       Files.writeString(folder.resolve("site.yml"), playbook);
       Map<String, String> predicted = InProcess.taskStatuses(folder, "check");
       Map<String, String> applied = InProcess.taskStatuses(folder, "apply");
       applied.forEach(
           (task, status) -> {
             String said = predicted.getOrDefault(task, "not run");
-            if (status.equals("changed") && !said.equals("changed") && !said.equals("unknown")) {
-              wrong.add(said + " but changed: " + task + " of " + playbook);
+            if (status.equals("changed")
+                ? !said.matches("changed|unknown")
+                : status.equals("ok") && said.equals("changed")) {
+              wrong.add(said + " but " + status + ": " + task + " of " + playbook);
             }
           });
     }

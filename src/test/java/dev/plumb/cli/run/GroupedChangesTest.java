@@ -50,20 +50,20 @@ class GroupedChangesTest {
                     expected,
                     files(host),
                     expectedFiles,
-                    GeneratedTasks.playbook(tasks)));
+                    DependentTasks.playbook(tasks)));
       }
     }
     assertThat(wrong).isEmpty();
   }
 
   private List<String> generate(Path host, long seed) throws IOException {
-    GeneratedTasks generated = new GeneratedTasks(folder, host, seed);
+    DependentTasks generated = new DependentTasks(folder, host, seed);
     generated.createFiles();
     return generated.next(8);
   }
 
   private List<String> apply(List<String> tasks) throws IOException {
-    Files.writeString(folder.resolve("site.yml"), GeneratedTasks.playbook(tasks));
+    Files.writeString(folder.resolve("site.yml"), DependentTasks.playbook(tasks));
     return List.copyOf(InProcess.taskStatuses(folder, "apply").values());
   }
 

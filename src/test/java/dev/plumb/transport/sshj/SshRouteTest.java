@@ -24,6 +24,9 @@ import dev.plumb.value.HostName;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Sha256;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -297,5 +300,29 @@ class SshRouteTest {
     assertThat(output(allowed ? "" : "-o Compression=no", Command.of("sha256sum").withInput(text)))
         .startsWith(text.sha256().hex());
     assertThat(Files.size(temp.resolve("relay.sent")) < text.size()).isEqualTo(allowed);
+  }
+
+  /** The command is a child of the shell, and does not end with its input. */
+  @Test
+  @Timeout(value = 100, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void givesUpACommandThatPassesNothingOn() throws Exception {
+    config("ConnectTimeout 1\nProxyCommand sleep 300; true");
+
+    assertThat(refusal("").summary()).isEqualTo("Connection timed out");
+  }
+
+  @Test
+  @Timeout(value = 100, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void givesUpAHostThatDoesNotAnswerItsJumpHost() throws Exception {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    // With two connections in its queue, Linux ignores further ones.
+    try (ServerSocket full = new ServerSocket(0, 1, loopback);
+        Socket _ = new Socket(loopback, full.getLocalPort());
+        Socket _ = new Socket(loopback, full.getLocalPort())) {
+      config("Host node\nHostName 127.0.0.1\nConnectTimeout 1\nPort " + full.getLocalPort());
+
+      assertThat(refusal("-J 127.0.0.1:" + server.port()).summary())
+          .isEqualTo("Connection timed out");
+    }
   }
 }

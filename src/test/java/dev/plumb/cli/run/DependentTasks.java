@@ -9,9 +9,10 @@ import java.util.Random;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Generates tasks that change few files in many ways, so that they often affect each other. */
-final class GeneratedTasks {
+public final class DependentTasks {
 
   private static final List<String> FILES = List.of("a", "b", "dir/a", "dir/b", "new/a");
   private static final List<String> DIRECTORIES = List.of("dir", "new", "other");
@@ -50,7 +51,7 @@ final class GeneratedTasks {
    * @param folder where a file is written that tasks copy
    * @param host the folder that the tasks change
    */
-  GeneratedTasks(Path folder, Path host, long seed) throws IOException {
+  public DependentTasks(Path folder, Path host, long seed) throws IOException {
     this.source = folder.resolve("b");
     this.host = host;
     this.random = new Random(seed);
@@ -69,9 +70,15 @@ final class GeneratedTasks {
 
   /** Returns the next tasks, each without its name. */
   List<String> next(int count) {
+    return next(count, List.of());
+  }
+
+  /** Returns the next tasks, some of which are made from further patterns. */
+  public List<String> next(int count, List<String> further) {
+    List<String> patterns = Stream.concat(TASKS.stream(), further.stream()).toList();
     List<String> tasks = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      String task = TASKS.get(random.nextInt(TASKS.size()));
+      String task = patterns.get(random.nextInt(patterns.size()));
       task = fill(task, "FILE", () -> host + "/" + FILES.get(random.nextInt(FILES.size())));
       task =
           fill(
