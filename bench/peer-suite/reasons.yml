@@ -28,23 +28,18 @@ Handlers that notify each other run once, and listen accepts templates:
 Settings and expressions of Jinja2 that FreeMarker lacks:
   - 'trim_blocks|lstrip_blocks|comment_start_string|custom_comment_string|Jinja2|FreeMarker'
   - 'template/(72262|72615|in_template_overrides|lazy_eval|undefined|tasks/main.yml:(279|320))'
+  - 'apt/tasks/repo.yml:(112|176) '
   - 'loops/tasks/main.yml:(42|46)|template/tasks/main.yml:(692|700|726|748|778|789|797)'
 Modules and arguments that plumb lacks:
   - 'plumb has no module|has no argument|must begin with the name of a module|modification_time'
 Follow from another difference, on the host or in the playbook:
   - 'cron/tasks/main.yml:313|find/tasks/main.yml|user/tasks/test_(password_lock|local_expires)'
-The host of the test has no systemd, no second address or no Ansible:
-  - 'setup_cron|cron_canary|Running in chroot|has_hostvars|delegate_vars_hanldling|lookup_context|4\.2\.2\.2|ansible-playbook'
+The test needs its own plugins or Ansible itself, or runs systemctl in a chroot:
+  - 'Running in chroot|has_hostvars|lookup_context|ansible-playbook'
 refresh_inventory changes the first host, on which run_once runs in Ansible:
   - 'meta_tasks/refresh'
-Tests of apt that move /etc/apt/sources.list, which Debian 12 does not have, so that other packages are upgraded and foo stays:
-  - 'apt/tasks/(upgrade|downgrade|repo)\.yml'
-An installed package keeps its mark, and files of packages (deb) need no Python:
-  - 'showmanual|python3-apt must be installed'
-Escapes such as \0 in conditions:
-  - 'cmdline.stdout'
-Two hosts of the test are one machine, and find the pending handlers of each other:
-  - 'test_flush_handlers_rescue_always'
+An installed package keeps its mark, and apt needs no python3-apt:
+  - 'showmanual|apt/tasks/(apt.yml:(14|120)|url-with-deps.yml:2) '
 Not investigated (Ansible reports a change when it disables a new unit):
   - 'service/tasks/tests.yml:1 '
 A role without arguments is not validated:

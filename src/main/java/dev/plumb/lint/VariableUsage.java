@@ -84,7 +84,8 @@ final class VariableUsage {
   }
 
   private void read(Task task, String playbook) {
-    Stream.of(task.name(), task.inherited().vars(), task.args()).forEach(this::templates);
+    Stream.of(task.name(), task.inherited().vars(), task.inherited().connection(), task.args())
+        .forEach(this::templates);
     task.inherited().environment().forEach(this::templates);
     task.loop().ifPresent(loop -> words(loop.toString()));
     task.retry().ifPresent(retry -> words(retry.toString()));

@@ -8,6 +8,8 @@ import java.util.Set;
 /**
  * The keywords of a task that plays, blocks, roles and imports pass on to it, merged with its own.
  *
+ * @param connection the variables that keywords such as {@code remote_user} stand for. As in
+ *     Ansible, the variables themselves override them
  * @param when conditions that must all hold, outermost first
  * @param become the user that runs it
  * @param environment variables for its commands, outermost first; later ones override earlier ones
@@ -21,6 +23,7 @@ import java.util.Set;
  */
 public record Inherited(
     Value.Entries vars,
+    Value.Entries connection,
     List<WhenCondition> when,
     Become become,
     List<Value> environment,
@@ -38,6 +41,7 @@ public record Inherited(
   static Inherited ofTags(Set<String> tags) {
     return new Inherited(
         Value.Entries.EMPTY,
+        Value.Entries.EMPTY,
         List.of(),
         Become.UNSET,
         List.of(),
@@ -50,9 +54,10 @@ public record Inherited(
   }
 
   /** Returns the same keywords with other variables. */
-  public Inherited withVars(Value.Entries others) {
+  public Inherited withVars(Value.Entries others, Value.Entries otherConnection) {
     return new Inherited(
         others,
+        otherConnection,
         when,
         become,
         environment,

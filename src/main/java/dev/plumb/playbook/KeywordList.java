@@ -40,8 +40,8 @@ final class KeywordList {
       [playbook_import role block import task]
       when | Conditions that must all be true, otherwise it is skipped. | etcd_version?? && port > 1024
       [play role block import task]
-      remote_user | The login user; the variable ansible_user overrides that of a play. | admin
-      port | The SSH port; the variable ansible_port overrides that of a play. | 2222
+      remote_user | The login user; the variable ansible_user overrides it. | admin
+      port | The SSH port; the variable ansible_port overrides it. | 2222
       allow_lockout | Whether changes of sshd, sudo, PAM or the login user stay although plumb can no longer log in. | true
       become | Whether to run as another user. | true
       become_user | User to become (default: root). | etcd

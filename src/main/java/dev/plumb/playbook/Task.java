@@ -152,7 +152,8 @@ public record Task(
         ? this
         : with(
             traits,
-            inherited.withVars(Value.map(outer).overriddenBy(inherited.vars())),
+            inherited.withVars(
+                Value.map(outer).overriddenBy(inherited.vars()), inherited.connection()),
             include,
             listen);
   }

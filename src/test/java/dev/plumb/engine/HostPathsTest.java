@@ -49,7 +49,7 @@ class HostPathsTest {
           module_defaults: {stat: {get_checksum: false}}
           tasks:
             - {name: a, stat: {path: a}}
-            - {name: b, stat: {path: ~/b}}
+            - {name: b, stat: {path: "${item}"}, loop: [~/b, $HOME/b]}
             - {name: c, stat: {path: ~app/c}}
             - {name: d, stat: {path: ~/d}, become: true, become_user: app}
             - {name: e, stat: {path: e}, become: true, become_user: app}

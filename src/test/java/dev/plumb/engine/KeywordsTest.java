@@ -233,6 +233,21 @@ class KeywordsTest {
   }
 
   @Test
+  void prefersAVariableToTheKeywordOfATask() {
+    node.expect(RunAs.LOGIN, get("a"), is("1"));
+
+    run.apply(
+        """
+        - hosts: all
+          vars: {ansible_user: admin}
+          tasks:
+            - {thing: {name: a, value: '1'}, remote_user: deploy}
+        """);
+
+    assertThat(run.summary("node").ok()).isEqualTo(1);
+  }
+
+  @Test
   void omitsAnArgument() {
     run.apply(
         """

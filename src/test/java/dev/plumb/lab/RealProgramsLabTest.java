@@ -60,6 +60,11 @@ class RealProgramsLabTest {
   }
 
   @Test
+  void reloadsSystemdAfterChangesThatItDoesNotNotice() {
+    LabHosts.plumb("apply", FOLDER.resolve("reload.yml").toString()).endedWith(0);
+  }
+
+  @Test
   void rebootsAndReadsTheHost() {
     LabHosts.plumb("apply", FOLDER.resolve("reboot.yml").toString()).endedWith(0);
   }

@@ -98,7 +98,14 @@ record RenderedArgs(
    * As in Ansible, tasks begin in the home directory of the login user; local ones where plumb is.
    */
   @Override
-  public String absolutePath(String written) {
+  public String absolutePath(String path) {
+    String written = path.replaceFirst("^\\$HOME(?=/|$)", "~");
+    if (written.matches("(?s)\\$[A-Za-z_].*")) {
+      throw new IllegalArgumentException(
+          "must not begin with a variable of the host other than $HOME, but was \""
+              + path
+              + "\"; use ${ansible_env.NAME}");
+    }
     if (!written.startsWith("~")) {
       return scope.home(target, HostScope.WORKING_DIRECTORY) + "/" + written;
     }

@@ -153,7 +153,7 @@ public final class StaticChecks {
 
   private static Stream<Value> templates(Task task) {
     return Stream.of(
-            Stream.of(task.name(), task.inherited().vars()),
+            Stream.of(task.name(), task.inherited().vars(), task.inherited().connection()),
             task.has(ModuleTrait.TAKES_EXPRESSIONS)
                 ? Stream.<Value>empty()
                 : Stream.of(task.args()),

@@ -67,7 +67,8 @@ public final class ConnectionVars {
 
   /** Returns whether a task needs another connection than the others of its host. */
   public static boolean leadElsewhere(Task task) {
-    return leadElsewhere(task.inherited().vars().map().keySet());
+    return leadElsewhere(task.inherited().vars().map().keySet())
+        || leadElsewhere(task.inherited().connection().map().keySet());
   }
 
   /**

@@ -152,6 +152,7 @@ public final class HostScope implements Scope {
         .or(() -> fact(name))
         .or(() -> inventory(name))
         .or(() -> role.flatMap(r -> r.find(Role::defaults, name)))
+        .or(() -> task.flatMap(t -> pick(t.inherited().connection().map(), name)))
         .or(() -> pick(play.roleDefaults().map(), name))
         .or(() -> pick(run.defaults(), name))
         .or(() -> name.equals("ansible_host") ? Optional.of(address()) : Optional.empty());

@@ -35,6 +35,11 @@ public record ServiceState(
     Optional<RemotePath> changedSinceStart,
     Map<RemotePath, TextFile> files) {
 
+  private static final String SHOW =
+      "# systemctl show\nunit=$1\n"
+          + DaemonReload.OF_UNIT
+          + "exec systemctl show --property=LoadState,ActiveState,UnitFileState,NeedDaemonReload -- \"$1\"";
+
   public ServiceState {
     files = Map.copyOf(files);
   }
@@ -47,12 +52,7 @@ public record ServiceState(
       UnitName unit, List<RemotePath> kept, List<RemotePath> watched) {
     Probe<Map<String, String>> shown =
         Probe.of(
-            Command.of(
-                "systemctl",
-                "show",
-                "--property=LoadState,ActiveState,UnitFileState,NeedDaemonReload",
-                "--",
-                unit.value()),
+            Command.shell(SHOW, unit.value()),
             systemctl ->
                 systemctl.succeeded()
                     ? Reading.of(properties(systemctl.out()))
@@ -81,7 +81,10 @@ public record ServiceState(
                 files));
   }
 
-  /** Reads what {@code systemctl show} prints: {@code NAME=VALUE} on each line. */
+  /**
+   * Reads what {@code systemctl show} prints: {@code NAME=VALUE} on each line. The first value
+   * counts.
+   */
   public static Map<String, String> properties(String shown) {
     return shown
         .lines()

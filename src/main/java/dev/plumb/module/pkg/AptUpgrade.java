@@ -48,6 +48,9 @@ final class AptUpgrade {
     List<Probe<Optional<List<String>>>> simulations = new ArrayList<>();
     for (List<String> verb : verbs(spec)) {
       List<String> words = new ArrayList<>(List.of("apt-get", "-s", "-q"));
+      if (spec.autoremove() && verb.getFirst().endsWith("upgrade")) {
+        words.add("--auto-remove");
+      }
       words.addAll(verb);
       simulations.add(Probe.of(Command.of(words), AptUpgrade::parse));
     }

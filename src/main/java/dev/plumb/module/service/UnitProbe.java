@@ -1,6 +1,7 @@
 package dev.plumb.module.service;
 
 import dev.plumb.host.systemd.ActiveState;
+import dev.plumb.host.systemd.DaemonReload;
 import dev.plumb.host.systemd.LoadState;
 import dev.plumb.host.systemd.ServiceState;
 import dev.plumb.host.systemd.UnitAge;
@@ -25,8 +26,11 @@ final class UnitProbe {
    * An indirect unit, whose {@code Also=} names others, counts as enabled if one of those is.
    * is-enabled lists their links since systemd 238; it also lists links that are other names.
    */
-  private static final String SHOW_WITH_OTHERS =
-      """
+  private static final String SHOW =
+      "# systemctl show\nunit=$2\n"
+          + DaemonReload.OF_UNIT
+          + """
+      [ "$3" ] || exec systemctl show --property="$1" -- "$2"
       shown=$(systemctl show --property="$1" -- "$2") || exit
       printf '%s\n' "$shown"
       if [ "${shown#*UnitFileState=indirect}" != "$shown" ]; then
@@ -40,15 +44,17 @@ final class UnitProbe {
   static Probe<UnitState> of(ServiceSpec spec) {
     if (spec.unit().isEmpty()) {
       return Probe.of(
-          Command.of("systemctl", "show", "--property=NeedDaemonReload", "*"),
+          Command.shell(
+              "# systemctl show\n"
+                  + DaemonReload.OF_ALL
+                  + "systemctl show --property=NeedDaemonReload '*'"),
           UnitProbe::parseManager);
     }
     UnitName unit = spec.unit().get();
     Probe<UnitState> shown =
         Probe.of(
-            spec.enabled().isPresent()
-                ? Command.shell(SHOW_WITH_OTHERS, PROPERTIES, unit.value())
-                : Command.of("systemctl", "show", "--property=" + PROPERTIES, "--", unit.value()),
+            Command.shell(
+                SHOW, PROPERTIES, unit.value(), spec.enabled().isPresent() ? "others" : ""),
             UnitProbe::parse);
     if (spec.restartWhenNewer().isEmpty()) {
       return shown;

@@ -58,7 +58,8 @@ record InheritedKeywords(
    */
   InheritedKeywords mergedWith(Fields inner, Value.Entries innerVars, boolean include) {
     return with(new Inherited(
-            inherited.vars().overriddenBy(connection(inner)).overriddenBy(innerVars),
+            inherited.vars().overriddenBy(innerVars),
+            inherited.connection().overriddenBy(connection(inner)),
             concat(
                 inherited.when(),
                 inner.expressions("when").stream()
@@ -93,7 +94,7 @@ record InheritedKeywords(
 
   /** Returns these keywords without variables. */
   InheritedKeywords withoutVars() {
-    return with(inherited.withVars(Value.Entries.EMPTY));
+    return with(inherited.withVars(Value.Entries.EMPTY, Value.Entries.EMPTY));
   }
 
   private InheritedKeywords with(Inherited other) {

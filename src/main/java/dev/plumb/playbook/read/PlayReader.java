@@ -80,7 +80,11 @@ final class PlayReader {
                 prompts,
                 gatherFacts,
                 rollout,
-                connection(fields).overriddenBy(lists.roles().sharedDefaults()),
+                around
+                    .inherited()
+                    .connection()
+                    .overriddenBy(connection(fields))
+                    .overriddenBy(lists.roles().sharedDefaults()),
                 lists.roles().sharedVars(),
                 tasks,
                 allHandlers.all()));

@@ -2,6 +2,7 @@ package dev.plumb.module.docker.daemon;
 
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.TextFile;
+import dev.plumb.host.systemd.DaemonReload;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.json.JsonReader;
 import dev.plumb.module.docker.daemon.DaemonState.ConfigFile;
@@ -31,6 +32,10 @@ final class DaemonProbe {
           # inspect the process of dockerd
           command -v dockerd >/dev/null || exit 3
           systemctl show --property=LoadState,ActiveState,NeedDaemonReload docker.service || exit
+          unit=docker.service
+          """
+              + DaemonReload.OF_UNIT
+              + """
           if [ "$(systemctl show --property=ActiveState --value docker.service)" = active ]; then
             pid=$(systemctl show --property=MainPID --value docker.service)
             cat "/proc/$pid/cmdline"
