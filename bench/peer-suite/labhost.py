@@ -24,7 +24,7 @@ readlink /proc/1/ns/net
 
 CHANGES = r"""
 changed() {
-  find / -xdev \( -path /var/log -o -path /var/cache -o -path /var/lib/plumb -o -path /var/lib/systemd -o -name .ansible -o -name __pycache__ \) -prune \
+  find / -xdev \( -path /var/log -o -path /var/cache -o -path /var/lib/plumb -o -path /var/lib/systemd -o -name '.ansible*' -o -name __pycache__ \) -prune \
     -o -cnewer /run/started "$@"
 }
 changed ! -type d -printf '%p %y %m %U:%G %l\n'
@@ -48,9 +48,11 @@ class LabHost:
             " ansible_ssh_private_key_file={key} ansible_ssh_common_args='-o UserKnownHostsFile={known_hosts}'\n"
         ).format(**self.status)
 
-    def replace(self):
-        """Creates the host again, and returns the file of its network namespace."""
+    def replace(self, directory):
+        """Creates the host again with a copy of a directory, which tests expect on both machines, and returns the file of its network namespace."""
         subprocess.run([LAB, "--name", self.lab, "reset", self.status["name"]], check=True, capture_output=True)
+        files = subprocess.check_output(["tar", "-cP", directory])
+        subprocess.run([LAB, "--name", self.lab, "ssh", self.status["name"], "tar -xP"], input=files, check=True)
         network = self.run(ISOLATE).strip()
         candidates = (f"/proc/{pid}/ns/net" for pid in subprocess.check_output(["pgrep", "-x", "systemd-journal"], text=True).split())
         return next(path for path in candidates if os.path.realpath(path).endswith(network))

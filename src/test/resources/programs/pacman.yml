@@ -5,7 +5,7 @@
       tags: prepare
       apt: {name: dnf, state: absent}
     - tags: prepare
-      apt: {name: [pacman-package-manager, makepkg], install_recommends: false, update_cache: true, cache_valid_time: 3600}
+      apt: {name: [pacman-package-manager, makepkg, libarchive-tools], install_recommends: false, update_cache: true, cache_valid_time: 3600}
     - tags: prepare
       shell: |
         set -ex

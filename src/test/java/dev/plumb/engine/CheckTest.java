@@ -191,4 +191,21 @@ class CheckTest {
 
     assertThat(run.statuses()).containsExactly("node a changed", "node reload changed");
   }
+
+  @Test
+  void doesNotRelyOnWhatAnEarlierTaskWouldChange() {
+    node.expect(get("a"), is("0")).expect(get("b"), is("0"));
+
+    run.check(
+        """
+        - hosts: all
+          tasks:
+            - {name: stop, thing: {name: a, value: '1'}}
+            - {name: other, thing: {name: b, value: '0'}}
+            - {name: start, thing: {name: a, value: '0'}}
+        """);
+
+    assertThat(run.statuses())
+        .containsExactly("node stop changed", "node other ok", "node start unknown");
+  }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The arguments of a call that name paths on its host. */
 final class PathArguments {
@@ -72,6 +73,15 @@ final class PathArguments {
       }
       default -> arguments.add(new SetArgument(names, value));
     }
+  }
+
+  /** Returns the values of each argument that is set, also of those that are no paths. */
+  Map<String, List<Object>> byName() {
+    return arguments.stream()
+        .collect(
+            Collectors.groupingBy(
+                argument -> argument.names().getFirst(),
+                Collectors.mapping(SetArgument::value, Collectors.toList())));
   }
 
   /** Returns whether an argument with one of these names is set. */

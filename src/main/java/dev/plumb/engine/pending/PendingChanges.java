@@ -50,6 +50,7 @@ public final class PendingChanges {
   /** The targets of links that earlier tasks would create: a change of the link may change them. */
   private final Map<String, String> links = new HashMap<>();
 
+  private final PendingResources resources = new PendingResources();
   private boolean installsPackages;
 
   /** The hash codes of all changes: a thousand hosts may have many. */
@@ -96,6 +97,7 @@ public final class PendingChanges {
       return;
     }
     PathArguments arguments = new PathArguments(call);
+    resources.add(call);
     Set<Kind> any = EnumSet.allOf(Kind.class);
     if (!usesTrees(call, arguments)) {
       any.remove(Kind.FILES_BELOW);
@@ -136,6 +138,7 @@ public final class PendingChanges {
 
   /** Adds what a task of a check would change. */
   public synchronized void add(ModuleCall<?, ?> call, List<Change> planned) {
+    resources.add(call);
     installsPackages |= has(call, ModuleTrait.INSTALLS_PACKAGES);
     PathArguments arguments = new PathArguments(call);
     Set<String> managed = arguments.changed();
@@ -188,6 +191,12 @@ public final class PendingChanges {
    * @param result what the task registers
    */
   public synchronized Optional<String> findFor(
+      ModuleCall<?, ?> call, Supplier<Map<String, Value>> result) {
+    return findForFiles(call, result).or(() -> resources.findFor(call));
+  }
+
+  /** As {@link #findFor}, for a task that acts in every state of what it names: a restart. */
+  public synchronized Optional<String> findForFiles(
       ModuleCall<?, ?> call, Supplier<Map<String, Value>> result) {
     if (isEmpty()) {
       return Optional.empty();

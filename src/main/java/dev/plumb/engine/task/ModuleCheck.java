@@ -108,7 +108,12 @@ final class ModuleCheck<S extends Record, T> {
               .orElseGet(() -> wouldChange(changes, true));
       case Plan.Action<T>(var changes, var foresight) ->
           switch (foresight) {
-            case CHANGES -> orUnknown(state, () -> wouldChange(changes, false));
+            case CHANGES ->
+                session
+                    .pendingChanges()
+                    .findForFiles(call, () -> run.result(state, List.of()))
+                    .map(HostTask::unknownUntilApply)
+                    .orElseGet(() -> wouldChange(changes, false));
             case UNKNOWN -> Outcome.unknown("not run in a check");
           };
       // A change on another host may bring what the plan waits for.

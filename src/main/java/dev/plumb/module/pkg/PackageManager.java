@@ -78,9 +78,9 @@ enum PackageManager {
         case $m in
           apk) u=$(apk version -q -l '<' "$@") || exit 2; [ "$u" ] ;;
           pacman)
-            # Its status is 1 both without upgrades and without the list of a repository.
-            pacman -Slq >/dev/null || exit 2
-            pacman -Qu "$@" >/dev/null ;;
+            # Its status is 1 both without upgrades and without the list of a repository, which update_cache may bring.
+            u=$(pacman -Qu "$@" 2>&1 >/dev/null) && return
+            case $u in *database*) return 0 ;; *) return 1 ;; esac ;;
           zypper)
             u=$(zypper -q --non-interactive list-updates) || exit 2
             case $u in *"| ${1:+$1 }"*) ;; *) return 1 ;; esac ;;
