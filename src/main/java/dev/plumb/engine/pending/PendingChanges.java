@@ -45,6 +45,7 @@ public final class PendingChanges {
   private static final Set<Kind> EDITS = EnumSet.of(Kind.CONTENT, Kind.PART_OF_CONTENT);
 
   private final Map<String, Set<Kind>> paths = new HashMap<>();
+  private final Set<String> emptyDirectories = new HashSet<>();
   private final Map<String, Content> texts = new HashMap<>();
 
   /** The targets of links that earlier tasks would create: a change of the link may change them. */
@@ -76,9 +77,17 @@ public final class PendingChanges {
             .anyMatch(file -> staysNeeded(call, file.path()))) {
       return Optional.empty();
     }
-    // A task that creates a file may create its directory.
-    return findFor(
-        call, arguments, planned.stream().anyMatch(change -> change.after().equals("directory")));
+    // A task that creates a file may create its directory, but an empty directory brings no more.
+    boolean createsDirectory = planned.stream().anyMatch(PendingChanges::createsDirectory);
+    boolean needsMore =
+        !planned.stream()
+            .allMatch(
+                change -> createsDirectory(change) || PERMISSIONS.contains(change.property()));
+    return findFor(call, arguments, createsDirectory, needsMore ? emptyDirectories : Set.of());
+  }
+
+  private static boolean createsDirectory(Change change) {
+    return change.property().equals("state") && change.after().equals("directory");
   }
 
   /**
@@ -122,6 +131,7 @@ public final class PendingChanges {
 
   private void addAny(Set<String> changed, Set<Kind> any) {
     changed.forEach(path -> paths.put(path, EnumSet.copyOf(any)));
+    emptyDirectories.removeAll(changed);
     texts.keySet().removeAll(changed);
   }
 
@@ -145,6 +155,11 @@ public final class PendingChanges {
     // The probe did not find what is behind a link that does not exist yet.
     addAny(linkTargets(managed), EnumSet.complementOf(EnumSet.of(Kind.FILES_BELOW)));
     links.putAll(arguments.links());
+    emptyDirectories.removeAll(managed);
+    if (!usesTrees(call, arguments)
+        && planned.stream().anyMatch(PendingChanges::createsDirectory)) {
+      emptyDirectories.addAll(managed);
+    }
     for (Change change : planned) {
       changes.add(change.hashCode());
       Set<String> changed = new HashSet<>(managed);
@@ -203,7 +218,7 @@ public final class PendingChanges {
     }
     PathArguments arguments = new PathArguments(call);
     boolean foundNothing = foundNothing(result.get()) || arguments.has(Set.of("removes"));
-    return findFor(call, arguments, foundNothing)
+    return findFor(call, arguments, foundNothing, Set.of())
         .or(
             () ->
                 arguments.named().stream()
@@ -213,7 +228,7 @@ public final class PendingChanges {
   }
 
   private Optional<String> findFor(
-      ModuleCall<?, ?> call, PathArguments arguments, boolean foundNothing) {
+      ModuleCall<?, ?> call, PathArguments arguments, boolean foundNothing, Set<String> ignored) {
     boolean readsBelow = foundNothing || usesTrees(call, arguments);
     Set<Kind> relevant = EnumSet.of(Kind.EXISTENCE);
     if (has(call, ModuleTrait.USES_WHOLE_FILES)) {
@@ -228,7 +243,7 @@ public final class PendingChanges {
     for (String path : arguments.named()) {
       for (Map.Entry<String, Set<Kind>> pending : paths.entrySet()) {
         String changed = pending.getKey();
-        for (Kind kind : pending.getValue()) {
+        for (Kind kind : ignored.contains(changed) ? Set.<Kind>of() : pending.getValue()) {
           if (path.equals(changed)
               ? (relevant.contains(kind) && !isKnown(call, kind, path))
                   || (kind == Kind.FILES_BELOW && readsBelow)

@@ -6,6 +6,7 @@ import dev.plumb.playbook.Task;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,6 +17,10 @@ import java.util.Set;
  * task that starts a service is not in sync if an earlier one would stop it.
  */
 final class PendingResources {
+
+  /** Common arguments that declare no state. */
+  private static final Set<String> OPTIONS =
+      Set.of("daemonReload", "updateCache", "cacheValidTime");
 
   /**
    * What a task declares.
@@ -29,21 +34,26 @@ final class PendingResources {
 
     static Declaration of(ModuleCall<?, ?> call) {
       Map<String, List<Object>> given = new HashMap<>(new PathArguments(call).byName());
+      given.keySet().removeAll(OPTIONS);
+      String state =
+          String.valueOf(given.get("state"))
+              .toLowerCase(Locale.ROOT)
+              .replaceAll("restarted|reloaded", "started");
+      List<Object> written = given.getOrDefault("name", List.of());
+      List<Object> names =
+          written.stream().<Object>map(name -> name.toString().split("[<=>]", 2)[0]).toList();
       Map<String, Integer> hashes = new HashMap<>();
       given.forEach((name, values) -> hashes.put(name, values.hashCode()));
-      boolean removes =
-          given.getOrDefault("state", List.of()).stream()
-              .anyMatch(state -> state.toString().matches("(?i)absent|removed"));
+      hashes.replace("state", state.hashCode());
+      if (names.equals(written)) {
+        // They have no versions, so they declare nothing.
+        hashes.remove("name");
+      }
       given.keySet().removeAll(Set.of("state", "delete"));
-      // Without the version of a package.
-      List<Object> names =
-          given.getOrDefault("name", List.of()).stream()
-              .<Object>map(name -> name.toString().split("[<=>]", 2)[0])
-              .toList();
       return new Declaration(
           call.module().name(),
           names.isEmpty() ? List.of(given.hashCode()) : names,
-          removes,
+          state.contains("absent") || state.contains("removed"),
           Map.copyOf(hashes));
     }
 
@@ -82,7 +92,9 @@ final class PendingResources {
     Declaration declared = Declaration.of(call);
     List<Object> identities = new ArrayList<>(declared.identities());
     if (declared.removes()) {
-      if (installsPackages) {
+      if (installsPackages
+          && (call.instance().task().has(ModuleTrait.INSTALLS_PACKAGES)
+              || declared.module().matches("user|group"))) {
         return Optional.of("an earlier task installs packages, which may bring it");
       }
       // A home directory has the name of its user.
@@ -96,8 +108,6 @@ final class PendingResources {
                 byIdentity.getOrDefault(identity, List.of()).stream()
                     .anyMatch(declared::contradicts))
         .findFirst()
-        .map(
-            identity ->
-                "an earlier task changes " + (identity instanceof String name ? name : "it"));
+        .map(_ -> "an earlier task changes what this one declares");
   }
 }

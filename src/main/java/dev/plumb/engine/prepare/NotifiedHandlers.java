@@ -70,7 +70,13 @@ public final class NotifiedHandlers {
     for (TaskInstance handler : handlers) {
       Task task = handler.task();
       Location at = task.location();
-      last.putLast(List.of(at.place().toString(), at.role(), task.inherited().vars()), handler);
+      last.putLast(
+          List.of(
+              at.place().toString(),
+              at.role(),
+              task.inherited().vars(),
+              task.inherited().connection()),
+          handler);
     }
     return List.copyOf(last.values());
   }

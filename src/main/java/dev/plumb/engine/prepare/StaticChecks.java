@@ -148,6 +148,7 @@ public final class StaticChecks {
   private boolean isVariable(String name, Task task) {
     return playVariables.contains(name)
         || task.inherited().vars().get(name).isPresent()
+        || task.inherited().connection().get(name).isPresent()
         || task.loop().filter(loop -> loop.itemVar().equals(name)).isPresent();
   }
 

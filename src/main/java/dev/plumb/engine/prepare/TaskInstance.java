@@ -150,6 +150,7 @@ public final class TaskInstance {
   /** Returns whether an earlier use of the same role has brought the same task. */
   public boolean isRepeatOf(TaskInstance known) {
     return known.task().location().place().toString().equals(task().location().place().toString())
+        && known.task().inherited().connection().equals(task().inherited().connection())
         && known.task().inherited().vars().equals(task().inherited().vars());
   }
 

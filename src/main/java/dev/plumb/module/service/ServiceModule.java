@@ -2,7 +2,6 @@ package dev.plumb.module.service;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
-import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.systemd.ActiveState;
 import dev.plumb.host.systemd.LoadState;
 import dev.plumb.host.systemd.UnitFileState;
@@ -10,12 +9,10 @@ import dev.plumb.host.systemd.UnitName;
 import dev.plumb.host.systemd.UnitState;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.TaskModule;
-import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Value;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -76,21 +73,11 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
         && spec.restartWhenNewer().isEmpty()) {
       return Plan.inSync();
     }
-    Diagnostic missing =
-        Diagnostic.error(
-            "Unit not found",
-            // Playbooks search for Ansible's words.
-            "Could not find the requested service %s. Is the name right, and is the package that brings it installed?"
-                .formatted(unit));
-    if (!spec.daemonReload()) {
-      return Plan.blocked(missing);
-    }
-    // A generator may create the unit; the engine then plans again.
-    Command generate =
-        Command.shell(
-            "systemctl daemon-reload && systemctl cat -- \"$1\" >/dev/null", unit.value());
-    return new Plan.Waiting<>(
-        new Step.Await(generate, Duration.ofSeconds(1), Duration.ofSeconds(1)), missing);
+    return Plan.blocked(
+        "Unit not found",
+        // Playbooks search for Ansible's words.
+        "Could not find the requested service %s. Is the name right, and is the package that brings it installed?"
+            .formatted(unit));
   }
 
   static Change reload() {

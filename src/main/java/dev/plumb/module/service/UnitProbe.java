@@ -39,6 +39,17 @@ final class UnitProbe {
       fi
       """;
 
+  /** A missing unit that a reload may create, for example from a new init script. */
+  private static final UnitState NOT_GENERATED_YET =
+      new UnitState.Found(
+          LoadState.NOT_FOUND,
+          ActiveState.INACTIVE,
+          "dead",
+          UnitFileState.DISABLED,
+          true,
+          false,
+          Optional.empty());
+
   private UnitProbe() {}
 
   static Probe<UnitState> of(ServiceSpec spec) {
@@ -56,6 +67,17 @@ final class UnitProbe {
             Command.shell(
                 SHOW, PROPERTIES, unit.value(), spec.enabled().isPresent() ? "others" : ""),
             UnitProbe::parse);
+    if (spec.daemonReload()) {
+      shown =
+          shown.and(
+              Probe.of(
+                  Command.shell("# files of systemd\n" + DaemonReload.OF_ALL),
+                  UnitProbe::parseManager),
+              (state, manager) ->
+                  state instanceof UnitState.NotFound && manager.equals(new UnitState.Manager(true))
+                      ? NOT_GENERATED_YET
+                      : state);
+    }
     if (spec.restartWhenNewer().isEmpty()) {
       return shown;
     }

@@ -216,8 +216,9 @@ public final class Script {
     String file = "\"$_d/" + content.sha256().hex() + "\"";
     if (stored.add(content.sha256())) {
       payloads.add(content);
+      // Without space for it the step fails, and its task then runs by itself.
       text.append("ready; { take ").append(content.size());
-      text.append(" && IFS= read -r _x && echo \"$_x\"; } >").append(file).append(" || full; ");
+      text.append(" && IFS= read -r _x && echo \"$_x\"; } >").append(file).append("; ");
     }
     return " <" + file;
   }

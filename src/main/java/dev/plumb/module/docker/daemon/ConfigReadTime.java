@@ -23,6 +23,9 @@ final class ConfigReadTime {
 
   private static final UnitName DOCKER = new UnitName("docker.service");
 
+  /** Has the time of plumb's last reload: systemd forgets that of ExecReload on a daemon-reload. */
+  static final RemotePath STAMP = RemotePath.of("/run/plumb-docker-reloaded");
+
   private ConfigReadTime() {}
 
   static Probe<Boolean> hasReadCurrentFile(RemotePath file) {
@@ -36,7 +39,7 @@ final class ConfigReadTime {
     return Probe.combine(
         UnitAge.modified(file),
         UnitAge.started(DOCKER),
-        reloaded,
+        reloaded.and(UnitAge.modified(STAMP), (known, stamp) -> known.or(() -> stamp)),
         (changed, start, reload) ->
             changed.isEmpty()
                 || Stream.of(start, reload)

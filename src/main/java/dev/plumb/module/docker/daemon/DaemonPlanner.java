@@ -233,7 +233,9 @@ final class DaemonPlanner {
   private boolean isReloadable(DaemonProcess.Running running) {
     return running.hasReadCurrentFile()
         && !(found.file() instanceof ConfigFile.Malformed)
-        && changes.stream().allMatch(change -> changedKeys.contains(change.property()))
+        && changes.stream()
+            .map(Change::property)
+            .allMatch(name -> changedKeys.contains(name) || name.equals("daemon_reload"))
         && changedKeys.stream()
             .allMatch(
                 key ->

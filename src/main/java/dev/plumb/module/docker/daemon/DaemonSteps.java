@@ -28,7 +28,7 @@ final class DaemonSteps {
       systemctl reload docker.service || exit
       for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do
         [ -z "$(docker events --since "$since" --until "$(date +%s.%N)" --filter type=daemon --filter event=reload)" ] ||
-          exit 0
+          exec touch STAMP
         sleep 0.5
       done
       cat >"$1.old" && touch -d "@$((${since%.*} - 1))" -- "$1.old" && mv -f -- "$1.old" "$1"
@@ -36,7 +36,8 @@ final class DaemonSteps {
       echo "dockerd rejected the settings; the old file was restored. dockerd reported:" >&2
       journalctl --unit=docker.service --since="@${since%.*}" --output=cat --no-pager --lines=5 >&2
       exit 1
-      """;
+      """
+          .replace("STAMP", ConfigReadTime.STAMP.value());
 
   private DaemonSteps() {}
 
