@@ -46,6 +46,9 @@ class DockerLabTest {
 
     assertForeseen("{\"docker_settings\": {\"debug\": true}}", 3);
 
+    // systemd forgets the time of the reload.
+    output("node1", "systemctl daemon-reload");
+    docker("check", "{\"docker_settings\": {\"debug\": true}}").endedWith(0);
     assertThat(pids()).isEqualTo(pids);
     // The running dockerd uses the new level.
     assertThat(output("node1", "docker version >/dev/null; journalctl -u docker -n 20 -o cat"))
