@@ -152,7 +152,7 @@ public final class PlacementFunctions {
    * is. Validators check names, so they see the file under its own. An old file is kept by a hard link
    * with a name that cannot be guessed.
    *
-   * Root notes each temporary file and directory in a journal, with the process and the inode of a directory.
+   * Root notes each temporary file and directory in a journal before it creates them, and then the inode of a directory.
    * prune removes those that a process left, because the power failed or the file system became read-only.
    */
   public static final String PLACE =
@@ -179,6 +179,7 @@ public final class PlacementFunctions {
         enter "$2"
         case $1:$a in
           file:.plumb-*) mine && rm -f -- "./$a" ;;
+          empty:.plumb-*) rmdir -- "./$a" ;;
           *:.plumb-*)
             into "$a"
             [ -O . ] && [ "$(stat -c %i .)" = "$1" ] && find . -xdev -mindepth 1 -delete && cd .. && rmdir -- "./$a"
@@ -196,7 +197,10 @@ public final class PlacementFunctions {
       }
       stage() {
         x=$(stat -c %d:%i .)
-        k=$(umask 077; mktemp -d ./.plumb-XXXXXXXXXX) || exit 1
+        read -r k </proc/sys/kernel/random/uuid || exit 1
+        k=./.plumb-${k##*-}
+        note empty "${k#./}"
+        mkdir -m 700 -- "$k" || exit 1
         cd -P -- "$k" 2>/dev/null && staged $(stat -c '%a %d:%i' . ..) || swapped "${h%/}/${k#./}"
         s=$k
       }

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PlacementFunctionsTest {
 
   /** Places the file a, and returns what is printed. */
-  private static String place(Path folder, String received, int id)
+  private static String place(Path folder, String functions, int id)
       throws IOException, InterruptedException {
     ProcessBuilder shell =
         new ProcessBuilder(
@@ -26,7 +26,7 @@ class PlacementFunctionsTest {
                 "-c",
                 PlacementFunctions.ENTER
                     + PlacementFunctions.PLACE
-                    + "fill() { echo new; }\nreceived() { %s; }\n".formatted(received)
+                    + "fill() { echo new; }\nreceived() { :; }\n%s\n".formatted(functions)
                     + "q= v= n=\nplace \"$1/a\" 644 '' '' '' '' "
                     + id,
                 "sh",
@@ -51,10 +51,11 @@ class PlacementFunctionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0700, 0777})
-  void removesWhatAKilledProcessLeft(int mode, @TempDir Path folder) throws Exception {
+  @CsvSource({"0700, received", "0777, received", "0777, staged"})
+  void removesWhatAKilledProcessLeft(int mode, String moment, @TempDir Path folder)
+      throws Exception {
     Files.setAttribute(folder, "unix:mode", mode);
-    place(folder, "kill -9 $$", 1);
+    place(folder, moment + "() { kill -9 $$; }", 1);
     assertThat(entries(folder)).singleElement().asString().contains(".plumb-");
 
     assertThat(place(folder, ":", 2)).isEmpty();
@@ -65,7 +66,7 @@ class PlacementFunctionsTest {
   @Test
   void keepsADirectoryThatTookTheNameOfALeftover(@TempDir Path folder) throws Exception {
     Files.setAttribute(folder, "unix:mode", 0777);
-    place(folder, "kill -9 $$", 1);
+    place(folder, "received() { kill -9 $$; }", 1);
     Path leftover = entries(folder).getFirst();
     Files.move(leftover, folder.resolve("moved"));
     Files.writeString(Files.createDirectory(leftover).resolve("data"), "kept");
