@@ -11,15 +11,24 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ManyHostsTest {
 
-  /** The connections are not simulated: {@code bench/scale} measures them. */
+  /**
+   * The connections are not simulated: {@code bench/scale} measures them. For more hosts: {@code
+   * -Dplumb.hosts=5000}.
+   */
   @Test
   void aThousandHostsNeedLittleMemory(@TempDir Path folder) throws Exception {
+    int hosts = Integer.getInteger("plumb.hosts", 1000);
     Process run =
-        PlumbProcess.of(ManyHosts.class, folder, List.of("-Xmx48m"), folder.toString(), "1000")
+        PlumbProcess.of(
+                ManyHosts.class,
+                folder,
+                List.of("-Xmx" + 48 * hosts / 1000 + "m"),
+                folder.toString(),
+                "" + hosts)
             .start();
     String output = new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
     assertThat(run.waitFor()).as(output).isZero();
-    assertThat(output.strip()).endsWith("10000");
+    assertThat(output.strip()).endsWith("" + 10 * hosts);
   }
 }
