@@ -1,5 +1,6 @@
 """A host of the lab that is replaced before each use."""
 
+import contextlib
 import json
 import os
 import subprocess
@@ -54,8 +55,11 @@ class LabHost:
         files = subprocess.check_output(["tar", "-cP", directory])
         subprocess.run([LAB, "--name", self.lab, "ssh", self.status["name"], "tar -xP"], input=files, check=True)
         network = self.run(ISOLATE).strip()
-        candidates = (f"/proc/{pid}/ns/net" for pid in subprocess.check_output(["pgrep", "-x", "systemd-journal"], text=True).split())
-        return next(path for path in candidates if os.path.realpath(path).endswith(network))
+        for pid in subprocess.check_output(["pgrep", "-x", "systemd-journal"], text=True).split():
+            with contextlib.suppress(OSError):  # another host is being replaced
+                if os.readlink(path := f"/proc/{pid}/ns/net") == network:
+                    return path
+        raise LookupError(f"{self.status['name']} has no journald")
 
     def changes(self):
         """Lines that begin with the path of a file that was changed since replace."""
