@@ -44,3 +44,5 @@ Not investigated (Ansible reports a change when it disables a new unit):
   - 'service/tasks/tests.yml:1 '
 A role without arguments is not validated:
   - 'roles_arg_spec/test.yml:2 '
+plumb reports a reload of systemd, or a removal of unused packages, that Ansible does without reporting it:
+  - 'test_unit_template.yml:10 |apt/tasks/repo.yml:241 '
