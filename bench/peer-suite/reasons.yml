@@ -30,8 +30,8 @@ Settings and expressions of Jinja2 that FreeMarker lacks:
   - 'template/(72262|72615|in_template_overrides|lazy_eval|undefined|tasks/main.yml:(279|320))'
   - 'apt/tasks/repo.yml:(112|176) '
   - 'loops/tasks/main.yml:(42|46)|template/tasks/main.yml:(692|700|726|748|778|789|797)'
-Modules and arguments that plumb lacks:
-  - 'plumb has no module|has no argument|must begin with the name of a module|modification_time'
+Modules, arguments and facts that plumb lacks:
+  - 'plumb has no module|has no argument|must begin with the name of a module|modification_time|ansible_fips'
 Follow from another difference, on the host or in the playbook:
   - 'cron/tasks/main.yml:313|find/tasks/main.yml|user/tasks/test_(password_lock|local_expires)'
 The test needs its own plugins or Ansible itself, or runs systemctl in a chroot:
@@ -46,3 +46,5 @@ A role without arguments is not validated:
   - 'roles_arg_spec/test.yml:2 '
 plumb reports a reload of systemd, or a removal of unused packages, that Ansible does without reporting it:
   - 'test_unit_template.yml:10 |apt/tasks/repo.yml:241 '
+plumb fails if it cannot keep the owner of a file that it replaces, and Ansible changes the owner:
+  - 'worldwritable/file.txt'
