@@ -48,3 +48,5 @@ plumb reports a reload of systemd, or a removal of unused packages, that Ansible
   - 'test_unit_template.yml:10 |apt/tasks/repo.yml:241 '
 plumb fails if it cannot keep the owner of a file that it replaces, and Ansible changes the owner:
   - 'worldwritable/file.txt'
+Ansible reports a change for an attribute that the file has, and fails its own assertion:
+  - 'file/tasks/main.yml:166 '
