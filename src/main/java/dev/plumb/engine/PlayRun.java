@@ -322,6 +322,7 @@ final class PlayRun {
       }
       case REFRESH_INVENTORY -> shared.inventory().refresh();
       case CLEAR_FACTS -> on.forEach(host -> host.vars().clearFacts());
+      case RESET_CONNECTION -> on.forEach(host -> host.session().reset());
       case NOOP -> {}
     }
   }

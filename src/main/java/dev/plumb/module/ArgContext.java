@@ -12,6 +12,9 @@ import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * What the reader of arguments needs to know of a task on a host: the engine's side of {@link
@@ -67,4 +70,30 @@ public interface ArgContext {
 
   /** Receives each secret that is read, so that no output shows it. */
   default void registerSecret(Secret secret) {}
+
+  /** Returns the value of a variable, if it is set. */
+  default Optional<Value> variable(String name) {
+    Value found =
+        render(new Value.Text("${(%s??)?then([%s], [])}".formatted(name, name), true, Place.NONE));
+    return found instanceof Value.Items items
+        ? items.list().stream().findFirst()
+        : Optional.empty();
+  }
+
+  /**
+   * An argument that is a mapping whose keys are names of variables.
+   *
+   * @param values those of the variables that are set
+   */
+  record ByVariable(Value.Entries mapping, Map<String, Value> values) {
+    static ByVariable read(Value.Entries mapping, ArgContext context) {
+      Map<String, Value> values = new HashMap<>();
+      for (String name : mapping.map().keySet()) {
+        if (name.matches("[A-Za-z_]\\w*")) {
+          context.variable(name).ifPresent(value -> values.put(name, value));
+        }
+      }
+      return new ByVariable(mapping, values);
+    }
+  }
 }

@@ -208,7 +208,8 @@ final class ArgConversion {
       case Class<?> c when c == int.class || c == long.class -> "a whole number";
       case Class<?> c when c == Integer.class || c == Long.class -> "a whole number";
       case Class<?> c when c == Duration.class -> "a time in seconds";
-      case Class<?> c when c == Value.Entries.class -> "a mapping";
+      case Class<?> c when c == Value.Entries.class || c == ArgContext.ByVariable.class ->
+          "a mapping";
       case Class<?> c when c == Value.class -> "any value";
       case Class<?> c when c == Condition.class || c == Expression.class -> "an expression";
       case Class<?> c when c.isEnum() ->

@@ -145,7 +145,7 @@ public final class ArgReader<S extends Record> {
           .filter(value -> !LiteralContext.hasTemplate(value))
           .ifPresent(value -> convert(arg, value, false, literal, problems));
     }
-    if (!problems.hasErrors() && !literal.omitsFolders() && !LiteralContext.hasTemplate(entries)) {
+    if (!problems.hasErrors() && !literal.isIncomplete() && !LiteralContext.hasTemplate(entries)) {
       try {
         make(entries, place, literal, problems);
       } catch (BadInputException e) {

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * enums (their names in lower case, with {@code -} or {@code _}), {@link Value}, {@link
  * Value.Entries}, {@link Content}, {@link FileSource}, {@link FileTree}, {@link LocalDestination},
  * {@link Condition}, {@link Expression}, {@link Secret}, {@link FileMode}, {@link ModeChange},
- * every class with a public static {@code of(String)}, records whose components are arguments
- * again, and Optional, List and Map&lt;String, X&gt; of these.
+ * {@link ArgContext.ByVariable}, every class with a public static {@code of(String)}, records whose
+ * components are arguments again, and Optional, List and Map&lt;String, X&gt; of these.
  */
 public final class Argument {
 
@@ -254,6 +254,10 @@ public final class Argument {
                   ? FileSource.upload(
                       named, content(named, raw, context), context.templateMode(named, raw.place()))
                   : context.source(named, raw.place())));
+    }
+    if (type == ArgContext.ByVariable.class) {
+      return ArgContext.ByVariable.read(
+          (Value.Entries) convert(Value.Entries.class, value), context);
     }
     if (unwrapped() == LocalDestination.class) {
       return asDeclared(List.of(context.destination(text(value))));

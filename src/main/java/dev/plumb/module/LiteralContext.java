@@ -5,15 +5,19 @@ import dev.plumb.value.Content;
 import dev.plumb.value.FileTree;
 import dev.plumb.value.Value;
 import java.util.List;
+import java.util.Optional;
 
 /** Used where no host is known: accepts files, templates and conditions as they are. */
 final class LiteralContext implements ArgContext {
 
-  private boolean omitsFolders;
+  private boolean isIncomplete;
 
-  /** Returns whether a value lacks the files of a directory, which a module may require. */
-  boolean omitsFolders() {
-    return omitsFolders;
+  /**
+   * Returns whether a value lacks variables or the files of a directory, which a module may
+   * require.
+   */
+  boolean isIncomplete() {
+    return isIncomplete;
   }
 
   @Override
@@ -28,13 +32,19 @@ final class LiteralContext implements ArgContext {
 
   @Override
   public FileTree folder(String name, String ignoreFile, Place place) {
-    omitsFolders = true;
+    isIncomplete = true;
     return new FileTree(name, List.of());
   }
 
   @Override
   public Content template(String name, Place place) {
     return Content.utf8("");
+  }
+
+  @Override
+  public Optional<Value> variable(String name) {
+    isIncomplete = true;
+    return Optional.empty();
   }
 
   @Override

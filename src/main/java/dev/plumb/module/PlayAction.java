@@ -9,5 +9,6 @@ public enum PlayAction {
   CLEAR_HOST_ERRORS,
   CLEAR_FACTS,
   REFRESH_INVENTORY,
+  RESET_CONNECTION,
   NOOP
 }

@@ -464,4 +464,38 @@ class EverydayPlaybooksTest {
     assertThat(plumb("check", playbook.replace("CALL", "default(typo, 'a') + to_json(empty)")))
         .contains("anull");
   }
+
+  @Test
+  void validatesTheVariablesOfASpecification() throws IOException {
+    String playbook =
+        """
+        - hosts: a
+          vars: {rules: {size: {type: int, required: true}}}
+          tasks:
+            - set_fact: {size: %s}
+            - validate_argument_spec: {argument_spec: {size: {required: true}}}
+            - validate_argument_spec: {argument_spec: "${rules}", provided_arguments: {size: 2}}
+            - validate_argument_spec: {argument_spec: "${rules}"}
+        """;
+
+    assertThat(plumb("apply", playbook.formatted("1"))).endsWith("status 0\n");
+    assertThat(plumb("apply", playbook.formatted("big")))
+        .contains("must be a whole number", "ok=3");
+  }
+
+  @Test
+  void probesAndChangesOverANewConnectionAfterAReset() throws IOException {
+    String playbook =
+        """
+        - hosts: a
+          tasks:
+            - {command: readlink /proc/self/fd/1, register: before}
+            - meta: reset_connection
+            - {command: readlink /proc/self/fd/1, register: after, changed_when: false, check_mode: false}
+            - assert: {that: "dirname(before.stdout) != dirname(after.stdout)"}
+            - copy: {content: a, dest: "${playbook_dir}/a"}
+        """;
+
+    assertThat(plumb("apply", playbook)).contains("changed=2").endsWith("status 0\n");
+  }
 }

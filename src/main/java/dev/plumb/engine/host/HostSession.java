@@ -88,6 +88,12 @@ public final class HostSession {
     remote.close();
   }
 
+  /** Ends the connection, and discards what was probed with the permissions of its login. */
+  public synchronized void reset() {
+    runner.connections().close(remote);
+    invalidate();
+  }
+
   /** Returns what earlier tasks of a check would change. */
   public PendingChanges pendingChanges() {
     return pendingChanges;
@@ -141,7 +147,7 @@ public final class HostSession {
    */
   @SuppressWarnings("unchecked") // The key holds an equal call, so the reading is of its type.
   public synchronized <S extends Record, T> Reading<T> probe(
-      ModuleCall<S, T> call, Upcoming ahead) {
+      ModuleCall<S, T> call, UpcomingCalls ahead) {
     runner.setStreamUser(host, remote, call.runAs());
     if (call.probe().questions().isEmpty()) {
       return call.probe().read(List.of());
@@ -154,7 +160,8 @@ public final class HostSession {
   }
 
   @SuppressWarnings("unchecked") // As above.
-  private <S extends Record, T> Reading<T> probe(ModuleCall<S, T> call, Upcoming ahead, int since) {
+  private <S extends Record, T> Reading<T> probe(
+      ModuleCall<S, T> call, UpcomingCalls ahead, int since) {
     Optional<Reading<?>> known = cached.take(new CallKey(call), since);
     if (known.isPresent()) {
       return (Reading<T>) known.get();
@@ -173,16 +180,6 @@ public final class HostSession {
       query(calls);
     }
     return (Reading<T>) cached.take(new CallKey(call), 0).orElseThrow();
-  }
-
-  /** The upcoming calls. */
-  @FunctionalInterface
-  public interface Upcoming {
-    /**
-     * @param most the maximum number
-     * @param only restricts them to one user
-     */
-    List<ModuleCall<?, ?>> calls(int most, Optional<RunAs> only);
   }
 
   private void query(List<ModuleCall<?, ?>> calls) {
@@ -233,7 +230,7 @@ public final class HostSession {
       ModuleCall<S, T> call,
       List<Step> steps,
       boolean lookAfter,
-      Upcoming ahead,
+      UpcomingCalls ahead,
       Supplier<List<EarlyChange<?, ?>>> more) {
     Optional<List<Exec>> ended = early.take(host, call, steps);
     if (ended.isPresent()) {
@@ -277,7 +274,7 @@ public final class HostSession {
       List<Step> steps,
       List<Exec> ended,
       boolean lookAfter,
-      Upcoming ahead,
+      UpcomingCalls ahead,
       boolean grouped) {
     boolean probed = lookAfter && StepFailure.allSucceeded(steps, ended);
     return new StepResults<>(

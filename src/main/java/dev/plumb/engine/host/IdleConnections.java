@@ -39,10 +39,15 @@ final class IdleConnections {
   synchronized void releaseLocks() {
     for (RemoteHost host : List.copyOf(locks.keySet())) {
       if (!users.containsKey(host)) {
-        locks.remove(host);
-        host.abort();
+        close(host);
       }
     }
+  }
+
+  /** Closes a connection, which releases its locks. */
+  synchronized void close(RemoteHost host) {
+    locks.remove(host);
+    host.abort();
   }
 
   synchronized void begin(RemoteHost host) {

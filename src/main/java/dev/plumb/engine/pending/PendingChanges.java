@@ -106,7 +106,7 @@ public final class PendingChanges {
       return;
     }
     PathArguments arguments = new PathArguments(call);
-    resources.add(call);
+    resources.add(call, arguments);
     Set<Kind> any = EnumSet.allOf(Kind.class);
     if (!usesTrees(call, arguments)) {
       any.remove(Kind.FILES_BELOW);
@@ -148,9 +148,9 @@ public final class PendingChanges {
 
   /** Adds what a task of a check would change. */
   public synchronized void add(ModuleCall<?, ?> call, List<Change> planned) {
-    resources.add(call);
     installsPackages |= has(call, ModuleTrait.INSTALLS_PACKAGES);
     PathArguments arguments = new PathArguments(call);
+    resources.add(call, arguments);
     Set<String> managed = arguments.changed();
     // The probe did not find what is behind a link that does not exist yet.
     addAny(linkTargets(managed), EnumSet.complementOf(EnumSet.of(Kind.FILES_BELOW)));

@@ -32,8 +32,8 @@ final class PendingResources {
   private record Declaration(
       String module, List<Object> identities, boolean removes, Map<String, Integer> arguments) {
 
-    static Declaration of(ModuleCall<?, ?> call) {
-      Map<String, List<Object>> given = new HashMap<>(new PathArguments(call).byName());
+    static Declaration of(ModuleCall<?, ?> call, PathArguments arguments) {
+      Map<String, List<Object>> given = new HashMap<>(arguments.byName());
       given.keySet().removeAll(OPTIONS);
       String state =
           String.valueOf(given.get("state"))
@@ -71,13 +71,13 @@ final class PendingResources {
   private boolean installsPackages;
 
   /** Adds a task that would or may change what it declares. */
-  void add(ModuleCall<?, ?> call) {
+  void add(ModuleCall<?, ?> call, PathArguments arguments) {
     Task task = call.instance().task();
     if (task.has(ModuleTrait.CHANGES_ONLY_NAMED_FILES)
         || task.has(ModuleTrait.TAKES_COMMAND_LINE)) {
       return;
     }
-    Declaration declared = Declaration.of(call);
+    Declaration declared = Declaration.of(call, arguments);
     for (Object identity : declared.identities()) {
       byIdentity.computeIfAbsent(identity, _ -> new ArrayList<>()).add(declared);
     }
@@ -89,7 +89,8 @@ final class PendingResources {
     if (byIdentity.isEmpty()) {
       return Optional.empty();
     }
-    Declaration declared = Declaration.of(call);
+    PathArguments arguments = new PathArguments(call);
+    Declaration declared = Declaration.of(call, arguments);
     List<Object> identities = new ArrayList<>(declared.identities());
     if (declared.removes()) {
       if (installsPackages
@@ -98,9 +99,7 @@ final class PendingResources {
         return Optional.of("an earlier task installs packages, which may bring it");
       }
       // A home directory has the name of its user.
-      new PathArguments(call)
-          .changed()
-          .forEach(path -> identities.addAll(List.of(path.split("/"))));
+      arguments.changed().forEach(path -> identities.addAll(List.of(path.split("/"))));
     }
     return identities.stream()
         .filter(

@@ -131,6 +131,7 @@ public record ModuleCall<S extends Record, T>(
                               CLEAR_HOST_ERRORS,
                               REFRESH_INVENTORY,
                               CLEAR_FACTS,
+                              RESET_CONNECTION,
                               NOOP ->
                               false;
                         });

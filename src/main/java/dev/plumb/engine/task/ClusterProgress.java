@@ -4,7 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Status;
-import dev.plumb.engine.host.HostSession;
+import dev.plumb.engine.host.UpcomingCalls;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.value.HostName;
@@ -75,7 +75,7 @@ final class ClusterProgress<S extends Record, T> {
 
   /** A host that is probed and may be changed. */
   record Participant<S extends Record, T>(
-      HostRun host, ModuleCall<S, T> call, HostSession.Upcoming ahead, Notification notification) {
+      HostRun host, ModuleCall<S, T> call, UpcomingCalls ahead, Notification notification) {
     HostName name() {
       return host.name();
     }

@@ -7,6 +7,7 @@ import dev.plumb.engine.host.CallCollector;
 import dev.plumb.engine.host.HostHandlers;
 import dev.plumb.engine.host.HostSession;
 import dev.plumb.engine.host.HostSessions;
+import dev.plumb.engine.host.UpcomingCalls;
 import dev.plumb.engine.login.LoginGuard;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
@@ -225,7 +226,7 @@ public final class HostRun {
   }
 
   /** Returns the calls that follow an item of the current task; the rest of them first. */
-  HostSession.Upcoming upcomingCalls(
+  UpcomingCalls upcomingCalls(
       TaskInstance current, List<PreparedTask.Item> rest, boolean throughActions) {
     return (most, only) -> {
       CallCollector found = new CallCollector(session, most, only, throughActions);

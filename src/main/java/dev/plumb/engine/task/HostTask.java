@@ -7,6 +7,7 @@ import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.host.HostLockedException;
 import dev.plumb.engine.host.HostSession;
+import dev.plumb.engine.host.UpcomingCalls;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.NotifiedHandlers;
 import dev.plumb.engine.prepare.PreparedTask;
@@ -115,7 +116,7 @@ public final class HostTask {
   }
 
   /** Returns the calls that follow an item of this task. */
-  HostSession.Upcoming upcomingCalls(List<PreparedTask.Item> rest) {
+  UpcomingCalls upcomingCalls(List<PreparedTask.Item> rest) {
     return task.inherited().options().delegateTo().isPresent()
         ? (_, _) -> List.of()
         : host.upcomingCalls(instance, rest, context.check());

@@ -11,7 +11,9 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Value;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -22,6 +24,7 @@ final class ModuleCheck<S extends Record, T> {
   private final ModuleCall<S, T> call;
   private final TaskModule<S, T> module;
   private final HostSession session;
+  private final PendingChanges pending;
   private final HostTask task;
   private final boolean pendingHere;
   private final boolean pendingAnywhere;
@@ -41,6 +44,7 @@ final class ModuleCheck<S extends Record, T> {
     this.call = call;
     this.module = module;
     this.session = task.session(call);
+    this.pending = session.pendingChanges();
     this.task = task;
     this.pendingHere = pendingHere;
     this.pendingAnywhere = pendingAnywhere;
@@ -50,7 +54,7 @@ final class ModuleCheck<S extends Record, T> {
     try {
       Outcome outcome = probeAndPlan();
       if (outcome.status() == Status.UNKNOWN) {
-        session.pendingChanges().addUnknown(call);
+        pending.addUnknown(call);
       }
       return outcome;
     } catch (UnreachableException e) {
@@ -75,7 +79,7 @@ final class ModuleCheck<S extends Record, T> {
   /** Plans a text edit as if earlier tasks had written their texts. */
   private Outcome planOnPendingTexts(T found) {
     Plan<T> now = module.plan(call.spec(), found);
-    PendingChanges pending = session.pendingChanges();
+
     T later =
         pending.isEmpty() ? found : module.withPendingTexts(call.spec(), found, pending::text);
     if (later.equals(found)) {
@@ -88,32 +92,22 @@ final class ModuleCheck<S extends Record, T> {
     if (!(plan instanceof Plan.Needed<T>(var changes, _))) {
       return foresee(plan, later);
     }
-    Outcome outcome =
-        pending
-            .findForChanges(call, changes)
-            .map(HostTask::unknownUntilApply)
-            .orElseGet(() -> foresee(now, later));
+    Outcome outcome = unknownOr(pending.findForChanges(call, changes), () -> foresee(now, later));
     pending.add(call, changes);
     return outcome;
   }
 
   private Outcome foresee(Plan<T> plan, T state) {
+    Supplier<Map<String, Value>> result = () -> run.result(state, List.of());
     return switch (plan) {
-      case Plan.InSync<T> _ -> orUnknown(state, () -> run.inSync(state, List.of()));
+      case Plan.InSync<T> _ ->
+          unknownOr(pending.findFor(call, result), () -> run.inSync(state, List.of()));
       case Plan.Needed<T>(var changes, _) ->
-          session
-              .pendingChanges()
-              .findForChanges(call, changes)
-              .map(HostTask::unknownUntilApply)
-              .orElseGet(() -> wouldChange(changes, true));
+          unknownOr(pending.findForChanges(call, changes), () -> wouldChange(changes, true));
       case Plan.Action<T>(var changes, var foresight) ->
           switch (foresight) {
             case CHANGES ->
-                session
-                    .pendingChanges()
-                    .findForFiles(call, () -> run.result(state, List.of()))
-                    .map(HostTask::unknownUntilApply)
-                    .orElseGet(() -> wouldChange(changes, false));
+                unknownOr(pending.findForFiles(call, result), () -> wouldChange(changes, false));
             case UNKNOWN -> Outcome.unknown("not run in a check");
           };
       // A change on another host may bring what the plan waits for.
@@ -139,10 +133,8 @@ final class ModuleCheck<S extends Record, T> {
   }
 
   /** Does not rely on what an earlier task would change. */
-  private Outcome orUnknown(T state, Supplier<Outcome> otherwise) {
-    Optional<String> pending =
-        session.pendingChanges().findFor(call, () -> run.result(state, List.of()));
-    return pending.map(HostTask::unknownUntilApply).orElseGet(otherwise);
+  private static Outcome unknownOr(Optional<String> pendingChange, Supplier<Outcome> otherwise) {
+    return pendingChange.map(HostTask::unknownUntilApply).orElseGet(otherwise);
   }
 
   /** Returns whether later tasks use the answer to a question. */
@@ -158,7 +150,7 @@ final class ModuleCheck<S extends Record, T> {
     task.context().applied().determineOrigins(session, call, changes, found);
     if (task.context().check()) {
       // In an apply, nothing is pending after a task that only checks.
-      session.pendingChanges().add(call, changes);
+      pending.add(call, changes);
     }
     return Outcome.of(Status.CHANGED, true).with(changes);
   }

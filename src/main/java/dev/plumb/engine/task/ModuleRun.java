@@ -10,6 +10,7 @@ import dev.plumb.engine.host.FileTextLoader;
 import dev.plumb.engine.host.HostLockedException;
 import dev.plumb.engine.host.HostSession;
 import dev.plumb.engine.host.StepFailure;
+import dev.plumb.engine.host.UpcomingCalls;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.vars.ConnectionVars;
@@ -37,7 +38,7 @@ final class ModuleRun<S extends Record, T> {
   private final HostSession session;
   private final HostTask task;
   private final List<PreparedTask.Item> rest;
-  private final HostSession.Upcoming upcoming;
+  private final UpcomingCalls upcoming;
   private final Notification notification;
 
   /** Whether changes of other tasks in the same request may be why this one fails. */

@@ -19,8 +19,9 @@ public final class MetaModule implements ControlModule<MetaModule.Spec> {
                   "flush_handlers runs the handlers notified so far. end_play and end_batch end the"
                       + " play for all hosts, or for those of the batch; end_host for one host."
                       + " clear_host_errors continues with failed hosts. clear_facts discards the"
-                      + " facts of the host. refresh_inventory reads the inventory again. noop does"
-                      + " nothing.",
+                      + " facts of the host. refresh_inventory reads the inventory again."
+                      + " reset_connection logs in again, for example to get a new group; the host is"
+                      + " not locked until the next change. noop does nothing.",
               example = "flush_handlers",
               freeForm = true)
           PlayAction action) {}

@@ -2,6 +2,7 @@ package dev.plumb.module.control;
 
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.module.Arg;
+import dev.plumb.module.ArgContext;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.value.Value;
@@ -17,33 +18,20 @@ public final class ValidateArgumentSpecModule
       @Arg(
               doc = "For each argument: type, required, choices, elements, options.",
               example = "{port: {type: int, required: true}}")
-          Value.Entries argumentSpec,
-      @Arg(doc = "The values.", example = "{port: 2379}") Optional<Value.Entries> providedArguments,
-      @Arg(
-              doc = "The values, each in a list that is empty for a variable that is not set.",
-              example = "{port: [2379]}")
-          Optional<Value.Entries> variables,
+          ArgContext.ByVariable argumentSpec,
+      @Arg(doc = "Values instead of the variables with these names.", example = "{port: 2379}")
+          Optional<Value.Entries> providedArguments,
       @Arg(doc = "The role that has the arguments, for messages.", example = "etcd")
           Optional<String> role) {
 
     /** Validates: problems are found before any host is probed, if the values are known. */
     Spec {
-      Map<String, Value> values = new LinkedHashMap<>();
+      Map<String, Value> values = new LinkedHashMap<>(argumentSpec.values());
       providedArguments.ifPresent(entries -> values.putAll(entries.map()));
-      variables.ifPresent(
-          entries ->
-              entries
-                  .map()
-                  .forEach(
-                      (name, value) -> {
-                        if (value instanceof Value.Items items && !items.list().isEmpty()) {
-                          values.put(name, items.list().getFirst());
-                        }
-                      }));
       Diagnostics problems = new Diagnostics();
       new ArgumentSpecValidator(
               role.map(name -> "The role \"" + name + "\"").orElse("The specification"), problems)
-          .check(argumentSpec, values, "");
+          .check(argumentSpec.mapping(), values, "");
       problems.throwIfErrors();
     }
   }

@@ -123,7 +123,10 @@ public final class NpmModule implements TaskModule<NpmModule.Spec, NpmModule.Fou
   @Override
   public Set<ModuleTrait> traits(Value args) {
     return args instanceof Value.Entries given
-            && given.get("ci").filter(ci -> !ci.toString().equals("false")).isPresent()
+            && given
+                .get("ci")
+                .filter(ci -> !ci.toString().matches("(?i)false|no|off|0"))
+                .isPresent()
         ? Set.of(ModuleTrait.INSTALLS_PACKAGES)
         : Set.of(ModuleTrait.INSTALLS_PACKAGES, ModuleTrait.COMPARES_STATES);
   }

@@ -29,7 +29,7 @@ public final class HostnameModule
           Optional<String> use) {
     Spec {
       if (name.length() > 64
-          || !name.matches("(?!.*[.-]{2})[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?")) {
+          || !name.matches("(?!.*([.][.-]|-[.]))[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?")) {
         throw new IllegalArgumentException(
             "must have a \"name\" such as \"node1\" or \"node1.example.com\", but was given \""
                 + name

@@ -53,14 +53,8 @@ final class RoleArgumentSpecs {
     if (options.isEmpty() || options.get().map().isEmpty()) {
       return List.of();
     }
-    Map<String, Value> variables = new LinkedHashMap<>();
-    for (String name : options.get().map().keySet()) {
-      variables.put(
-          name, new Value.Text("${(%s??)?then([%s], [])}".formatted(name, name), true, Place.NONE));
-    }
     Map<String, Value> args = new LinkedHashMap<>();
     args.put("argument_spec", rules(options.get()));
-    args.put("variables", Value.map(variables));
     args.put("role", Value.text(role.name()));
     Map<String, Value> task = new LinkedHashMap<>();
     task.put("name", Value.text("validate the arguments of role " + role.name()));

@@ -24,8 +24,9 @@ import java.util.stream.Stream;
 final class DaemonPlanner {
 
   private static final String COMMAND_LINE = "command line";
+  private static final String DAEMON_RELOAD = "daemon_reload";
 
-  private static final Set<String> NEEDS_NO_RESTART = Set.of("daemon_reload", "swarm");
+  private static final Set<String> NEEDS_NO_RESTART = Set.of(DAEMON_RELOAD, "swarm");
 
   private final DaemonSpec spec;
   private final Installed found;
@@ -161,7 +162,7 @@ final class DaemonPlanner {
                       Optional.of(Content.utf8(there.orElse(""))),
                       Content.utf8(dropIn.orElse("")))));
     } else if (found.unitOutdated()) {
-      changes.add(Change.of("daemon_reload", "outdated", "current", DaemonSteps.daemonReload()));
+      changes.add(Change.of(DAEMON_RELOAD, "outdated", "current", DaemonSteps.daemonReload()));
     }
   }
 
@@ -235,7 +236,7 @@ final class DaemonPlanner {
         && !(found.file() instanceof ConfigFile.Malformed)
         && changes.stream()
             .map(Change::property)
-            .allMatch(name -> changedKeys.contains(name) || name.equals("daemon_reload"))
+            .allMatch(name -> changedKeys.contains(name) || name.equals(DAEMON_RELOAD))
         && changedKeys.stream()
             .allMatch(
                 key ->
