@@ -1,4 +1,8 @@
 # Why tasks differ, by regular expressions for the lines that "--show" prints. The first match counts.
+recurse does not follow links:
+  - 'file/tasks/main.yml:(872|887) '
+Null as a value, a list in a text and == for lists are errors (coming-from-ansible.md):
+  - 'apt/tasks/repo.yml:(112|176) |is a list, but a text|loops/tasks/main.yml:243 '
 plumb's texts, and what failures and checks return, are different:
   - 'do not hold: .*\bmsg\b|\.(message|warnings)\b'
   - 'has no "(msg|rc|warnings|src|md5sum|path_content)"'
@@ -15,11 +19,11 @@ add_host and group_by change nothing on a host and are ok:
   - 'add_host/.*(changed|hostport)'
 Refused early or on purpose, because it has no effect, loses data or fails later (coming-from-ansible.md):
   - 'Invalid arguments?:|Something else is in its place|Unknown argument: The module command'
-  - 'An expression must be a text|must have the hash|takes one line|Unknown handler|is a list, but a text'
+  - 'An expression must be a text|must have the hash|takes one line|Unknown handler'
   - 'Invalid option|ansible_managed\.yml|test_play_level_role_fails|no argument "umask"'
-  - 'lineinfile/tasks/main.yml:(435|460)|file/tasks/main.yml:(872|887)|test_umask'
+  - 'lineinfile/tasks/main.yml:(435|460)|test_umask'
 Ansible fails and plumb does not. Ansible is newer than the test, a program is missing, or plumb accepts more:
-  - ' failed/(ok|changed|failed|-)'
+  - ' failed/(ok|changed|failed|-)(\s|$)'
   - 'failed,failed/failed'
 Keywords of an include apply to its tasks, and includes without templates are read before the run:
   - 'validate_tags|public_exposure|include_import/run_once|test_notify_included'
@@ -28,7 +32,6 @@ Handlers that notify each other run once, and listen accepts templates:
 Settings and expressions of Jinja2 that FreeMarker lacks:
   - 'trim_blocks|lstrip_blocks|comment_start_string|custom_comment_string|Jinja2|FreeMarker'
   - 'template/(72262|72615|in_template_overrides|lazy_eval|undefined|tasks/main.yml:(279|320))'
-  - 'apt/tasks/repo.yml:(112|176) '
   - 'loops/tasks/main.yml:(42|46)|template/tasks/main.yml:(692|700|726|748|778|789|797)'
 Modules, arguments and facts that plumb lacks:
   - 'plumb has no module|has no argument|must begin with the name of a module|modification_time|ansible_fips'
@@ -40,7 +43,7 @@ refresh_inventory changes the first host, on which run_once runs in Ansible:
   - 'meta_tasks/refresh'
 An installed package keeps its mark, and apt needs no python3-apt:
   - 'showmanual|apt/tasks/(apt.yml:(14|120)|url-with-deps.yml:2) '
-Not investigated (Ansible reports a change when it disables a new unit):
+Ansible counts a unit with an alias as enabled, and removes the alias to disable it:
   - 'service/tasks/tests.yml:1 '
 A role without arguments is not validated:
   - 'roles_arg_spec/test.yml:2 '

@@ -228,8 +228,14 @@ final class RenderErrors {
     String what = blamed.isEmpty() ? "The value" : "\"" + blamed + "\"";
     Matcher operands = OPERANDS.matcher(message);
     if (message.startsWith("Can't compare") && operands.find()) {
-      return "%s compares %s with %s. Convert one of them: x?number converts a text to a number, x?c a number to a text."
-          .formatted(what, kind(operands.group(1)), kind(operands.group(2)));
+      String kinds = kind(operands.group(1)) + " with " + kind(operands.group(2));
+      return "%s compares %s. %s"
+          .formatted(
+              what,
+              kinds,
+              kinds.matches(".*(list|mapping).*")
+                  ? "To test whether such values are equal, write contains([x], y)."
+                  : "Convert one of them: x?number converts a text to a number, x?c a number to a text.");
     }
     Matcher wrong = WRONG_TYPE.matcher(message);
     if (wrong.find()) {

@@ -498,4 +498,14 @@ class EverydayPlaybooksTest {
 
     assertThat(plumb("apply", playbook)).contains("changed=2").endsWith("status 0\n");
   }
+
+  @Test
+  void suggestsAComparisonOfListsThatWorks() throws IOException {
+    String playbook =
+        "- {hosts: a, vars: {x: [{k: 1}], y: [{k: 1}]}, tasks: [assert: {that: '%s'}]}";
+
+    assertThat(plumb("check", playbook.formatted("x == y"))).contains("write contains([x], y).");
+    assertThat(plumb("check", playbook.formatted("contains([x], y) && !contains([x], [])")))
+        .endsWith("status 0\n");
+  }
 }

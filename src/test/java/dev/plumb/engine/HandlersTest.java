@@ -9,6 +9,7 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ScriptedHost;
 import dev.plumb.remote.Step;
+import dev.plumb.value.Bytes;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -202,5 +203,26 @@ class HandlersTest {
     run.check("- {hosts: all, roles: [r]}\n");
 
     assertThat(run.messages()).containsExactly("task", "a");
+  }
+
+  @Test
+  void thatWerePendingDoNotRunAgainAfterARescue() {
+    String marker = "a." + Bytes.utf8("\na").sha256().hex().substring(0, 12);
+    run.host("node")
+        .whenever(
+            HandlerMarkers.probe().questions().getFirst(), Exec.Exited.of(0, marker + "\n", ""));
+
+    run.check(
+        """
+        - hosts: all
+          handlers: [{name: a, fail: {msg: broken}}]
+          tasks:
+            - block:
+                - {debug: {msg: task}, changed_when: true, notify: a}
+                - meta: flush_handlers
+              rescue: [{debug: {msg: rescued}}]
+        """);
+
+    assertThat(run.messages()).containsExactly("task", "broken", "rescued");
   }
 }

@@ -67,6 +67,11 @@ public final class HostHandlers {
     return handled.containsKey(handler) && handled.get(handler).isEmpty();
   }
 
+  /** Returns whether a handler ran, even if it failed, and its markers are still on the host. */
+  public boolean isHandled(TaskInstance handler) {
+    return handled.containsKey(handler);
+  }
+
   /** Forgets that a handler ran; returns the users whose markers to remove. */
   public Set<RunAs> clearHandled(TaskInstance handler) {
     causes.remove(handler);

@@ -56,6 +56,7 @@ public final class HandlerRecovery {
       if (host.session().piggybacked(as, HandlerMarkers.probe())
           instanceof Reading.Observed<?>(Set<?> notes)) {
         handlers.stream()
+            .filter(handler -> !host.handlers().isHandled(handler))
             .filter(
                 handler -> {
                   String marker = HandlerMarkers.name(handler.task());

@@ -87,9 +87,6 @@ record UserSpec(
   private static final String HASH = "[!*]*|!?\\$\\w+\\$[\\w./$=,+-]+";
 
   UserSpec {
-    if (append && groups.isEmpty()) {
-      throw new IllegalArgumentException("must have \"groups\" when it has \"append\"");
-    }
     if (comment.isPresent() && comment.get().matches("(?s).*[:\\n].*")) {
       throw new IllegalArgumentException("must have a \"comment\" without \":\" and line ends");
     }

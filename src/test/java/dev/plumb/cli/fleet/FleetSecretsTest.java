@@ -1,6 +1,7 @@
 package dev.plumb.cli.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.plumb.cli.process.Prompter;
 import dev.plumb.value.Redaction;
@@ -83,13 +84,15 @@ class FleetSecretsTest {
       String alsoGiven = secret();
       fleet.write("more.yml", "from_file_secret: " + secret() + "\n");
       assertThat(planted).hasSize(20);
-      fleet.startWorker();
+      fleet.startWorkerProcess(30);
 
       TestFleet.Result run =
           fleet.apply(
               "--fleet",
               fleet.url,
               option,
+              "--report",
+              "jsonl=" + folder + "/events",
               "--vault-password-file",
               folder + "/main",
               "--vault-id",
@@ -112,7 +115,8 @@ class FleetSecretsTest {
     } finally {
       fleet.close();
     }
-    assertNoSecret("broker", "broker.log");
+    assertNoSecret("broker", "broker.log", "process.log", "events");
+    assertThatThrownBy(() -> assertNoSecret("base")).hasMessageContaining("lines with secrets");
   }
 
   private static Prompter answering(Map<String, String> typed) {

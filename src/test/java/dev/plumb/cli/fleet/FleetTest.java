@@ -61,6 +61,9 @@ class FleetTest {
   @ValueSource(strings = {"--no-color", "--relay"})
   void reportsTheSameAsARunOnThisMachine(String option) throws IOException {
     fleet.startWorker();
+    fleet.zone = "far";
+    fleet.startWorker();
+    fleet.write("host_vars/h3.yml", "plumb_zone: far");
     String report = "jsonl=" + folder.resolve("report");
 
     TestFleet.Result remote = fleet.apply("--fleet", fleet.url, option, "--report", report);

@@ -137,6 +137,11 @@ class UserModulesTest {
     }
 
     @Test
+    void appendsNothingWithoutGroups() {
+      user.plan("{name: etcd, append: true}", in("adm")).isInSync();
+    }
+
+    @Test
     void keepsOtherGroupsWhenAppending() {
       user.plan("{name: etcd, groups: [docker], append: true}", in("adm"))
           .needs(
