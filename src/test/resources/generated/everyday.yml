@@ -1,14 +1,16 @@
 - hosts: node0
   gather_facts: false
   tasks:
-    - apt:
-        name: [mariadb-server, postgresql, apache2, locales, libcap2-bin, acl, make, zip, bzip2, xz-utils, openssl, git]
-        install_recommends: false
-        update_cache: true
-        cache_valid_time: 3600
-    - apt: {upgrade: dist, update_cache: true, cache_valid_time: 3600}
-    - file: {path: /srv/everyday/data/sub, state: directory}
-    - copy: {content: "a\n", dest: /srv/everyday/data/file}
+    - tags: programs
+      block:
+        - apt:
+            name: [mariadb-server, postgresql, apache2, locales, libcap2-bin, acl, make, zip, bzip2, xz-utils, openssl, git]
+            install_recommends: false
+            update_cache: true
+            cache_valid_time: 3600
+        - apt: {upgrade: dist, update_cache: true, cache_valid_time: 3600}
+        - file: {path: /srv/everyday/data/sub, state: directory}
+        - copy: {content: "a\n", dest: /srv/everyday/data/file}
 
     - mysql_db: {name: app, login_unix_socket: /run/mysqld/mysqld.sock}
     - mysql_user: {name: app, password: secret, priv: 'app.*:ALL,GRANT/mysql.user:SELECT (User, Host)'}

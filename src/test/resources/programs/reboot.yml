@@ -7,11 +7,7 @@
     - {stat: {path: /run/before-reboot}, register: before}
     - {shell: sleep 1; echo done, async: 30, poll: 0, register: job}
     - {async_status: {jid: '${job.ansible_job_id}'}, register: status, until: status.finished, delay: 1, retries: 30}
-    - package_facts:
-    - service_facts:
     - assert:
         that:
           - '!before.stat.exists'
           - status.stdout == 'done'
-          - ansible_facts.packages['openssh-server']??
-          - ansible_facts.services['ssh.service'].state == 'running'

@@ -19,6 +19,7 @@
         - supervisorctl: {name: worker, state: started}
         - xml: {path: /srv/system/a.xml, xpath: /a/b, attribute: port, value: '2'}
         - make: {chdir: /srv/system}
+        - hostname: {name: xn--bcher-kva}
         - pamd: {path: /srv/system, name: pam, type: auth, control: required, module_path: pam_deny.so, state: before, new_type: auth, new_control: required, new_module_path: pam_faillock.so}
         - pamd: {path: /srv/system, name: pam, type: auth, control: required, module_path: pam_faillock.so, state: args_present, module_arguments: deny=5}
         - synchronize: {src: ../generated/prepare/, dest: /srv/system/tree, delete: true}
@@ -30,10 +31,12 @@
         supervisorctl status worker
         grep 'port="2"' /srv/system/a.xml
         test -L /srv/system/tree/yum.sh
+        grep -x "$(hostname)" /etc/hostname | grep xn--
     - tags: remove
       block:
         - dpkg_divert: {path: /etc/issue.net, rename: true, state: absent}
         - sudoers: {name: games, state: absent}
+        - hostname: {name: node0}
         - supervisorctl: {name: worker, state: stopped}
         - xml: {path: /srv/system/a.xml, xpath: /a/b, state: absent}
     - tags: clean

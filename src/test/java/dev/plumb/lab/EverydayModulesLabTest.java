@@ -20,6 +20,13 @@ class EverydayModulesLabTest {
 
   private static final Path PLAYBOOK = Path.of("src/test/resources/generated/everyday.yml");
 
+  private static final String STATE =
+      """
+      find /etc /root /srv/everyday /usr/lib/locale -printf '%p %C@\\n' &&
+        mysql -e 'SHOW DATABASES; SELECT * FROM mysql.global_priv' &&
+        su - postgres -c "psql -c 'TABLE pg_roles' -c 'SELECT datname, datacl FROM pg_database'"
+      """;
+
   @TempDir Path folder;
 
   @AfterAll
@@ -31,14 +38,24 @@ class EverydayModulesLabTest {
   }
 
   private Ran plumb(String verb) throws IOException {
+    return plumb(verb, "all");
+  }
+
+  private Ran plumb(String verb, String tag) throws IOException {
     Path site = folder.resolve("site.yml");
     Files.copy(PLAYBOOK, site, StandardCopyOption.REPLACE_EXISTING);
-    return LabHosts.plumb(verb, site.toString(), "-l", "node0", "--diff");
+    return LabHosts.plumb(verb, site.toString(), "-l", "node0", "--diff", "-t", tag);
   }
 
   @Test
   void isInSyncAfterAnApply() throws IOException {
     plumb("check").endedWith(2);
+    // Without their programs, the modules could change nothing.
+    plumb("apply", "programs").endedWith(0);
+    String before = output("node0", STATE);
+    plumb("check").endedWith(2);
+    assertThat(output("node0", STATE)).isEqualTo(before);
+    assertThat(folder.resolve("fetched")).doesNotExist();
     plumb("apply").endedWith(0);
 
     Ran second = plumb("apply").endedWith(0);

@@ -184,4 +184,9 @@ final class GeneratedTasks {
     return results.replaceAll(
         "\\{\\{ (\\S+) \\| default\\('-'\\) \\| to_json }}", "\\${to_json($1!'-')}");
   }
+
+  /** Removes the invalid sources of apt, with which other tests could install nothing. */
+  static void removeSources(String host) {
+    LabHosts.output(host, "grep -rl 127.0.0.1:8099/ /etc/apt/sources.list.d | xargs -r rm");
+  }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -40,6 +41,11 @@ class GeneratedTasksLabTest {
   /** All but systemd, which is another name of service. */
   static Stream<String> modules() {
     return GeneratedTasks.modules().filter(module -> !module.equals("systemd"));
+  }
+
+  @AfterAll
+  static void removeSources() {
+    GeneratedTasks.removeSources("node0");
   }
 
   @AfterEach

@@ -1,11 +1,13 @@
 package dev.plumb.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.plumb.lab.LabHosts.Ran;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,27 +38,61 @@ class RealProgramsLabTest {
   @MethodSource("programs")
   void createsAndRemoves(String program) {
     try {
-      run("apply", program, "prepare").endedWith(0);
-      converges(program, "create");
-      run("apply", program, "created").endedWith(0);
-      converges(program, "remove");
-      run("apply", program, "created").endedWith(3);
+      createAndRemove(program);
     } finally {
       run("apply", program, "clean");
     }
   }
 
-  private static void converges(String program, String tag) {
-    run("check", program, tag).endedWith(2);
-    Ran first = run("apply", program, tag).endedWith(0);
-    assertThat(first.count("ok")).as("tasks that the check did: %s", first.out()).isZero();
-    Ran second = run("apply", program, tag).endedWith(0);
-    assertThat(second.count("changed")).as(second.out()).isZero();
-    run("check", program, tag).endedWith(0);
+  @Test
+  void changesTheKernelOfTheVirtualMachine() {
+    try {
+      LabHosts.shows("vm", "up");
+      createAndRemove("kernel", "-i", LabHosts.directory().resolve("vm.yml").toString());
+    } finally {
+      LabHosts.shows("vm", "down");
+    }
   }
 
-  private static Ran run(String verb, String program, String tag) {
-    return LabHosts.plumb(verb, FOLDER.resolve(program + ".yml").toString(), "-t", tag, "-v");
+  @Test
+  void installsPackagesOfAlpine() {
+    String apk = System.getProperty("plumb.apk");
+    assumeTrue(apk != null, "needs -Dplumb.apk=FILE, the program apk.static of apk-tools 2");
+    try {
+      createAndRemove("apk", "-e", "apk=" + apk);
+    } finally {
+      run("apply", "apk", "clean");
+    }
+  }
+
+  private static void createAndRemove(String program, String... more) {
+    run("apply", program, "prepare", more).endedWith(0);
+    converges(program, "create", more);
+    run("apply", program, "created", more).endedWith(0);
+    converges(program, "remove", more);
+    run("apply", program, "created", more).endedWith(3);
+  }
+
+  private static void converges(String program, String tag, String... more) {
+    run("check", program, tag, more).endedWith(2);
+    Ran first = run("apply", program, tag, more).endedWith(0);
+    assertThat(first.count("ok")).as("tasks that the check did: %s", first.out()).isZero();
+    Ran second = run("apply", program, tag, more).endedWith(0);
+    assertThat(second.count("changed")).as(second.out()).isZero();
+    run("check", program, tag, more).endedWith(0);
+  }
+
+  private static Ran run(String verb, String program, String tag, String... more) {
+    Stream<String> words =
+        Stream.of(verb, FOLDER.resolve(program + ".yml").toString(), "-t", tag, "-v");
+    return LabHosts.plumb(Stream.concat(words, Stream.of(more)).toArray(String[]::new));
+  }
+
+  @Test
+  void changesNothingWithModulesThatReadOrControlTheRun() {
+    for (String verb : List.of("check", "apply", "apply")) {
+      assertThat(run(verb, "unchanged", "all").endedWith(0).count("changed")).isZero();
+    }
   }
 
   @Test
@@ -66,6 +102,9 @@ class RealProgramsLabTest {
 
   @Test
   void rebootsAndReadsTheHost() {
+    LabHosts.output("node0", "touch /run/before-check");
+    run("check", "reboot", "all").endedWith(2);
+    LabHosts.output("node0", "rm /run/before-check");
     LabHosts.plumb("apply", FOLDER.resolve("reboot.yml").toString()).endedWith(0);
   }
 

@@ -1,0 +1,1 @@
+- assert: {that: name_of_host == expected_name}

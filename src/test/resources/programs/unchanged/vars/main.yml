@@ -1,0 +1,1 @@
+expected_name: node0
