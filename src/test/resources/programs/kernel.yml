@@ -14,7 +14,7 @@
         losetup /dev/loop0 /srv/volumes
     - tags: create
       block:
-        - modprobe: {name: bonding, params: miimon=123, persistent: present}
+        - modprobe: {name: bonding, params: max_bonds=1 miimon=123, persistent: present}
         - seboolean: {name: httpd_can_network_connect, state: true, persistent: true}
         - seboolean: {name: httpd_enable_cgi, state: true}
         - lvg: {vg: lab, pvs: [/dev/loop0]}
@@ -25,7 +25,7 @@
     - tags: created
       shell: |
         set -ex
-        grep 123 /sys/module/bonding/parameters/miimon
+        grep 123 /sys/class/net/bond0/bonding/miimon
         grep bonding /etc/modules-load.d/bonding.conf
         getsebool httpd_enable_cgi | grep 'on$'
         grep httpd_can_network_connect=1 /var/lib/selinux/default/active/booleans.local
