@@ -132,9 +132,9 @@ stat:
   - follow: [~, ~, true]
   - get_checksum: [~, ~, false]
   - checksum_algorithm: [~, ~, sha256, md5, sha512]
-  - get_mime: [~, ~, false]
-  - get_attributes: [~, ~, false]
-  result: [r.changed, r.stat.exists, r.stat.mode, r.stat.size, r.stat.isdir, r.stat.islnk, r.stat.isreg, r.stat.isfifo, r.stat.pw_name, r.stat.gid, r.stat.checksum, r.stat.lnk_source, r.stat.lnk_target, r.stat.executable, r.stat.path, r.stat.mtime, r.stat.nlink, r.stat.xoth]
+  - get_mime: [true, true, false]
+  - get_attributes: [true, true, false]
+  result: [r.changed, r.stat.mimetype, r.stat.charset, r.stat.attr_flags, r.stat.attributes, r.stat.exists, r.stat.mode, r.stat.size, r.stat.isdir, r.stat.islnk, r.stat.isreg, r.stat.isfifo, r.stat.pw_name, r.stat.gid, r.stat.checksum, r.stat.lnk_source, r.stat.lnk_target, r.stat.executable, r.stat.path, r.stat.mtime, r.stat.nlink, r.stat.xoth]
   on purpose:
   - {pattern: 'path: Ansible "(.*)/"; plumb "\1"$', reason: paths have no slash at the end}
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Modules with the real programs that they call, on node0. Each playbook in {@code programs} has
@@ -51,6 +52,16 @@ class RealProgramsLabTest {
       createAndRemove("kernel", "-i", LabHosts.directory().resolve("vm.yml").toString());
     } finally {
       LabHosts.shows("vm", "down");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"openrc", "sysvinit"})
+  void managesServicesWithoutSystemd(String init) {
+    try {
+      createAndRemove("init", "-e", "init=" + init);
+    } finally {
+      run("apply", "init", "clean", "-e", "init=" + init);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.plumb.host.systemd;
 
+import dev.plumb.host.init.InitSystem;
 import dev.plumb.value.RemotePath;
 import java.util.Optional;
 
@@ -20,7 +21,14 @@ public sealed interface UnitState {
    */
   record Manager(boolean needsReload) implements UnitState {}
 
-  /** systemd knows no unit of that name. */
+  /**
+   * The host has no systemd, but an init script of that name.
+   *
+   * @param state as {@link InitSystem#FUNCTIONS} prints it
+   */
+  record InitScript(InitSystem init, String state, boolean enabled) implements UnitState {}
+
+  /** The host has no unit or init script of that name. */
   record NotFound() implements UnitState {}
 
   /**

@@ -1,7 +1,7 @@
 /**
  * systemd on a host, for all modules: names and states of units, when a unit was started, and the
  * restart of clustered services one host at a time ({@link dev.plumb.host.systemd.RollingRestart}).
- * May import {@code host.files} and what that may import.
+ * May import {@code host.files}, {@code host.init} and what they may import.
  */
 @NullMarked
 package dev.plumb.host.systemd;

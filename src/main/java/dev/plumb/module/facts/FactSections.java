@@ -1,5 +1,6 @@
 package dev.plumb.module.facts;
 
+import dev.plumb.host.init.InitSystem;
 import dev.plumb.remote.Command;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,6 +41,8 @@ record FactSections(Map<String, List<String>> lines) {
       f machine /etc/machine-id
       f init /proc/1/comm
       m systemd; [ -d /run/systemd/system ] && echo yes
+      DETECT
+      m scripts; echo "$init"
       m packages
       for p in apt-get:apt dnf:dnf yum:yum zypper:zypper apk:apk pacman:pacman; do
         [ -x "/usr/bin/${p%%:*}" ] || [ -x "/sbin/${p%%:*}" ] && echo "${p##*:}" && break
@@ -52,7 +55,8 @@ record FactSections(Map<String, List<String>> lines) {
       m python; p=$(command -v python3 || command -v python) && echo "$p" && "$p" -V 2>&1
       m names; getent hosts "$(uname -n)"
       exit 0
-      """;
+      """
+          .replace("DETECT\n", InitSystem.DETECT);
 
   static Command command() {
     return Command.shell(SCRIPT);

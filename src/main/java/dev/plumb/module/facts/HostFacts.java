@@ -85,8 +85,7 @@ record HostFacts(Map<String, Value> facts) {
     user(host.first("user"), facts);
     facts.put("ansible_env", environment(host.of("env")));
     facts.put("ansible_date_time", time(host.first("date").split(" ")));
-    String init = host.first("init").isEmpty() ? "unknown" : host.first("init");
-    put(facts, "service_mgr", host.first("systemd").equals("yes") ? "systemd" : init);
+    put(facts, "service_mgr", serviceManager(host));
     put(facts, "pkg_mgr", host.first("packages").isEmpty() ? "unknown" : host.first("packages"));
     put(facts, "machine_id", host.first("machine"));
     put(facts, "product_name", host.first("board"));
@@ -96,6 +95,15 @@ record HostFacts(Map<String, Value> facts) {
     SystemFacts.of(host).forEach((name, value) -> facts.put("ansible_" + name, value));
     NetworkFacts.of(host).facts().forEach((name, value) -> facts.put("ansible_" + name, value));
     return new HostFacts(facts);
+  }
+
+  /** What the module service uses; without any of these, the name of process 1. */
+  private static String serviceManager(FactSections host) {
+    if (host.first("systemd").equals("yes")) {
+      return "systemd";
+    }
+    String name = host.first(host.first("scripts").isEmpty() ? "init" : "scripts");
+    return name.isEmpty() ? "unknown" : name;
   }
 
   /** A line that does not begin with a name continues the value before it. */

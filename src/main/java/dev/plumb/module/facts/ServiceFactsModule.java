@@ -1,5 +1,6 @@
 package dev.plumb.module.facts;
 
+import dev.plumb.host.init.InitSystem;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.ReadOnlyModule;
@@ -11,18 +12,36 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads the states of systemd's services as facts. */
+/** Reads the states of services as facts. */
 public final class ServiceFactsModule
     implements ReadOnlyModule<ServiceFactsModule.Spec, Map<String, Value>> {
 
   record Spec() {}
+
+  private static final String SYSTEMCTL =
+      "# systemctl\n" + InitSystem.DETECT + "[ \"$init\" ] || exec systemctl \"$@\"";
+
+  // rc and rcS are not services: they run the scripts of a runlevel.
+  private static final String SCRIPTS =
+      "# status of the init scripts\n"
+          + InitSystem.DETECT
+          + InitSystem.FUNCTIONS
+          + """
+          [ "$init" ] || exit 0
+          for f in /etc/init.d/*; do
+            name=${f##*/}
+            [ -f "$f" ] && [ -x "$f" ] && [ "$name" != rc ] && [ "$name" != rcS ] || continue
+            current=$(state "$name")
+            echo "$init ${current%%:*} $(boot "$name" default) $name"
+          done
+          """;
 
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
             "service_facts",
             Spec.class,
-            "Reads the services of systemd as facts: ansible_facts.services maps each unit to its"
+            "Reads services as facts: ansible_facts.services maps each unit or init script to its"
                 + " name, state and status.")
         .with(ModuleTrait.ADDS_FACTS);
   }
@@ -30,19 +49,28 @@ public final class ServiceFactsModule
   @Override
   public Probe<Map<String, Value>> probe(Spec spec) {
     return Probe.combine(
-        Probe.output(
-            Command.of(
-                "systemctl",
-                "list-units",
-                "--all",
-                "--type=service",
-                "--plain",
-                "--no-legend",
-                "--no-pager")),
-        Probe.output(
-            Command.of(
-                "systemctl", "list-unit-files", "--type=service", "--no-legend", "--no-pager")),
-        ServiceFactsModule::services);
+        systemctl("list-units", "--all", "--type=service", "--plain", "--no-legend", "--no-pager"),
+        systemctl("list-unit-files", "--type=service", "--no-legend", "--no-pager"),
+        Probe.output(Command.shell(SCRIPTS)),
+        (units, files, scripts) -> scripts.isEmpty() ? services(units, files) : scripts(scripts));
+  }
+
+  private static Probe<String> systemctl(String... arguments) {
+    return Probe.output(Command.shell(SYSTEMCTL, arguments));
+  }
+
+  private static Map<String, Value> scripts(String printed) {
+    Map<String, Value> services = new LinkedHashMap<>();
+    for (String line : printed.lines().toList()) {
+      String[] words = line.split(" ", 4);
+      String source = words[0].equals("openrc") ? "openrc" : "sysv";
+      services.put(words[3], service(words[3], words[1], words[2], source));
+    }
+    return services;
+  }
+
+  private static Value service(String name, String state, String status, String source) {
+    return Value.object("name", name, "state", state, "status", status, "source", source);
   }
 
   /** A unit may be loaded without a file, or have one and not be loaded. */
@@ -71,13 +99,7 @@ public final class ServiceFactsModule
     states.forEach(
         (name, state) ->
             services.put(
-                name,
-                Value.map(
-                    Map.of(
-                        "name", Value.text(name),
-                        "state", Value.text(state),
-                        "status", Value.text(statuses.getOrDefault(name, "unknown")),
-                        "source", Value.text("systemd")))));
+                name, service(name, state, statuses.getOrDefault(name, "unknown"), "systemd")));
     return services;
   }
 

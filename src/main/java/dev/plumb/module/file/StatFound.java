@@ -13,8 +13,10 @@ import java.util.Optional;
  * What module {@code stat} finds.
  *
  * @param access one line of the letters r, w and x, then the path that a link leads to
+ * @param details what {@link StatDetails} found
  */
-record StatFound(FileEntry entry, Optional<String> digest, String access) {
+record StatFound(
+    FileEntry entry, Optional<String> digest, String access, Map<String, Value> details) {
 
   /** As Ansible's stat reports it. */
   Value toValue(String path) {
@@ -61,6 +63,7 @@ record StatFound(FileEntry entry, Optional<String> digest, String access) {
     if (present instanceof FileEntry.Regular) {
       digest.ifPresent(digits -> result.put("checksum", Value.text(digits)));
     }
+    result.putAll(details);
     return result;
   }
 

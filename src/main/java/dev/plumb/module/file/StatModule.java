@@ -48,6 +48,7 @@ public final class StatModule implements ReadOnlyModule<StatSpec, StatFound> {
             : Probe.constant(Optional.empty()),
         Probe.output(Command.ofMergeable(List.of("/bin/sh", "-c", ACCESS, "sh"), path))
             .map(out -> out.substring(0, out.length() - path.length() - 1)),
+        StatDetails.probe(spec),
         StatFound::new);
   }
 

@@ -21,12 +21,11 @@ record StatSpec(
             aliases = {"checksum", "checksum_algo"})
         DigestAlgorithm checksumAlgorithm,
     @Arg(
-            doc = "Accepted for Ansible compatibility; ignored: the result has no mimetype.",
-            defaultValue = "true",
+            doc =
+                "Whether to return mimetype and charset. They are \"unknown\" without the program file.",
             aliases = {"mime", "mime_type", "mime-type"})
         boolean getMime,
     @Arg(
-            doc = "Accepted for Ansible compatibility; ignored: the result has no attributes.",
-            defaultValue = "true",
+            doc = "Whether to return attr_flags, attributes and version, as lsattr prints them.",
             aliases = {"attr", "attributes"})
         boolean getAttributes) {}

@@ -19,7 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Keeps a systemd unit running or stopped, enabled or not, masked or not, and up to date. */
+/** Keeps a service running or stopped, enabled or not, masked or not, and up to date. */
 public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
 
   @Override
@@ -27,13 +27,18 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
     return ModuleInfo.of(
             "service",
             ServiceSpec.class,
-            "Manages a systemd unit: running or stopped, enabled or not, masked or not.")
+            "Manages a systemd unit, or a service of OpenRC or System V init: running or stopped, enabled or not, masked or not.")
         .alias("systemd", "systemd_service");
   }
 
   @Override
   public Probe<UnitState> probe(ServiceSpec spec) {
-    return UnitProbe.of(spec);
+    Probe<UnitState> unit = UnitProbe.of(spec);
+    return spec.name().isEmpty()
+        ? unit
+        : unit.and(
+            InitScripts.probe(spec),
+            (state, script) -> state instanceof UnitState.NoSystemd ? script.orElse(state) : state);
   }
 
   @Override
@@ -42,12 +47,14 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
       case UnitState.NoSystemd none ->
           Plan.failed(
               "Host is not run by systemd",
-              "Only units of systemd can be managed. systemctl printed:\n    " + none.why());
+              "The task needs a running systemd or, for a service, OpenRC or System V init. systemctl printed:\n    "
+                  + none.why());
       case UnitState.Manager manager ->
           manager.needsReload()
               ? Plan.of(List.of(reload()), new UnitState.Manager(false))
               : Plan.inSync();
       case UnitState.NotFound _ -> planNotFound(spec);
+      case UnitState.InitScript script -> InitScripts.plan(spec, script);
       case UnitState.Found found -> new ServicePlanner(spec, found).plan();
     };
   }
@@ -113,7 +120,7 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
     return result;
   }
 
-  private static String word(Enum<?> constant) {
+  static String word(Enum<?> constant) {
     return constant.name().replace('_', '-').toLowerCase(Locale.ROOT);
   }
 }

@@ -240,12 +240,7 @@ final class ServicePlanner {
 
   private Step[] restart() {
     if (spec.sleep().isPositive()) {
-      return new Step[] {
-        systemctl("stop"),
-        new Step.Await(
-            Command.of("true"), spec.sleep().plusSeconds(30), Duration.ofSeconds(1), spec.sleep()),
-        launch("start")
-      };
+      return new Step[] {systemctl("stop"), spec.pause(), launch("start")};
     }
     return found.active() == ActiveState.FAILED
         ? new Step[] {systemctl("reset-failed"), launch("restart")}
@@ -308,7 +303,7 @@ final class ServicePlanner {
     };
   }
 
-  private static String yesNo(boolean truth) {
+  static String yesNo(boolean truth) {
     return truth ? "yes" : "no";
   }
 }

@@ -2,6 +2,8 @@ package dev.plumb.module.service;
 
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.module.Arg;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Step;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
 import java.util.List;
@@ -43,16 +45,20 @@ record ServiceSpec(
             example = "5",
             defaultValue = "0")
         Duration sleep,
-    @Arg(doc = "Accepted for Ansible compatibility; ignored.", example = "systemd")
+    @Arg(
+            doc = "Accepted for Ansible compatibility; ignored: the host decides.",
+            example = "systemd")
         Optional<String> use,
     @Arg(
-            doc = "Accepted for Ansible compatibility; ignored: systemd knows whether a unit runs.",
+            doc =
+                "For an init script without the action status: the service runs if the command line of a process contains this text. Not used with systemd.",
             example = "/usr/sbin/agent")
         Optional<String> pattern,
     @Arg(
-            doc = "Accepted for Ansible compatibility; ignored: systemd has no runlevels.",
-            example = "default")
-        Optional<String> runlevel) {
+            doc = "With OpenRC: the runlevel that \"enabled\" refers to.",
+            example = "boot",
+            defaultValue = "default")
+        String runlevel) {
 
   /**
    * A unit as a task names it.
@@ -84,12 +90,22 @@ record ServiceSpec(
       throw new IllegalArgumentException(
           "must have a \"name\" (only \"daemon_reload: true\" can do without)");
     }
+    if (!runlevel.matches("\\w[\\w.-]*")) {
+      throw new IllegalArgumentException(
+          "must have a \"runlevel\" such as default or boot, but was given \"%s\""
+              .formatted(runlevel));
+    }
     if (masked.orElse(false)
         && (enabled.orElse(false)
             || state.filter(s -> s != State.STOPPED).isPresent()
             || !restartWhenNewer.isEmpty())) {
       throw new IllegalArgumentException("must not mask a unit that is to be started or enabled");
     }
+  }
+
+  /** Returns the step that waits for {@link #sleep}. */
+  Step pause() {
+    return new Step.Await(Command.of("true"), sleep.plusSeconds(30), Duration.ofSeconds(1), sleep);
   }
 
   Optional<UnitName> unit() {

@@ -107,7 +107,8 @@ class FactModulesTest {
                         cron.service        enabled  enabled
                         rsync.service       disabled enabled
                         """,
-                        "")));
+                        ""),
+                    Exec.Exited.of(0, "", "")));
 
     assertThat(found)
         .isEqualTo(

@@ -1,14 +1,18 @@
 package dev.plumb.module.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.plumb.module.LocalModuleRunner;
 import dev.plumb.module.ModuleHarness;
+import dev.plumb.remote.Exec;
+import dev.plumb.state.Reading;
 import dev.plumb.value.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -61,6 +65,35 @@ class StatModuleTest {
         .containsEntry("executable", Value.bool(true))
         .doesNotContainKey("checksum");
     assertThat(look(link, ", follow: true")).containsEntry("isdir", Value.bool(true));
+  }
+
+  @Test
+  void reportsTheTypeOfTheContentIfAsked(@TempDir Path folder) throws IOException {
+    assumeTrue(Files.exists(Path.of("/usr/bin/file")), "needs the program file");
+    Path file = Files.writeString(folder.resolve("-f"), "text\n");
+    Path link = Files.createSymbolicLink(folder.resolve("link"), file);
+
+    assertThat(look(file, "")).doesNotContainKeys("mimetype", "attr_flags");
+    assertThat(look(link, ", get_mime: true, follow: true"))
+        .containsEntry("mimetype", Value.text("text/plain"))
+        .containsEntry("charset", Value.text("us-ascii"));
+    assertThat(look(link, ", get_mime: true, get_attributes: true"))
+        .containsEntry("mimetype", Value.text("inode/symlink"))
+        .containsEntry("attr_flags", Value.text(""));
+  }
+
+  @Test
+  void readsAttributes() {
+    var probe = StatDetails.probe(stat.read("{path: /a, get_attributes: true}"));
+
+    assertThat(probe.read(List.of(Exec.Exited.of(0, "  1234 ----i---------e------- /a\n", ""))))
+        .isEqualTo(
+            Reading.of(
+                Map.of(
+                    "version", Value.text("1234"),
+                    "attr_flags", Value.text("ie"),
+                    "attributes", Value.texts(List.of("immutable", "extents")))));
+    ModuleHarness.assertReadOnly(probe);
   }
 
   @Test

@@ -413,7 +413,8 @@ class ServiceModuleTest {
                       Exec.Exited.of(0, "t " + started + "\n", ""),
                       Exec.Exited.of(0, changed + " /etc/a\0", ""),
                       Exec.Exited.of(
-                          1, "", "stat: cannot statx '/etc/b': No such file or directory\n")))
+                          1, "", "stat: cannot statx '/etc/b': No such file or directory\n"),
+                      Exec.Exited.of(0, "", "")))
               instanceof Reading.Observed<UnitState>(UnitState state)
           ? state
           : new UnitState.NotFound();

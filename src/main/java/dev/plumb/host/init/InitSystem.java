@@ -1,0 +1,86 @@
+package dev.plumb.host.init;
+
+import dev.plumb.remote.Step;
+import java.util.List;
+import java.util.Locale;
+
+/** What runs the scripts in {@code /etc/init.d} on a host without systemd. */
+public enum InitSystem {
+  OPENRC("rc-service"),
+  SYSVINIT("service");
+
+  /**
+   * Shell text that sets {@code $init} to {@code openrc}, {@code sysvinit}, or nothing. A root that
+   * systemd would boot has neither, so that plumb starts no daemon in its chroot.
+   */
+  public static final String DETECT =
+      """
+      init=
+      if [ ! -d /run/systemd/system ] && [ -d /etc/init.d ]; then
+        init=sysvinit
+        if command -v rc-service >/dev/null; then init=openrc; fi
+        if readlink /sbin/init | grep -q systemd; then init=; fi
+      fi
+      """;
+
+  /**
+   * Shell functions for the script NAME, after {@link #DETECT}.
+   *
+   * <p>{@code state NAME} prints running, stopped or crashed; otherwise what the script printed.
+   * The statuses are those of the LSB (22.2, Init Script Actions), and OpenRC's 32. A script
+   * without the action "status" prints its usage and may exit with any of them.
+   *
+   * <p>{@code boot NAME RUNLEVEL} prints enabled or disabled.
+   */
+  public static final String FUNCTIONS =
+      """
+      state() {
+        if [ "$init" = openrc ]; then out=$(rc-service "$1" status 2>&1); else out=$(service "$1" status 2>&1); fi
+        status=$?
+        if echo "$out" | grep -qi '^ *usage'; then status=4; fi
+        case $init:$status in
+          *:0) echo running ;;
+          *:3) echo stopped ;;
+          sysvinit:[12]) echo stopped ;;
+          openrc:32) echo crashed ;;
+          *) printf 'unknown: %s\\n' "$out" ;;
+        esac
+      }
+      boot() {
+        if [ "$init" = openrc ]; then set -- "/etc/runlevels/$2/$1"; else set -- /etc/rc[2-5S].d/S[0-9][0-9]"$1"; fi
+        if [ -e "$1" ]; then echo enabled; else echo disabled; fi
+      }
+      """;
+
+  private final String program;
+
+  InitSystem(String program) {
+    this.program = program;
+  }
+
+  /** Reads {@code $init}; throws IllegalArgumentException for another word. */
+  public static InitSystem of(String word) {
+    return valueOf(word.toUpperCase(Locale.ROOT));
+  }
+
+  /** Returns the step that runs an action of a script, such as start. */
+  public Step run(String script, String action) {
+    return Step.run(program, script, action);
+  }
+
+  /**
+   * Returns the steps that add a script to the boot or remove it.
+   *
+   * @param runlevel OpenRC's; a script of System V names its own
+   */
+  public List<Step> setEnabled(String script, String runlevel, boolean enabled) {
+    return switch (this) {
+      case OPENRC -> List.of(Step.run("rc-update", enabled ? "add" : "del", script, runlevel));
+      // "enable" only renames links that exist, and "defaults" only creates missing ones.
+      case SYSVINIT ->
+          List.of(
+              Step.run("update-rc.d", script, "defaults"),
+              Step.run("update-rc.d", script, enabled ? "enable" : "disable"));
+    };
+  }
+}
