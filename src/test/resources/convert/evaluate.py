@@ -2,6 +2,7 @@
 import json
 import sys
 
+import passlib  # pylint: disable=unused-import # Without it, Ansible makes other hashes than the recorded ones.
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 

@@ -37,6 +37,7 @@ class SourceRulesTest {
       Map.ofEntries(
           Map.entry("AdHocCommand", Set.of("command")),
           Map.entry("CallTranslator", Set.of("copy", "replace", "file", "template", "find")),
+          Map.entry("InitSystem", Set.of("service")),
           Map.entry("ConvertCommand", Set.of("file")),
           Map.entry("TemplateTranslator", Set.of("include", "raw")),
           Map.entry("TemplateLexer", Set.of("raw")),

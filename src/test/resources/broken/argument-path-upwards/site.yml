@@ -1,4 +1,4 @@
 - hosts: all
   gather_facts: false
   tasks:
-    - file: {path: /etc/../x, state: directory}
+    - {file: {path: '/etc/${name}', state: directory}, vars: {name: ../x}}

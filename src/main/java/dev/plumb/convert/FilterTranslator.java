@@ -94,15 +94,8 @@ final class FilterTranslator {
               ? text(value).builtIn("replace(" + replacement(args) + ")", ValueKind.TEXT)
               : unsupported(name);
       case "split" -> split(value, args);
-      case "sort" -> {
-        translator.conditions().add("the order of upper and lower case does not matter");
-        yield args.size() == 0
-            ? value.builtIn("sort", ValueKind.LIST)
-            : args.named().get("attribute") instanceof Expr.Str attribute && args.size() == 1
-                ? value.builtIn(
-                    "sort_by(" + translator.translate(attribute).text() + ")", ValueKind.LIST)
-                : unsupported(name);
-      }
+      // Its arguments by position are reverse and case_sensitive.
+      case "sort" -> args.list().isEmpty() ? function(name, value, args) : unsupported(name);
       case "escape" -> {
         translator.conditions().add("quotation marks may be &quot; instead of &#34;");
         yield value.builtIn("html", ValueKind.TEXT);

@@ -49,6 +49,7 @@ final class FunctionResults {
           "product",
           "subelements",
           "groupby",
+          "sort",
           "dictsort",
           "regex_findall",
           "splitext");

@@ -59,7 +59,7 @@ public @interface Arg {
    */
   String ignoreFile() default "";
 
-  /** Where a {@code Content} comes from. */
+  /** Where a {@code Content} comes from, or what a text names. */
   enum Source {
     /** The text itself is the content. */
     TEXT,
@@ -68,7 +68,11 @@ public @interface Arg {
     /** The first word names a file like {@link #FILE}; the other words are its arguments. */
     PROGRAM,
     /** The text names a template: beside the playbook, or in the role's {@code templates}. */
-    TEMPLATE
+    TEMPLATE,
+    /**
+     * A text is a path on the host that may stay relative: only {@code ~} and $HOME are expanded.
+     */
+    HOST_PATH
   }
 
   /** An argument that is described at run time. */

@@ -68,6 +68,11 @@ public interface ArgContext {
     return "/" + written;
   }
 
+  /** The directory that an absolute path with {@code ..} leads to on the host, with a slash. */
+  default String resolve(String directory) {
+    return directory.replace("/..", "") + "/";
+  }
+
   /** Receives each secret that is read, so that no output shows it. */
   default void registerSecret(Secret secret) {}
 

@@ -272,17 +272,10 @@ public final class Argument {
       throw new IllegalArgumentException(
           "must be " + typeDescription() + ", but was \"" + text(value) + "\"");
     }
-    return convert(type, hostPath ? withAbsolutePaths(value, context) : value);
-  }
-
-  private static Value withAbsolutePaths(Value value, ArgContext context) {
-    return switch (value) {
-      case Value.Items items ->
-          Value.list(items.list().stream().map(one -> withAbsolutePaths(one, context)).toList());
-      case Value.Text text when !text.text().isEmpty() && !text.text().startsWith("/") ->
-          Value.text(context.absolutePath(text.text()));
-      default -> value;
-    };
+    if (arg.from() == Arg.Source.HOST_PATH) {
+      return convert(type, HostPaths.withHome(value, context));
+    }
+    return convert(type, hostPath ? HostPaths.absolute(value, raw, context) : value);
   }
 
   /** Removes the line end that YAML adds to a folded text of one line. */
@@ -299,7 +292,7 @@ public final class Argument {
 
   /** As {@link #read}, for a {@link FileSource} on the host itself. */
   Object readOnHost(Value raw, ArgContext context) {
-    String path = text(withAbsolutePaths(context.render(raw), context));
+    String path = text(HostPaths.absolute(context.render(raw), raw, context));
     return asDeclared(List.of(new FileSource.OnHost(RemotePath.of(path), path.endsWith("/"))));
   }
 

@@ -23,7 +23,7 @@ public sealed interface Exec {
     }
 
     public String out() {
-      return stdout.utf8();
+      return stdout.text();
     }
 
     public String err() {

@@ -7,7 +7,8 @@ import java.time.Duration;
  * The address of a host, and how to log in.
  *
  * @param host its name in the inventory
- * @param address a name or an IP address; of a container its name, of a chroot its directory
+ * @param address a name or an IP address; of a container its name, of a chroot its directory; of
+ *     the control machine the directory in which tasks begin
  */
 public record Target(
     HostName host, Kind kind, String address, LoginOptions login, BecomeOptions become) {

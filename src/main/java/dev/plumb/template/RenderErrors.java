@@ -186,7 +186,9 @@ final class RenderErrors {
     }
     String problem = "There is no variable \"" + name + "\".";
     Set<String> names = new LinkedHashSet<>(known);
-    names.addAll(Functions.names());
+    if (written.text().contains(name + "(")) {
+      names.addAll(Functions.names());
+    }
     String question = DidYouMean.suggestion(name, names);
     boolean shell =
         written.kind() == TemplateSource.Kind.TEXT

@@ -84,7 +84,7 @@ final class ResultConverter {
   }
 
   /** FreeMarker computes with 12 decimal places; integers stay integers. */
-  private static Number exact(Number number) {
+  static Number exact(Number number) {
     if (number instanceof Long || number instanceof Integer) {
       return number;
     }

@@ -155,7 +155,8 @@ final class TemplateCompiler {
     c.setTimeZone(TimeZone.getTimeZone("UTC"));
     c.setDefaultEncoding("UTF-8");
     c.setOutputEncoding("UTF-8");
-    c.setNumberFormat("c");
+    c.setCustomNumberFormats(Map.of("written", new WrittenNumbers()));
+    c.setNumberFormat("@written");
     c.setBooleanFormat("c");
     c.setTemplateLoader(new IncludedTemplates());
     // The same name means another file in another role.

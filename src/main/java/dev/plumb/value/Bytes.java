@@ -1,6 +1,9 @@
 package dev.plumb.value;
 
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -10,6 +13,9 @@ import java.util.stream.Collectors;
 public final class Bytes {
 
   public static final Bytes EMPTY = new Bytes(new byte[0]);
+
+  /** The character that stands for the byte 0x80; those up to 0xff follow. */
+  private static final int ESCAPED = 0xdc80;
 
   private final byte[] bytes;
 
@@ -26,8 +32,24 @@ public final class Bytes {
     return new Bytes(Arrays.copyOfRange(bytes, from, to));
   }
 
+  /** Encodes a text, and restores the bytes that {@link #text()} escaped. */
   public static Bytes utf8(String text) {
-    return new Bytes(text.getBytes(StandardCharsets.UTF_8));
+    ByteArrayOutputStream out = new ByteArrayOutputStream(0);
+    int from = 0;
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if ((c & 0xff80) == ESCAPED && (i == 0 || !Character.isHighSurrogate(text.charAt(i - 1)))) {
+        out.writeBytes(text.substring(from, i).getBytes(StandardCharsets.UTF_8));
+        out.write(c);
+        from = i + 1;
+      }
+    }
+    byte[] rest = text.substring(from).getBytes(StandardCharsets.UTF_8);
+    if (from == 0) {
+      return new Bytes(rest);
+    }
+    out.writeBytes(rest);
+    return new Bytes(out.toByteArray());
   }
 
   public int size() {
@@ -46,6 +68,24 @@ public final class Bytes {
   /** Decodes UTF-8; malformed input becomes U+FFFD. */
   public String utf8() {
     return new String(bytes, StandardCharsets.UTF_8);
+  }
+
+  /**
+   * Decodes UTF-8 without loss: a malformed byte becomes a lone surrogate, as with Python's
+   * "surrogateescape" (PEP 383). Printed, it is a question mark.
+   */
+  public String text() {
+    String plain = utf8();
+    if (plain.indexOf('\uFFFD') < 0) {
+      return plain;
+    }
+    CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    CharBuffer out = CharBuffer.allocate(bytes.length);
+    while (decoder.decode(in, out, true).isError()) {
+      out.put((char) (ESCAPED | (in.get() & 0x7f)));
+    }
+    return out.flip().toString();
   }
 
   /** Returns whether {@link #utf8()} loses nothing. */
@@ -73,7 +113,7 @@ public final class Bytes {
 
   /** Returns a text as it appears in {@link #lines()}. */
   public static String line(String text) {
-    return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+    return new String(utf8(text).bytes, StandardCharsets.ISO_8859_1);
   }
 
   public Sha256 sha256() {

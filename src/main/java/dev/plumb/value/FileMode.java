@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /** Permission bits of a file, 0 to 07777. */
 public record FileMode(int bits) {
 
-  private static final Pattern OCTAL = Pattern.compile("0?[0-7]{1,4}");
+  private static final Pattern OCTAL = Pattern.compile("(0o?)?[0-7]{1,4}");
 
   public FileMode {
     if (bits < 0 || bits > 07777) {
@@ -42,7 +42,7 @@ public record FileMode(int bits) {
       throw new IllegalArgumentException(
           "must be a mode in octal digits such as \"0644\", but was \"" + octal + "\"");
     }
-    return new FileMode(Integer.parseInt(octal, 8));
+    return new FileMode(Integer.parseInt(octal.replace("o", ""), 8));
   }
 
   /** Returns four octal digits: {@code 0644}. */

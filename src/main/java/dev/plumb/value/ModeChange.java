@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 public record ModeChange(String text) {
 
-  private static final Pattern OCTAL = Pattern.compile("0?[0-7]{1,4}");
+  private static final Pattern OCTAL = Pattern.compile("(0o?)?[0-7]{1,4}");
   private static final Pattern CLAUSE = Pattern.compile("([ugoa]*)((?:[-+=](?:[ugo]|[rwxXst]*))+)");
   private static final Pattern ACTION = Pattern.compile("([-+=])([ugo]|[rwxXst]*)");
 

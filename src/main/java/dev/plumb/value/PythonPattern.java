@@ -1,5 +1,9 @@
 package dev.plumb.value;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -7,7 +11,7 @@ import java.util.regex.PatternSyntaxException;
 /**
  * Compiles regular expressions as Python reads them, which is how playbooks write them. Java
  * rejects or reads otherwise: a brace that repeats nothing, {@code [} and {@code &&} in a class,
- * {@code \Z}, named groups with underscores, and flags after the beginning.
+ * {@code \Z}, named groups with underscores, flags after the beginning, and letters beyond ASCII.
  */
 public final class PythonPattern {
 
@@ -17,9 +21,16 @@ public final class PythonPattern {
   private static final Pattern GROUP = Pattern.compile("\\(\\?P([<=])(\\w+)([>)])");
   private static final Pattern COMMENT = Pattern.compile("\\(\\?#[^)]*\\)");
 
+  private static final Pattern BACKREFERENCE =
+      Pattern.compile("\\\\(?:([0-9]{1,2})|g<([A-Za-z_]\\w*|[0-9]{1,2})>|(.))");
+
+  /** Reserved, but only used as far as a search needs it. */
+  private static final long DEEP_STACK = 512L << 20;
+
   private final String text;
   private final StringBuilder java = new StringBuilder();
   private final StringBuilder flags = new StringBuilder();
+  private boolean isAscii;
   private int at;
 
   private PythonPattern(String text) {
@@ -38,6 +49,63 @@ public final class PythonPattern {
     return name.replace("_", "U95");
   }
 
+  /**
+   * Returns the result of a search that may be repeated. Java needs the stack for each repetition
+   * of a group such as {@code (.|\n)*}, Python does not.
+   *
+   * @throws StackOverflowError if even a large stack is too small
+   */
+  public static <T> T search(Supplier<T> search) {
+    try {
+      return search.get();
+    } catch (StackOverflowError e) {
+      try {
+        return CompletableFuture.supplyAsync(
+                search, work -> new Thread(null, work, "plumb-regex", DEEP_STACK).start())
+            .join();
+      } catch (CompletionException again) {
+        e.addSuppressed(again);
+        throw e;
+      }
+    }
+  }
+
+  /**
+   * Returns the template with {@code \1} and {@code \g<name>} replaced by the groups of a match.
+   */
+  public static String expand(String template, MatchResult found) {
+    return BACKREFERENCE
+        .matcher(template)
+        .replaceAll(reference -> Matcher.quoteReplacement(group(reference, found)));
+  }
+
+  private static String group(MatchResult reference, MatchResult found) {
+    String number = reference.group(1) == null ? reference.group(2) : reference.group(1);
+    if (number == null) {
+      return escaped(reference.group(3));
+    }
+    try {
+      String group =
+          Character.isDigit(number.charAt(0))
+              ? found.group(Integer.parseInt(number))
+              : found.group(groupName(number));
+      return group == null ? "" : group;
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+      // No such group: what was written stays.
+      return reference.group();
+    }
+  }
+
+  private static String escaped(String letter) {
+    return switch (letter) {
+      case "n" -> "\n";
+      case "r" -> "\r";
+      case "t" -> "\t";
+      case "\\" -> "\\";
+      default -> "\\" + letter;
+    };
+  }
+
   private String translate() {
     while (at < text.length()) {
       switch (text.charAt(at)) {
@@ -49,7 +117,8 @@ public final class PythonPattern {
         default -> java.append(text.charAt(at++));
       }
     }
-    return flags.isEmpty() ? java.toString() : "(?" + flags + ")" + java;
+    String all = flags + (isAscii ? "" : "U");
+    return all.isEmpty() ? java.toString() : "(?" + all + ")" + java;
   }
 
   private void escape() {
@@ -77,7 +146,7 @@ public final class PythonPattern {
       if (c == '\\') {
         escape();
       } else {
-        java.append("[]&".indexOf(c) >= 0 ? "\\" : "").append(c);
+        java.append("[]& #".indexOf(c) >= 0 ? "\\" : "").append(c);
         at++;
       }
     }
@@ -104,7 +173,8 @@ public final class PythonPattern {
     Matcher named = GROUP.matcher(text).region(at, text.length());
     Matcher comment = COMMENT.matcher(text).region(at, text.length());
     if (flag.lookingAt()) {
-      // They apply to the whole expression. Java's default is ASCII.
+      // They apply to the whole expression.
+      isAscii |= flag.group(1).contains("a");
       flags.append(flag.group(1).replaceAll("[aLu]", ""));
       at = flag.end();
     } else if (named.lookingAt()) {

@@ -142,7 +142,7 @@ class SameAsJinjaTest {
     if (answers.isEmpty()) {
       List<String> lines = Files.readAllLines(file);
       assertThat(lines.getFirst())
-          .as("%s is for other templates. Install Ansible and record it.", file)
+          .as("%s is for other templates. Install Ansible with passlib and record it.", file)
           .isEqualTo(digest);
       return lines.stream().skip(1).map(line -> JsonReader.read(line).orElseThrow()).toList();
     }

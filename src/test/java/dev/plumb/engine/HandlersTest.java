@@ -205,12 +205,30 @@ class HandlersTest {
     assertThat(run.messages()).containsExactly("task", "a");
   }
 
-  @Test
-  void thatWerePendingDoNotRunAgainAfterARescue() {
+  private void leaveHandlerPending() {
     String marker = "a." + Bytes.utf8("\na").sha256().hex().substring(0, 12);
     run.host("node")
         .whenever(
             HandlerMarkers.probe().questions().getFirst(), Exec.Exited.of(0, marker + "\n", ""));
+  }
+
+  @Test
+  void thatWerePendingLeaveOutOthersWithTheirName() {
+    leaveHandlerPending();
+
+    run.check(
+        """
+        - hosts: all
+          handlers: [{name: a, debug: {msg: first}}, {name: a, debug: {msg: second}}]
+          tasks: [{debug: {msg: task}, notify: a}]
+        """);
+
+    assertThat(run.messages()).containsExactly("task", "first");
+  }
+
+  @Test
+  void thatWerePendingDoNotRunAgainAfterARescue() {
+    leaveHandlerPending();
 
     run.check(
         """

@@ -43,6 +43,7 @@ public final class Inventories {
       List<Path> playbooks,
       Decryption decryption,
       ProcessEnvironment environment) {
+    AnsibleSettings.refuseJumpHosts(environment);
     return new InventoryLoader(decryption)
         .liveInventory(
             sourcesOrNone(named, defaultFile, environment),

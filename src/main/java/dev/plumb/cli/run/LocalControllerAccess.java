@@ -28,6 +28,8 @@ public final class LocalControllerAccess implements ControllerAccess {
   private static final String LETTERS =
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
 
+  private static final String NO_FILE = "/dev/null";
+
   private static final Duration PIPE_LIMIT = Duration.ofMinutes(5);
 
   private final ProcessEnvironment environment;
@@ -140,16 +142,32 @@ public final class LocalControllerAccess implements ControllerAccess {
       throw new IllegalArgumentException(
           "A password must have 8 to 1000 characters, not " + length + ".");
     }
-    Path file = Path.of(folder).resolve(path);
-    if (!Files.exists(file)) {
-      generate(file, length);
+    if (path.matches("(?s).* (length|chars|encrypt|ident|seed)=.*")) {
+      throw new IllegalArgumentException(
+          "The path \"%s\" contains an option. The only one is the length: password('FILE', 32)."
+              .formatted(path));
     }
-    String password = file(path, folder).strip();
+    Path file = Path.of(folder).resolve(path);
+    // Ansible stores the salt of a hash behind the password.
+    String password =
+        Files.exists(file) && !path.equals(NO_FILE)
+            ? file(path, folder).strip().replaceFirst(" salt=\\S+( ident=\\S+)?$", "")
+            : "";
+    if (password.isEmpty()) {
+      password =
+          new SecureRandom()
+              .ints(length, 0, LETTERS.length())
+              .mapToObj(i -> String.valueOf(LETTERS.charAt(i)))
+              .collect(Collectors.joining());
+      if (!path.equals(NO_FILE)) {
+        store(file, password);
+      }
+    }
     environment.redaction().register(Secret.of(password));
     return password;
   }
 
-  private static void generate(Path file, int length) {
+  private static void store(Path file, String password) {
     try {
       Path parent = file.getParent();
       if (parent != null) {
@@ -158,11 +176,6 @@ public final class LocalControllerAccess implements ControllerAccess {
     } catch (IOException e) {
       throw new IllegalArgumentException("The file \"%s\" cannot be created.".formatted(file), e);
     }
-    String password =
-        new SecureRandom()
-            .ints(length, 0, LETTERS.length())
-            .mapToObj(i -> String.valueOf(LETTERS.charAt(i)))
-            .collect(Collectors.joining());
     PrivateFiles.write(file, password + "\n");
   }
 }

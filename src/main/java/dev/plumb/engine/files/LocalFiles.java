@@ -268,7 +268,12 @@ public final class LocalFiles {
 
   private static BadInputException expectedFolder(Path path, Place place) {
     return new BadInputException(
-        "Not a directory", place, path + " is a file, but a directory is required here.");
+        "Not a directory",
+        place,
+        path
+            + (Files.isRegularFile(path)
+                ? " is a file, but a directory is required here."
+                : " is a pipe, a socket or a device."));
   }
 
   /** The playbook's directory; the working directory for a task from the command line. */

@@ -37,6 +37,7 @@ public final class HostSessions {
   private final Map<HostName, HostSession> forFacts = new ConcurrentHashMap<>();
   private final Map<List<Object>, PendingChanges> pendingByMachine = new ConcurrentHashMap<>();
   private final Map<Target, HostSession> byTarget = new ConcurrentHashMap<>();
+  private final Map<HostName, Object> delegationLocks = new ConcurrentHashMap<>();
   private final Queue<HostSession> opened = new ConcurrentLinkedQueue<>();
 
   public HostSessions(
@@ -106,9 +107,10 @@ public final class HostSessions {
   }
 
   private HostSession to(Target target) {
+    String machine = target.kind() == Target.Kind.LOCAL ? "" : target.address();
     PendingChanges pending =
         pendingByMachine.computeIfAbsent(
-            List.of(target.host(), target.kind(), target.address()), _ -> new PendingChanges());
+            List.of(target.host(), target.kind(), machine), _ -> new PendingChanges());
     return byTarget.computeIfAbsent(
         target,
         _ ->
@@ -127,6 +129,14 @@ public final class HostSessions {
         new HostSession(host, remote, local, pending, runner, globalStepCount, lock, slowHosts);
     opened.add(session);
     return session;
+  }
+
+  /**
+   * Returns the monitor of the tasks that are delegated to a host. It is not that of a session,
+   * which gathering facts takes after that of the host's variables.
+   */
+  public Object delegationLock(HostName host) {
+    return delegationLocks.computeIfAbsent(host, _ -> new Object());
   }
 
   public HostVars vars(HostName host) {

@@ -130,7 +130,7 @@ public final class PendingChanges {
   }
 
   private void addAny(Set<String> changed, Set<Kind> any) {
-    changed.forEach(path -> paths.put(path, EnumSet.copyOf(any)));
+    changed.forEach(path -> any.forEach(kind -> add(path, kind)));
     emptyDirectories.removeAll(changed);
     texts.keySet().removeAll(changed);
   }

@@ -40,6 +40,7 @@ record MissingFiles(ModuleRegistry modules, Play play) {
   private Stream<Diagnostic> missing(Task task, Arg.Source from, String kind) {
     return modules.find(task.module()).stream()
         .flatMap(module -> module.reader().localNames(task.args(), from).stream())
+        .filter(name -> !name.toString().startsWith("~"))
         .flatMap(name -> missing(task, kind, name))
         .map(problem -> problem.withContext("in task \"" + task.name() + "\""));
   }

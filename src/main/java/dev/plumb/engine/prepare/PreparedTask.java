@@ -44,7 +44,12 @@ public record PreparedTask(
     /** The playbook has problems here. */
     record Invalid(Optional<Value> item, List<Diagnostic> problems) implements Item {
 
-      private static final Set<String> SUMMARIES = Set.of("File not found", "Function failed");
+      private static final Set<String> SUMMARIES =
+          Set.of(
+              "File not found",
+              "Directory not found",
+              "Home directory not found",
+              "Function failed");
 
       /** Returns whether the cause may be a file that an earlier task creates. */
       public static boolean mayLackFile(Diagnostic problem) {

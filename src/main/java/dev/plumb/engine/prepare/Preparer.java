@@ -12,17 +12,12 @@ import dev.plumb.inventory.Inventory;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.ModuleTrait;
-import dev.plumb.module.PlumbModule;
 import dev.plumb.module.ReadOnlyModule;
-import dev.plumb.module.TaskModule;
 import dev.plumb.playbook.Loop;
 import dev.plumb.playbook.Task;
 import dev.plumb.playbook.WhenCondition;
-import dev.plumb.remote.RunAs;
 import dev.plumb.remote.UnreachableException;
-import dev.plumb.state.Probe;
 import dev.plumb.template.Templates;
-import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
@@ -44,9 +39,8 @@ public final class Preparer {
   private final ModuleRegistry modules;
   private final Templates templates;
   private final LocalFiles files;
-  private final Redaction redaction;
+  private final CallReader calls;
   private final TagFilter tags;
-  private final ConnectionOptions connection;
   private final AtomicInteger generation = new AtomicInteger();
 
   public Preparer(
@@ -61,9 +55,8 @@ public final class Preparer {
     this.modules = modules;
     this.templates = templates;
     this.files = files;
-    this.redaction = redaction;
+    this.calls = new CallReader(run, templates, files, redaction, connection);
     this.tags = tags;
-    this.connection = connection;
   }
 
   /**
@@ -73,6 +66,23 @@ public final class Preparer {
   public PreparedTask prepare(
       TaskInstance instance, HostVars host, Predicate<String> notYetSet, boolean ahead) {
     return new Preparation(instance, host, notYetSet, ahead).prepare();
+  }
+
+  /**
+   * Returns an item of a loop whose turn has come. As in Ansible, it sees what the items before it
+   * have set and registered.
+   */
+  public PreparedTask.Item prepareItem(
+      TaskInstance instance, HostVars host, PreparedTask loop, int index) {
+    PreparedTask.Item early = loop.items().get(index);
+    // The names that a task sets may be templates, so that no item could be deferred for them.
+    if (index == 0
+        || !(early instanceof PreparedTask.Item.Deferred
+            || instance.task().has(ModuleTrait.SETS_VARIABLES))) {
+      return early;
+    }
+    List<Value> all = loop.items().stream().flatMap(item -> item.item().stream()).toList();
+    return new Preparation(instance, host, _ -> false, false).loopItem(index, all);
   }
 
   /** Evaluates the conditions of the includes that begin with a task whose turn has come. */
@@ -177,6 +187,8 @@ public final class Preparer {
     private final boolean ahead;
     private final HostDependence dependence = new HostDependence();
     private boolean cacheable = true;
+    private Set<String> setByEarlierItems = Set.of();
+    private boolean usedEarlierItem;
 
     private Preparation(
         TaskInstance instance, HostVars host, Predicate<String> notYetSet, boolean ahead) {
@@ -208,11 +220,16 @@ public final class Preparer {
                 ? new LoopLookup(run, templates, scope).items(loop, task)
                 : Loops.items(loop, templates.render(loop.over(), scope));
         for (int i = 0; i < all.size(); i++) {
-          Map<String, Value> local = instance.loopVars(i, Optional.of(all.get(i)));
-          if (loop.extended()) {
-            local.put("ansible_loop", Loops.position(i, all));
+          usedEarlierItem = false;
+          PreparedTask.Item item = loopItem(i, all);
+          items.add(
+              usedEarlierItem
+                  ? new PreparedTask.Item.Deferred(
+                      item.item(), "it uses a variable that an earlier item sets")
+                  : item);
+          if (i == 0 && task.include().isEmpty() && clusterModule(instance).isEmpty()) {
+            setByEarlierItems = instance.variablesSet();
           }
-          items.add(item(i, Optional.of(all.get(i)), local));
         }
       } catch (UnknownValueException e) {
         items.add(new PreparedTask.Item.Deferred(Optional.empty(), reason(e)));
@@ -227,6 +244,19 @@ public final class Preparer {
       }
     }
 
+    private PreparedTask.Item loopItem(int index, List<Value> all) {
+      Map<String, Value> local = instance.loopVars(index, Optional.of(all.get(index)));
+      if (task.loop().orElseThrow().extended()) {
+        local.put("ansible_loop", Loops.position(index, all));
+      }
+      return item(index, Optional.of(all.get(index)), local);
+    }
+
+    private boolean isNotYetSet(String name) {
+      usedEarlierItem |= setByEarlierItems.contains(name);
+      return setByEarlierItems.contains(name) || notYetSet.test(name);
+    }
+
     private PreparedTask.Item item(int index, Optional<Value> item, Map<String, Value> local) {
       HostScope scope = scope(local);
       try {
@@ -236,7 +266,8 @@ public final class Preparer {
         }
         Optional<ModuleRegistry.RegisteredModule<?, ?>> entry = modules.find(task.module());
         return entry.isPresent()
-            ? new PreparedTask.Item.Ready(call(entry.get(), index, item, local, scope))
+            ? new PreparedTask.Item.Ready(
+                calls.read(entry.get(), instance, host, index, item, local, scope))
             // The static checks have reported the unknown module.
             : new PreparedTask.Item.Invalid(item, List.of());
       } catch (UnknownValueException e) {
@@ -265,71 +296,6 @@ public final class Preparer {
       return unknown.map(e -> new PreparedTask.Item.Deferred(item, reason(e)));
     }
 
-    private <S extends Record, T> ModuleCall<S, T> call(
-        ModuleRegistry.RegisteredModule<S, T> entry,
-        int index,
-        Optional<Value> item,
-        Map<String, Value> local,
-        HostScope scope) {
-      PlumbModule<S, T> module = entry.module();
-      CommandLimits limits = new CommandLimits(task, templates, redaction, scope);
-      RunAs runAs = new TaskUser(task, host, connection, templates, scope).runAs();
-      Optional<HostName> delegate =
-          task.inherited()
-              .options()
-              .delegateTo()
-              .map(value -> delegate(value, scope))
-              .filter(other -> !other.equals(host.host()));
-      S spec =
-          entry
-              .reader()
-              .read(
-                  task.args(),
-                  task.location().module(),
-                  task.has(ModuleTrait.KEEPS_TEMPLATES)
-                      ? UnrenderedArgs.INSTANCE
-                      : new RenderedArgs(
-                          templates,
-                          files,
-                          redaction,
-                          instance,
-                          scope,
-                          delegate.map(run::host).orElse(host),
-                          runAs,
-                          true));
-      return new ModuleCall<>(
-          instance,
-          index,
-          item,
-          local,
-          module,
-          spec,
-          module instanceof TaskModule<S, T> alone ? probe(alone, spec) : module.probe(spec),
-          runAs,
-          delegate,
-          limits.environment(),
-          limits.timeout(),
-          task.inherited().noLog().map(value -> templates.holds(value, scope)).orElse(false));
-    }
-
-    private <S extends Record, T> Probe<T> probe(TaskModule<S, T> module, S spec) {
-      return task.declaredReadOnly()
-          ? module.probePromisedReadOnly(spec)
-          : task.readsResult() ? module.probe(spec) : module.probeWithoutResult(spec);
-    }
-
-    private HostName delegate(Value written, HostScope scope) {
-      String name = templates.render(written, scope).toString();
-      try {
-        HostName other = new HostName(name);
-        scope.delegatedTo(other);
-        return other;
-      } catch (IllegalArgumentException e) {
-        throw new BadInputException(
-            "Invalid host name", written.place(), "\"delegate_to\" " + e.getMessage() + ".");
-      }
-    }
-
     private void trackUse(HostScope scope) {
       cacheable &= !scope.usedTaskResults() && !scope.needsFacts();
       dependence.addAll(scope.dependence());
@@ -339,7 +305,8 @@ public final class Preparer {
     }
 
     private HostScope scope(Map<String, Value> local) {
-      return new HostScope(run, host, instance.play(), Optional.of(task), local, notYetSet, ahead);
+      return new HostScope(
+          run, host, instance.play(), Optional.of(task), local, this::isNotYetSet, ahead);
     }
 
     private static String reason(UnknownValueException e) {

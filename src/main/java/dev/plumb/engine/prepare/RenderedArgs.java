@@ -42,12 +42,12 @@ record RenderedArgs(
 
   @Override
   public Content file(String name, Place place) {
-    return files.file(name, instance.task(), instance.play(), place);
+    return files.file(local(name), instance.task(), instance.play(), place);
   }
 
   @Override
   public FileSource source(String name, Place place) {
-    return files.source(name, instance.task(), instance.play(), place, decrypts);
+    return files.source(local(name), instance.task(), instance.play(), place, decrypts);
   }
 
   @Override
@@ -57,21 +57,26 @@ record RenderedArgs(
 
   @Override
   public FileTree folder(String name, String ignoreFile, Place place) {
-    return files.folder(name, ignoreFile, instance.task(), instance.play(), place);
+    return files.folder(local(name), ignoreFile, instance.task(), instance.play(), place);
   }
 
   @Override
   public Content template(String name, Place place) {
     return Content.utf8(
-        templates.renderFile(files.template(name, instance.task(), instance.play(), place), scope));
+        templates.renderFile(
+            files.template(local(name), instance.task(), instance.play(), place), scope));
+  }
+
+  /** Expands {@code ~} in a path of the control machine. */
+  private String local(String written) {
+    return written.equals("~") || written.startsWith("~/")
+        ? render(new Value.Text("${env('HOME')}", true, Place.NONE)) + written.substring(1)
+        : written;
   }
 
   @Override
   public LocalDestination destination(String written) {
-    String path =
-        written.matches("~(/.*)?")
-            ? render(new Value.Text("${env('HOME')}", true, Place.NONE)) + written.substring(1)
-            : written;
+    String path = local(written);
     Path playbook = Path.of(instance.play().place().source().name());
     return new LocalDestination(
         Path.of(SearchPath.parentFolder(playbook))
@@ -86,7 +91,8 @@ record RenderedArgs(
   @Override
   public FileMode templateMode(String name, Place place) {
     return files.mode(
-        Path.of(files.template(name, instance.task(), instance.play(), place).name()), place);
+        Path.of(files.template(local(name), instance.task(), instance.play(), place).name()),
+        place);
   }
 
   @Override
@@ -95,7 +101,8 @@ record RenderedArgs(
   }
 
   /**
-   * As in Ansible, tasks begin in the home directory of the login user; local ones where plumb is.
+   * As in Ansible, tasks begin in the home directory of the login user; local ones beside the
+   * playbook.
    */
   @Override
   public String absolutePath(String path) {
@@ -113,6 +120,11 @@ record RenderedArgs(
     String user = written.substring(1, slash);
     return scope.home(target, user.isEmpty() ? runAs.user().map(UserName::value).orElse("") : user)
         + written.substring(slash);
+  }
+
+  @Override
+  public String resolve(String directory) {
+    return scope.resolve(target, runAs, directory);
   }
 
   @Override

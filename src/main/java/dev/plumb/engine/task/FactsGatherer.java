@@ -11,6 +11,7 @@ import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.TaskModule;
 import dev.plumb.playbook.Play;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.PlacementFunctions;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Probe;
@@ -70,6 +71,18 @@ public final class FactsGatherer implements RunVars.FactsSource {
         "Home directory not found",
         "%s has no user \"%s\" with a home directory. Use an absolute path."
             .formatted(host.host(), user));
+  }
+
+  @Override
+  public String resolve(HostVars host, Play play, RunAs as, String directory) {
+    Command question =
+        Command.shell(
+            "# cd\n" + PlacementFunctions.ENTER + "visit \"$1\"; printf %s/ \"$h\"", directory);
+    return switch (sessions.session(host.host(), play).query(as, Probe.output(question))) {
+      case Reading.Observed<String>(String path) -> path;
+      case Reading.Unreadable<String>(String why) ->
+          throw new BadInputException("Directory not found", why);
+    };
   }
 
   /** As in Ansible, a host that cannot be asked has no facts for others. */

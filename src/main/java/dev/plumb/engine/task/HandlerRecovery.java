@@ -1,6 +1,7 @@
 package dev.plumb.engine.task;
 
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.NotifiedHandlers;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.remote.RunAs;
@@ -62,9 +63,22 @@ public final class HandlerRecovery {
                   String marker = HandlerMarkers.name(handler.task());
                   return notes.contains(marker) && !host.handlers().isOwnMarker(marker);
                 })
+            .filter(handler -> !isShadowed(handler, host))
             .forEach(handler -> host.handlers().restore(handler, as));
       }
     }
+  }
+
+  /** Handlers with equal names share a marker, but that name notifies only one of them. */
+  private boolean isShadowed(TaskInstance handler, HostRun host) {
+    String marker = HandlerMarkers.name(handler.task());
+    List<TaskInstance> alike =
+        handlers.stream()
+            .filter(other -> HandlerMarkers.name(other.task()).equals(marker))
+            .toList();
+    return alike.size() > 1
+        && handler.task().listen().isEmpty()
+        && !NotifiedHandlers.find(marker, alike, host.vars(), _ -> marker).contains(handler);
   }
 
   public void removeMarkers(HostRun host) {

@@ -99,15 +99,15 @@ public final class HostTask {
       return Outcome.failed(e.reason()).with(Status.LOCKED);
     } catch (BadInputException e) {
       return invalid(e.diagnostics());
-    } catch (OutOfMemoryError _) {
+    } catch (OutOfMemoryError | StackOverflowError _) {
       return OUT_OF_MEMORY;
     } catch (RuntimeException e) {
       return Outcome.ofBug(e);
     }
   }
 
+  /** Returns the failure for the first problem, which is the cause of the others. */
   static Outcome invalid(List<Diagnostic> problems) {
-    // Depends on results of earlier tasks; the first problem is the cause.
     return Outcome.failed(problems.getFirst());
   }
 
@@ -268,7 +268,13 @@ public final class HostTask {
             .map(value -> LoopOutcome.ofItem(outcome, instance, items.size(), value))
             .orElse(outcome));
     if (prepared.looped()) {
-      entry.itemEnded(outcome, label(item), hidden);
+      entry.itemEnded(
+          outcome,
+          LoopOutcome.label(instance, items.size() - 1, item, context.preparer(), host.vars()),
+          hidden);
+      if (outcome.status() != Status.SKIPPED) {
+        task.register().ifPresent(name -> host.vars().set(name, items.getLast().registered()));
+      }
     }
   }
 
@@ -340,9 +346,5 @@ public final class HostTask {
   private Excuse fail(Outcome end) {
     failure = Optional.of(end);
     return host.recordFailure(instance, end) ? Excuse.RESCUED : Excuse.NONE;
-  }
-
-  private Optional<String> label(PreparedTask.Item item) {
-    return LoopOutcome.label(instance, items.size() - 1, item, context.preparer(), host.vars());
   }
 }

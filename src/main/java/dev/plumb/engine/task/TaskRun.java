@@ -34,8 +34,9 @@ public final class TaskRun {
     List<PreparedTask.Item> items = prepared.items();
     for (int i = 0; i < items.size() && context.mayRun(task.instance(), task.host()); i++) {
       task.pauseBetweenItems(i);
-      task.itemEnded(
-          prepared, items.get(i), item(items.get(i), items.subList(i + 1, items.size())));
+      PreparedTask.Item item =
+          context.preparer().prepareItem(task.instance(), task.host().vars(), prepared, i);
+      task.itemEnded(prepared, item, item(item, items.subList(i + 1, items.size())));
     }
     return task.combined(prepared);
   }
@@ -83,7 +84,7 @@ public final class TaskRun {
         Outcome outcome =
             task.checks()
                 ? run.check(task.host().hasPendingChange(), hosts.havePendingChange())
-                : run.apply();
+                : apply(run, call);
         Outcome judged = task.evaluate(call, outcome, notification);
         if (judged.status() == Status.OK || judged.status() == Status.CHANGED) {
           task.addEffects(call);
@@ -93,5 +94,15 @@ public final class TaskRun {
       case ClusterModule<S, T> _ ->
           throw new IllegalStateException("must be run for all hosts at once");
     };
+  }
+
+  /** Hosts that delegate to the same one take turns: each must probe what the others changed. */
+  private Outcome apply(ModuleRun<?, ?> run, ModuleCall<?, ?> call) {
+    if (call.instance().task().inherited().options().delegateTo().isEmpty()) {
+      return run.apply();
+    }
+    synchronized (context.sessions().delegationLock(call.delegate().orElse(task.host().name()))) {
+      return run.apply();
+    }
   }
 }

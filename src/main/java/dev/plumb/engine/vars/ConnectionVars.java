@@ -79,10 +79,13 @@ public final class ConnectionVars {
   public Target target(HostVars host, Play play, Optional<Task> task, Map<String, Value> local) {
     Reader vars = new Reader(new HostScope(run, host, play, task, local, _ -> false, true));
     ConnectionRules.ALL.forEach(vars::check);
+    Target.Kind kind = kind(vars);
     return new Target(
         host.host(),
-        kind(vars),
-        vars.address("ansible_host", "ansible_ssh_host").orElse(host.host().value()),
+        kind,
+        kind == Target.Kind.LOCAL
+            ? vars.text("playbook_dir").orElseThrow()
+            : vars.address("ansible_host", "ansible_ssh_host").orElse(host.host().value()),
         new LoginOptions(
             vars.number(MAX_PORT, "ansible_port", "ansible_ssh_port"),
             vars.text("ansible_user", "ansible_ssh_user").or(options::user),

@@ -5,6 +5,7 @@ import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Role;
 import dev.plumb.playbook.SearchPath;
 import dev.plumb.playbook.Task;
+import dev.plumb.remote.RunAs;
 import dev.plumb.template.Scope;
 import dev.plumb.value.HostName;
 import dev.plumb.value.UnknownValueException;
@@ -201,11 +202,21 @@ public final class HostScope implements Scope {
    */
   public String home(HostVars on, String user) {
     dependence.addMore();
-    if (ahead && !on.homes().containsKey(user)) {
+    if (ahead && !on.homes().containsKey(RunVars.homeKey(play, user))) {
       usedMissingFacts = true;
       throw new UnknownValueException("the home directory is not known yet");
     }
     return run.home(on, play, user);
+  }
+
+  /** Returns the directory that a path with {@code ..} leads to when the task's turn has come. */
+  public String resolve(HostVars on, RunAs as, String directory) {
+    // An earlier task may change a link in the path.
+    usedTaskResults = true;
+    if (ahead) {
+      throw new UnknownValueException("the host has not resolved " + directory + " yet");
+    }
+    return run.resolve(on, play, as, directory);
   }
 
   private String notGathered(String name, HostVars of) {

@@ -8,6 +8,7 @@ import dev.plumb.playbook.Playbook;
 import dev.plumb.playbook.Role;
 import dev.plumb.playbook.SearchPath;
 import dev.plumb.playbook.Task;
+import dev.plumb.remote.RunAs;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.nio.file.Path;
@@ -75,6 +76,9 @@ public final class RunVars {
      * @param user the user's name; empty for the login user
      */
     String home(HostVars host, Play play, String user);
+
+    /** Returns the path of a directory without links and {@code ..}, as the host resolves it. */
+    String resolve(HostVars host, Play play, RunAs as, String directory);
   }
 
   /**
@@ -116,7 +120,17 @@ public final class RunVars {
 
   String home(HostVars host, Play play, String user) {
     return host.homes()
-        .computeIfAbsent(user, _ -> factsSource.orElseThrow().home(host, play, user));
+        .computeIfAbsent(
+            homeKey(play, user), _ -> factsSource.orElseThrow().home(host, play, user));
+  }
+
+  /** Returns the key in {@link HostVars#homes}. Local tasks begin beside their playbook. */
+  static String homeKey(Play play, String user) {
+    return user.equals(HostScope.WORKING_DIRECTORY) ? "/" + play.place().source().name() : user;
+  }
+
+  String resolve(HostVars host, Play play, RunAs as, String directory) {
+    return factsSource.orElseThrow().resolve(host, play, as, directory);
   }
 
   /** Returns the hosts whose facts are still to be gathered. */

@@ -89,6 +89,8 @@ public final class ArchiveModule
                   format.name().toLowerCase(Locale.ROOT),
                   "PLUMB_FORCE",
                   forceArchive ? "yes" : "",
+                  "PLUMB_REMOVE",
+                  remove ? "yes" : "",
                   "PLUMB_ARCHIVE",
                   dest.value()))
           .withTimeout(Duration.ofMinutes(30));
@@ -103,7 +105,9 @@ public final class ArchiveModule
   enum Comparison {
     NO_FILES,
     SAME,
-    DIFFERENT
+    DIFFERENT,
+    /** A directory that would be removed contains the archive, or a file that is not packed. */
+    CONTAINS_MORE
   }
 
   record Found(FileEntry archive, Comparison content) {}
@@ -119,6 +123,8 @@ public final class ArchiveModule
       '
       files=
       for x in $PLUMB_PATHS; do
+        set -f
+        for y in $PLUMB_EXCLUDED; do case $x in $y | $y/*) continue 2 ;; esac; done
         if [ "$x" != "$PLUMB_ARCHIVE" ] && { [ -e "$x" ] || [ -L "$x" ]; }; then files="$files$IFS$x"; fi
       done
       set -f
@@ -157,7 +163,10 @@ public final class ArchiveModule
         for x in $files; do
           for y in $files; do case $x in "$y"/*) continue 2 ;; esac; done
           printf '%s\\n' "${x#"$root"}"
-        done | LC_ALL=C sort -u | tar -cf - --sort=name --anchored "$@" --verbatim-files-from -T - | if [ "$PLUMB_FORMAT" = zip ]; then
+        done | LC_ALL=C sort -u | {
+          # The pipe hides a failure, and the archive would lack files. Status 1 means that one changed meanwhile.
+          tar -cf - --sort=name --anchored "$@" --verbatim-files-from -T - || [ $? = 1 ] || kill $$
+        } | if [ "$PLUMB_FORMAT" = zip ]; then
           d=$(mktemp -d /var/tmp/plumb-XXXXXXXXXX) && tar -xf - -C "$d" && cd -- "$d" || exit 1
           find . -name . -o -print | sed 's|^./||' | LC_ALL=C sort | zip -qXy - -@ | cat
           rm -rf -- "$d"
@@ -171,6 +180,11 @@ public final class ArchiveModule
           + PACK
           + """
           [ "$files" ] || { echo NO_FILES; exit 0; }
+          trap 'exit 2' TERM
+          for x in ${PLUMB_REMOVE:+$files}; do
+            more=$(find "$x" -samefile "${PLUMB_ARCHIVE%/*}/." 2>/dev/null; for y in $PLUMB_EXCLUDED; do find "$x" -path "$y"; done)
+            [ -z "$more" ] || { echo CONTAINS_MORE; exit 0; }
+          done
           [ -f "$PLUMB_ARCHIVE" ] || { echo DIFFERENT; exit 0; }
           new=$(pack "$@" | sha256sum) && old=$(sha256sum <"$PLUMB_ARCHIVE") || exit 2
           if [ "$new" = "$old" ]; then echo SAME; else echo DIFFERENT; fi
@@ -245,6 +259,11 @@ public final class ArchiveModule
           "None of these paths exists on the host: %s."
               .formatted(
                   spec.path().stream().map(RemotePath::value).collect(Collectors.joining(", "))));
+    }
+    if (found.content() == Comparison.CONTAINS_MORE) {
+      return Plan.refused(
+          "Removal would lose files",
+          "A directory in \"path\" contains the archive or an excluded file, which \"remove\" would delete too. Name the files in it, as in DIRECTORY/*, or leave \"remove\" out.");
     }
     List<Change> changes = new ArrayList<>();
     if (found.content() == Comparison.DIFFERENT) {

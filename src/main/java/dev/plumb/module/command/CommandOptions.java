@@ -19,14 +19,17 @@ import java.util.regex.Pattern;
  * that decide whether it runs at all. A check evaluates the guards too.
  */
 record CommandOptions(
-    @Arg(doc = "The working directory.", example = "/srv") Optional<String> chdir,
+    @Arg(doc = "The working directory.", example = "/srv", from = Arg.Source.HOST_PATH)
+        Optional<String> chdir,
     @Arg(
             doc = "A path, or a pattern with * and ?. The command does not run if it exists.",
-            example = "/srv/db/version")
+            example = "/srv/db/version",
+            from = Arg.Source.HOST_PATH)
         Optional<String> creates,
     @Arg(
             doc = "A path, or a pattern with * and ?. The command runs only if it exists.",
-            example = "/srv/db/upgrade")
+            example = "/srv/db/upgrade",
+            from = Arg.Source.HOST_PATH)
         Optional<String> removes,
     @Arg(
             doc =
@@ -55,7 +58,6 @@ record CommandOptions(
       "# exists\n"
           + FileErrors.EXISTS
           + """
-          case $1 in '~/'*) set -- "$HOME/${1#??}" ;; esac
           IFS=
           for f in $1; do if exists "$f"; then exit 0; fi; done
           # In a directory that cannot be listed, a pattern finds nothing.
@@ -90,7 +92,7 @@ record CommandOptions(
         .withInput(
             stdin
                 .map(text -> ((Content.Inline) text).bytes())
-                .map(text -> stdinAddNewline ? Bytes.utf8(text.utf8() + "\n") : text)
+                .map(text -> stdinAddNewline ? Bytes.utf8(text.text() + "\n") : text)
                 .orElse(Bytes.EMPTY));
   }
 

@@ -2,6 +2,7 @@ package dev.plumb.module.file;
 
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.TreeEntry;
+import dev.plumb.remote.Command;
 import dev.plumb.state.Probe;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
@@ -15,9 +16,22 @@ import java.util.Optional;
  * @param above the folders on the way there, outermost first; empty when nothing is to be made
  * @param source the target that a link must have
  * @param below everything in the directory, when that was asked for
+ * @param isOccupied whether a directory with files is in the place of a forced link
  */
 record FileFound(
-    FileEntry entry, List<FileEntry> above, Optional<FileEntry> source, List<TreeEntry> below) {
+    FileEntry entry,
+    List<FileEntry> above,
+    Optional<FileEntry> source,
+    List<TreeEntry> below,
+    boolean isOccupied) {
+
+  private static final String IS_OCCUPIED =
+      "# has files\n[ -d \"$1\" ] && [ ! -L \"$1\" ] && files=$(ls -A -- \"$1\") && [ \"$files\" ]";
+
+  FileFound(
+      FileEntry entry, List<FileEntry> above, Optional<FileEntry> source, List<TreeEntry> below) {
+    this(entry, above, source, below, false);
+  }
 
   FileFound {
     above = List.copyOf(above);
@@ -45,12 +59,11 @@ record FileFound(
             : Probe.constant(Optional.empty());
     Probe<List<TreeEntry>> below =
         spec.recurse() ? TreeEntry.probe(spec.path()) : Probe.constant(List.of());
-    return entry
-        .and(
-            Probe.all(above),
-            (at, folders) -> new FileFound(at, folders, Optional.empty(), List.of()))
-        .and(source, (found, src) -> new FileFound(found.entry, found.above, src, List.of()))
-        .and(below, (found, list) -> new FileFound(found.entry, found.above, found.source, list));
+    Probe<Boolean> occupied =
+        spec.force() && spec.src().isPresent()
+            ? Probe.holds(Command.shell(IS_OCCUPIED, path))
+            : Probe.constant(false);
+    return Probe.combine(entry, Probe.all(above), source, below, occupied, FileFound::new);
   }
 
   /** The folders above a path, outermost first, without the root. */

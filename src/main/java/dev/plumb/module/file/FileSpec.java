@@ -35,7 +35,8 @@ record FileSpec(
             doc =
                 "For state link and hard: what the link leads to. For state link it may be relative"
                     + " to the link's directory.",
-            example = "/opt/etcd/bin/etcd")
+            example = "/opt/etcd/bin/etcd",
+            from = Arg.Source.HOST_PATH)
         Optional<String> src,
     @Arg(doc = "For directories: give mode, owner and group to everything below, too.")
         boolean recurse,

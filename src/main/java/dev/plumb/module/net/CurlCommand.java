@@ -71,13 +71,15 @@ final class CurlCommand {
     words.addAll(List.of("-w", UriState.TRAILER));
     words.addAll(List.of("--max-time", String.valueOf(Math.max(1, spec.timeout().toSeconds()))));
     // With --head curl prints the headers anyway.
-    words.addAll(
-        spec.method() == Method.HEAD
-            ? List.of("--head")
-            : List.of("-D", "-", "-X", spec.method().name()));
+    words.addAll(spec.method() == Method.HEAD ? List.of("--head") : List.of("-D", "-"));
+    // With -X, curl would repeat a POST without its body where a redirect asks for a GET.
+    if (spec.method() != Method.HEAD && spec.method() != Method.POST) {
+      words.addAll(List.of("-X", spec.method().name()));
+    }
     if (spec.followRedirects() == Redirects.ALL
         || (spec.followRedirects() == Redirects.SAFE && spec.method().isSafe())) {
-      words.add("-L");
+      // Any file of cookies makes curl keep those of the redirect.
+      words.addAll(List.of("-L", "-b", "/dev/null"));
     }
     if (!spec.validateCerts()) {
       words.add("-k");
@@ -120,6 +122,12 @@ final class CurlCommand {
               }
               option(config, "data-raw", text(spec.bodyFormat(), body));
             });
+    if (spec.method() == Method.POST && spec.body().isEmpty()) {
+      option(config, "data-raw", "");
+    }
+    // As Ansible does: unpack a compressed response, but do not ask for one.
+    config.append("compressed\n");
+    option(config, "header", "Accept-Encoding:");
     return config.toString();
   }
 

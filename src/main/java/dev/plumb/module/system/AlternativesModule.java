@@ -95,12 +95,22 @@ public final class AlternativesModule
    *
    * @param current the selected path
    * @param links by name: that of the generic name and those of its followers
+   * @param lacksProgram whether nothing is at the path of the task
    */
   record State(
       boolean automatic,
       String current,
       Map<String, String> links,
-      Map<String, Alternative> paths) {
+      Map<String, Alternative> paths,
+      boolean lacksProgram) {
+
+    State(
+        boolean automatic,
+        String current,
+        Map<String, String> links,
+        Map<String, Alternative> paths) {
+      this(automatic, current, links, paths, false);
+    }
 
     static final State NONE = new State(true, "", Map.of(), Map.of());
   }
@@ -121,9 +131,14 @@ public final class AlternativesModule
   @Override
   public Probe<State> probe(Spec spec) {
     return Probe.of(
-        Command.of("update-alternatives", "--display", spec.name())
-            .withEnvironment(Map.of("LC_ALL", "C")),
-        AlternativesModule::parse);
+            Command.of("update-alternatives", "--display", spec.name())
+                .withEnvironment(Map.of("LC_ALL", "C")),
+            AlternativesModule::parse)
+        .and(
+            Probe.holds(Command.of("test", "-e", spec.path().map(RemotePath::value).orElse("/"))),
+            (group, exists) ->
+                new State(
+                    group.automatic(), group.current(), group.links(), group.paths(), !exists));
   }
 
   static Reading<State> parse(Exec.Exited answer) {
@@ -174,6 +189,11 @@ public final class AlternativesModule
         changes.add(Change.of(path, "present", "absent", remove));
       }
       return Plan.of(changes, new State(true, "", state.links(), paths));
+    }
+    if (state.lacksProgram()) {
+      return Plan.blocked(
+          "Program not found",
+          "There is no %s on the host. Install it in an earlier task.".formatted(path));
     }
     Alternative wanted = spec.wanted(now);
     if (!now.equals(Optional.of(wanted))) {

@@ -1,5 +1,6 @@
 package dev.plumb.module.system;
 
+import java.util.BitSet;
 import java.util.Optional;
 
 /**
@@ -55,8 +56,17 @@ record SysctlKey(String text) {
     return text;
   }
 
-  /** The kernel reads hexadecimal numbers, and prints most of them as decimal ones. */
+  /** Returns a form to compare: the kernel prints most hexadecimal numbers as decimal ones. */
   static String decimal(String value) {
+    if (value.matches("\\d{1,5}([-,]\\d{1,5})++")) {
+      // The kernel sorts a list of ports and joins its ranges.
+      BitSet ports = new BitSet();
+      for (String range : value.split(",")) {
+        int first = Integer.parseInt(range.replaceFirst("-.*", ""));
+        ports.set(first, Math.max(first, Integer.parseInt(range.replaceFirst(".*-", ""))) + 1);
+      }
+      return ports.toString();
+    }
     return value.matches("0[xX]\\p{XDigit}{1,15}") ? Long.decode(value).toString() : value;
   }
 }

@@ -41,7 +41,10 @@ public final class TimezoneModule
     }
   }
 
-  record State(String running, String persisted) {}
+  /**
+   * @param isKnown whether the host has the file of the requested zone
+   */
+  record State(String running, String persisted, boolean isKnown) {}
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -53,6 +56,7 @@ public final class TimezoneModule
     return Probe.combine(
         Probe.output(Command.shell(QUERY)).map(link -> link.replaceFirst(".*/zoneinfo/", "")),
         TextFile.probe(FILE).map(file -> file.text().strip()),
+        Probe.holds(Command.of("test", "-f", ZONES + spec.name())),
         State::new);
   }
 
@@ -63,14 +67,17 @@ public final class TimezoneModule
 
   @Override
   public Plan<State> plan(Spec spec, State state) {
+    if (!state.isKnown()) {
+      return Plan.blocked(
+          "Unknown time zone",
+          "The host has no file %s. Check the name, and install the package tzdata."
+              .formatted(ZONES + spec.name()));
+    }
     return Plan.converge(
         state,
-        new State(spec.name(), spec.name()),
+        new State(spec.name(), spec.name(), true),
         Property.of(
-            "time zone",
-            State::running,
-            Step.run("test", "-f", ZONES + spec.name()),
-            FileCommands.link(ZONES + spec.name(), LINK, false)),
+            "time zone", State::running, FileCommands.link(ZONES + spec.name(), LINK, false)),
         Property.of(
             "/etc/timezone",
             State::persisted,

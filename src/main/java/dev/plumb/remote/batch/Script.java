@@ -115,7 +115,7 @@ public final class Script {
 
   /** Returns the header line and the script, which are sent first. */
   public byte[] header() {
-    byte[] body = text.toString().getBytes(StandardCharsets.UTF_8);
+    byte[] body = Bytes.utf8(text.toString()).toArray();
     byte[] line = (nonce + " " + body.length + "\n").getBytes(StandardCharsets.US_ASCII);
     byte[] all = new byte[line.length + body.length];
     System.arraycopy(line, 0, all, 0, line.length);

@@ -44,8 +44,8 @@ public final class StreamedScript {
             + " 2>\"$_d/0.e\"; _s=$?; printf '\\n%s %s\\n' \"$_N\" $_s; tail -c "
             + MAX_ERROR_BYTES
             + " \"$_d/0.e\"; exit\n";
-    int size = body.getBytes(StandardCharsets.UTF_8).length;
-    return (nonce + " " + size + "\n" + body).getBytes(StandardCharsets.UTF_8);
+    int size = Bytes.utf8(body).size();
+    return Bytes.utf8(nonce + " " + size + "\n" + body).toArray();
   }
 
   /** Accepts the next piece of output. */

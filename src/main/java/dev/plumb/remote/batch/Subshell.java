@@ -1,7 +1,7 @@
 package dev.plumb.remote.batch;
 
 import dev.plumb.remote.Command;
-import java.nio.charset.StandardCharsets;
+import dev.plumb.value.Bytes;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +71,7 @@ final class Subshell {
   private static String withOddNames(Map<String, String> variables) {
     String pairs =
         variables.entrySet().stream()
-            .map(e -> (e.getKey() + "=" + e.getValue()).getBytes(StandardCharsets.UTF_8))
+            .map(e -> Bytes.utf8(e.getKey() + "=" + e.getValue()).toArray())
             .map(HexFormat.of()::formatHex)
             .collect(Collectors.joining(" "));
     String names = String.join(", ", variables.keySet()).replace("'", "");

@@ -37,7 +37,7 @@ public final class ControllerFunctions {
               "file('motd')",
               "",
               (args, caller) -> {
-                String path = args.getFirst().toString();
+                String path = PathFunctions.expandUser(args.getFirst().toString(), caller);
                 List<String> folders = caller.folders("files");
                 return args.size() > 1 && caller.controller().find(path, folders).isEmpty()
                     ? args.get(1)
@@ -46,7 +46,7 @@ public final class ControllerFunctions {
           new ExpressionFunction(
               "password(path, length = 20)",
               "Returns the password in a file on the control machine. If the file does not exist,"
-                  + " generates a random password and stores it there for later runs.",
+                  + " generates a random password and stores it there for later runs. With /dev/null, each call returns another one.",
               "password('secrets/db', 32)",
               "",
               (args, caller) ->
@@ -54,7 +54,7 @@ public final class ControllerFunctions {
                       caller
                           .controller()
                           .password(
-                              args.get(0).toString(),
+                              PathFunctions.expandUser(args.get(0).toString(), caller),
                               caller.folder(),
                               Arguments.whole(args, 1, 20)))),
           new ExpressionFunction(
@@ -64,7 +64,7 @@ public final class ControllerFunctions {
               "template('motd.ftl')",
               "",
               (args, caller) -> {
-                String path = args.getFirst().toString();
+                String path = PathFunctions.expandUser(args.getFirst().toString(), caller);
                 return Value.text(
                     caller.render(
                         path, caller.controller().file(path, caller.folders("templates"))));
@@ -83,7 +83,9 @@ public final class ControllerFunctions {
                               pattern ->
                                   caller
                                       .controller()
-                                      .matching(pattern, caller.folders("files"))
+                                      .matching(
+                                          PathFunctions.expandUser(pattern, caller),
+                                          caller.folders("files"))
                                       .stream())
                           .toList())),
           new ExpressionFunction(

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 
@@ -117,6 +118,12 @@ public final class ListFunctions {
               "groupby([{'os': 'b'}, {'os': 'a'}], 'os')?map(pair -> pair[0])",
               "[\"a\",\"b\"]",
               (args, _) -> groupBy(args)),
+          new ExpressionFunction(
+              "sort(list, [attribute])",
+              "Sorts as Jinja2 does: by the codes of the characters, regardless of case. ?sort ignores dashes.",
+              "sort(['web10', 'web-3'])",
+              "[\"web-3\",\"web10\"]",
+              (args, _) -> sort(args)),
           new ExpressionFunction(
               "dictsort(mapping)",
               "Returns pairs of key and value, sorted by key regardless of case.",
@@ -235,6 +242,24 @@ public final class ListFunctions {
         groups.entrySet().stream()
             .sorted(Map.Entry.comparingByKey(ListFunctions::compare))
             .map(group -> Value.list(List.of(group.getKey(), Value.list(group.getValue()))))
+            .toList());
+  }
+
+  private static Value sort(List<Value> args) {
+    Function<Value, Value> key =
+        item -> {
+          Value value = args.size() > 1 ? Arguments.attribute(item, args.get(1).toString()) : item;
+          return switch (value) {
+            case Value.Text text -> Value.text(text.text().toLowerCase(Locale.ROOT));
+            case Value.Num _, Value.Bool _ -> value;
+            default ->
+                throw new IllegalArgumentException(
+                    "It sorts texts and numbers, but not %s.".formatted(value.describe()));
+          };
+        };
+    return Value.list(
+        Arguments.list(args.getFirst()).stream()
+            .sorted(Comparator.comparing(key, ListFunctions::compare))
             .toList());
   }
 

@@ -44,10 +44,7 @@ public final class PathFunctions {
               "Replaces ~ at the beginning by the home directory on the control machine.",
               "expanduser('/a')",
               "\"/a\"",
-              (args, caller) ->
-                  Value.text(
-                      text(args)
-                          .replaceFirst("^~(?=/|$)", caller.controller().env("HOME").orElse("~")))),
+              (args, caller) -> Value.text(expandUser(text(args), caller))),
           new ExpressionFunction(
               "relpath(path, start)",
               "Returns the path relative to a directory.",
@@ -84,6 +81,12 @@ public final class PathFunctions {
 
   private static String text(List<Value> args) {
     return args.getFirst().toString();
+  }
+
+  static String expandUser(String path, ExpressionFunction.Caller caller) {
+    return path.equals("~") || path.startsWith("~/")
+        ? caller.controller().env("HOME").orElse("~") + path.substring(1)
+        : path;
   }
 
   private static String directory(String path) {

@@ -1,9 +1,9 @@
 package dev.plumb.template.function;
 
+import dev.plumb.value.Bytes;
 import dev.plumb.value.PythonPattern;
 import dev.plumb.value.Value;
 import dev.plumb.value.VersionOrder;
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -51,55 +52,58 @@ public final class TextFunctions {
               "b64decode('cGx1bWI=')",
               "\"plumb\"",
               (args, _) ->
-                  Value.text(
-                      new String(
-                          Base64.getMimeDecoder().decode(bytes(args.get(0))),
-                          StandardCharsets.UTF_8))),
+                  Value.text(Bytes.of(Base64.getMimeDecoder().decode(bytes(args.get(0)))).text())),
           new ExpressionFunction(
               "regex_search(text, regex)",
               "Returns the first match of a regular expression, or its first group if it has one."
                   + " Empty if nothing matches.",
               "regex_search('etcd Version: 3.4.23', 'Version: (\\\\S+)')",
               "\"3.4.23\"",
-              (args, _) -> {
-                Matcher matcher = matcher(args);
-                return Value.text(matcher.find() ? match(matcher) : "");
-              }),
+              (args, _) ->
+                  search(args, matcher -> Value.text(matcher.find() ? match(matcher) : ""))),
           new ExpressionFunction(
               "regex_found(text, regex)",
               "Returns whether a regular expression matches a part of a text.",
               "regex_found('etcd-3.4', '\\\\d')",
               "true",
-              (args, _) -> Value.bool(matcher(args).find())),
+              (args, _) -> search(args, matcher -> Value.bool(matcher.find()))),
           new ExpressionFunction(
               "regex_findall(text, regex)",
               "Returns all matches of a regular expression, or the group of each if it has one, or a"
                   + " list of its groups if it has several.",
               "regex_findall('a=1 b=2', '\\\\d')",
               "[\"1\",\"2\"]",
-              (args, _) -> {
-                Matcher matcher = matcher(args);
-                List<Value> found = new ArrayList<>();
-                while (matcher.find()) {
-                  found.add(
-                      matcher.groupCount() < 2
-                          ? Value.text(match(matcher))
-                          : Value.texts(
-                              IntStream.rangeClosed(1, matcher.groupCount())
-                                  .mapToObj(i -> Objects.requireNonNullElse(matcher.group(i), ""))
-                                  .toList()));
-                }
-                return Value.list(found);
-              }),
+              (args, _) ->
+                  search(
+                      args,
+                      matcher -> {
+                        List<Value> found = new ArrayList<>();
+                        while (matcher.find()) {
+                          found.add(
+                              matcher.groupCount() < 2
+                                  ? Value.text(match(matcher))
+                                  : Value.texts(
+                                      IntStream.rangeClosed(1, matcher.groupCount())
+                                          .mapToObj(
+                                              i -> Objects.requireNonNullElse(matcher.group(i), ""))
+                                          .toList()));
+                        }
+                        return Value.list(found);
+                      })),
           new ExpressionFunction(
               "regex_replace(text, regex, replacement)",
               "Replaces every match; \\1 is the first group.",
               "regex_replace('node-7.lan', '-(\\\\d+).*', '_\\\\1')",
               "\"node_7\"",
-              (args, _) -> {
-                String by = args.get(2).toString().replace("$", "\\$");
-                return Value.text(matcher(args).replaceAll(by.replaceAll("\\\\([0-9])", "\\$$1")));
-              }),
+              (args, _) ->
+                  search(
+                      args,
+                      matcher ->
+                          Value.text(
+                              matcher.replaceAll(
+                                  found ->
+                                      Matcher.quoteReplacement(
+                                          PythonPattern.expand(args.get(2).toString(), found)))))),
           new ExpressionFunction(
               "version(version, operator, other)",
               "Compares two versions. The operator is <, <=, ==, !=, >=, > or lt, le, eq, ne, ge,"
@@ -123,7 +127,7 @@ public final class TextFunctions {
   private TextFunctions() {}
 
   private static byte[] bytes(Value value) {
-    return value.toString().getBytes(StandardCharsets.UTF_8);
+    return Bytes.utf8(value.toString()).toArray();
   }
 
   private static Value hash(List<Value> args) {
@@ -147,6 +151,10 @@ public final class TextFunctions {
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("Every JDK has it. This is a bug in plumb.", e);
     }
+  }
+
+  private static Value search(List<Value> args, Function<Matcher, Value> result) {
+    return PythonPattern.search(() -> result.apply(matcher(args)));
   }
 
   private static Matcher matcher(List<Value> args) {

@@ -3,6 +3,7 @@ package dev.plumb.transport.local;
 import dev.plumb.remote.Target;
 import dev.plumb.transport.HostConnection;
 import dev.plumb.transport.RemoteProcess;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,12 +18,18 @@ final class LocalConnection implements HostConnection {
 
   private final String user;
   private final List<String> prefix;
+  private final File directory;
   private final Set<LocalProcess> pipes = ConcurrentHashMap.newKeySet();
 
   /**
    * @param prefix starts a program in a container; empty for the control machine itself
    */
   private LocalConnection(String user, List<String> prefix) {
+    this(user, prefix, "");
+  }
+
+  private LocalConnection(String user, List<String> prefix, String directory) {
+    this.directory = new File(directory);
     this.user = user;
     this.prefix = prefix;
   }
@@ -50,7 +57,7 @@ final class LocalConnection implements HostConnection {
       case NSPAWN ->
           new LocalConnection(
               user, List.of("systemd-run", "-qP", "--machine=" + name, "--uid=" + user, "--"));
-      case LOCAL, SSH -> new LocalConnection(localUser, List.of());
+      case LOCAL, SSH -> new LocalConnection(localUser, List.of(), name);
     };
   }
 
@@ -69,7 +76,10 @@ final class LocalConnection implements HostConnection {
     LocalProcess pipe =
         new LocalProcess(
             prefix.isEmpty()
-                ? new ProcessBuilder(words).redirectError(Redirect.DISCARD).start()
+                ? new ProcessBuilder(words)
+                    .directory(directory.isDirectory() ? directory : null)
+                    .redirectError(Redirect.DISCARD)
+                    .start()
                 // Until the shell runs, it is the reason why the container is not reachable.
                 : new ProcessBuilder(Stream.concat(prefix.stream(), words.stream()).toList())
                     .redirectErrorStream(true)

@@ -202,14 +202,6 @@ class CopyModuleTest {
       assertThat(ValidationCommand.of("sh -c 'test -s \"$0\"' %s").command().words())
           .containsExactly("sh", "-c", "test -s \"$0\"", "%s");
     }
-
-    @Test
-    void rejectsAPathThatLeadsUpwards() {
-      copy.rejects(
-          "{dest: /a, src: b/../c, remote_src: true}",
-          "Invalid argument: The argument \"src\" must be a path without \"..\", but was"
-              + " \"/b/../c\".");
-    }
   }
 
   @Nested

@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +103,8 @@ class UriModuleTest {
               header = "Expect:"
               header = "Content-Type: application/json"
               data-raw = "{\\"a\\":1}"
+              compressed
+              header = "Accept-Encoding:"
               """);
     }
   }
@@ -212,6 +215,39 @@ class UriModuleTest {
       assertThat(read(new Exec.Exited(0, Bytes.of(out), Bytes.EMPTY)))
           .isInstanceOfSatisfying(
               UriState.Response.class, answer -> assertThat(answer.body()).isEqualTo("caf\u00e9"));
+    }
+
+    @Test
+    void followsARedirectOfAPostAsABrowserDoes() throws IOException {
+      HttpServer server =
+          HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+      server.createContext(
+          "/login",
+          exchange -> {
+            exchange.getResponseHeaders().set("Set-Cookie", "by=" + exchange.getRequestMethod());
+            exchange.getResponseHeaders().set("Location", "/home");
+            exchange.sendResponseHeaders(302, -1);
+          });
+      server.createContext(
+          "/home",
+          exchange -> {
+            exchange.getResponseHeaders().set("Content-Encoding", "gzip");
+            exchange.sendResponseHeaders(200, 0);
+            String cookie = exchange.getRequestHeaders().getFirst("Cookie");
+            try (var body = new GZIPOutputStream(exchange.getResponseBody())) {
+              body.write(
+                  (exchange.getRequestMethod() + " " + cookie).getBytes(StandardCharsets.UTF_8));
+            }
+          });
+      server.start();
+      String task = "{url: 'http://127.0.0.1:%d/login', method: POST, follow_redirects: all}";
+
+      Exec ended =
+          LocalModuleRunner.run(
+              CurlCommand.step(uri.read(task.formatted(server.getAddress().getPort()))));
+      server.stop(0);
+
+      assertThat(((Exec.Exited) ended).out()).contains("\r\n\r\nGET by=POST");
     }
 
     @Test

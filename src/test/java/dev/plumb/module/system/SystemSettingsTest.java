@@ -20,13 +20,19 @@ class SystemSettingsTest {
       ModuleHarness.of(new AlternativesModule()).withReadOnly("update-alternatives");
 
   @Test
+  void comparesListsOfPortsAsTheKernelPrintsThem() {
+    assertThat(SysctlKey.decimal("80,3002,3001,3003-3004"))
+        .isEqualTo(SysctlKey.decimal("80,3001-3004"))
+        .isNotEqualTo(SysctlKey.decimal("80,3001-3005"));
+  }
+
+  @Test
   void setsTheTimeZone() {
     timezone
-        .plan("name: Europe/Berlin", new TimezoneModule.State("Etc/UTC", "Etc/UTC"))
+        .plan("name: Europe/Berlin", new TimezoneModule.State("Etc/UTC", "Etc/UTC", true))
         .needs(
             """
             time zone: Etc/UTC -> Europe/Berlin
-              run test -f /usr/share/zoneinfo/Europe/Berlin
               run ln -s /usr/share/zoneinfo/Europe/Berlin /etc/localtime
             /etc/timezone: Etc/UTC -> Europe/Berlin
               write /etc/timezone

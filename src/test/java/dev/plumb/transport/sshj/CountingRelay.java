@@ -25,11 +25,8 @@ final class CountingRelay implements AutoCloseable {
   private final ScheduledExecutorService later =
       Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
 
-  /** The last round trip whose answer the client has. */
-  private final AtomicInteger answered = new AtomicInteger();
-
-  /** The last round trip whose request the server has. */
-  private final AtomicInteger requested = new AtomicInteger();
+  /** The last round trip whose answer the client of the last connection has. */
+  private volatile AtomicInteger answered = new AtomicInteger();
 
   CountingRelay(int target) throws IOException {
     this.target = target;
@@ -50,8 +47,9 @@ final class CountingRelay implements AutoCloseable {
       while (true) {
         Socket client = listener.accept();
         // TCP takes one. Server and client then introduce themselves without waiting.
-        answered.set(1);
-        requested.set(2);
+        // The end of the connection before may still be on its way, so it has other counters.
+        answered = new AtomicInteger(1);
+        AtomicInteger requested = new AtomicInteger(2);
         Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
         forward(client, server, answered, 1, requested);
         forward(server, client, requested, 0, answered);

@@ -20,18 +20,20 @@ record LineEdit(LineInFileSpec spec) {
         .filter(
             line ->
                 byPattern
-                    ? !spec.matches(withoutEnding(line))
+                    ? !spec.matches(searched(line))
                     : !withoutEnding(line).equals(spec.line().orElseThrow()))
         .toList();
   }
 
   private List<String> present(List<String> lines) {
     String wanted = spec.line().orElseThrow();
-    int found = index(lines, line -> spec.matches(withoutEnding(line)));
+    int found = index(lines, line -> spec.matches(searched(line)));
     if (found >= 0) {
       String old = lines.get(found);
       String replaced =
-          spec.backrefs() ? spec.regexp().orElseThrow().expand(wanted, withoutEnding(old)) : wanted;
+          spec.backrefs()
+              ? withoutEnding(spec.regexp().orElseThrow().expand(wanted, searched(old)))
+              : wanted;
       return with(lines, found, replaced + ending(old));
     }
     boolean there = lines.stream().anyMatch(line -> withoutEnding(line).equals(wanted));
@@ -55,17 +57,13 @@ record LineEdit(LineInFileSpec spec) {
     if (spec.insertbefore().isPresent()) {
       LinePattern before = spec.insertbefore().get();
       int found =
-          before.text().equals("BOF")
-              ? 0
-              : index(lines, line -> before.matches(withoutEnding(line)));
+          before.text().equals("BOF") ? 0 : index(lines, line -> before.matches(searched(line)));
       return found < 0 ? lines.size() : found;
     }
     if (spec.insertafter().isPresent()) {
       LinePattern after = spec.insertafter().get();
       int found =
-          after.text().equals("EOF")
-              ? -1
-              : index(lines, line -> after.matches(withoutEnding(line)));
+          after.text().equals("EOF") ? -1 : index(lines, line -> after.matches(searched(line)));
       return found < 0 ? lines.size() : found + 1;
     }
     return lines.size();
@@ -101,6 +99,11 @@ record LineEdit(LineInFileSpec spec) {
       from = next;
     }
     return lines;
+  }
+
+  /** As in Ansible, a pattern such as {@code key\s} may match the end of the line. */
+  private static String searched(String line) {
+    return line.endsWith("\r\n") ? withoutEnding(line) + "\n" : line;
   }
 
   static String withoutEnding(String line) {

@@ -10,6 +10,7 @@ import dev.plumb.host.files.ValidationCommand;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.value.PythonPattern;
 import dev.plumb.value.RemotePath;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -72,7 +73,11 @@ public final class ReplaceModule implements TextFileModule<ReplaceModule.Spec> {
 
   @Override
   public String edit(Spec spec, String text, UnaryOperator<String> encoded) {
-    String replacement = encoded.apply(spec.replace().orElse(""));
+    return PythonPattern.search(
+        () -> replaced(spec, text, encoded.apply(spec.replace().orElse(""))));
+  }
+
+  private static String replaced(Spec spec, String text, String replacement) {
     return section(spec, text)
         .map(
             part ->
@@ -80,13 +85,17 @@ public final class ReplaceModule implements TextFileModule<ReplaceModule.Spec> {
                     + part.in(text)
                         .replaceAll(
                             found ->
-                                Matcher.quoteReplacement(LinePattern.expand(replacement, found)))
+                                Matcher.quoteReplacement(PythonPattern.expand(replacement, found)))
                     + text.substring(part.to()))
         .orElse(text);
   }
 
   @Override
   public String message(Spec spec, TextFile before, TextFile after) {
+    return PythonPattern.search(() -> summary(spec, before, after));
+  }
+
+  private static String summary(Spec spec, TextFile before, TextFile after) {
     Optional<Section> part = section(spec, before.text());
     return part.isEmpty()
         ? "Pattern for before/after params did not match the given file: " + spec.path()

@@ -39,7 +39,7 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
       @Arg(
               doc = "The packages, with versions as pip reads them, or URLs.",
               example = "['docker>=5', requests]")
-          List<String> name,
+          Optional<List<String>> name,
       @Arg(doc = "The version of a single package.", example = "2.31.0") Optional<String> version,
       @Arg(
               doc = "A file on the host that lists the packages.",
@@ -64,20 +64,22 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
           Optional<String> extraArgs,
       @Arg(doc = "Whether to install a directory or repository for editing.") boolean editable,
       @Arg(doc = "The umask for new files.", example = "'0022'") Optional<FileMode> umask,
-      @Arg(doc = "The working directory.", example = "/srv/app") Optional<String> chdir) {
+      @Arg(doc = "The working directory.", example = "/srv/app", from = Arg.Source.HOST_PATH)
+          Optional<String> chdir) {
 
     Spec {
-      name = withLimits(name);
-      if (name.isEmpty() == requirements.isEmpty()) {
+      name = name.map(Spec::withLimits);
+      List<String> names = name.orElse(List.of());
+      if (requirements.isPresent() ? !names.isEmpty() : name.isEmpty()) {
         throw new IllegalArgumentException("must have either \"name\" or \"requirements\"");
       }
-      if (version.isPresent() && name.size() != 1) {
+      if (version.isPresent() && names.size() != 1) {
         throw new IllegalArgumentException("must have a single \"name\" with \"version\"");
       }
       if (executable.isPresent() && virtualenv.isPresent()) {
         throw new IllegalArgumentException("must have \"executable\" or \"virtualenv\", not both");
       }
-      if (name.stream().anyMatch(one -> one.startsWith("-"))) {
+      if (names.stream().anyMatch(one -> one.startsWith("-"))) {
         throw new IllegalArgumentException("must have options in \"extra_args\", not in \"name\"");
       }
       if (state == State.ABSENT && requirements.isPresent()) {
@@ -100,7 +102,8 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
 
     /** The packages with their versions. */
     List<String> packages() {
-      return version.isPresent() ? List.of(name.getFirst() + "==" + version.get()) : name;
+      List<String> names = name.orElse(List.of());
+      return version.isPresent() ? List.of(names.getFirst() + "==" + version.get()) : names;
     }
 
     String pip() {
@@ -154,6 +157,9 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
   public Plan<PipState> plan(Spec spec, PipState found) {
     List<Change> changes = new ArrayList<>();
     Map<String, String> after = new TreeMap<>(found.installed());
+    if (spec.packages().isEmpty() && spec.requirements().isEmpty() && spec.virtualenv().isEmpty()) {
+      return Plan.inSync();
+    }
     if (!found.hasPip() && spec.virtualenv().isPresent()) {
       if (spec.state() == State.ABSENT) {
         return Plan.inSync();

@@ -53,14 +53,6 @@ class FetchModuleTest {
     plan("{src: /none, dest: x, fail_on_missing: false}").isInSync();
   }
 
-  @Test
-  void rejectsPathsThatLeadUpwards() {
-    fetch.rejects(
-        "{src: /srv/../../x, dest: x}",
-        "Invalid argument: The argument \"src\" must be a path without \"..\", but was"
-            + " \"/srv/../../x\".");
-  }
-
   private ModuleHarness.Planned<FetchModule.Found> plan(String task) {
     return fetch.plan(task, LocalModuleRunner.probe(fetch, fetch.read(task)));
   }

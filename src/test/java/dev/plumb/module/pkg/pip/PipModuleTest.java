@@ -63,7 +63,7 @@ class PipModuleTest {
 
   @Test
   void readsLimitsInOneText() {
-    assertThat(pip.read("name: 'docker>=5,<7,requests'").name())
+    assertThat(pip.read("name: 'docker>=5,<7,requests'").packages())
         .containsExactly("docker>=5,<7", "requests");
   }
 
