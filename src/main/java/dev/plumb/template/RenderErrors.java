@@ -185,6 +185,9 @@ final class RenderErrors {
                   : "");
     }
     String problem = "There is no variable \"" + name + "\".";
+    if (name.equals("True") || name.equals("False")) {
+      return problem + " Write " + name.toLowerCase(Locale.ROOT) + ".";
+    }
     Set<String> names = new LinkedHashSet<>(known);
     if (written.text().contains(name + "(")) {
       names.addAll(Functions.names());

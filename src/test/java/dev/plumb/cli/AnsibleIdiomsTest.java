@@ -291,6 +291,7 @@ class AnsibleIdiomsTest {
       strings = {
         "file: {src: /bin, dest: D/d, state: link, force: true}",
         "file: {src: /proc/version, dest: D/hard, state: hard}",
+        "unarchive: {src: D/site.yml, remote_src: true, dest: D/d}",
         "timezone: {name: Nope/Nope}",
         "alternatives: {name: idiom, link: D/link, path: D/missing}"
       })
@@ -304,6 +305,20 @@ class AnsibleIdiomsTest {
   @ValueSource(strings = {"pip: {name: []}", "file: {path: D/site.yml, mode: '0o640'}"})
   void accepts(String task) throws IOException {
     assertThat(apply("- " + task)).endsWith("status 0");
+  }
+
+  @Test
+  void copiesADirectoryWithAPipe() throws IOException {
+    write("d/f", "");
+
+    assertThat(
+            apply("- command: mkfifo D/d/pipe\n- copy: {src: D/d/, dest: D/e/, remote_src: true}"))
+        .endsWith("status 0");
+  }
+
+  @Test
+  void translatesTheTruthValuesOfPython() throws IOException {
+    assertThat(apply("- assert: {that: true == True}")).contains("Write true.");
   }
 
   @Test

@@ -146,6 +146,15 @@ class FirewallLabTest {
   }
 
   @Test
+  void predictsThatATargetIsMissing() {
+    assertThat(
+            plumb("run", "node0", "-C", "-m", "iptables", "-a", "chain=INPUT jump=NOPE")
+                .endedWith(3)
+                .out())
+        .contains("Rule rejected");
+  }
+
+  @Test
   void refusesToLockPlumbOut() {
     String before = rules();
 

@@ -37,6 +37,8 @@ final class ReadOnlyCommands {
           Map.entry("ls", ANY_ARGUMENTS),
           Map.entry("find", without("-exec", "-execdir", "-ok", "-okdir", "-delete", "-fprint")),
           Map.entry("lsattr", ANY_ARGUMENTS),
+          Map.entry("tar", first("-tf")),
+          Map.entry("unzip", first("-Z1")),
           Map.entry("file", without("-C", "--compile")),
           Map.entry("service", args -> args.getLast().equals("status")),
           Map.entry("rc-service", args -> args.getLast().equals("status")),

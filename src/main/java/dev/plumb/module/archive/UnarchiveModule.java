@@ -93,6 +93,7 @@ public final class UnarchiveModule
   enum Comparison {
     NO_DIRECTORY,
     NO_ARCHIVE,
+    UNKNOWN_FORMAT,
     CREATED,
     SAME,
     DIFFERENT
@@ -133,7 +134,9 @@ public final class UnarchiveModule
           if exists "$l" && cd -- "$1" && sha256sum -c --status -- "$l" 2>/dev/null && { [ -z "$5" ] || exists "$l.names"; }; then
             echo SAME
             [ -z "$5" ] || cat -- "$l.names"
-          else echo DIFFERENT; fi
+          elif [ "$d" = "$3" ] || tar -tf "$3" >/dev/null 2>&1 || unzip -Z1 "$3" >/dev/null 2>&1; then
+            echo DIFFERENT
+          else echo UNKNOWN_FORMAT; fi
           """;
 
   /*
@@ -257,6 +260,11 @@ public final class UnarchiveModule
           Plan.blocked(
               "File does not exist",
               "There is no archive %s on the host."
+                  .formatted(((FileSource.OnHost) spec.src()).path()));
+      case UNKNOWN_FORMAT ->
+          Plan.blocked(
+              "Archive cannot be read",
+              "Neither tar nor unzip can list %s on the host. Check the file, and install the program for its compression."
                   .formatted(((FileSource.OnHost) spec.src()).path()));
       case DIFFERENT ->
           Plan.of(

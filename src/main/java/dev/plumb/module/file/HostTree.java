@@ -26,7 +26,7 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
 
   private static final Duration LIMIT = Duration.ofMinutes(30);
 
-  // Prints the first difference. What only the copy has does not count.
+  // Prints the first difference. What only the copy has does not count, nor do two pipes.
   private static final String COMPARE =
       """
       # compare directories
@@ -38,7 +38,7 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
       found=$(LC_ALL=C diff "$@" -- . "$root")
       [ $? -le 1 ] || exit 2
       if [ "$force" ]; then first='/^Only in \\//d; /./{p;q}'; else first='/^Only in \\.[:\\/]/{p;q}'; fi
-      first=$(printf '%s\\n' "$found" | sed -n "$first")
+      first=$(printf '%s\\n' "$found" | sed -n -e '/^File .* is a \\(.*\\) while file .* is a \\1$/d' -e "$first")
       if [ "$first" ]; then printf '%s\\n' "$first"; exit 0; fi
       if [ "$owner" ]; then find "$root" ! -user "$owner"; fi | head -n 1
       if [ "$group" ]; then find "$root" ! -group "$group"; fi | head -n 1

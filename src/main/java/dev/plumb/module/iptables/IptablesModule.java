@@ -44,7 +44,7 @@ public final class IptablesModule implements TaskModule<IptablesSpec, ObservedTa
             : RuleSpelling.probe(
                 spec.table(),
                 spec.chain().orElseThrow(),
-                List.of(spec.rule().toRule(spec.table().ipVersion()))),
+                spec.rule().toRule(spec.table().ipVersion())),
         ObservedTable::new);
   }
 

@@ -27,9 +27,20 @@ record RuleSpelling(Set<FirewallRule> existing, Optional<String> problem) {
 
   /** Asks only about rules whose spelling is uncertain. */
   static Probe<RuleSpelling> probe(TableRef table, String chain, List<FirewallRule> rules) {
+    return ask(table, chain, rules.stream().filter(rule -> !rule.hasNormalForm()).toList());
+  }
+
+  /** Also asks about a rule whose target the host may lack: a chain, or an extension. */
+  static Probe<RuleSpelling> probe(TableRef table, String chain, FirewallRule rule) {
+    String target = rule.clause(MatchClause.JUMP).orElse("RETURN");
+    return List.of("ACCEPT", "DROP", "REJECT", "RETURN").contains(target)
+        ? probe(table, chain, List.of(rule))
+        : ask(table, chain, List.of(rule));
+  }
+
+  private static Probe<RuleSpelling> ask(TableRef table, String chain, List<FirewallRule> rules) {
     return Probe.all(
             rules.stream()
-                .filter(rule -> !rule.hasNormalForm())
                 .distinct()
                 .map(rule -> Probe.of(table.check(chain, rule), ended -> read(chain, rule, ended)))
                 .toList())

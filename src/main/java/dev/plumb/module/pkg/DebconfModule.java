@@ -40,7 +40,9 @@ public final class DebconfModule implements TaskModule<DebconfModule.Spec, Debco
     String answer() {
       boolean isTrue = value.matches("(?i)true|yes");
       boolean isFalse = value.matches("(?i)false|no");
-      return vtype.equals("boolean") && (isTrue || isFalse) ? String.valueOf(isTrue) : value;
+      return vtype.equals("boolean") && (isTrue || isFalse)
+          ? String.valueOf(isTrue)
+          : value.strip();
     }
   }
 

@@ -240,11 +240,11 @@ class UriModuleTest {
             }
           });
       server.start();
-      String task = "{url: 'http://127.0.0.1:%d/login', method: POST, follow_redirects: all}";
+      String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/login";
+      Command step =
+          CurlCommand.step(uri.read("{url: '" + url + "', method: POST, follow_redirects: all}"));
 
-      Exec ended =
-          LocalModuleRunner.run(
-              CurlCommand.step(uri.read(task.formatted(server.getAddress().getPort()))));
+      Exec ended = LocalModuleRunner.run(step);
       server.stop(0);
 
       assertThat(((Exec.Exited) ended).out()).contains("\r\n\r\nGET by=POST");

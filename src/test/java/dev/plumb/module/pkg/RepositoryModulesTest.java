@@ -134,6 +134,11 @@ class RepositoryModulesTest {
         .isEqualTo(Reading.of(new DebconfModule.State(Optional.empty())));
     debconf
         .plan(
+            "{name: tzdata, question: tzdata/Areas, vtype: select, value: ' Europe '}",
+            new DebconfModule.State(Optional.of("Europe")))
+        .isInSync();
+    debconf
+        .plan(
             "{name: tzdata, question: tzdata/Areas, vtype: select, value: Europe}",
             new DebconfModule.State(Optional.empty()))
         .needs(
