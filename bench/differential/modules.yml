@@ -137,6 +137,7 @@ stat:
   result: [r.changed, r.stat.mimetype, r.stat.charset, r.stat.attr_flags, r.stat.attributes, r.stat.exists, r.stat.mode, r.stat.size, r.stat.isdir, r.stat.islnk, r.stat.isreg, r.stat.isfifo, r.stat.pw_name, r.stat.gid, r.stat.checksum, r.stat.lnk_source, r.stat.lnk_target, r.stat.executable, r.stat.path, r.stat.mtime, r.stat.nlink, r.stat.xoth]
   on purpose:
   - {pattern: 'path: Ansible "(.*)/"; plumb "\1"$', reason: paths have no slash at the end}
+  - {pattern: '"follow": true.*stat.(mimetype: Ansible "inode/symlink|charset: Ansible "binary)', reason: with follow the type is that of the target}
 
 apt:
   plain: true

@@ -1,6 +1,8 @@
 # Why tasks differ, by regular expressions for the lines that "--show" prints. The first match counts.
 recurse does not follow links:
   - 'file/tasks/main.yml:(872|887) '
+Times are whole seconds:
+  - 'file/tasks/main.yml:220 '
 Null as a value, a list in a text and == for lists are errors (coming-from-ansible.md):
   - 'apt/tasks/repo.yml:(112|176) |is a list, but a text|loops/tasks/main.yml:243 '
 plumb's texts, and what failures and checks return, are different:

@@ -21,6 +21,10 @@ import java.util.regex.Pattern;
 /** Translates a template file, tag by tag, and keeps its comments and white space. */
 final class TemplateTranslator {
 
+  private static final Pattern EITHER =
+      Pattern.compile(
+          "\\{%-?\\s*if\\s((?:(?!-?%}).)*)-?%}(True|False)\\{%-?\\s*else\\s*-?%}(True|False)\\{%-?\\s*endif\\s*-?%}");
+
   /** What became of a tag or interpolation. */
   record Result(Verdict verdict, int start, String source, Set<String> notes) {}
 
@@ -50,6 +54,21 @@ final class TemplateTranslator {
     this.macros = new MacroTranslator(expressions, blocks);
     this.assignments = new AssignmentTranslator(expressions, blocks, targets, this::tag);
     expressions.useMacros(macros::capture, macros::isOptional);
+  }
+
+  /** Translates a value of YAML. Ansible reads True, False and brackets in its result as Python. */
+  String translateValue(String text, ExpressionTranslator translator) {
+    Matcher either = EITHER.matcher(text);
+    if (either.matches()) {
+      String choice = either.group(2) + " if (" + either.group(1) + ") else " + either.group(3);
+      return "${" + translator.translate(choice).text() + "}";
+    }
+    String printed = text.replaceAll("(?s)\\{%.*?%}", "").strip();
+    if (printed.matches("(?s)(\\s*(True|False))+|\\[.*]|\\{\\s*['\"].*}")) {
+      throw new Untranslatable(
+          "Ansible turns this text into a truth value, a list or a mapping. Write one expression instead, such as ${list?map(x -> x.name)}.");
+    }
+    return translate(text);
   }
 
   List<Result> results() {

@@ -265,7 +265,7 @@ final class YamlTranslator {
     findings.removeLast();
     boolean whole = pieces.size() == 1;
     if (pieces.stream().anyMatch(piece -> piece.kind() == TemplateLexer.Kind.TAG)) {
-      return translated(node, text, _ -> new TemplateTranslator(variables).translate(text));
+      return translated(node, text, t -> new TemplateTranslator(variables).translateValue(text, t));
     }
     StringBuilder changed = new StringBuilder();
     for (TemplateLexer.Piece piece : pieces) {

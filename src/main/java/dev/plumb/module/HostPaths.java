@@ -1,6 +1,9 @@
 package dev.plumb.module;
 
 import dev.plumb.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Completes the paths in arguments by what only the host knows. */
 final class HostPaths {
@@ -22,14 +25,25 @@ final class HostPaths {
    */
   static Value absolute(Value value, Value written, ArgContext context) {
     if (value instanceof Value.Items items) {
-      return Value.list(items.list().stream().map(one -> absolute(one, written, context)).toList());
+      List<Value> paths = new ArrayList<>();
+      for (Value one : items.list()) {
+        boolean listed =
+            written instanceof Value.Items all && all.list().size() == items.list().size();
+        paths.add(
+            absolute(
+                one,
+                listed ? ((Value.Items) written).list().get(paths.size()) : Value.nothing(),
+                context));
+      }
+      return Value.list(paths);
     }
     if (!(value instanceof Value.Text text) || text.text().isEmpty()) {
       return value;
     }
     String path = text.text().startsWith("/") ? text.text() : context.absolutePath(text.text());
     int last = (path + "/").lastIndexOf("/../");
-    if (last >= 0 && parents(path) <= parents(written.toString())) {
+    if (last >= 0
+        && parents(path) <= parents(written.toString().replaceAll("\\$\\{[^}]*}|<#[^>]*>", "x"))) {
       path =
           context.resolve(path.substring(0, last + 3))
               + path.substring(Math.min(last + 4, path.length()));
@@ -38,6 +52,6 @@ final class HostPaths {
   }
 
   private static int parents(String text) {
-    return text.split("\\.\\.", -1).length - 1;
+    return (int) Stream.of(text.split("/")).filter(".."::equals).count();
   }
 }

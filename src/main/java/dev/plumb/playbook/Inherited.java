@@ -8,6 +8,7 @@ import java.util.Set;
 /**
  * The keywords of a task that plays, blocks, roles and imports pass on to it, merged with its own.
  *
+ * @param params those of {@code vars} that includes pass, which override facts and inner variables
  * @param connection the variables that keywords such as {@code remote_user} stand for. As in
  *     Ansible, the variables themselves override them
  * @param when conditions that must all hold, outermost first
@@ -23,6 +24,7 @@ import java.util.Set;
  */
 public record Inherited(
     Value.Entries vars,
+    Value.Entries params,
     Value.Entries connection,
     List<WhenCondition> when,
     Become become,
@@ -42,6 +44,7 @@ public record Inherited(
     return new Inherited(
         Value.Entries.EMPTY,
         Value.Entries.EMPTY,
+        Value.Entries.EMPTY,
         List.of(),
         Become.UNSET,
         List.of(),
@@ -54,9 +57,11 @@ public record Inherited(
   }
 
   /** Returns the same keywords with other variables. */
-  public Inherited withVars(Value.Entries others, Value.Entries otherConnection) {
+  public Inherited withVars(
+      Value.Entries others, Value.Entries otherParams, Value.Entries otherConnection) {
     return new Inherited(
         others,
+        otherParams,
         otherConnection,
         when,
         become,

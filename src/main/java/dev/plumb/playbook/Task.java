@@ -153,7 +153,9 @@ public record Task(
         : with(
             traits,
             inherited.withVars(
-                Value.map(outer).overriddenBy(inherited.vars()), inherited.connection()),
+                Value.map(outer).overriddenBy(inherited.vars()),
+                Value.map(outer).overriddenBy(inherited.params()),
+                inherited.connection()),
             include,
             listen);
   }

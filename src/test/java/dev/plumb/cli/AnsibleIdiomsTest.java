@@ -72,6 +72,59 @@ class AnsibleIdiomsTest {
   }
 
   @Test
+  void registersSkippedOnlyForWhatWasSkipped() throws IOException {
+    assertThat(
+            apply(
+                """
+                - {ping: , loop: [1, 2], when: item == 2, register: r}
+                - debug: {msg: "ran ${r.results?filter(i -> !i.skipped??)?map(i -> i.item)?join('')} ${r.skipped}"}
+                """))
+        .contains("ran 2 false");
+  }
+
+  @Test
+  void prefersTheVariablesOfAnIncludeToFacts() throws IOException {
+    write("inner.yml", "- {debug: {msg: 'got ${a} ${b}.'}, vars: {a: own}}");
+    write("outer.yml", "- {include_tasks: inner.yml, loop: [1], vars: {a: nested}}");
+    write("role.yml", "- include_role: {name: r}\n  vars: {a: role}");
+    write("roles/r/tasks/main.yml", "- import_tasks: ../../../inner.yml");
+
+    assertThat(
+            apply(
+                """
+                - set_fact: {a: fact, b: fact}
+                - {include_tasks: inner.yml, vars: {a: passed}}
+                - {include_tasks: outer.yml, loop: [item], loop_control: {loop_var: b}}
+                - {include_tasks: role.yml, vars: {a: lost, b: kept}}
+                - {import_tasks: inner.yml, vars: {a: imported}}
+                """))
+        .containsSubsequence(
+            "got passed fact.", "got nested item.", "got role kept.", "got fact fact.");
+  }
+
+  @Test
+  void setsFactsThatAreWrittenAsPairs() throws IOException {
+    assertThat(apply("- set_fact: a=no b=text\n- debug: {msg: 'got ${truthy(a)} ${b}'}"))
+        .contains("got false text");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"current/f", "current/../old/f"})
+  void doesNotRelyOnPathsThroughALinkThatChanges(String path) throws IOException {
+    write("old/f", "x");
+    write("other/new/f", "y");
+    Files.createSymbolicLink(folder.resolve("current"), folder.resolve("old"));
+
+    assertThat(
+            plumb(
+                "check",
+                "- file: {path: D/current, src: D/other/new, state: link}\n- copy: {content: x, dest: D/"
+                    + path
+                    + "}"))
+        .contains("ok=0 changed=1 unknown=1");
+  }
+
+  @Test
   void beginsLocalTasksBesideThePlaybook() throws IOException {
     assertThat(apply("- copy: {content: a, dest: idiom-copy}\n- command: touch idiom-command"))
         .endsWith("status 0");
@@ -94,7 +147,8 @@ class AnsibleIdiomsTest {
       strings = {
         "copy: {content: a, dest: '%s'}",
         "copy: {src: '%s', remote_src: true, dest: D/out}",
-        "fetch: {src: '%s', dest: D/out}"
+        "fetch: {src: '%s', dest: D/out}",
+        "copy: {content: a, dest: 'D/below/${name.stdout[0..5]}'}"
       })
   void refusesAParentDirectoryThatAHostNames(String task) throws IOException {
     write("below/file", "");
@@ -227,10 +281,12 @@ class AnsibleIdiomsTest {
                 - {command: cat D/key, register: c}
                 - copy: {content: '${b64decode(s.content)}', dest: D/slurped}
                 - copy: {content: '${c.stdout}', dest: D/printed}
+                - lineinfile: {path: D/edited, line: '${c.stdout}', create: true}
                 - assert: {that: b64encode(c.stdout) == s.content}
                 """))
         .endsWith("status 0");
     assertThat(folder.resolve("slurped")).hasBinaryContent(key);
+    assertThat(Files.readAllBytes(folder.resolve("edited"))).startsWith(key);
     assertThat(folder.resolve("printed")).hasBinaryContent(key);
   }
 
@@ -290,7 +346,6 @@ class AnsibleIdiomsTest {
   @ValueSource(
       strings = {
         "file: {src: /bin, dest: D/d, state: link, force: true}",
-        "file: {src: /proc/version, dest: D/hard, state: hard}",
         "unarchive: {src: D/site.yml, remote_src: true, dest: D/d}",
         "timezone: {name: Nope/Nope}",
         "alternatives: {name: idiom, link: D/link, path: D/missing}"

@@ -236,6 +236,20 @@ class ConverterTest {
   }
 
   @Test
+  void keepsTheTypesThatAnsibleMakesOfTexts() throws IOException {
+    write(
+        "group_vars/all.yml",
+        """
+        large: "{% if 1 > 2 %}True{% else %}False{% endif %}"
+        peers: "[{% for x in [1] %}'{{ x }}',{% endfor %}]"
+        """);
+
+    assertThat(convert().converted().get(Path.of("group_vars/all.yml")))
+        .startsWith("large: \"${")
+        .contains("Ansible turns this text into");
+  }
+
+  @Test
   void includesAndImportsTemplates() throws IOException {
     write(
         "templates/a.j2",

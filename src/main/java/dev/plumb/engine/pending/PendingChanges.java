@@ -155,6 +155,10 @@ public final class PendingChanges {
     // The probe did not find what is behind a link that does not exist yet.
     addAny(linkTargets(managed), EnumSet.complementOf(EnumSet.of(Kind.FILES_BELOW)));
     links.putAll(arguments.links());
+    if (planned.stream().anyMatch(change -> change.property().equals("state"))) {
+      // Paths through the link lead to other files.
+      arguments.links().keySet().forEach(link -> add(link, Kind.FILES_BELOW));
+    }
     emptyDirectories.removeAll(managed);
     if (!usesTrees(call, arguments)
         && planned.stream().anyMatch(PendingChanges::createsDirectory)) {
@@ -191,6 +195,15 @@ public final class PendingChanges {
     return PERMISSIONS.contains(change.property())
         ? Kind.PERMISSIONS
         : wholeFiles ? Kind.CONTENT : Kind.PART_OF_CONTENT;
+  }
+
+  /** Returns whether an earlier task would create, replace or remove a part of a path. */
+  public synchronized boolean redirects(String path) {
+    return paths.entrySet().stream()
+        .anyMatch(
+            changed ->
+                changed.getValue().contains(Kind.EXISTENCE)
+                    && RemotePath.of(changed.getKey()).contains(path));
   }
 
   /** Returns the text that a pending change gives to a file, if it is known. */

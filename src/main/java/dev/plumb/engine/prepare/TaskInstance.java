@@ -30,6 +30,9 @@ public final class TaskInstance {
   private final Set<String> variablesSet;
   private final int depth;
 
+  /** The variables of the loops of all includes around it. */
+  private final Map<String, Value> outerVars;
+
   /** The included tasks by what was included. */
   private final Map<Object, Included> included = new ConcurrentHashMap<>();
 
@@ -37,10 +40,11 @@ public final class TaskInstance {
   public record Included(List<TaskInstance> instances, List<TaskInstance> handlers) {}
 
   TaskInstance(Play play, Task task) {
-    this(play, task, 0);
+    this(play, task, 0, Map.of());
   }
 
-  private TaskInstance(Play play, Task task, int depth) {
+  private TaskInstance(Play play, Task task, int depth, Map<String, Value> outerVars) {
+    this.outerVars = outerVars;
     this.depth = depth;
     this.play = play;
     this.task = task;
@@ -114,13 +118,14 @@ public final class TaskInstance {
     return included.computeIfAbsent(
         key(what, call),
         _ -> {
-          Map<String, Value> loopVars = call.loopVars();
+          Map<String, Value> loopVars = new LinkedHashMap<>(outerVars);
+          loopVars.putAll(call.loopVars());
           Include.IncludedTasks found = task.include().orElseThrow().read(what);
           Included read =
               new Included(
                   found.tasks().stream()
                       .filter(preparer::isSelected)
-                      .map(each -> new TaskInstance(play, each.withOuterVars(loopVars), depth + 1))
+                      .map(each -> new TaskInstance(play, each.withOuterVars(loopVars), depth + 1, loopVars))
                       .toList(),
                   TaskInstance.of(play, found.handlers()));
           preparer.incorporate(read);

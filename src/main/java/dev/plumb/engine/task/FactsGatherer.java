@@ -3,6 +3,7 @@ package dev.plumb.engine.task;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.host.HostExecutor;
+import dev.plumb.engine.host.HostSession;
 import dev.plumb.engine.host.HostSessions;
 import dev.plumb.engine.prepare.UnrenderedArgs;
 import dev.plumb.engine.vars.HostScope;
@@ -16,6 +17,7 @@ import dev.plumb.remote.RunAs;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
@@ -75,10 +77,14 @@ public final class FactsGatherer implements RunVars.FactsSource {
 
   @Override
   public String resolve(HostVars host, Play play, RunAs as, String directory) {
+    HostSession session = sessions.session(host.host(), play);
+    if (session.pendingChanges().redirects(directory)) {
+      throw new UnknownValueException("an earlier task changes where " + directory + " leads");
+    }
     Command question =
         Command.shell(
             "# cd\n" + PlacementFunctions.ENTER + "visit \"$1\"; printf %s/ \"$h\"", directory);
-    return switch (sessions.session(host.host(), play).query(as, Probe.output(question))) {
+    return switch (session.query(as, Probe.output(question))) {
       case Reading.Observed<String>(String path) -> path;
       case Reading.Unreadable<String>(String why) ->
           throw new BadInputException("Directory not found", why);

@@ -76,7 +76,11 @@ final class LoopOutcome {
         outcomes.stream().flatMap(o -> o.changes().stream()).toList(),
         outcomes.stream().flatMap(o -> o.message().stream()).findFirst(),
         outcomes.stream().flatMap(o -> o.problem().stream()).findFirst(),
-        Map.of("results", Value.list(outcomes.stream().map(Outcome::registered).toList())),
+        Map.of(
+            "skipped",
+            Value.bool(false),
+            "results",
+            Value.list(outcomes.stream().map(Outcome::registered).toList())),
         outcomes.stream().anyMatch(Outcome::open));
   }
 }

@@ -147,7 +147,10 @@ record Outcome(
         if (status == Status.UNREACHABLE) {
           all.put("unreachable", Value.bool(true));
         }
-        all.put("skipped", Value.bool(status == Status.SKIPPED));
+        // Playbooks test whether the key exists.
+        if (status == Status.SKIPPED) {
+          all.put("skipped", Value.bool(true));
+        }
       }
     }
     if (!changes.isEmpty()) {

@@ -20,8 +20,9 @@ import java.util.function.Predicate;
 
 /**
  * The variables that a task sees on a host, in Ansible's order of precedence (strongest first):
- * magic variables, extra vars, loop variables, role params, registered and set_fact, task and
- * import vars, role vars, play vars, facts, inventory, role defaults, defaults of the run.
+ * magic variables, extra vars, loop variables, include params, role params, registered and
+ * set_fact, task and import vars, role vars, play vars, facts, inventory, role defaults, defaults
+ * of the run.
  *
  * <p>Created for each rendering. Records which variables were used that the run may still change,
  * so that a caller knows how long the result is valid.
@@ -132,7 +133,10 @@ public final class HostScope implements Scope {
       usedTaskResults = true;
       return Optional.of(delegatedVars(delegate.get()));
     }
-    Optional<Value> found = pick(run.extra(), name).or(() -> pick(local, name));
+    Optional<Value> found =
+        pick(run.extra(), name)
+            .or(() -> pick(local, name))
+            .or(() -> task.flatMap(t -> pick(t.inherited().params().map(), name)));
     if (found.isPresent()) {
       return found;
     }

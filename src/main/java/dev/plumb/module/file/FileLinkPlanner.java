@@ -63,15 +63,6 @@ record FileLinkPlanner(FileSpec spec) {
     if (!(source instanceof FileEntry.Present) && (hard() || !spec.force())) {
       return Plan.blocked(FileModule.missingLinkTarget(spec));
     }
-    if (hard()
-        && source instanceof FileEntry.Present original
-        && found.above().getFirst() instanceof FileEntry.Present folder
-        && isOnOtherFileSystem(original, folder)) {
-      return Plan.failed(
-          "Hard link between file systems",
-          "%s and %s are on different file systems. Use state link."
-              .formatted(spec.path(), spec.linkTarget()));
-    }
     return switch (found.entry()) {
       case FileEntry.Obstructed _ -> Plan.failed(FileProblems.obstructed(spec.path()));
       case FileEntry.Missing _ when found.above().getFirst() instanceof FileEntry.Missing ->
@@ -89,10 +80,6 @@ record FileLinkPlanner(FileSpec spec) {
           make(found, source, Optional.of(FileCommands.removeEmptyFolder(spec.path())));
       case FileEntry.Present _ -> make(found, source, Optional.empty());
     };
-  }
-
-  private static boolean isOnOtherFileSystem(FileEntry.Present one, FileEntry.Present other) {
-    return one.attributes().device() != other.attributes().device();
   }
 
   private boolean isWantedLink(FileEntry.Present present, FileEntry source) {

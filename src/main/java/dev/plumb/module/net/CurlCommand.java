@@ -125,9 +125,10 @@ final class CurlCommand {
     if (spec.method() == Method.POST && spec.body().isEmpty()) {
       option(config, "data-raw", "");
     }
-    // As Ansible does: unpack a compressed response, but do not ask for one.
-    config.append("compressed\n");
-    option(config, "header", "Accept-Encoding:");
+    // Only then: curl would fail on encodings that it does not know.
+    if (spec.headers().keySet().stream().anyMatch("accept-encoding"::equalsIgnoreCase)) {
+      config.append("compressed\n");
+    }
     return config.toString();
   }
 

@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -130,7 +129,7 @@ public final class YumRepositoryModule implements TextFileModule<YumRepositoryMo
   }
 
   @Override
-  public String edit(Spec spec, String text, UnaryOperator<String> encoded) {
+  public String edit(Spec spec, String text) {
     // A section ends before the next one.
     Matcher old =
         Pattern.compile("(?ms)^\\[" + Pattern.quote(spec.name()) + "\\][ \t]*$.*?(?=^\\[|\\z)")

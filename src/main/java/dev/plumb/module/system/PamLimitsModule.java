@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** Sets a resource limit of users in the configuration of pam_limits. */
@@ -120,13 +119,13 @@ public final class PamLimitsModule implements TextFileModule<PamLimitsModule.Spe
   }
 
   @Override
-  public String edit(Spec spec, String text, UnaryOperator<String> encoded) {
+  public String edit(Spec spec, String text) {
     List<String> lines = new ArrayList<>(text.lines().toList());
     List<Integer> known = new ArrayList<>();
     for (int i = 0; i < lines.size(); i++) {
       String[] fields = fields(lines.get(i));
       if (fields.length == 4
-          && fields[0].equals(encoded.apply(spec.domain()))
+          && fields[0].equals(spec.domain())
           && fields[1].equals(spec.limitType())
           && fields[2].equals(spec.limitItem())) {
         known.add(i);
@@ -141,17 +140,17 @@ public final class PamLimitsModule implements TextFileModule<PamLimitsModule.Spe
                 })
             .toList();
     if (known.isEmpty()) {
-      lines.add(line(spec, encoded, ""));
+      lines.add(line(spec, ""));
     } else if (wrong.isEmpty()) {
       return text;
     }
-    wrong.forEach(i -> lines.set(i, line(spec, encoded, lines.get(i).replaceFirst("[^#]*", ""))));
+    wrong.forEach(i -> lines.set(i, line(spec, lines.get(i).replaceFirst("[^#]*", ""))));
     return String.join("\n", lines) + "\n";
   }
 
   @Override
   public String message(Spec spec, TextFile before, TextFile after) {
-    return line(spec, UnaryOperator.identity(), "") + "\n";
+    return line(spec, "") + "\n";
   }
 
   private static String[] fields(String line) {
@@ -161,10 +160,9 @@ public final class PamLimitsModule implements TextFileModule<PamLimitsModule.Spe
   /**
    * @param comment that of the old line, which stays unless the task has one
    */
-  private static String line(Spec spec, UnaryOperator<String> encoded, String comment) {
-    String text = spec.comment().map(own -> encoded.apply("#" + own)).orElse(comment);
-    return encoded.apply(
-            String.join("\t", spec.domain(), spec.limitType(), spec.limitItem(), spec.value()))
+  private static String line(Spec spec, String comment) {
+    String text = spec.comment().map(own -> "#" + own).orElse(comment);
+    return String.join("\t", spec.domain(), spec.limitType(), spec.limitItem(), spec.value())
         + (text.isEmpty() ? "" : "\t" + text);
   }
 }

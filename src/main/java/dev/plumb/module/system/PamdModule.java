@@ -10,7 +10,6 @@ import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -114,7 +113,7 @@ public final class PamdModule implements TextFileModule<PamdModule.Spec> {
   }
 
   @Override
-  public String edit(Spec spec, String text, UnaryOperator<String> encoded) {
+  public String edit(Spec spec, String text) {
     List<String> lines = new ArrayList<>();
     List<String> old = text.lines().toList();
     for (int i = 0; i < old.size(); i++) {
@@ -134,17 +133,17 @@ public final class PamdModule implements TextFileModule<PamdModule.Spec> {
       switch (spec.state()) {
         case ABSENT -> {}
         case UPDATED, ARGS_PRESENT, ARGS_ABSENT ->
-            lines.add(wanted.equals(rule.get()) ? line : encoded.apply(wanted.text()));
+            lines.add(wanted.equals(rule.get()) ? line : wanted.text());
         case BEFORE -> {
           if (!exists) {
-            lines.add(encoded.apply(wanted.text()));
+            lines.add(wanted.text());
           }
           lines.add(line);
         }
         case AFTER -> {
           lines.add(line);
           if (!exists) {
-            lines.add(encoded.apply(wanted.text()));
+            lines.add(wanted.text());
           }
         }
       }

@@ -108,7 +108,9 @@ final class ImportReader {
       case TASKS ->
           tasks(
               requireArg(what.get(), "file"),
-              around.mergedWith(fields, fields.vars("vars"), include),
+              around
+                  .mergedWith(fields, fields.vars("vars"), include)
+                  .passing(include ? fields.vars("vars") : Value.Entries.EMPTY),
               asked,
               handlers);
       case ROLE ->
@@ -241,7 +243,9 @@ final class ImportReader {
             kind,
             loading,
             playbookFolder,
-            around.mergedWith(inner, role ? Value.Entries.EMPTY : vars),
+            around
+                .mergedWith(inner, role ? Value.Entries.EMPTY : vars)
+                .passing(kind == DeferredInclude.Kind.TASKS ? vars : Value.Entries.EMPTY),
             role ? vars : Value.Entries.EMPTY,
             entries.get(key).orElseThrow().place());
     if (!hasTemplate(entries.get(key).orElseThrow()) && !isMissing(kind, entries, key, around)) {

@@ -59,6 +59,7 @@ record InheritedKeywords(
   InheritedKeywords mergedWith(Fields inner, Value.Entries innerVars, boolean include) {
     return with(new Inherited(
             inherited.vars().overriddenBy(innerVars),
+            inherited.params(),
             inherited.connection().overriddenBy(connection(inner)),
             concat(
                 inherited.when(),
@@ -94,7 +95,16 @@ record InheritedKeywords(
 
   /** Returns these keywords without variables. */
   InheritedKeywords withoutVars() {
-    return with(inherited.withVars(Value.Entries.EMPTY, Value.Entries.EMPTY));
+    return with(inherited.withVars(Value.Entries.EMPTY, Value.Entries.EMPTY, Value.Entries.EMPTY));
+  }
+
+  /** Adds the variables that {@code include_tasks} passes. */
+  InheritedKeywords passing(Value.Entries params) {
+    return withParams(inherited.params().overriddenBy(params));
+  }
+
+  private InheritedKeywords withParams(Value.Entries params) {
+    return with(inherited.withVars(inherited.vars(), params, inherited.connection()));
   }
 
   private InheritedKeywords with(Inherited other) {
@@ -110,10 +120,13 @@ record InheritedKeywords(
     return new InheritedKeywords(inherited, role, newFolder, blocks, ofHandlers, collections);
   }
 
-  /** Enters a role. */
+  /** Enters a role, whose parameters override those of includes around it. */
   InheritedKeywords inRole(Role newRole, String newFolder) {
+    Map<String, Value> params = new LinkedHashMap<>(inherited.params().map());
+    params.keySet().removeAll(newRole.params().map().keySet());
     return new InheritedKeywords(
-        inherited, Optional.of(newRole), newFolder, blocks, ofHandlers, collections);
+            inherited, Optional.of(newRole), newFolder, blocks, ofHandlers, collections)
+        .withParams(Value.map(params));
   }
 
   InheritedKeywords inBlock(Block block, Block.Part part) {

@@ -77,7 +77,7 @@ final class TaskReader {
         fields.has("async") && fields.number("poll", 1).toString().strip().equals("0");
     return moduleKey.map(
         key -> {
-          Value args = args(fields, key, own);
+          Value args = VariablePairs.read(shortName(key), args(fields, key, own), loading);
           Task task =
               new Task(
                   name.orElse(Value.text(shortName(key))),

@@ -103,8 +103,6 @@ class UriModuleTest {
               header = "Expect:"
               header = "Content-Type: application/json"
               data-raw = "{\\"a\\":1}"
-              compressed
-              header = "Accept-Encoding:"
               """);
     }
   }
@@ -242,7 +240,11 @@ class UriModuleTest {
       server.start();
       String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/login";
       Command step =
-          CurlCommand.step(uri.read("{url: '" + url + "', method: POST, follow_redirects: all}"));
+          CurlCommand.step(
+              uri.read(
+                  "{url: '"
+                      + url
+                      + "', method: POST, follow_redirects: all, headers: {Accept-Encoding: gzip}}"));
 
       Exec ended = LocalModuleRunner.run(step);
       server.stop(0);

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 
 /** Manages a block of lines between two markers in a text file. */
@@ -101,11 +100,11 @@ public final class BlockInFileModule implements TextFileModule<BlockInFileModule
   }
 
   @Override
-  public String edit(Spec spec, String text, UnaryOperator<String> encoded) {
+  public String edit(Spec spec, String text) {
     List<String> lines = new ArrayList<>(LineEdit.split(text));
     String end = lines.isEmpty() || !lines.getFirst().endsWith("\r\n") ? "\n" : "\r\n";
-    String begin = encoded.apply(spec.marker().replace("{mark}", spec.markerBegin()));
-    String close = encoded.apply(spec.marker().replace("{mark}", spec.markerEnd()));
+    String begin = spec.marker().replace("{mark}", spec.markerBegin());
+    String close = spec.marker().replace("{mark}", spec.markerEnd());
     int first = last(lines, begin::equals);
     int last = last(lines, close::equals);
     int at;
@@ -116,7 +115,7 @@ public final class BlockInFileModule implements TextFileModule<BlockInFileModule
       at = Math.min(first, last);
       lines.subList(at, Math.max(first, last) + 1).clear();
     }
-    String block = encoded.apply(spec.block().orElse(""));
+    String block = spec.block().orElse("");
     if (spec.state() == Presence.PRESENT && !block.isEmpty()) {
       if (at > 0 && LineEdit.ending(lines.get(at - 1)).isEmpty()) {
         lines.set(at - 1, lines.get(at - 1) + end);

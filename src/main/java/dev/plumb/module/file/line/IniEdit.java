@@ -3,12 +3,11 @@ package dev.plumb.module.file.line;
 import dev.plumb.module.Presence;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What module {@code ini_file} makes of a text; follows Ansible's module of that name. */
-record IniEdit(IniFileModule.Spec spec, UnaryOperator<String> encoded) {
+record IniEdit(IniFileModule.Spec spec) {
 
   private static final Pattern SECTION = Pattern.compile("\\s*\\[(.*)\\]\\s*(?:[#;].*)?");
 
@@ -28,7 +27,7 @@ record IniEdit(IniFileModule.Spec spec, UnaryOperator<String> encoded) {
     if (from < 0) {
       if (spec.state() == Presence.PRESENT) {
         endLastLine(lines);
-        lines.add("[" + encoded.apply(spec.section().orElseThrow()) + "]\n");
+        lines.add("[" + spec.section().orElseThrow() + "]\n");
         spec.option().ifPresent(_ -> lines.addAll(wantedLines()));
       }
       return String.join("", lines);
@@ -56,7 +55,7 @@ record IniEdit(IniFileModule.Spec spec, UnaryOperator<String> encoded) {
     List<Integer> inactive = new ArrayList<>();
     for (int i = 0; i < section.size(); i++) {
       Matcher found = OPTION.matcher(line(section, i));
-      if (found.matches() && found.group(2).equals(encoded.apply(spec.option().orElseThrow()))) {
+      if (found.matches() && found.group(2).equals(spec.option().orElseThrow())) {
         if (!found.group(1).isEmpty()) {
           inactive.add(i);
         } else if (!missing.removeIf(same(section.get(i))::equals)) {
@@ -106,12 +105,12 @@ record IniEdit(IniFileModule.Spec spec, UnaryOperator<String> encoded) {
     if (spec.state() == Presence.ABSENT) {
       return List.of();
     }
-    String option = encoded.apply(spec.option().orElseThrow());
+    String option = spec.option().orElseThrow();
     String sign = spec.noExtraSpaces() ? "=" : " = ";
     return spec.wanted().isEmpty()
         ? List.of(option + "\n")
         : spec.wanted().stream()
-            .map(value -> (option + sign + encoded.apply(value)).stripTrailing() + "\n")
+            .map(value -> (option + sign + value).stripTrailing() + "\n")
             .toList();
   }
 
@@ -122,7 +121,7 @@ record IniEdit(IniFileModule.Spec spec, UnaryOperator<String> encoded) {
     }
     for (int i = 0; i < lines.size(); i++) {
       Matcher head = SECTION.matcher(line(lines, i));
-      if (head.matches() && head.group(1).equals(encoded.apply(spec.section().get()))) {
+      if (head.matches() && head.group(1).equals(spec.section().get())) {
         return i + 1;
       }
     }

@@ -12,7 +12,6 @@ import dev.plumb.module.Presence;
 import dev.plumb.value.RemotePath;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /** Manages an option or a section of an INI file. */
 public final class IniFileModule implements TextFileModule<IniFileModule.Spec> {
@@ -106,7 +105,7 @@ public final class IniFileModule implements TextFileModule<IniFileModule.Spec> {
   }
 
   @Override
-  public String edit(Spec spec, String text, UnaryOperator<String> encoded) {
-    return new IniEdit(spec, encoded).apply(text);
+  public String edit(Spec spec, String text) {
+    return new IniEdit(spec).apply(text);
   }
 }

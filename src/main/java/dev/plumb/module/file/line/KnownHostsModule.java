@@ -16,7 +16,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -174,7 +173,7 @@ public final class KnownHostsModule implements TextFileModule<KnownHostsModule.S
   }
 
   @Override
-  public String edit(Spec spec, String text, UnaryOperator<String> encoded) {
+  public String edit(Spec spec, String text) {
     List<String> lines = new ArrayList<>(text.lines().toList());
     if (spec.key().isEmpty()) {
       lines.removeIf(line -> Line.of(line).names(spec.name()));

@@ -9,7 +9,6 @@ import dev.plumb.remote.Exec;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 
 /** Manages a line in a text file. */
 public final class LineInFileModule implements TextFileModule<LineInFileSpec> {
@@ -37,8 +36,8 @@ public final class LineInFileModule implements TextFileModule<LineInFileSpec> {
   }
 
   @Override
-  public String edit(LineInFileSpec spec, String text, UnaryOperator<String> encoded) {
-    return new LineEdit(spec.encoded(encoded)).apply(text);
+  public String edit(LineInFileSpec spec, String text) {
+    return new LineEdit(spec).apply(text);
   }
 
   @Override

@@ -9,7 +9,6 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
 import dev.plumb.value.RemotePath;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /** What module {@code lineinfile} is asked for. */
 record LineInFileSpec(
@@ -79,25 +78,6 @@ record LineInFileSpec(
     if (line.filter(text -> text.contains("\n")).isPresent()) {
       throw new IllegalArgumentException("takes one line in \"line\", but was given several");
     }
-  }
-
-  /** The same with texts that compare with those of a file in another character set. */
-  LineInFileSpec encoded(UnaryOperator<String> encoded) {
-    return new LineInFileSpec(
-        path,
-        line.map(encoded),
-        regexp,
-        searchString.map(encoded),
-        state,
-        insertafter,
-        insertbefore,
-        backrefs,
-        firstmatch,
-        create,
-        access,
-        write,
-        validation,
-        labels);
   }
 
   boolean matches(String text) {

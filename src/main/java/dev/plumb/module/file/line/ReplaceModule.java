@@ -13,7 +13,6 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.value.PythonPattern;
 import dev.plumb.value.RemotePath;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 
 /** Replaces everything that an expression matches in a text file. */
@@ -72,9 +71,8 @@ public final class ReplaceModule implements TextFileModule<ReplaceModule.Spec> {
   }
 
   @Override
-  public String edit(Spec spec, String text, UnaryOperator<String> encoded) {
-    return PythonPattern.search(
-        () -> replaced(spec, text, encoded.apply(spec.replace().orElse(""))));
+  public String edit(Spec spec, String text) {
+    return PythonPattern.search(() -> replaced(spec, text, spec.replace().orElse("")));
   }
 
   private static String replaced(Spec spec, String text, String replacement) {
