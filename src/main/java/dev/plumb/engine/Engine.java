@@ -229,6 +229,10 @@ public final class Engine implements RunExecutor {
     // As in Ansible, so that files that contain it do not change when a project moves to plumb.
     defaults.put("ansible_managed", Value.text("Ansible managed"));
     defaults.put("ansible_connection", Value.text(options.connection().local() ? "local" : "ssh"));
+    // Roles compare it before they use a keyword. plumb's have the meaning of this version.
+    defaults.put(
+        "ansible_version",
+        Value.object("full", "2.14.0", "string", "2.14.0", "major", 2, "minor", 14, "revision", 0));
     defaults.put("ansible_verbosity", Value.number(0));
     defaults.put("ansible_playbook_python", Value.text("/usr/bin/python3"));
     inventory

@@ -235,7 +235,7 @@ final class PlayRun {
       tasks.forEach(task -> task.shareFailure(on));
       applyEffects(instance, tasks);
       instance
-          .variablesSet()
+          .sharedVariables()
           .forEach(name -> first.vars().copy(name, on.stream().map(HostRun::vars).toList()));
     } else {
       applyEffects(instance, runEach(instance, on));

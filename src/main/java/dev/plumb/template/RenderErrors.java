@@ -170,6 +170,10 @@ final class RenderErrors {
             .formatted(blamed, blamed));
   }
 
+  static boolean isUndefined(BadInputException e) {
+    return e.diagnostics().stream().allMatch(each -> each.summary().equals("Undefined variable"));
+  }
+
   private static String noValue(String blamed) {
     return "\"%s\" is defined but has no value. Set it, or specify a default:\n    %s!\"...\""
         .formatted(blamed, blamed);

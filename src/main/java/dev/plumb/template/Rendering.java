@@ -1,10 +1,8 @@
 package dev.plumb.template;
 
 import dev.plumb.diagnostic.BadInputException;
-import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.template.function.ControllerAccess;
-import dev.plumb.value.JinjaExpression;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import freemarker.core.Environment;
@@ -48,6 +46,9 @@ final class Rendering implements TemplateHashModel {
   /** FreeMarker passes null to a function for a value that is null and for one that is missing. */
   private boolean usedNull;
 
+  /** Why the last variable was undefined, if it needs another one. */
+  private Optional<BadInputException> needed = Optional.empty();
+
   /** The name that was evaluated last, if it has no variable. */
   private Optional<String> undefined = Optional.empty();
 
@@ -80,7 +81,18 @@ final class Rendering implements TemplateHashModel {
       return Models.Omitted.INSTANCE;
     }
     undefined = Optional.of(name).filter(_ -> value.isEmpty() && !Functions.names().contains(name));
-    return value.isPresent() ? model(value.get(), name) : Functions.find(name, this).orElse(null);
+    try {
+      needed = Optional.empty();
+      return value.isPresent() ? model(value.get(), name) : Functions.find(name, this).orElse(null);
+    } catch (BadInputException e) {
+      if (!RenderErrors.isUndefined(e)) {
+        throw e;
+      }
+      // As in Ansible, a variable that needs an undefined one is undefined.
+      needed = Optional.of(e);
+      undefined = Optional.of(name);
+      return null;
+    }
   }
 
   @Override
@@ -214,7 +226,7 @@ final class Rendering implements TemplateHashModel {
 
   private Value text(Value.Text text) {
     TemplateSource written = TemplateSource.text(text);
-    rejectJinja(written);
+    written.rejectJinja(scope);
     FastTemplate simple = compiler.fastTemplate(written);
     if (simple != null && simple.whole()) {
       return expression(written);
@@ -265,20 +277,8 @@ final class Rendering implements TemplateHashModel {
         });
   }
 
-  /** Prevents half converted playbooks from writing Jinja2 to hosts. */
-  private void rejectJinja(TemplateSource written) {
-    List<Diagnostic> problems =
-        JinjaExpression.in(written.text()).stream()
-            .filter(each -> scope.lookup(each.name()).isPresent())
-            .map(each -> written.problem(each, true))
-            .toList();
-    if (!problems.isEmpty()) {
-      throw new BadInputException(problems);
-    }
-  }
-
   String file(TemplateSource written) {
-    rejectJinja(written);
+    written.rejectJinja(scope);
     FastTemplate simple = compiler.fastTemplate(written);
     String plain = simple == null ? null : renderFast(written, simple);
     return plain != null ? plain : plain(written, compiler.compile(written));
@@ -302,7 +302,7 @@ final class Rendering implements TemplateHashModel {
     try {
       return result.apply(environment.getMainNamespace().get(TemplateCompiler.RESULT));
     } catch (TemplateException e) {
-      throw new BadInputException(RenderErrors.explain(e, written, compiled.shift(), this));
+      throw cause(new BadInputException(RenderErrors.explain(e, written, compiled.shift(), this)));
     } catch (BadInputException e) {
       throw withPlace(written, e);
     }
@@ -318,13 +318,17 @@ final class Rendering implements TemplateHashModel {
     } catch (IOException e) {
       throw new UncheckedIOException("Memory cannot fail. This is a bug in plumb.", e);
     } catch (TemplateException e) {
-      throw new BadInputException(RenderErrors.explain(e, written, compiled.shift(), this));
+      throw cause(new BadInputException(RenderErrors.explain(e, written, compiled.shift(), this)));
     } catch (BadInputException e) {
-      throw withPlace(written, e);
+      throw withPlace(written, cause(e));
     } catch (StackOverflowError _) {
       throw new BadInputException(
           written.summary(), written.place(), "A function or macro calls itself infinitely.");
     }
+  }
+
+  private BadInputException cause(BadInputException e) {
+    return needed.filter(_ -> RenderErrors.isUndefined(e)).orElse(e);
   }
 
   private <T extends @Nullable Object> T withPlace(TemplateSource written, Supplier<T> work) {

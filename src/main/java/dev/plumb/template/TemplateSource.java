@@ -1,5 +1,6 @@
 package dev.plumb.template;
 
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
@@ -125,5 +126,17 @@ record TemplateSource(String text, Kind kind, Place place) {
 
   private static long visible(String text) {
     return text.chars().filter(c -> !Character.isWhitespace(c)).count();
+  }
+
+  /** Prevents half converted playbooks from writing Jinja2 to hosts. */
+  void rejectJinja(Scope scope) {
+    List<Diagnostic> problems =
+        JinjaExpression.in(text()).stream()
+            .filter(each -> scope.lookup(each.name()).isPresent())
+            .map(each -> problem(each, true))
+            .toList();
+    if (!problems.isEmpty()) {
+      throw new BadInputException(problems);
+    }
   }
 }

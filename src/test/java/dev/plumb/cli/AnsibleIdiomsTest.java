@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,7 @@ class AnsibleIdiomsTest {
 
   private final Map<String, String> environment = new HashMap<>();
   private String hosts = "a: ";
+  private String keywords = "";
 
   private void write(String name, String text) throws IOException {
     Files.createDirectories(folder.resolve(name).getParent());
@@ -38,7 +40,12 @@ class AnsibleIdiomsTest {
   /** Runs tasks, in which {@code D/} is the directory of the playbook. */
   private String plumb(String command, String tasks) throws IOException {
     write("hosts.yml", "all: {vars: {ansible_connection: local}, hosts: {%s}}".formatted(hosts));
-    write("site.yml", "- hosts: all\n  tasks:\n" + tasks.replace("D/", folder + "/").indent(4));
+    write(
+        "site.yml",
+        "- hosts: all\n"
+            + keywords.indent(2)
+            + "  tasks:\n"
+            + tasks.replace("D/", folder + "/").indent(4));
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
     environment.put("HOME", folder.toString());
@@ -122,6 +129,94 @@ class AnsibleIdiomsTest {
                     + path
                     + "}"))
         .contains("ok=0 changed=1 unknown=1");
+  }
+
+  @Test
+  void findsVarsFilesByTemplatesAndAlternatives() throws IOException {
+    write("vars/one.yml", "next: two");
+    write("two.yml", "a: 2");
+    write("last.yml", "b: 3");
+    keywords =
+        "vars: {first: one}\nvars_files: ['${first}.yml', '${playbook_dir}/${next}.yml', [none.yml, last.yml]]";
+
+    assertThat(apply("- debug: {msg: 'got ${a}${b}'}")).contains("got 23");
+  }
+
+  @Test
+  void setsATruthValueForItsText() throws IOException {
+    assertThat(
+            apply(
+                "- set_fact: {a: '<#if 1 == 2>true<#else>false</#if>'}\n- {fail: , when: truthy(a)}"))
+        .endsWith("status 0");
+  }
+
+  @Test
+  void treatsAVariableThatNeedsAnUndefinedOneAsUndefined() throws IOException {
+    keywords = "vars: {key: '${vault_key}'}";
+
+    assertThat(apply("- {fail: , when: 'key??'}")).endsWith("status 0");
+    for (String use : List.of("key?upper_case", "truthy(key)", "[key]?join('')")) {
+      assertThat(apply("- debug: {msg: \"${" + use + "}\"}")).contains("no variable \"vault_key\"");
+    }
+  }
+
+  @Test
+  void includesAFileInItself() throws IOException {
+    write(
+        "count.yml", "- set_fact: {n: '${(n!0) + 1}'}\n- {include_tasks: count.yml, when: n lt 3}");
+    write(
+        "retry.yml",
+        """
+        - block: [{set_fact: {n: '${n + 1}'}}, {fail: , when: n lt 6}]
+          rescue: [include_tasks: retry.yml]
+        """);
+
+    assertThat(
+            apply(
+                "- include_tasks: count.yml\n- include_tasks: retry.yml\n- debug: {msg: 'got ${n}'}"))
+        .contains("got 6")
+        .endsWith("status 0");
+  }
+
+  @Test
+  void registersNothingInASkippedInclude() throws IOException {
+    write("f.yml", "- {command: echo hi, register: r}");
+
+    assertThat(
+            apply(
+                "- include_tasks: f.yml\n- {include_tasks: f.yml, when: false}\n- debug: {msg: 'got ${r.stdout}'}"))
+        .contains("got hi");
+  }
+
+  @Test
+  void givesHandlersTheItemOfTheirRole() throws IOException {
+    write("roles/r/tasks/main.yml", "- {command: 'true', notify: h}");
+    write("roles/r/handlers/main.yml", "- {name: h, debug: {msg: 'got ${x}'}}");
+
+    assertThat(apply("- {include_role: {name: r}, vars: {x: '${item}'}, loop: [1, 2]}"))
+        .contains("got 2");
+  }
+
+  @Test
+  void prefersTheFilesOfAnImportedRoleOutsideIt() throws IOException {
+    write("roles/r/tasks/main.yml", "- debug: {msg: 'in ${x}'}");
+    write("roles/r/vars/main.yml", "x: own");
+
+    assertThat(apply("- {import_role: {name: r}, vars: {x: passed}}\n- debug: {msg: 'after ${x}'}"))
+        .contains("in passed", "after own");
+  }
+
+  @Test
+  void leavesDelegatedFactsOnTheirHosts() throws IOException {
+    hosts = "a: , b: , c: ";
+
+    assertThat(
+            apply(
+                """
+        - {set_fact: {z: '${item}'}, delegate_to: '${item}', delegate_facts: true, run_once: true, loop: [a, b]}
+        - assert: {that: "(z!'c') == inventory_hostname"}
+        """))
+        .endsWith("status 0");
   }
 
   @Test
@@ -221,7 +316,7 @@ class AnsibleIdiomsTest {
     write("d/below/kept", "");
 
     assertThat(apply("- archive: {path: D/d, remove: true, " + arguments + "}"))
-        .endsWith("status 6");
+        .endsWith("status 3");
     assertThat(folder.resolve("d/below/kept")).exists();
   }
 
@@ -357,7 +452,16 @@ class AnsibleIdiomsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"pip: {name: []}", "file: {path: D/site.yml, mode: '0o640'}"})
+  @ValueSource(
+      strings = {
+        "pip: {name: []}",
+        "{assert: {that: item == 'a'}, with_items: '${inventory_hostname}'}",
+        "{assert: {that: item == 'k'}, with_items: '${m}', vars: {m: {k: 1}}}",
+        "{assert: {that: 'item[1] == 1'}, with_subelements: [{k: {l: [1]}}, l]}",
+        "assert: {that: [ansible_version.major == 2, 'play_hosts[0] == inventory_hostname']}",
+        "{file: path=D/d, module_defaults: {file: {state: directory}}}",
+        "file: {path: D/site.yml, mode: '0o640'}"
+      })
   void accepts(String task) throws IOException {
     assertThat(apply("- " + task)).endsWith("status 0");
   }

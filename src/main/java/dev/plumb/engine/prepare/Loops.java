@@ -19,8 +19,8 @@ final class Loops {
   static List<Value> items(Loop loop, Value over) {
     return switch (loop.form()) {
       case LOOP, LIST -> list(loop, over);
-      case ITEMS -> flatten(list(loop, over), 1);
-      case FLATTENED -> flatten(list(loop, over), Integer.MAX_VALUE);
+      case ITEMS -> flatten(terms(loop, over), 1);
+      case FLATTENED -> flatten(terms(loop, over), Integer.MAX_VALUE);
       case DICT -> entries(loop, over);
       case INDEXED -> indexed(flatten(list(loop, over), 1));
       case NESTED, CARTESIAN -> product(loop, list(loop, over));
@@ -57,6 +57,17 @@ final class Loops {
       return items.list();
     }
     throw invalid(loop, "must be a list, but was " + value.kind());
+  }
+
+  /** As in Ansible, a template may yield a single item, or a mapping for its keys. */
+  private static List<Value> terms(Loop loop, Value value) {
+    if (value instanceof Value.Entries entries) {
+      return Value.texts(List.copyOf(entries.map().keySet())).list();
+    }
+    // A plain text is more likely the name of a variable.
+    return value.isScalar() && loop.over() instanceof Value.Text text && text.template()
+        ? List.of(value)
+        : list(loop, value);
   }
 
   private static List<Value> flatten(List<Value> list, int deep) {
@@ -141,7 +152,10 @@ final class Loops {
                 .isPresent();
     String path = given.get(1).toString();
     List<Value> pairs = new ArrayList<>();
-    for (Value each : list(loop, given.getFirst())) {
+    for (Value each :
+        given.getFirst() instanceof Value.Entries all
+            ? all.map().values()
+            : list(loop, given.getFirst())) {
       Value at = each;
       for (String key : path.split("\\.")) {
         at =

@@ -92,6 +92,7 @@ public final class NotifiedHandlers {
 
   private static boolean areFromSameList(Task one, Task other) {
     return one.location().role().equals(other.location().role())
+        && one.inherited().params().equals(other.inherited().params())
         && one.location().place().source().equals(other.location().place().source());
   }
 }

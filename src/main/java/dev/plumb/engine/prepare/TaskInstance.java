@@ -1,6 +1,7 @@
 package dev.plumb.engine.prepare;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.Effect;
 import dev.plumb.module.ModuleTrait;
@@ -9,6 +10,7 @@ import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -125,12 +127,36 @@ public final class TaskInstance {
               new Included(
                   found.tasks().stream()
                       .filter(preparer::isSelected)
-                      .map(each -> new TaskInstance(play, each.withOuterVars(loopVars), depth + 1, loopVars))
+                      .map(
+                          each ->
+                              new TaskInstance(
+                                  play, each.withOuterVars(loopVars), depth + 1, loopVars))
                       .toList(),
-                  TaskInstance.of(play, found.handlers()));
+                  TaskInstance.of(
+                      play,
+                      found.handlers().stream().map(each -> withItem(each, loopVars)).toList()));
           preparer.incorporate(read);
           return read;
         });
+  }
+
+  /** The parameters of a role may use the item. Without any, its handlers are the same for all. */
+  private static Task withItem(Task handler, Map<String, Value> loopVars) {
+    return handler.location().role().filter(role -> !role.params().map().isEmpty()).isPresent()
+        ? handler.withOuterVars(loopVars)
+        : handler;
+  }
+
+  /** Returns the variables that all hosts get if it runs once. */
+  public Collection<String> sharedVariables() {
+    return task.inherited().options().delegateFacts()
+        ? task.register().stream().toList()
+        : variablesSet;
+  }
+
+  /** Returns the variable for its result on a host: none in an include that was skipped there. */
+  public Optional<String> register(HostVars host) {
+    return task.register().filter(_ -> IncludeConditions.areMet(task, host).orElse(true));
   }
 
   /** As in Ansible, equal items of a loop include their tasks again. */

@@ -304,7 +304,7 @@ public final class HostTask {
   }
 
   private void publish(Outcome end) {
-    task.register().ifPresent(name -> host.vars().set(name, end.registered()));
+    instance.register(host.vars()).ifPresent(name -> host.vars().set(name, end.registered()));
     Excuse excuse =
         switch (end.status()) {
           case FAILED -> ignores(end) ? Excuse.IGNORED : fail(end);

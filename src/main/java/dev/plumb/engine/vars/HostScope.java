@@ -37,7 +37,12 @@ public final class HostScope implements Scope {
 
   /** Magic variables that are known when the play begins. */
   private static final Set<String> OF_THE_PLAY =
-      Set.of("hostvars", "ansible_play_hosts", "ansible_play_hosts_all", "ansible_play_batch");
+      Set.of(
+          "hostvars",
+          "ansible_play_hosts",
+          "ansible_play_hosts_all",
+          "ansible_play_batch",
+          "play_hosts");
 
   /** Magic variables that are the same for all hosts. */
   private static final Set<String> OF_THE_RUN =

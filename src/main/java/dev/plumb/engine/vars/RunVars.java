@@ -40,6 +40,7 @@ public final class RunVars {
           "ansible_play_hosts",
           "ansible_play_hosts_all",
           "ansible_play_batch",
+          "play_hosts",
           "ansible_play_name",
           "ansible_check_mode",
           "ansible_parent_role_names",
@@ -256,7 +257,7 @@ public final class RunVars {
       case "groups" -> Optional.of(groups);
       case "group_names" -> Optional.of(groupsOf(host.host()));
       case "hostvars" -> Optional.of(hostVars(notYetSet));
-      case "ansible_play_hosts", "ansible_play_hosts_all", "ansible_play_batch" ->
+      case "ansible_play_hosts", "ansible_play_hosts_all", "ansible_play_batch", "play_hosts" ->
           Optional.of(
               playHosts.isEmpty()
                   ? new Value.Unknown("\"" + name + "\" is known when the play begins", Place.NONE)

@@ -38,11 +38,12 @@ public enum InitSystem {
         if [ "$init" = openrc ]; then out=$(rc-service "$1" status 2>&1); else out=$(service "$1" status 2>&1); fi
         status=$?
         if echo "$out" | grep -qi '^ *usage'; then status=4; fi
-        case $init:$status in
+        if grep -q '^#!.*openrc-run' "/etc/init.d/$1"; then kind=openrc; else kind=lsb; fi
+        case $kind:$status in
           *:0) echo running ;;
           *:3) echo stopped ;;
-          sysvinit:[12]) echo stopped ;;
-          openrc:32) echo crashed ;;
+          lsb:[12]) echo stopped ;;
+          *:32) echo crashed ;;
           *) printf 'unknown: %s\\n' "$out" ;;
         esac
       }

@@ -261,7 +261,7 @@ public final class ArchiveModule
                   spec.path().stream().map(RemotePath::value).collect(Collectors.joining(", "))));
     }
     if (found.content() == Comparison.CONTAINS_MORE) {
-      return Plan.refused(
+      return Plan.failed(
           "Removal would lose files",
           "A directory in \"path\" contains the archive or an excluded file, which \"remove\" would delete too. Name the files in it, as in DIRECTORY/*, or leave \"remove\" out.");
     }

@@ -6,6 +6,7 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.remote.Exec;
 import dev.plumb.value.Value;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,17 @@ public final class SetFactModule implements ControlModule<SetFactModule.Spec> {
         throw new IllegalArgumentException("must have at least one variable to set");
       }
       Names.checkVariables(facts.map().keySet());
+      if (ansibleIncludedVarFiles.isEmpty()) {
+        // As in Ansible. A template with conditions yields a text, and any text would count as
+        // true.
+        Map<String, Value> typed = new LinkedHashMap<>(facts.map());
+        typed.replaceAll(
+            (_, value) ->
+                value instanceof Value.Text text && text.text().matches("(?i)true|false")
+                    ? Value.bool(Boolean.parseBoolean(text.text()))
+                    : value);
+        facts = new Value.Entries(typed, facts.keyPlaces(), facts.open(), facts.place());
+      }
     }
   }
 

@@ -36,7 +36,8 @@ final class Etcdctl {
       umask 077
       to=$1/$2-$(date +%Y%m%dT%H%M%S) data=$3 v2=$4
       shift 4
-      mkdir -p -- "$to" &&
+      # Two members may be removed within a second.
+      mkdir -p -- "${to%/*}" && to=$(mktemp -d "$to-XXXXXX") &&
         ETCDCTL_API=3 etcdctl "$@" snapshot save "$to/snapshot.db" >/dev/null &&
         { [ "$v2" = no ] || ETCDCTL_API=2 etcdctl backup --data-dir "$data" --backup-dir "$to/v2"; }
       """;

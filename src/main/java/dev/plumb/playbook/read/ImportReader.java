@@ -75,7 +75,7 @@ final class ImportReader {
     String word = TaskReader.shortName(key);
     DeferredInclude.Kind kind = kind(word).orElseThrow();
     boolean include = loading.modules().names().contains(word);
-    if (!include && hasTemplate(entries.get(key).orElseThrow())) {
+    if (!include && IncludeArgs.hasTemplate(entries.get(key).orElseThrow())) {
       return readAsInclude(entries, key, around, handlers);
     }
     if (include && entries.get("args").orElse(null) instanceof Value.Entries) {
@@ -93,7 +93,7 @@ final class ImportReader {
     }
     if (include
         && (isDeferred(kind, entries, key)
-            || isMissing(kind, entries, key, around)
+            || isUnavailable(kind, entries, key, around)
             || (around.ofHandlers() && fields.has("when")))) {
       return deferredUnconditional(kind, entries, key, fields, around);
     }
@@ -188,14 +188,14 @@ final class ImportReader {
    */
   private static boolean isDeferred(DeferredInclude.Kind kind, Value.Entries entries, String key) {
     return entries.map().keySet().stream().anyMatch(LOOP_KEYWORDS::contains)
-        || hasTemplate(entries.get(key).orElseThrow())
+        || IncludeArgs.hasTemplate(entries.get(key).orElseThrow())
         || entries.map().keySet().stream()
             .filter(each -> kind != DeferredInclude.Kind.VARS || !each.equals("register"))
             .anyMatch(OWN_KEYWORDS::contains);
   }
 
-  /** Whether there is no such file or role: then the include fails when it runs. */
-  private boolean isMissing(
+  /** Whether there is no such file or role, or the file includes itself: only the run decides. */
+  private boolean isUnavailable(
       DeferredInclude.Kind kind, Value.Entries entries, String key, InheritedKeywords around) {
     Value given = entries.get(key).orElseThrow();
     if (given instanceof Value.Entries args) {
@@ -206,21 +206,10 @@ final class ImportReader {
     }
     return given instanceof Value.Text name
         && switch (kind) {
-          case TASKS -> !Files.exists(resolve(name.text(), "tasks", around));
+          case TASKS -> !loading.canOpen(resolve(name.text(), "tasks", around));
           case VARS -> !Files.exists(resolve(name.text(), "vars", around));
           case ROLE -> !lists.roles().finder().exists(name.text(), around);
         };
-  }
-
-  private static boolean hasTemplate(Value value) {
-    return switch (value) {
-      case Value.Text text -> text.template();
-      case Value.Entries entries ->
-          entries.map().entrySet().stream()
-              .filter(arg -> !IncludeArgs.FLAGS.contains(arg.getKey()))
-              .anyMatch(arg -> hasTemplate(arg.getValue()));
-      default -> false;
-    };
   }
 
   /**
@@ -248,7 +237,8 @@ final class ImportReader {
                 .passing(kind == DeferredInclude.Kind.TASKS ? vars : Value.Entries.EMPTY),
             role ? vars : Value.Entries.EMPTY,
             entries.get(key).orElseThrow().place());
-    if (!hasTemplate(entries.get(key).orElseThrow()) && !isMissing(kind, entries, key, around)) {
+    if (!IncludeArgs.hasTemplate(entries.get(key).orElseThrow())
+        && !isUnavailable(kind, entries, key, around)) {
       // Only the loop items are unknown: errors in the file can be reported now.
       new IncludeArgs(kind, fields, key)
           .read(loading)

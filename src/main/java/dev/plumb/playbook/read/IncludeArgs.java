@@ -57,6 +57,18 @@ record IncludeArgs(DeferredInclude.Kind kind, Fields fields, String key) {
     return kind == DeferredInclude.Kind.ROLE ? "name" : "file";
   }
 
+  /** Returns whether the name of the file or role is known only in the run. */
+  static boolean hasTemplate(Value value) {
+    return switch (value) {
+      case Value.Text text -> text.template();
+      case Value.Entries entries ->
+          entries.map().entrySet().stream()
+              .filter(arg -> !FLAGS.contains(arg.getKey()))
+              .anyMatch(arg -> hasTemplate(arg.getValue()));
+      default -> false;
+    };
+  }
+
   /** Returns an include without one of its arguments. */
   static Value.Entries without(String arg, Value.Entries entries, String key, Value.Entries args) {
     Map<String, Value> others = new LinkedHashMap<>(args.map());

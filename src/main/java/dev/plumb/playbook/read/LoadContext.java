@@ -6,6 +6,7 @@ import dev.plumb.module.ModuleRegistry;
 import dev.plumb.playbook.yaml.Decryption;
 import dev.plumb.playbook.yaml.YamlReader;
 import dev.plumb.value.Value;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -142,6 +143,11 @@ final class LoadContext {
     } finally {
       openFiles.pop();
     }
+  }
+
+  /** Returns whether a file exists and is not being read already. */
+  boolean canOpen(Path file) {
+    return Files.exists(file) && !openFiles.contains(file.toAbsolutePath().normalize());
   }
 
   private static Path displayPath(Path absolute) {

@@ -1,6 +1,5 @@
 package dev.plumb.playbook.read;
 
-import dev.plumb.diagnostic.Place;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.PlaybookKeywords;
@@ -9,12 +8,15 @@ import dev.plumb.playbook.Rollout;
 import dev.plumb.playbook.SearchPath;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.Value;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads one play. */
 final class PlayReader {
@@ -38,10 +40,14 @@ final class PlayReader {
     Fields fields = loading.fields(entries, context);
     fields.checkKeywords("A play", PlaybookKeywords.PLAY);
     Optional<Value> hosts = hosts(fields);
-    loading.playVars(
-        Fields.merged(entries.get("vars").orElse(Value.nothing())) instanceof Value.Entries vars
-            ? vars.map()
-            : Map.of());
+    Map<String, Value> known = new HashMap<>();
+    if (Fields.merged(entries.get("vars").orElse(Value.nothing())) instanceof Value.Entries own) {
+      known.putAll(own.map());
+    }
+    known.put(
+        "playbook_dir",
+        Value.text(file.toAbsolutePath().normalize().resolveSibling("").toString()));
+    loading.playVars(known);
 
     // Tasks inherit the keywords of the play, except its variables, which have a lower precedence.
     InheritedKeywords inner =
@@ -64,7 +70,8 @@ final class PlayReader {
     allHandlers.addAll(list(lists, fields, "handlers", inner.forHandlers(), new Handlers()));
     allHandlers.addAll(handlers.all());
 
-    Value.Entries stronger = varsFiles(fields).overriddenBy(around.inherited().vars());
+    Value.Entries stronger =
+        varsFiles(fields, context, known).overriddenBy(around.inherited().vars());
     Value.Entries vars = fields.vars("vars").overriddenBy(stronger);
     List<Prompt> prompts = prompts(fields, stronger);
     boolean gatherFacts = fields.flag("gather_facts").orElse(true);
@@ -159,15 +166,33 @@ final class PlayReader {
         .overriddenBy(InheritedKeywords.connection(fields));
   }
 
-  /** Reads the play's variables files; they override the play's own variables. */
-  private Value.Entries varsFiles(Fields fields) {
+  /**
+   * Reads the play's variables files; they override the play's own variables. Of a list in the
+   * list, the first file that exists counts.
+   *
+   * @param known the variables that names may use; those of each file are added
+   */
+  private Value.Entries varsFiles(Fields fields, String context, Map<String, Value> known) {
     Value.Entries vars = Value.Entries.EMPTY;
-    List<Value> files = fields.asList("vars_files");
-    List<String> names = fields.names("vars_files");
-    for (int i = 0; i < names.size(); i++) {
-      Place asked = files.size() == names.size() ? files.get(i).place() : Place.NONE;
-      Path path = Path.of(SearchPath.parentFolder(file)).resolve(names.get(i)).normalize();
-      vars = vars.overriddenBy(loading.varsFile(path, asked));
+    Path folder = Path.of(SearchPath.parentFolder(file));
+    for (Value entry : fields.asList("vars_files")) {
+      loading.playVars(known);
+      List<String> names =
+          loading.fields(Value.map(Map.of("vars_files", entry)), context).names("vars_files");
+      for (List<String> choice :
+          entry instanceof Value.Items ? List.of(names) : names.stream().map(List::of).toList()) {
+        List<Path> paths =
+            choice.stream()
+                .flatMap(
+                    name -> Stream.of(folder.resolve(name), folder.resolve("vars").resolve(name)))
+                .map(Path::normalize)
+                .toList();
+        if (!paths.isEmpty()) {
+          Path found = paths.stream().filter(Files::exists).findFirst().orElse(paths.getFirst());
+          vars = vars.overriddenBy(loading.varsFile(found, entry.place()));
+        }
+      }
+      known.putAll(vars.map());
     }
     return vars;
   }

@@ -83,12 +83,13 @@ final class RoleReader {
     InheritedKeywords around = caller.withCollections(RoleFinder.collections(folder, meta));
     openRoles.push(folder);
     try {
+      Value.Entries own = vars(folder, "vars", parts.vars(), asked);
       Role role =
           new Role(
               folder.getFileName() == null ? name : folder.getFileName().toString(),
               folder.toString(),
               vars(folder, "defaults", parts.defaults(), asked),
-              vars(folder, "vars", parts.vars(), asked).overriddenBy(variables.vars()),
+              own.overriddenBy(variables.vars()),
               variables.params(),
               around.role());
       List<Task> tasks =
@@ -96,7 +97,8 @@ final class RoleReader {
               dependencies(meta, around.inRole(role, folder.toString()), variables, handlers));
       if (variables.shared()) {
         sharedDefaults = sharedDefaults.overriddenBy(role.defaults());
-        sharedVars = sharedVars.overriddenBy(role.vars());
+        // As in Ansible, the rest of the play prefers the values of the role's files.
+        sharedVars = sharedVars.overriddenBy(variables.vars()).overriddenBy(own);
       }
       tasks.addAll(readRole(role, parts, asked, around, handlers));
       return tasks;

@@ -2,6 +2,7 @@ package dev.plumb.playbook.read;
 
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.module.KeyValueArgs;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Loop;
 import dev.plumb.playbook.PlaybookKeywords;
@@ -193,6 +194,12 @@ final class TaskReader {
     Optional<Value.Entries> beside = fields.mapping("args");
     Optional<Value.Entries> defaults =
         around.inherited().moduleDefaults().get(shortName(key)).map(value -> (Value.Entries) value);
+    if (defaults.isPresent()
+        && given instanceof Value.Text text
+        && text.text().matches("(?s)\\w+=.*")
+        && !takesCommandLine(key, given)) {
+      given = KeyValueArgs.parse(text, loading.problems());
+    }
     if (defaults.isPresent() && given instanceof Value.Text && !takesCommandLine(key, given)) {
       fields.reportError(
           "Defaults not applicable",
@@ -213,7 +220,7 @@ final class TaskReader {
     return switch (given) {
       case Value.Entries entries -> more.get().overriddenBy(entries);
       case Value.Null _ -> more.get();
-      case Value.Text text when takesCommandLine(key, given) -> {
+      case Value.Text text when takesCommandLine(key, text) -> {
         Map<String, Value> all = new LinkedHashMap<>(more.get().map());
         all.put("cmd", text);
         Map<String, Place> places = new LinkedHashMap<>(more.get().keyPlaces());
