@@ -124,26 +124,26 @@ public record Task(
   public Task with(ModuleTrait trait) {
     Set<ModuleTrait> more = new HashSet<>(traits);
     more.add(trait);
-    return with(more, inherited, include, listen);
+    return with(location, more, inherited, include, listen);
   }
 
   /** Returns the same task with an include. */
   public Task withInclude(Include other) {
-    return with(traits, inherited, Optional.of(other), listen);
+    return with(location, traits, inherited, Optional.of(other), listen);
   }
 
   /** Returns the same task with another trait. */
   public Task withTrait(ModuleTrait trait) {
     Set<ModuleTrait> all = EnumSet.of(trait);
     all.addAll(traits);
-    return with(Set.copyOf(all), inherited, include, listen);
+    return with(location, Set.copyOf(all), inherited, include, listen);
   }
 
   /** Returns the same task, which as a handler has another name that notifies it. */
   public Task listeningTo(String topic) {
     List<String> all = new ArrayList<>(listen);
     all.add(topic);
-    return with(traits, inherited, include, all);
+    return with(location, traits, inherited, include, all);
   }
 
   /** Returns the same task with additional variables, which its own override. */
@@ -151,6 +151,7 @@ public record Task(
     return outer.isEmpty()
         ? this
         : with(
+            location,
             traits,
             inherited.withVars(
                 Value.map(outer).overriddenBy(inherited.vars()),
@@ -160,7 +161,25 @@ public record Task(
             listen);
   }
 
+  /** Returns the same task with only the variables that an include around it sees. */
+  public Task in(WhenCondition.IncludeScope scope) {
+    Location at =
+        new Location(
+            location.place(),
+            location.module(),
+            scope.role(),
+            location.folder(),
+            location.blocks());
+    return with(
+        at,
+        traits,
+        inherited.withVars(scope.vars(), scope.params(), inherited.connection()),
+        include,
+        listen);
+  }
+
   private Task with(
+      Location otherLocation,
       Set<ModuleTrait> otherTraits,
       Inherited otherInherited,
       Optional<Include> otherInclude,
@@ -170,7 +189,7 @@ public record Task(
         module,
         args,
         otherTraits,
-        location,
+        otherLocation,
         otherInherited,
         loop,
         register,

@@ -189,6 +189,22 @@ class AnsibleIdiomsTest {
   }
 
   @Test
+  void evaluatesTheConditionOfAnIncludeWithoutTheVariablesInIt() throws IOException {
+    write("roles/r/defaults/main.yml", "x: 1");
+    write("roles/r/tasks/main.yml", "- {debug: {msg: 'got ${o!0}'}, vars: {y: 1}}");
+    write("outer.yml", "- {include_role: {name: r}, when: o == own, vars: {own: 2}}");
+
+    assertThat(
+            apply(
+                """
+        - {include_role: {name: r}, when: 'x?? || y??'}
+        - {include_tasks: outer.yml, loop: [1, 2], loop_control: {loop_var: o}}
+        """))
+        .containsOnlyOnce("got ")
+        .contains("got 2");
+  }
+
+  @Test
   void givesHandlersTheItemOfTheirRole() throws IOException {
     write("roles/r/tasks/main.yml", "- {command: 'true', notify: h}");
     write("roles/r/handlers/main.yml", "- {name: h, debug: {msg: 'got ${x}'}}");

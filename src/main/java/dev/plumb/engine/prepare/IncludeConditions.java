@@ -9,6 +9,7 @@ import dev.plumb.template.Templates;
 import dev.plumb.value.UnknownValueException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** The conditions of includes that were read before the run, which each host evaluates once. */
 final class IncludeConditions {
@@ -16,8 +17,8 @@ final class IncludeConditions {
   private IncludeConditions() {}
 
   /** Evaluates the conditions of the includes that begin with a task whose turn has come. */
-  static void decide(Task task, HostVars host, Templates templates, HostScope scope) {
-    List<WhenCondition> all = task.inherited().when();
+  static void decide(TaskInstance instance, HostVars host, Templates templates, HostScope scope) {
+    List<WhenCondition> all = instance.task().inherited().when();
     int end = all.size();
     while (end > 0
         && !(all.get(end - 1).ofInclude() && host.decision(all.get(end - 1)).isEmpty())) {
@@ -25,7 +26,7 @@ final class IncludeConditions {
     }
     try {
       for (WhenCondition each : all.subList(0, end)) {
-        boolean holds = holds(each, host, templates, scope);
+        boolean holds = holds(each, instance, host, templates, scope);
         if (each.ofInclude()) {
           host.decide(each, holds);
         }
@@ -39,8 +40,15 @@ final class IncludeConditions {
   }
 
   static boolean holds(
-      WhenCondition condition, HostVars host, Templates templates, HostScope scope) {
-    return host.decision(condition).orElseGet(() -> templates.holds(condition.expression(), scope));
+      WhenCondition condition,
+      TaskInstance instance,
+      HostVars host,
+      Templates templates,
+      HostScope scope) {
+    BooleanSupplier holds = () -> templates.holds(condition.expression(), scope);
+    return host.decision(condition)
+        .or(() -> condition.include().map(include -> scope.as(instance.in(include), holds)))
+        .orElseGet(holds::getAsBoolean);
   }
 
   /** Returns whether the includes around a handler run on a host; empty if they have not begun. */

@@ -87,7 +87,7 @@ public final class Preparer {
 
   /** Evaluates the conditions of the includes that begin with a task whose turn has come. */
   public void beginIncludes(TaskInstance instance, HostVars host) {
-    IncludeConditions.decide(instance.task(), host, templates, scope(instance, host, Map.of()));
+    IncludeConditions.decide(instance, host, templates, scope(instance, host, Map.of()));
   }
 
   /** Returns a number that changes when prepared tasks may have become invalid. */
@@ -284,7 +284,7 @@ public final class Preparer {
       Optional<UnknownValueException> unknown = Optional.empty();
       for (WhenCondition condition : task.inherited().when()) {
         try {
-          if (!IncludeConditions.holds(condition, host, templates, scope)) {
+          if (!IncludeConditions.holds(condition, instance, host, templates, scope)) {
             return Optional.of(
                 new PreparedTask.Item.Skipped(
                     item, "the condition " + condition + " does not hold"));

@@ -8,6 +8,7 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Include;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Task;
+import dev.plumb.playbook.WhenCondition;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -145,6 +146,11 @@ public final class TaskInstance {
     return handler.location().role().filter(role -> !role.params().map().isEmpty()).isPresent()
         ? handler.withOuterVars(loopVars)
         : handler;
+  }
+
+  /** Returns its task with the variables of an include around it. */
+  Task in(WhenCondition.IncludeScope scope) {
+    return task.in(scope).withOuterVars(outerVars);
   }
 
   /** Returns the variables that all hosts get if it runs once. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -64,7 +65,7 @@ public final class HostScope implements Scope {
   private final RunVars run;
   private final HostVars host;
   private final Play play;
-  private final Optional<Task> task;
+  private Optional<Task> task;
   private final Map<String, Value> local;
   private final Predicate<String> notYetSet;
   private final boolean ahead;
@@ -104,6 +105,17 @@ public final class HostScope implements Scope {
   /** Sets the host that the task is delegated to, whose variables it also sees. */
   public void delegatedTo(HostName other) {
     delegate = Optional.of(other);
+  }
+
+  /** Evaluates something with the variables of another task; this scope records what it uses. */
+  public boolean as(Task other, BooleanSupplier condition) {
+    Optional<Task> own = task;
+    task = Optional.of(other);
+    try {
+      return condition.getAsBoolean();
+    } finally {
+      task = own;
+    }
   }
 
   /** Returns whether a fact was used that is not gathered yet. */

@@ -127,7 +127,9 @@ final class ImportReader {
                           IncludeArgs.isSet(what.get(), "public", false)),
                   asked,
                   around.mergedWith(
-                      include ? conditional(entries) : fields, Value.Entries.EMPTY, include),
+                      include ? conditional(entries) : fields,
+                      include ? Value.Entries.EMPTY : fields.vars("vars"),
+                      include),
                   handlers);
       case VARS -> {
         Map<String, Value> others = new LinkedHashMap<>(entries.map());

@@ -57,6 +57,12 @@ record InheritedKeywords(
    * @param include whether they are those of an include that is read before the run
    */
   InheritedKeywords mergedWith(Fields inner, Value.Entries innerVars, boolean include) {
+    Optional<WhenCondition.IncludeScope> scope =
+        include
+            ? Optional.of(
+                new WhenCondition.IncludeScope(
+                    inherited.vars().overriddenBy(inner.vars("vars")), inherited.params(), role))
+            : Optional.empty();
     return with(new Inherited(
             inherited.vars().overriddenBy(innerVars),
             inherited.params(),
@@ -64,7 +70,7 @@ record InheritedKeywords(
             concat(
                 inherited.when(),
                 inner.expressions("when").stream()
-                    .map(expression -> new WhenCondition(expression, include))
+                    .map(expression -> new WhenCondition(expression, scope))
                     .toList()),
             inherited
                 .become()

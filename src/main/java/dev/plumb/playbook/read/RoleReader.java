@@ -95,12 +95,12 @@ final class RoleReader {
       List<Task> tasks =
           new ArrayList<>(
               dependencies(meta, around.inRole(role, folder.toString()), variables, handlers));
+      tasks.addAll(readRole(role, parts, asked, around, handlers));
       if (variables.shared()) {
         sharedDefaults = sharedDefaults.overriddenBy(role.defaults());
         // As in Ansible, the rest of the play prefers the values of the role's files.
         sharedVars = sharedVars.overriddenBy(variables.vars()).overriddenBy(own);
       }
-      tasks.addAll(readRole(role, parts, asked, around, handlers));
       return tasks;
     } finally {
       openRoles.pop();
