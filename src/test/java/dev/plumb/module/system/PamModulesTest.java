@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.host.files.EditedFile;
 import dev.plumb.module.ModuleHarness;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,8 +28,7 @@ class PamModulesTest {
     return new PamLimitsModule()
         .edit(
             limits.read("{domain: '@x', limit_type: soft, limit_item: nofile, %s}".formatted(args)),
-            text,
-            UnaryOperator.identity());
+            text);
   }
 
   @Test
@@ -86,7 +84,6 @@ class PamModulesTest {
             service.read(
                 "{name: sshd, type: auth, control: '[success=1 default=ignore]', module_path: pam_unix.so, %s}"
                     .formatted(args)),
-            text,
-            UnaryOperator.identity());
+            text);
   }
 }
