@@ -22,7 +22,7 @@ add_host and group_by change nothing on a host and are ok:
 Refused early or on purpose, because it has no effect, loses data or fails later (coming-from-ansible.md):
   - 'Invalid arguments?:|Something else is in its place|Unknown argument: The module command'
   - 'An expression must be a text|must have the hash|takes one line|Unknown handler'
-  - 'Invalid option|ansible_managed\.yml|test_play_level_role_fails|no argument "umask"'
+  - 'Invalid connection variable|Invalid option|ansible_managed\.yml|test_play_level_role_fails|no argument "umask"'
   - 'lineinfile/tasks/main.yml:(435|460)|test_umask'
 Ansible fails and plumb does not. Ansible is newer than the test, a program is missing, or plumb accepts more:
   - ' failed/(ok|changed|failed|-)(\s|$)'
