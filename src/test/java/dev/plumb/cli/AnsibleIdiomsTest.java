@@ -90,6 +90,17 @@ class AnsibleIdiomsTest {
   }
 
   @Test
+  void knowsInACheckThatAPendingChangeIsNotSkipped() throws IOException {
+    String tasks =
+        """
+        - {copy: {content: a, dest: D/a}, register: r}
+        - assert: {that: '!r.skipped??'}
+        """;
+
+    assertThat(plumb("check", tasks)).contains("ok=1 changed=1 unknown=0");
+  }
+
+  @Test
   void prefersTheVariablesOfAnIncludeToFacts() throws IOException {
     write("inner.yml", "- {debug: {msg: 'got ${a} ${b}.'}, vars: {a: own}}");
     write("outer.yml", "- {include_tasks: inner.yml, loop: [1], vars: {a: nested}}");

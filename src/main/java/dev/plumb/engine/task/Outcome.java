@@ -150,6 +150,9 @@ record Outcome(
         // Playbooks test whether the key exists.
         if (status == Status.SKIPPED) {
           all.put("skipped", Value.bool(true));
+        } else if (open) {
+          // A missing key of an open result would be unknown.
+          all.putIfAbsent("skipped", Value.nothing());
         }
       }
     }
