@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Prepares the {@link ModuleCall}s of a task for a host: evaluates {@code loop} and {@code when},
@@ -81,8 +82,11 @@ public final class Preparer {
             || instance.task().has(ModuleTrait.SETS_VARIABLES))) {
       return early;
     }
-    List<Value> all = loop.items().stream().flatMap(item -> item.item().stream()).toList();
-    return new Preparation(instance, host, _ -> false, false).loopItem(index, all);
+    return new Preparation(instance, host, _ -> false, false)
+        .loopItem(
+            index,
+            early.item(),
+            () -> loop.items().stream().flatMap(item -> item.item().stream()).toList());
   }
 
   /** Evaluates the conditions of the includes that begin with a task whose turn has come. */
@@ -221,7 +225,7 @@ public final class Preparer {
                 : Loops.items(loop, templates.render(loop.over(), scope));
         for (int i = 0; i < all.size(); i++) {
           usedEarlierItem = false;
-          PreparedTask.Item item = loopItem(i, all);
+          PreparedTask.Item item = loopItem(i, Optional.of(all.get(i)), () -> all);
           items.add(
               usedEarlierItem
                   ? new PreparedTask.Item.Deferred(
@@ -244,12 +248,12 @@ public final class Preparer {
       }
     }
 
-    private PreparedTask.Item loopItem(int index, List<Value> all) {
-      Map<String, Value> local = instance.loopVars(index, Optional.of(all.get(index)));
+    private PreparedTask.Item loopItem(int index, Optional<Value> item, Supplier<List<Value>> all) {
+      Map<String, Value> local = instance.loopVars(index, item);
       if (task.loop().orElseThrow().extended()) {
-        local.put("ansible_loop", Loops.position(index, all));
+        local.put("ansible_loop", Loops.position(index, all.get()));
       }
-      return item(index, Optional.of(all.get(index)), local);
+      return item(index, item, local);
     }
 
     private boolean isNotYetSet(String name) {
