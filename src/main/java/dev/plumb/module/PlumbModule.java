@@ -18,7 +18,10 @@ public sealed interface PlumbModule<S extends Record, T> permits TaskModule, Clu
 
   ModuleInfo<S> info();
 
-  /** Asks read-only questions; sent with those of other tasks, perhaps long before this task. */
+  /**
+   * Returns read-only questions, which are sent with those of other tasks, perhaps long before this
+   * task. It may be called several times for a task.
+   */
   Probe<T> probe(S spec);
 
   /** Reads the arguments of a task; made once for each module and run. */

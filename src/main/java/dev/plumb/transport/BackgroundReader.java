@@ -30,6 +30,7 @@ final class BackgroundReader {
   }
 
   private static final int BUFFER_SIZE = 8 * 1024;
+  private static final int IDLE_BUFFER_SIZE = 256;
   private static final String SILENT = "the host stopped answering";
 
   private final BlockingQueue<ReadResult> pieces = new ArrayBlockingQueue<>(8);
@@ -53,10 +54,11 @@ final class BackgroundReader {
 
   private void read(InputStream stream) {
     ReadResult.Ended end = new ReadResult.Ended(null);
-    byte[] buffer = new byte[BUFFER_SIZE];
+    byte[] buffer = new byte[IDLE_BUFFER_SIZE];
     try {
       for (int n = stream.read(buffer); n >= 0; n = stream.read(buffer)) {
         ReadResult piece = new ReadResult.Data(ByteBuffer.wrap(Arrays.copyOf(buffer, n)));
+        buffer = new byte[n == buffer.length ? BUFFER_SIZE : IDLE_BUFFER_SIZE];
         while (!pieces.offer(piece, 1, TimeUnit.SECONDS)) {
           if (ended != null) {
             return;

@@ -2,6 +2,9 @@ package dev.plumb.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.cli.process.ExitStatus;
+import dev.plumb.cli.Main;
+import java.nio.file.Files;
 import dev.plumb.cli.process.PlumbProcess;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -30,5 +33,23 @@ class ManyHostsTest {
 
     assertThat(run.waitFor()).as(output).isZero();
     assertThat(output.strip()).endsWith("" + 10 * hosts);
+  }
+
+  @Test
+  void theTasksOfWaitingHostsNeedLittleMemory(@TempDir Path folder) throws Exception {
+    Files.writeString(
+        folder.resolve("hosts.yml"),
+        "all: {hosts: {'h[1:200]': {ansible_host: 127.0.0.1, ansible_port: 1}}}");
+    Files.writeString(
+        folder.resolve("site.yml"),
+        "- hosts: all\n  tasks:\n"
+            + "    - copy: {dest: '/srv/www/site/${inventory_hostname}', content: a}\n".repeat(100));
+    Process run =
+        PlumbProcess.of(
+                Main.class, folder, List.of("-Xmx64m"), "check", "site.yml", "-i", "hosts.yml")
+            .start();
+    String output = new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+    assertThat(run.waitFor()).as(output).isEqualTo(ExitStatus.UNREACHABLE.number());
   }
 }

@@ -81,6 +81,7 @@ final class TrainingRun {
     }
     plumb.run(environment, "apply", site, "-i", hosts, "-e", ssh, "--tags", "in_sync");
     plumb.run(environment, "check", site, "-i", hosts, "-e", ssh, "-e", "port=text");
+    plumb.run(environment, "lint", site, "-i", hosts, "-e", ssh, "--list-tasks");
     plumb.run(environment, "check", site, "-i", hosts, "--no-such-option");
   }
 }

@@ -73,7 +73,7 @@ public final class AppliedTasks {
   public void succeeded(
       HostName host, HostSession session, ModuleCall<?, ?> call, List<Change> changes) {
     if (notesAll.isPresent()
-        && !call.probe().questions().isEmpty()
+        && call.hasQuestions()
         && (!changes.isEmpty() || notesAll.get().test(host))) {
       notes
           .computeIfAbsent(

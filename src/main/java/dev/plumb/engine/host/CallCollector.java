@@ -46,7 +46,7 @@ public final class CallCollector {
         }
         // Calls on other machines are probed when they run.
         if (call.delegate().isEmpty()
-            && !call.probe().questions().isEmpty()
+            && call.hasQuestions()
             && !session.isCached(call)) {
           calls.add(call);
         }

@@ -149,7 +149,7 @@ public final class HostSession {
   public synchronized <S extends Record, T> Reading<T> probe(
       ModuleCall<S, T> call, UpcomingCalls ahead) {
     runner.setStreamUser(host, remote, call.runAs());
-    if (call.probe().questions().isEmpty()) {
+    if (!call.hasQuestions()) {
       return call.probe().read(List.of());
     }
     Optional<Object> planned = early.plannedState(call);
@@ -183,38 +183,27 @@ public final class HostSession {
   }
 
   private void query(List<ModuleCall<?, ?>> calls) {
-    Map<RunAs, List<ModuleCall<?, ?>>> byUser = new LinkedHashMap<>();
-    calls.forEach(call -> byUser.computeIfAbsent(call.runAs(), _ -> new ArrayList<>()).add(call));
+    Map<RunAs, ProbeBatch> byUser = new LinkedHashMap<>();
+    calls.forEach(call -> byUser.computeIfAbsent(call.runAs(), _ -> new ProbeBatch()).add(call));
     List<Request> requests = new ArrayList<>();
     byUser.forEach(
         (as, asked) -> {
-          List<Command> questions = new ArrayList<>();
-          asked.forEach(call -> questions.addAll(call.questions()));
+          List<Command> questions = new ArrayList<>(asked.questions());
           piggybacked.pending(as).ifPresent(probe -> questions.addAll(probe.questions()));
           requests.add(Request.ask(as, questions));
         });
     int asOf = globalStepCount.get();
     List<Reply> replies = sendWithRetry(requests);
     int next = 0;
-    for (Map.Entry<RunAs, List<ModuleCall<?, ?>>> entry : byUser.entrySet()) {
+    for (Map.Entry<RunAs, ProbeBatch> entry : byUser.entrySet()) {
       List<Exec> endings = replies.get(next++).answers();
-      int used = cache(entry.getValue(), endings, asOf);
+      int used = entry.getValue().read(endings, cached, asOf);
       RunAs as = entry.getKey();
       piggybacked
           .pending(as)
           .ifPresent(
               probe -> piggybacked.read(as, probe.read(endings.subList(used, endings.size()))));
     }
-  }
-
-  private int cache(List<ModuleCall<?, ?>> calls, List<Exec> endings, int asOf) {
-    int used = 0;
-    for (ModuleCall<?, ?> call : calls) {
-      int count = call.probe().questions().size();
-      cached.put(new CallKey(call), call.probe().read(endings.subList(used, used + count)), asOf);
-      used += count;
-    }
-    return used;
   }
 
   /**
@@ -238,9 +227,12 @@ public final class HostSession {
     }
     List<EarlyChange<?, ?>> changes = more.get();
     cached.invalidate(changes.size());
-    List<ModuleCall<?, ?>> asked = new ArrayList<>(lookAfter ? List.of(call) : List.of());
-    asked.addAll(ahead.calls(cached.window(), Optional.of(call.runAs())));
-    List<Command> questions = asked.stream().flatMap(other -> other.questions().stream()).toList();
+    ProbeBatch asked = new ProbeBatch();
+    if (lookAfter) {
+      asked.add(call);
+    }
+    ahead.calls(cached.window(), Optional.of(call.runAs())).forEach(asked::add);
+    List<Command> questions = asked.questions();
     List<Step> all = new ArrayList<>(steps);
     changes.forEach(change -> all.addAll(change.steps()));
     // These steps count as run before the probes that follow them; steps of others that end
@@ -263,7 +255,7 @@ public final class HostSession {
             : reply.answers();
     // Without answers if a step failed.
     if (answers.size() == questions.size()) {
-      cache(asked, answers, asOf);
+      asked.read(answers, cached, asOf);
     }
     List<Exec> own = early.add(changes, reply.steps(), steps.size());
     return results(call, steps, own, lookAfter, ahead, !changes.isEmpty());

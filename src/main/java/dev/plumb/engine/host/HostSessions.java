@@ -1,5 +1,12 @@
 package dev.plumb.engine.host;
 
+import dev.plumb.remote.UnreachableException;
+import dev.plumb.remote.StreamedProcess;
+import dev.plumb.remote.RunAs;
+import dev.plumb.remote.Request;
+import dev.plumb.remote.Reply;
+import dev.plumb.remote.Command;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.engine.pending.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
@@ -146,4 +153,29 @@ public final class HostSessions {
   public void closeAll() {
     opened.forEach(HostSession::close);
   }
+
+/** A host that is unreachable because of its variables. */
+private record InvalidHost(Diagnostic reason) implements RemoteHost {
+
+  @Override
+  public List<Reply> send(List<Request> requests) {
+    throw new UnreachableException(reason);
+  }
+
+  @Override
+  public StreamedProcess stream(RunAs as, Command command) {
+    throw new UnreachableException(reason);
+  }
+
+  @Override
+  public int roundTrips() {
+    return 0;
+  }
+
+  @Override
+  public void abort() {}
+
+  @Override
+  public void close() {}
+}
 }

@@ -72,7 +72,7 @@ record CallReader(
         local,
         module,
         spec,
-        module instanceof TaskModule<S, T> alone ? probe(task, alone, spec) : module.probe(spec),
+        new WeakProbe<>(() -> probe(task, module, spec)),
         runAs,
         delegate,
         limits.environment(),
@@ -80,10 +80,13 @@ record CallReader(
         task.inherited().noLog().map(value -> templates.holds(value, scope)).orElse(false));
   }
 
-  private static <S extends Record, T> Probe<T> probe(Task task, TaskModule<S, T> module, S spec) {
+  private static <S extends Record, T> Probe<T> probe(Task task, PlumbModule<S, T> module, S spec) {
+    if (!(module instanceof TaskModule<S, T> alone)) {
+      return module.probe(spec);
+    }
     return task.declaredReadOnly()
-        ? module.probePromisedReadOnly(spec)
-        : task.readsResult() ? module.probe(spec) : module.probeWithoutResult(spec);
+        ? alone.probePromisedReadOnly(spec)
+        : task.readsResult() ? alone.probe(spec) : alone.probeWithoutResult(spec);
   }
 
   private HostName delegate(Value written, HostScope scope) {

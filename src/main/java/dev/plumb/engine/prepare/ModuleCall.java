@@ -38,18 +38,25 @@ public record ModuleCall<S extends Record, T>(
     Map<String, Value> loopVars,
     PlumbModule<S, T> module,
     S spec,
-    Probe<T> probe,
+    WeakProbe<T> weakProbe,
     RunAs runAs,
     Optional<HostName> delegate,
     Map<String, String> environment,
     Optional<Duration> timeout,
     boolean noLog) {
 
-  /** Returns the probe's commands with the task's environment. */
-  public List<Command> questions() {
+  /** Returns the probe with the task's environment. It must read the answers to its questions. */
+  public Probe<T> probe() {
+    Probe<T> probe = weakProbe.get();
     return usesDefaults()
-        ? probe.questions()
-        : probe.questions().stream().map(this::withEnvironment).toList();
+        ? probe
+        : new Probe<>(
+            probe.questions().stream().map(this::withEnvironment).toList(), probe.reader());
+  }
+
+  /** Returns whether the probe needs the host. */
+  public boolean hasQuestions() {
+    return weakProbe.hasQuestions();
   }
 
   /** Returns the steps of changes with the task's environment. */
@@ -138,8 +145,8 @@ public record ModuleCall<S extends Record, T>(
   }
 
   private Optional<Plan<T>> planWithoutProbing() {
-    return probe.questions().isEmpty()
-            && probe.read(List.of()) instanceof Reading.Observed<T>(T state)
+    return !hasQuestions()
+            && probe().read(List.of()) instanceof Reading.Observed<T>(T state)
             && module instanceof TaskModule<S, T> alone
         ? Optional.of(alone.plan(spec, state))
         : Optional.empty();

@@ -113,11 +113,21 @@ final class EarlyLogin extends UserAuthImpl {
     /** The size of a packet that OpenSSH accepts. */
     private static final int MAX_PIECE = 32 * 1024;
 
+    private static final int INITIAL_BUFFER_SIZE = 256;
+
+    private final boolean constructed;
     private int inputSize;
     private @Nullable Event<ConnectionException> started;
 
     FirstChannel(Connection connection) {
       super(connection);
+      constructed = true;
+    }
+
+    /** sshj's constructors allocate two buffers of this size, which grow when they are full. */
+    @Override
+    public int getLocalMaxPacketSize() {
+      return constructed ? super.getLocalMaxPacketSize() : INITIAL_BUFFER_SIZE;
     }
 
     /**

@@ -163,11 +163,12 @@ final class SmallClient extends SSHClient {
   }
 
   private void readPackets(InputStream in) {
-    byte[] buffer = new byte[BUFFER_SIZE];
     int needed = 1;
     try {
       while (true) {
-        int count = in.read(buffer, 0, Math.min(needed, buffer.length));
+        // An idle connection needs only the length of the next packet.
+        byte[] buffer = new byte[Math.min(needed, BUFFER_SIZE)];
+        int count = in.read(buffer);
         if (count < 0) {
           throw new TransportException("EOF: the host closed the connection");
         }

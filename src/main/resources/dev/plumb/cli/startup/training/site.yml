@@ -62,6 +62,8 @@
     - name: a plain command
       command: "true"
       ignore_errors: true
+    - name: a function
+      command: {argv: [echo, "${cidr_host('192.0.2.0/24', 1)}"], creates: /}
     - name: known
       set_fact:
         seen: "${peers}"
