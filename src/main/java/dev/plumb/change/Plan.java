@@ -44,6 +44,11 @@ public sealed interface Plan<T> {
   enum CheckVerdict {
     /** The action changes the host. */
     CHANGES,
+    /**
+     * The action changes the host, and a probe found that it is due: the host has drifted, or the
+     * playbook has changed.
+     */
+    DUE,
     /** Only running it shows whether it changes the host. */
     UNKNOWN
   }

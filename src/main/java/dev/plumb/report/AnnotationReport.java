@@ -74,16 +74,15 @@ public final class AnnotationReport extends FileReport {
   }
 
   private static List<Annotation> annotations(RunRecord run) {
-    return EqualResults.group(
-            run.results().stream().filter(result -> isAnnotated(result, run.isCheck())))
-        .stream()
+    return ReviewOrder.of(run.results()).stream()
+        .filter(group -> isAnnotated(group.result(), run.isCheck()))
         .map(AnnotationReport::annotation)
         .toList();
   }
 
   private static boolean isAnnotated(TaskResult result, boolean check) {
     boolean pending = result.status() == Status.CHANGED || result.status() == Status.UNKNOWN;
-    return Markup.isNotable(result) && !result.ignored() && (check || !pending);
+    return !result.ignored() && (check || !pending);
   }
 
   private static Annotation annotation(EqualResults.Group group) {

@@ -11,9 +11,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -23,16 +21,20 @@ import java.util.stream.Collectors;
 public final class MarkdownReport extends FileReport {
 
   /** The largest comment that GitHub accepts, in characters. */
-  static final int MAX_LENGTH = 65_536;
+  public static final int DEFAULT_LIMIT = 65_536;
 
   private static final int MAX_HOSTS = 20;
 
-  /** Words after a change that interrupts a service or removes something. */
-  private static final Set<String> DISRUPTIVE =
-      Set.of("absent", "removed", "restarted", "recreated", "stopped", "no");
+  private final int limit;
 
-  public MarkdownReport(Path file, Redaction redaction) {
+  /**
+   * Creates a report.
+   *
+   * @param limit its largest length in characters, at least 1,000
+   */
+  public MarkdownReport(Path file, Redaction redaction, int limit) {
     super(file, redaction);
+    this.limit = limit;
   }
 
   @Override
@@ -61,7 +63,7 @@ public final class MarkdownReport extends FileReport {
       page.append(run.isCheck() ? "\n## What would change\n" : "\n## What happened\n");
     }
     String whole = page + String.join("", entries);
-    String text = whole.length() <= MAX_LENGTH ? whole : truncated(page, entries, whole);
+    String text = whole.length() <= limit ? whole : truncated(page, entries, whole);
     out.write(text.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -70,11 +72,11 @@ public final class MarkdownReport extends FileReport {
   }
 
   /** Leaves out the last entries, and identifies the whole report by its digest. */
-  private static String truncated(StringBuilder page, List<String> entries, String whole) {
+  private String truncated(StringBuilder page, List<String> entries, String whole) {
     String note =
         "\n**Truncated:** %d of %d entries are missing here. SHA-256 of the full report: %s\n";
     String digest = Bytes.utf8(whole).sha256().hex();
-    int room = MAX_LENGTH - note.length() - digest.length() - 2 * 10;
+    int room = limit - note.length() - digest.length() - 2 * 10;
     if (page.length() > room) {
       page.setLength(page.lastIndexOf("\n", room) + 1);
     }
@@ -85,22 +87,8 @@ public final class MarkdownReport extends FileReport {
     return page + note.formatted(entries.size() - shown, entries.size(), digest);
   }
 
-  /** Returns the notable results: problems first, then disruptive changes, then all others. */
   private static List<String> entries(RunRecord run) {
-    return EqualResults.group(run.results().stream().filter(Markup::isNotable)).stream()
-        .sorted(Comparator.comparing(group -> rank(group.result())))
-        .map(MarkdownReport::text)
-        .toList();
-  }
-
-  private static int rank(TaskResult result) {
-    return switch (result.status()) {
-      case CHANGED, UNKNOWN, OK, SKIPPED ->
-          result.differences().stream().anyMatch(change -> DISRUPTIVE.contains(change.after()))
-              ? 1
-              : 2;
-      case FAILED, REFUSED, UNREACHABLE, LOCKED -> result.ignored() ? 2 : 0;
-    };
+    return ReviewOrder.of(run.results()).stream().map(MarkdownReport::text).toList();
   }
 
   private static String text(EqualResults.Group group) {

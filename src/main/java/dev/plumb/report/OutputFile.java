@@ -2,6 +2,7 @@ package dev.plumb.report;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -34,8 +35,12 @@ public final class OutputFile {
    */
   public static void write(Path file, boolean secret, Writer writer) throws IOException {
     Path target = file.toAbsolutePath();
-    for (int i = 0; !isInPlace(target) && Files.isSymbolicLink(target) && i < MAX_LINKS; i++) {
-      target = target.resolveSibling(Files.readSymbolicLink(target)).normalize();
+    for (int i = 0; !isInPlace(target) && Files.isSymbolicLink(target); i++) {
+      if (i == MAX_LINKS) {
+        throw new FileSystemException(file.toString(), null, "Too many levels of symbolic links");
+      }
+      // Not normalized: behind a link to a directory, ".." leads elsewhere.
+      target = target.resolveSibling(Files.readSymbolicLink(target));
     }
     if (isInPlace(target)) {
       try (OutputStream out = open(target)) {
@@ -77,7 +82,7 @@ public final class OutputFile {
 
   /** Devices, pipes and the standard streams are not files that could be replaced. */
   private static boolean isInPlace(Path target) {
-    return target.startsWith("/dev")
+    return (target.startsWith("/dev") && !target.startsWith("/dev/shm"))
         || target.startsWith("/proc")
         || (Files.exists(target, LinkOption.NOFOLLOW_LINKS)
             && !Files.isSymbolicLink(target)

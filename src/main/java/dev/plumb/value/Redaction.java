@@ -116,6 +116,11 @@ public final class Redaction {
     off = true;
   }
 
+  /** Returns whether the text contains a secret. */
+  public boolean hasSecret(String text) {
+    return !mask(text).equals(text);
+  }
+
   /** Returns whether the text consists of secrets. */
   public boolean isSecret(String text) {
     String masked = lines.isEmpty() ? text : mask(text);

@@ -74,7 +74,7 @@ class ModuleJarsTest {
   }
 
   @Test
-  void rejectsMissingFiles() {
+  void rejectsNamedFiles() {
     assertThat(problem())
         .isEqualTo(
             Diagnostic.error(

@@ -482,6 +482,8 @@ class AnsibleIdiomsTest {
   @ValueSource(
       strings = {
         "pip: {name: []}",
+        "xml: {xmlstring: <a/>, xpath: /a, count: true}",
+        "xml: {xmlstring: <a/>, xpath: /a/b, attributes: i}",
         "{assert: {that: item == 'a'}, with_items: '${inventory_hostname}'}",
         "{assert: {that: item == 'k'}, with_items: '${m}', vars: {m: {k: 1}}}",
         "{assert: {that: 'item[1] == 1'}, with_subelements: [{k: {l: [1]}}, l]}",

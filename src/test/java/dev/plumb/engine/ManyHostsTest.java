@@ -2,11 +2,11 @@ package dev.plumb.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.plumb.cli.process.ExitStatus;
 import dev.plumb.cli.Main;
-import java.nio.file.Files;
+import dev.plumb.cli.process.ExitStatus;
 import dev.plumb.cli.process.PlumbProcess;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,8 @@ class ManyHostsTest {
     Files.writeString(
         folder.resolve("site.yml"),
         "- hosts: all\n  tasks:\n"
-            + "    - copy: {dest: '/srv/www/site/${inventory_hostname}', content: a}\n".repeat(100));
+            + "    - copy: {dest: '/srv/www/site/${inventory_hostname}', content: a}\n"
+                .repeat(100));
     Process run =
         PlumbProcess.of(
                 Main.class, folder, List.of("-Xmx64m"), "check", "site.yml", "-i", "hosts.yml")

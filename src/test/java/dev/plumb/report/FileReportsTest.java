@@ -108,7 +108,8 @@ class FileReportsTest {
 
   @Test
   void writesNotableResultsAsMarkdown() throws IOException {
-    assertThat(told(new MarkdownReport(file, new Redaction()), "check"))
+    assertThat(
+            told(new MarkdownReport(file, new Redaction(), MarkdownReport.DEFAULT_LIMIT), "check"))
         .isEqualTo(
             """
             # plumb check r-1
@@ -162,7 +163,7 @@ class FileReportsTest {
 
   @Test
   void truncatesMarkdownThatIsTooLongForAComment() throws IOException {
-    MarkdownReport report = new MarkdownReport(file, new Redaction());
+    MarkdownReport report = new MarkdownReport(file, new Redaction(), MarkdownReport.DEFAULT_LIMIT);
     report.accept(new Event.RunStarted("r-1", "check", Instant.EPOCH));
     for (int i = 0; i < 20; i++) {
       report.accept(
@@ -174,7 +175,7 @@ class FileReportsTest {
     report.accept(new Event.RunEnded(new TreeMap<>(), Duration.ZERO, false));
 
     assertThat(Files.readString(file))
-        .hasSizeBetween(60_000, MarkdownReport.MAX_LENGTH)
+        .hasSizeBetween(60_000, MarkdownReport.DEFAULT_LIMIT)
         .contains("</details>\n\n**Truncated:** 10 of 20 entries are missing here. SHA-256 of");
   }
 
@@ -182,7 +183,7 @@ class FileReportsTest {
   void writesErrorsOnceThatDifferOnlyInTheirHosts() throws IOException {
     for (FileReport report :
         List.of(
-            new MarkdownReport(file, new Redaction()),
+            new MarkdownReport(file, new Redaction(), MarkdownReport.DEFAULT_LIMIT),
             new AnnotationReport(Style.SARIF, file, new Redaction(), "1"))) {
       report.accept(new Event.RunStarted("r-1", "check", Instant.EPOCH));
       for (String host : List.of("web1", "web2", "web10")) {
@@ -227,10 +228,10 @@ class FileReportsTest {
     assertThat(told(new AnnotationReport(Style.GITHUB, file, new Redaction(), "1"), "check"))
         .isEqualTo(
             """
-            ::warning file=site.yml,line=14,col=7,title=a <b> & "c" (item one)%3A would change::On node0%0Acontent: a -> b%0A-old%0A+```new
-            ::notice file=site.yml,line=14,col=7,title=a <b> & "c"%3A unknown::On node0%0Aknown after apply
             ::error file=site.yml,line=14,col=7,title=a <b> & "c"%3A failed::On node1%0ACommand failed%0AIt said \\u0007no.
             ::error file=site.yml,line=14,col=7,title=a <b> & "c"%3A unreachable::On node1%0AGone%0ANot there.
+            ::warning file=site.yml,line=14,col=7,title=a <b> & "c" (item one)%3A would change::On node0%0Acontent: a -> b%0A-old%0A+```new
+            ::notice file=site.yml,line=14,col=7,title=a <b> & "c"%3A unknown::On node0%0Aknown after apply
             """);
     assertThat(told(new AnnotationReport(Style.GITHUB, file, new Redaction(), "1"), "apply"))
         .startsWith("::error")

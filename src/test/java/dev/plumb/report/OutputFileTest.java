@@ -68,4 +68,16 @@ class OutputFileTest {
     assertThat(file).hasContent("old");
     assertThat(folder).isDirectoryNotContaining("glob:**unfinished");
   }
+
+  @Test
+  void followsALinkBehindALinkedDirectory() throws IOException {
+    Path deep = Files.createDirectories(folder.resolve("x/deep"));
+    Files.createSymbolicLink(folder.resolve("d"), deep);
+    Files.createSymbolicLink(deep.resolve("report"), Path.of("../target"));
+
+    OutputFile.write(folder.resolve("d/report"), false, out -> out.write('a'));
+
+    assertThat(folder.resolve("x/target")).hasContent("a");
+    assertThat(folder.resolve("target")).doesNotExist();
+  }
 }

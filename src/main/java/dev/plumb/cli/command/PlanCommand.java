@@ -45,6 +45,13 @@ public final class PlanCommand extends PlaybookCommand {
         Flags.text(given, "--output")
             .map(name -> ReportFile.writable("Plan", name, environment))
             .orElseThrow(() -> Flags.invalid("--output", "must name the file of the plan"));
+    if (file.endsWith("-")
+        || named.stream()
+            .map(environment.workingDirectory()::resolve)
+            .map(Path::normalize)
+            .anyMatch(file.normalize()::equals)) {
+      throw Flags.invalid("--output", "must name a file that is not a playbook");
+    }
     return options.with(
         new PlanUse.Save(file, options.hosts().words().subList(1, options.hosts().words().size())));
   }

@@ -106,6 +106,9 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
       }
       Mode mode = Flags.has(given, "--check") ? Mode.CHECK : Mode.APPLY;
       Options options = read(Flags.positionals(given), mode, given, environment);
+      if (Flags.has(given, "--resume")) {
+        RunHistory.requireSecrets(options.hosts().run().extraVars());
+      }
       return plan(given).map(options::with).orElse(options);
     }
 
@@ -113,6 +116,14 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
     public List<String> defaults(ParseResult given, ProcessEnvironment environment) {
       Optional<PlanUse.Apply> plan = plan(given);
       Optional<String> resumed = Flags.text(given, "--resume");
+      for (String option : List.of("--approve", "--allow-unknown")) {
+        if (plan.isEmpty() && Flags.has(given, option)) {
+          throw Flags.invalid(option, "requires --plan");
+        }
+      }
+      if (plan.isPresent() && resumed.isPresent()) {
+        throw Flags.invalid("--resume", "cannot be combined with --plan");
+      }
       if (plan.isEmpty() && resumed.isEmpty()) {
         return super.defaults(given, environment);
       }
@@ -121,12 +132,9 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
             plan.isPresent() ? "--plan" : "--resume",
             "must stand without playbooks: it names them");
       }
-      return RunWords.withoutRepeated(
-          plan.isPresent()
-              ? plan.get().arguments(environment)
-              : new RunHistory(environment)
-                  .wordsToResume(resumed.get(), Flags.has(given, "--extra-vars")),
-          given);
+      return plan.isPresent()
+          ? RunWords.withoutRepeated(plan.get().arguments(environment), given)
+          : new RunHistory(environment).wordsToResume(resumed.get(), given);
     }
 
     private static Optional<PlanUse.Apply> plan(ParseResult given) {

@@ -52,6 +52,9 @@ public final class RunsCommand implements Subcommand<RunsCommand.Options> {
     RunHistory history = new RunHistory(environment);
     List<String> words = options.words();
     String verb = words.isEmpty() ? "" : words.getFirst();
+    if ((words.isEmpty() || verb.equals("diff")) && !options.reporting().files().isEmpty()) {
+      throw Flags.invalid("runs", "makes reports only of one run: runs show ID");
+    }
     if (words.isEmpty()) {
       list(history, options.all(), environment.out());
     } else if (verb.equals("show") && words.size() == 2) {

@@ -3,6 +3,7 @@ package dev.plumb.cli.history;
 import dev.plumb.cli.option.ProjectDirectory;
 import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.HostSummary;
@@ -10,7 +11,6 @@ import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.HostName;
-import dev.plumb.value.Value;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,18 +38,22 @@ public final class NotedHosts implements Predicate<HostName>, EventSink {
   private final Set<String> hosts;
   private boolean isValid = true;
 
-  public NotedHosts(
-      List<Playbook> playbooks, Map<String, Value> extraVars, ProcessEnvironment environment) {
+  public NotedHosts(List<Playbook> playbooks, RunOptions options, ProcessEnvironment environment) {
+    // Tags and --start-at-task leave tasks out, which are then not noted.
+    int hash =
+        options.extraVars().hashCode()
+            + 31 * options.tags().wanted().hashCode()
+            + options.tags().unwanted().hashCode();
     Set<SourceText> sources = new HashSet<>();
     for (Playbook playbook : playbooks) {
       for (Play play : playbook.plays()) {
         sources.add(play.place().source());
+        hash += play.tasks().size();
         for (Task task : play.tasks()) {
           sources.add(task.location().place().source());
         }
       }
     }
-    int hash = extraVars.hashCode();
     for (SourceText source : sources) {
       hash += source.name().hashCode() ^ source.text().hashCode();
     }

@@ -22,9 +22,10 @@ public final class Repetitions {
    * @param runs the latest first
    */
   public static List<String> find(List<RecordedRun> runs) {
+    List<RecordedRun> applies = runs.stream().filter(run -> !run.isCheck()).toList();
     List<RecordedRun> applied =
-        runs.stream()
-            .filter(run -> !run.isCheck() && run.command().equals(runs.getFirst().command()))
+        applies.stream()
+            .filter(run -> run.command().equals(applies.getFirst().command()))
             .filter(
                 run ->
                     run.end()

@@ -1,12 +1,14 @@
 package dev.plumb.cli.history;
 
 import dev.plumb.cli.option.ProjectDirectory;
+import dev.plumb.cli.option.RunWords;
 import dev.plumb.cli.process.ExitStatus;
 import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.engine.event.Event;
 import dev.plumb.json.JsonReader;
+import dev.plumb.json.JsonWriter;
 import dev.plumb.report.RecordedEvents;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
@@ -16,13 +18,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import picocli.CommandLine.ParseResult;
 
 /** The recorded runs of a project. */
 public final class RunHistory {
@@ -67,11 +70,15 @@ public final class RunHistory {
   /**
    * Returns the options that continue a run of {@code apply}.
    *
-   * @param givesVars whether the user sets variables again
+   * @param given the new command line, whose options replace the recorded ones
    * @throws BadInputException if the run is complete, or had a secret that must be given again
    */
-  public List<String> wordsToResume(String id, boolean givesVars) {
+  public List<String> wordsToResume(String id, ParseResult given) {
     RecordedRun run = read(id);
+    if (run.command().isEmpty()) {
+      throw new BadInputException(
+          "Nothing to resume", "The run %s ended before its command was recorded.".formatted(id));
+    }
     if (!run.command().getFirst().equals("apply")) {
       throw new BadInputException(
           "Not a run of apply",
@@ -83,22 +90,36 @@ public final class RunHistory {
       throw new BadInputException(
           "Nothing to resume", "The run %s was a check, or is complete.".formatted(id));
     }
-    boolean hasSecret = run.command().stream().anyMatch(word -> word.contains(Secret.MASK));
-    if (hasSecret && !givesVars) {
-      throw new BadInputException(
-          "Variable missing",
-          "An option of the run had a secret, which is not recorded. Give it again with -e:\n    "
-              + String.join(" ", run.command()));
-    }
-    List<String> words = new ArrayList<>();
-    for (String word : run.command().subList(1, run.command().size())) {
-      if (word.contains(Secret.MASK)) {
-        words.removeLast();
-      } else {
-        words.add(word);
+    List<String> words =
+        RunWords.withoutRepeated(run.command().subList(1, run.command().size()), given);
+    for (int i = 1; i < words.size(); i++) {
+      if (words.get(i).contains(Secret.MASK) && !words.get(i - 1).equals("--extra-vars")) {
+        throw new BadInputException(
+            "Option missing",
+            "The option %s of the run had a secret, which is not recorded. Give it again."
+                .formatted(words.get(i - 1)));
       }
     }
     return words;
+  }
+
+  /**
+   * Checks the variables of a resumed run.
+   *
+   * @throws BadInputException unless all that had a secret were given again
+   */
+  public static void requireSecrets(Map<String, Value> extraVars) {
+    List<String> missing =
+        extraVars.entrySet().stream()
+            .filter(each -> JsonWriter.write(each.getValue()).contains(Secret.MASK))
+            .map(Map.Entry::getKey)
+            .toList();
+    if (!missing.isEmpty()) {
+      throw new BadInputException(
+          "Variable missing",
+          "These variables of the run had a secret, which is not recorded. Give them again with -e:\n    "
+              + String.join(", ", missing));
+    }
   }
 
   /** Reads a run, unless it was deleted meanwhile. */

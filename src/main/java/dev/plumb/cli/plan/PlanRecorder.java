@@ -7,6 +7,7 @@ import dev.plumb.diagnostic.SourceText;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
+import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.task.ChangeReview;
 import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.inventory.Inventory;
@@ -17,6 +18,7 @@ import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Sha256;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,10 +36,25 @@ final class PlanRecorder implements ChangeReview {
 
   private record TaskOnHost(HostName host, Place task) {}
 
+  /** The calls of a task on a host, by the digests of their declarations. */
+  private static final class Calls {
+    private final Set<String> planned = new HashSet<>();
+    private final Set<String> inSync = new HashSet<>();
+    private boolean hasUnknownArguments;
+
+    private boolean mayChange() {
+      return hasUnknownArguments || !planned.isEmpty();
+    }
+
+    private boolean permits(String declaration) {
+      return planned.contains(declaration)
+          || (hasUnknownArguments && !inSync.contains(declaration));
+    }
+  }
+
   private final PlanKey key;
   private final TreeMap<String, String> digests = new TreeMap<>();
-  private final Set<TaskOnHost> expected = new HashSet<>();
-  private final Set<TaskOnHost> inSync = new HashSet<>();
+  private final Map<TaskOnHost, Calls> tasks = new HashMap<>();
   private boolean hasUnknown;
 
   PlanRecorder(PlanKey key) {
@@ -101,15 +118,26 @@ final class PlanRecorder implements ChangeReview {
   }
 
   @Override
-  public synchronized void ended(TaskResult result, List<Change> changes) {
+  public boolean needsAllFiles() {
+    return true;
+  }
+
+  @Override
+  public synchronized void ended(
+      Task task, TaskResult result, List<Change> changes, Optional<List<Object>> declaration) {
     source(result.place());
-    TaskOnHost task = new TaskOnHost(result.host(), result.place());
+    // Those of include_vars are in another file.
+    task.args().forEachScalar(value -> source(value.place()));
+    Calls calls =
+        tasks.computeIfAbsent(new TaskOnHost(result.host(), result.place()), _ -> new Calls());
+    Optional<String> declared = declaration.map(this::digest);
     if (result.status() == Status.OK) {
-      inSync.add(task);
+      declared.ifPresent(calls.inSync::add);
     }
     if (result.status() == Status.OK || result.status() == Status.SKIPPED) {
       return;
     }
+    declared.ifPresentOrElse(calls.planned::add, () -> calls.hasUnknownArguments = true);
     String name =
         "the task \"%s\" on %s%s"
             .formatted(
@@ -120,8 +148,7 @@ final class PlanRecorder implements ChangeReview {
     for (int i = 2; digests.containsKey(unique); i++) {
       unique = name + ", run " + i;
     }
-    digests.put(unique, result.status() + " " + digest(changes));
-    expected.add(task);
+    digests.put(unique, result.status() + " " + digest(List.of(changes, declared)));
     hasUnknown |= result.status() == Status.UNKNOWN;
   }
 
@@ -132,17 +159,21 @@ final class PlanRecorder implements ChangeReview {
 
   /** Returns the hosts with a task that changes them, or may do so. */
   synchronized List<HostName> changedHosts() {
-    return expected.stream().map(TaskOnHost::host).distinct().sorted().toList();
+    return tasks.entrySet().stream()
+        .filter(task -> task.getValue().mayChange())
+        .map(task -> task.getKey().host())
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /**
    * Returns a review that permits only the changes recorded here, as long as their files are the
-   * same. A task whose changes are unknown may notify handlers, and enable tasks, that the check
-   * did not reach.
+   * same. A task whose changes are unknown may lead to tasks that the check did not reach, such as
+   * those of a rescue.
    */
   synchronized ChangeReview permitting() {
-    Set<TaskOnHost> planned = Set.copyOf(expected);
-    Set<TaskOnHost> unplanned = Set.copyOf(inSync);
+    Map<TaskOnHost, Calls> reached = Map.copyOf(tasks);
     Map<String, String> recorded = digests();
     boolean more = hasUnknown;
     return new ChangeReview() {
@@ -156,7 +187,7 @@ final class PlanRecorder implements ChangeReview {
       }
 
       @Override
-      public Optional<Diagnostic> objection(HostName host, Place task) {
+      public Optional<Diagnostic> objection(HostName host, ModuleCall<?, ?> call) {
         if (!moved.isEmpty()) {
           return Optional.of(
               Diagnostic.error(
@@ -165,13 +196,13 @@ final class PlanRecorder implements ChangeReview {
                       + String.join(", ", moved)
                       + ". Make a new plan."));
         }
-        TaskOnHost changed = new TaskOnHost(host, task);
-        return planned.contains(changed) || (more && !unplanned.contains(changed))
+        Calls calls = reached.get(new TaskOnHost(host, call.instance().task().location().place()));
+        return (calls == null ? more : calls.permits(digest(call.declaration())))
             ? Optional.empty()
             : Optional.of(
                 Diagnostic.error(
                     "Change not in the plan",
-                    "The plan has no change by this task on "
+                    "The plan has no change by this task with these arguments on "
                         + host
                         + ", but it would change something now. Make a new plan."));
       }

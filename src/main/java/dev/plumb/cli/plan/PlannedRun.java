@@ -55,14 +55,7 @@ public record PlannedRun(
 
   private int save(PlanUse.Save use) {
     ProcessEnvironment environment = runner.environment();
-    for (String word : use.arguments()) {
-      if (!environment.redaction().mask(word).equals(word)) {
-        throw new BadInputException(
-            "Secret in an option",
-            "A plan contains its options, and one of them is a secret. Put it into a file:\n"
-                + "    -e @FILE");
-      }
-    }
+    refuseSecrets(use);
     PlanKey key = PlanKey.findOrCreate(environment);
     PlanRecorder recorder = new PlanRecorder(key);
     ByteArrayOutputStream events = new ByteArrayOutputStream();
@@ -93,6 +86,8 @@ public record PlannedRun(
       environment.err().println("The plan was not saved, because the check did not succeed.");
       return status;
     }
+    // The run may have used an option as a secret.
+    refuseSecrets(use);
     // Runs of different control machines can begin at the same time.
     String unique =
         id[0] + "-" + key.digest(events.toString(StandardCharsets.UTF_8)).substring(0, 8);
@@ -106,6 +101,17 @@ public record PlannedRun(
     String digest = plan.write(use.file(), key);
     environment.err().println("Plan saved in " + use.file() + ", digest " + digest);
     return status;
+  }
+
+  private void refuseSecrets(PlanUse.Save use) {
+    for (String word : use.arguments()) {
+      if (runner.environment().redaction().hasSecret(word)) {
+        throw new BadInputException(
+            "Secret in an option",
+            "A plan contains its options, and one of them is a secret. Put it into a file:\n"
+                + "    -e @FILE");
+      }
+    }
   }
 
   private int apply(PlanUse.Apply use) {
@@ -154,7 +160,7 @@ public record PlannedRun(
           "Plan with unknown changes",
           "The changes of these tasks are known only when they run:\n"
               + list(unknown)
-              + "To run them nevertheless:\n    --allow-unknown");
+              + "To run them nevertheless, and the includes and rescues that they lead to:\n    --allow-unknown");
     }
   }
 

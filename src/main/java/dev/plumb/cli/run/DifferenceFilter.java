@@ -34,6 +34,7 @@ final class DifferenceFilter implements EventSink {
   private final Map<HostName, Map<Status, Integer>> leftOut = new HashMap<>();
 
   private final Set<String> ignored = new TreeSet<>();
+  private final Set<String> unknown = new TreeSet<>();
 
   DifferenceFilter(ReportOptions.Differences counted, EventSink next) {
     this.counted = counted;
@@ -42,14 +43,9 @@ final class DifferenceFilter implements EventSink {
 
   @Override
   public void accept(Event event) {
-    if (event instanceof Event.RunEnded && !ignored.isEmpty()) {
-      next.accept(
-          new Event.Warned(
-              Diagnostic.warning(
-                  "Drift ignored",
-                  Place.NONE,
-                  "--ignore leaves out the results of these tasks:\n    "
-                      + String.join("\n    ", ignored))));
+    if (event instanceof Event.RunEnded) {
+      warn("Drift ignored", "--ignore leaves out the results of these tasks", ignored);
+      warn("Drift unknown", "A check cannot find out whether these tasks have drift", unknown);
     }
     next.accept(
         switch (event) {
@@ -75,6 +71,13 @@ final class DifferenceFilter implements EventSink {
         });
   }
 
+  private void warn(String summary, String sentence, Set<String> tasks) {
+    if (!tasks.isEmpty()) {
+      String detail = sentence + ":\n    " + String.join("\n    ", tasks);
+      next.accept(new Event.Warned(Diagnostic.warning(summary, Place.NONE, detail)));
+    }
+  }
+
   /** Returns why a result does not count. */
   private Optional<String> reason(TaskResult result) {
     if (result.status() != Status.CHANGED && result.status() != Status.UNKNOWN) {
@@ -85,6 +88,12 @@ final class DifferenceFilter implements EventSink {
         ignored.add(result.task());
         return Optional.of("drift ignored by --ignore \"" + pattern + "\"");
       }
+    }
+    if (counted.driftOnly()
+        && result.status() == Status.UNKNOWN
+        && result.differences().isEmpty()) {
+      unknown.add(result.task());
+      return Optional.of("drift unknown");
     }
     boolean pending =
         result.differences().stream().allMatch(change -> change.origin() == Origin.PENDING);

@@ -4,7 +4,22 @@ import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.HostSummary;
+import dev.plumb.engine.event.Status;
+import dev.plumb.engine.event.TaskResult;
+import dev.plumb.report.EqualResults;
+import dev.plumb.report.ReviewOrder;
+import dev.plumb.report.terminal.HostLabel;
+import dev.plumb.value.HostName;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reports a run of the past. */
 public final class PastRun {
@@ -18,7 +33,67 @@ public final class PastRun {
         events.stream().anyMatch(event -> event instanceof Event.RunStarted run && run.isCheck());
     try (RunReports reports =
         RunReports.open(options, check ? Mode.CHECK : Mode.APPLY, false, List.of(), environment)) {
+      if (check) {
+        disruptions(events).forEach(reports::note);
+      }
       events.forEach(reports::accept);
+      if (events.stream().noneMatch(Event.RunEnded.class::isInstance)) {
+        reports.accept(interruption(events));
+      }
     }
+  }
+
+  private static Stream<Event.TaskEnded> ended(List<Event> events) {
+    return events.stream()
+        .filter(Event.TaskEnded.class::isInstance)
+        .map(Event.TaskEnded.class::cast);
+  }
+
+  /** Returns what a reviewer must read first. */
+  private static List<String> disruptions(List<Event> events) {
+    List<String> lines = new ArrayList<>();
+    for (EqualResults.Group group :
+        ReviewOrder.of(
+            ended(events)
+                .map(Event.TaskEnded::result)
+                .filter(ReviewOrder::isDisruptive)
+                .toList())) {
+      lines.add("    " + HostLabel.of(group.hosts()) + "  " + group.result().title());
+    }
+    if (!lines.isEmpty()) {
+      lines.addFirst("These tasks would restart, stop, remove or replace something:");
+      lines.add("");
+    }
+    return lines;
+  }
+
+  /**
+   * Returns an end for a run that was killed or still runs, with the counts of its recorded
+   * results.
+   */
+  private static Event.RunEnded interruption(List<Event> events) {
+    Map<HostName, List<Status>> statuses =
+        ended(events)
+            .filter(each -> !each.isItem() && !each.result().ignored())
+            .map(Event.TaskEnded::result)
+            .collect(
+                Collectors.groupingBy(
+                    TaskResult::host, Collectors.mapping(TaskResult::status, Collectors.toList())));
+    SortedMap<HostName, HostSummary> hosts = new TreeMap<>();
+    statuses.forEach(
+        (host, all) ->
+            hosts.put(
+                host,
+                new HostSummary(
+                    0,
+                    Collections.frequency(all, Status.CHANGED),
+                    Collections.frequency(all, Status.UNKNOWN),
+                    0,
+                    Collections.frequency(all, Status.FAILED),
+                    Collections.frequency(all, Status.REFUSED),
+                    all.contains(Status.UNREACHABLE),
+                    all.contains(Status.LOCKED),
+                    0)));
+    return new Event.RunEnded(hosts, Duration.ZERO, true);
   }
 }

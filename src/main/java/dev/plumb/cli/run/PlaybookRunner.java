@@ -76,7 +76,7 @@ public record PlaybookRunner(
                 ended -> ExitStatus.of(ended, hosts.run().mode()).number(),
                 environment));
       }
-      NotedHosts noted = new NotedHosts(playbooks, hosts.run().extraVars(), environment);
+      NotedHosts noted = new NotedHosts(playbooks, hosts.run(), environment);
       if (hosts.run().mode() == Mode.APPLY) {
         reports.add(noted);
       }

@@ -46,6 +46,8 @@ import java.util.stream.Collectors;
 /** The reports of a run: on the terminal, and in the requested files. */
 final class RunReports implements EventSink, AutoCloseable {
 
+  private static final String MARKDOWN_LIMIT = "PLUMB_MARKDOWN_LIMIT";
+
   private final Screen screen;
   private final Runnable flush;
   private final PrintStream err;
@@ -105,7 +107,7 @@ final class RunReports implements EventSink, AutoCloseable {
         return new JsonLinesReport(
             environment.out(), "-", redaction, version, status, InstantSource.system());
       }
-      EventSink opened = open(report.format(), file, redaction, version, status);
+      EventSink opened = open(report.format(), file, environment, status);
       return report.isPrinted() && opened instanceof FileReport whole
           ? whole.printTo(environment.out())
           : opened;
@@ -117,14 +119,15 @@ final class RunReports implements EventSink, AutoCloseable {
   private static EventSink open(
       ReportFile.Format format,
       Path file,
-      Redaction redaction,
-      String version,
+      ProcessEnvironment environment,
       ToIntFunction<Event.RunEnded> status) {
+    Redaction redaction = environment.redaction();
+    String version = ProcessEnvironment.version();
     return switch (format) {
       case JSON -> new JsonReport(file, redaction, version, status);
       case JSONL -> new JsonLinesReport(file, redaction, version, status, InstantSource.system());
       case JUNIT -> new JUnitReport(file, redaction);
-      case MARKDOWN -> new MarkdownReport(file, redaction);
+      case MARKDOWN -> new MarkdownReport(file, redaction, markdownLimit(environment));
       case HTML ->
           new HtmlReport(file, redaction, version, ProcessEnvironment.description(), status);
       case GITHUB -> new AnnotationReport(Style.GITHUB, file, redaction, version);
@@ -134,6 +137,18 @@ final class RunReports implements EventSink, AutoCloseable {
       case MERMAID -> graph(GraphReport.Style.MERMAID, file, redaction);
       case SVG -> graph(GraphReport.Style.SVG, file, redaction);
     };
+  }
+
+  private static int markdownLimit(ProcessEnvironment environment) {
+    String limit =
+        environment.variables().getOrDefault(MARKDOWN_LIMIT, "" + MarkdownReport.DEFAULT_LIMIT);
+    if (!limit.matches("[1-9][0-9]{3,8}")) {
+      throw new BadInputException(
+          "Invalid limit",
+          "%s must be a number of characters from 1000 to 999999999, but is \"%s\"."
+              .formatted(MARKDOWN_LIMIT, limit));
+    }
+    return Integer.parseInt(limit);
   }
 
   private static EventSink graph(GraphReport.Style style, Path file, Redaction redaction) {

@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
 record AppliedTask(SortedMap<String, String> declared, SortedMap<String, String> made) {
 
   /** The arguments that name what a task manages: with another one it is another task. */
-  private static final List<String> IDENTITY = List.of("dest", "path", "name");
+  private static final List<String> IDENTITY =
+      List.of("dest", "path", "name", "creates", "removes");
 
   private static final int DIGITS = 12;
 
@@ -57,7 +58,8 @@ record AppliedTask(SortedMap<String, String> declared, SortedMap<String, String>
   Origin origin(Change change, AppliedTask now) {
     String property = word(change.property());
     String last = made.get(property);
-    if (last != null && !isEdit(change)) {
+    // The value of a command is always "run", whatever its arguments are.
+    if (last != null && !isEdit(change) && !property.equals("command")) {
       boolean playbookMoved = !last.equals(digest(change.after()));
       boolean hostMoved =
           !last.equals(digest(change.before()))

@@ -45,9 +45,7 @@ public final class CallCollector {
           return false;
         }
         // Calls on other machines are probed when they run.
-        if (call.delegate().isEmpty()
-            && call.hasQuestions()
-            && !session.isCached(call)) {
+        if (call.delegate().isEmpty() && call.hasQuestions() && !session.isCached(call)) {
           calls.add(call);
         }
       }

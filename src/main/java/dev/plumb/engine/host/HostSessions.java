@@ -1,13 +1,7 @@
 package dev.plumb.engine.host;
 
-import dev.plumb.remote.UnreachableException;
-import dev.plumb.remote.StreamedProcess;
-import dev.plumb.remote.RunAs;
-import dev.plumb.remote.Request;
-import dev.plumb.remote.Reply;
-import dev.plumb.remote.Command;
-import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.pending.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -15,8 +9,14 @@ import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.playbook.Play;
+import dev.plumb.remote.Command;
 import dev.plumb.remote.RemoteHost;
+import dev.plumb.remote.Reply;
+import dev.plumb.remote.Request;
+import dev.plumb.remote.RunAs;
+import dev.plumb.remote.StreamedProcess;
 import dev.plumb.remote.Target;
+import dev.plumb.remote.UnreachableException;
 import dev.plumb.value.HostName;
 import java.time.Duration;
 import java.util.List;
@@ -154,28 +154,28 @@ public final class HostSessions {
     opened.forEach(HostSession::close);
   }
 
-/** A host that is unreachable because of its variables. */
-private record InvalidHost(Diagnostic reason) implements RemoteHost {
+  /** A host that is unreachable because of its variables. */
+  private record InvalidHost(Diagnostic reason) implements RemoteHost {
 
-  @Override
-  public List<Reply> send(List<Request> requests) {
-    throw new UnreachableException(reason);
+    @Override
+    public List<Reply> send(List<Request> requests) {
+      throw new UnreachableException(reason);
+    }
+
+    @Override
+    public StreamedProcess stream(RunAs as, Command command) {
+      throw new UnreachableException(reason);
+    }
+
+    @Override
+    public int roundTrips() {
+      return 0;
+    }
+
+    @Override
+    public void abort() {}
+
+    @Override
+    public void close() {}
   }
-
-  @Override
-  public StreamedProcess stream(RunAs as, Command command) {
-    throw new UnreachableException(reason);
-  }
-
-  @Override
-  public int roundTrips() {
-    return 0;
-  }
-
-  @Override
-  public void abort() {}
-
-  @Override
-  public void close() {}
-}
 }

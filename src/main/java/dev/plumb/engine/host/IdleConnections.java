@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Closes connections that are not in use when there are too many: each takes about 60 KB and a file
+ * Closes connections that are not in use when there are too many: each takes about 35 KB and a file
  * descriptor. The next request opens it again. Any thread may call it.
  */
 final class IdleConnections {

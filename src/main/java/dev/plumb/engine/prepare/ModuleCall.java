@@ -54,6 +54,11 @@ public record ModuleCall<S extends Record, T>(
             probe.questions().stream().map(this::withEnvironment).toList(), probe.reader());
   }
 
+  /** Returns all that decides what the call does, where, and as which user. */
+  public List<Object> declaration() {
+    return List.of(spec, runAs, delegate, environment);
+  }
+
   /** Returns whether the probe needs the host. */
   public boolean hasQuestions() {
     return weakProbe.hasQuestions();

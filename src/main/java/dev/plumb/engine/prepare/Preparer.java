@@ -124,6 +124,11 @@ public final class Preparer {
     generation.incrementAndGet();
   }
 
+  /** Reads the existing local files that a task names without variables. */
+  public void readNamedFiles(TaskInstance instance) {
+    new NamedFiles(modules, instance.play()).read(instance.task(), files);
+  }
+
   /** Returns whether a task's module changes nothing. */
   public boolean isReadOnly(TaskInstance instance) {
     return modules

@@ -56,7 +56,7 @@ public final class StaticChecks {
     // Otherwise missing files are found when the tasks are rendered.
     playbooks.stream()
         .flatMap(playbook -> playbook.plays().stream())
-        .forEach(play -> found.addAll(new MissingFiles(modules, play).find()));
+        .forEach(play -> found.addAll(new NamedFiles(modules, play).findMissing()));
     return List.copyOf(found);
   }
 

@@ -2,8 +2,9 @@ package dev.plumb.engine.task;
 
 import dev.plumb.change.Change;
 import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.TaskResult;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.playbook.Task;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Sha256;
 import java.util.List;
@@ -25,8 +26,16 @@ public interface ChangeReview {
    * Called for each result.
    *
    * @param changes those of the result with their steps and secrets
+   * @param declaration that of the {@link ModuleCall}, an empty list for the sum of a loop, and
+   *     nothing if the task was skipped or its arguments are unknown
    */
-  default void ended(TaskResult result, List<Change> changes) {}
+  default void ended(
+      Task task, TaskResult result, List<Change> changes, Optional<List<Object>> declaration) {}
+
+  /** Returns whether {@link #read} also needs the files of tasks whose arguments are unknown. */
+  default boolean needsAllFiles() {
+    return false;
+  }
 
   /** What an earlier attempt of the run did with an action. */
   enum Earlier {
@@ -55,8 +64,8 @@ public interface ChangeReview {
     return false;
   }
 
-  /** Returns why a task must not change a host; asked before its first step. */
-  default Optional<Diagnostic> objection(HostName host, Place task) {
+  /** Returns why a call must not change a host; asked before its first step. */
+  default Optional<Diagnostic> objection(HostName host, ModuleCall<?, ?> call) {
     return Optional.empty();
   }
 }

@@ -11,16 +11,20 @@ import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.value.Content;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
+import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +36,7 @@ import java.util.Optional;
 public final class EventPublisher {
 
   private static final String HIDDEN = "(hidden by no_log)";
+  private static final String DIGEST = "sha256:";
 
   private final EventSink sink;
   private final Clock clock;
@@ -93,6 +98,7 @@ public final class EventPublisher {
     private final String task;
     private final HostRun host;
     private final Instant began;
+    private Optional<List<Object>> declaration = Optional.empty();
 
     private TaskEvents(TaskInstance instance, String task, HostRun host, Instant began) {
       this.instance = instance;
@@ -103,6 +109,15 @@ public final class EventPublisher {
 
     void changing() {
       publishBusy(host.name(), task);
+    }
+
+    /** Notes the item whose end is published next. */
+    void declared(PreparedTask.Item item) {
+      if (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)) {
+        declaration = Optional.of(call.declaration());
+      } else {
+        declaration = Optional.empty();
+      }
     }
 
     void itemEnded(Outcome outcome, Optional<String> item, boolean hidden) {
@@ -117,7 +132,8 @@ public final class EventPublisher {
     }
 
     private void publishEnd(TaskResult result, boolean isItem, Outcome outcome) {
-      review.ended(result, outcome.changes());
+      review.ended(instance.task(), result, outcome.changes(), declaration);
+      declaration = Optional.of(List.of());
       if (!isItem) {
         applied.forget(outcome.changes());
       }
@@ -168,21 +184,43 @@ public final class EventPublisher {
     private TaskResult.PropertyChange difference(Change change, boolean hidden) {
       return new TaskResult.PropertyChange(
           redaction.apply(change.property()),
-          hidden ? HIDDEN : redaction.apply(change.before()),
-          hidden ? HIDDEN : redaction.apply(change.after()),
+          hidden ? HIDDEN : redaction.apply(withoutDigest(change, change.before())),
+          hidden ? HIDDEN : redaction.apply(withoutDigest(change, change.after())),
           hidden || !instance.task().inherited().options().diff().orElse(diffs)
               ? List.of()
               : change.file().map(this::lines).orElse(List.of()),
           applied.origin(change));
     }
 
+    /** With the digest of a file, anybody could test guesses of a secret in it. */
+    private String withoutDigest(Change change, String value) {
+      return value.startsWith(DIGEST)
+              && change.file().map(FileText::after).orElse(null) instanceof Content.Inline(var text)
+              && redaction.hasSecret(text.utf8())
+          ? DIGEST + Secret.MASK
+          : value;
+    }
+
     private List<String> lines(FileText file) {
       return file.after() instanceof Content.Inline(var after)
               && file.before().orElse(Content.utf8("")) instanceof Content.Inline(var before)
-          ? TextDiff.unified(file.path().value(), before.utf8(), after.utf8()).stream()
-              .map(redaction::apply)
-              .toList()
+          ? masked(TextDiff.unified(file.path().value(), before.utf8(), after.utf8()))
           : List.of();
+    }
+
+    /** Lines that a secret replaces probably contain the old one, which plumb does not know. */
+    private List<String> masked(List<String> diff) {
+      List<String> masked = new ArrayList<>();
+      boolean replacedBySecret = false;
+      for (String line : diff.reversed()) {
+        boolean removed = line.startsWith("-");
+        replacedBySecret =
+            line.startsWith("+")
+                ? replacedBySecret || redaction.hasSecret(line)
+                : replacedBySecret && removed;
+        masked.add(removed && replacedBySecret ? "-" + Secret.MASK : redaction.apply(line));
+      }
+      return masked.reversed();
     }
   }
 }

@@ -35,14 +35,6 @@ public final class HostTask {
 
   static final String INTERRUPTED = "the run was interrupted";
 
-  /** Made in advance: there may be no memory for it when it is needed. */
-  private static final Outcome OUT_OF_MEMORY =
-      Outcome.failed(
-          Diagnostic.error(
-              "Out of memory",
-              "The task needs more memory than plumb has, for example for a large file or"
-                  + " output."));
-
   private final TaskInstance instance;
   private final Task task;
   private final HostRun host;
@@ -100,7 +92,7 @@ public final class HostTask {
     } catch (BadInputException e) {
       return invalid(e.diagnostics());
     } catch (OutOfMemoryError | StackOverflowError _) {
-      return OUT_OF_MEMORY;
+      return Outcome.OUT_OF_MEMORY;
     } catch (RuntimeException e) {
       return Outcome.ofBug(e);
     }
@@ -267,6 +259,7 @@ public final class HostTask {
         item.item()
             .map(value -> LoopOutcome.ofItem(outcome, instance, items.size(), value))
             .orElse(outcome));
+    entry.declared(item);
     if (prepared.looped()) {
       entry.itemEnded(
           outcome,
@@ -299,7 +292,7 @@ public final class HostTask {
     try {
       publish(outcome);
     } catch (OutOfMemoryError _) {
-      publish(OUT_OF_MEMORY);
+      publish(Outcome.OUT_OF_MEMORY);
     }
   }
 

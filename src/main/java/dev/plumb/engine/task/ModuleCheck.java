@@ -106,8 +106,10 @@ final class ModuleCheck<S extends Record, T> {
           unknownOr(pending.findForChanges(call, changes), () -> wouldChange(changes, true));
       case Plan.Action<T>(var changes, var foresight) ->
           switch (foresight) {
-            case CHANGES ->
-                unknownOr(pending.findForFiles(call, result), () -> wouldChange(changes, false));
+            case CHANGES, DUE ->
+                unknownOr(
+                    pending.findForFiles(call, result),
+                    () -> wouldChange(changes, foresight == Plan.CheckVerdict.DUE));
             case UNKNOWN -> Outcome.unknown("not run in a check");
           };
       // A change on another host may bring what the plan waits for.

@@ -30,6 +30,14 @@ record Outcome(
     Map<String, Value> result,
     boolean open) {
 
+  /** Made in advance: there may be no memory for it when it is needed. */
+  static final Outcome OUT_OF_MEMORY =
+      failed(
+          Diagnostic.error(
+              "Out of memory",
+              "The task needs more memory than plumb has, for example for a large file or"
+                  + " output."));
+
   Outcome {
     changes = List.copyOf(changes);
   }

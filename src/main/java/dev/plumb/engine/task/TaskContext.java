@@ -67,10 +67,9 @@ public record TaskContext(
 
   /** Returns why a call must not change a host, if there is a plan without this change. */
   Optional<Diagnostic> objection(HostRun host, ModuleCall<?, ?> call) {
-    Task task = call.instance().task();
-    return task.neverChanges()
+    return call.instance().task().neverChanges()
         ? Optional.empty()
-        : review.objection(host.name(), task.location().place());
+        : review.objection(host.name(), call);
   }
 
   /**

@@ -44,8 +44,12 @@ public final class TaskRun {
   private Outcome item(PreparedTask.Item item, List<PreparedTask.Item> rest) {
     return switch (item) {
       case PreparedTask.Item.Skipped(Optional<Value> _, String why) -> Outcome.skipped(why);
-      case PreparedTask.Item.Deferred(Optional<Value> _, String why) ->
-          HostTask.unknownUntilApply(why);
+      case PreparedTask.Item.Deferred(Optional<Value> _, String why) -> {
+        if (context.review().needsAllFiles()) {
+          context.preparer().readNamedFiles(task.instance());
+        }
+        yield HostTask.unknownUntilApply(why);
+      }
       case PreparedTask.Item.Invalid(Optional<Value> _, List<Diagnostic> problems) ->
           context.check()
                   && hosts.havePendingChange()

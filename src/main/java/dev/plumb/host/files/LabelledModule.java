@@ -83,14 +83,14 @@ public final class LabelledModule<S extends Record & LabelledModule.Labelled, T>
           """;
 
   private final TaskModule<S, T> module;
-  private final Function<S, ChangedPath> target;
+  private final ChangesFiles<S> files;
 
   /**
    * @param module the module that does everything else
    */
   public <M extends TaskModule<S, T> & ChangesFiles<S>> LabelledModule(M module) {
     this.module = module;
-    this.target = spec -> module.targets(spec).getFirst();
+    this.files = module;
   }
 
   @Override
@@ -105,7 +105,7 @@ public final class LabelledModule<S extends Record & LabelledModule.Labelled, T>
 
   @Override
   public List<ChangedPath> targets(S spec) {
-    return List.of(target.apply(spec));
+    return files.targets(spec);
   }
 
   @Override
@@ -119,6 +119,9 @@ public final class LabelledModule<S extends Record & LabelledModule.Labelled, T>
   }
 
   private Probe<Found<T>> labelled(S spec, Probe<T> probe) {
+    if (targets(spec).isEmpty()) {
+      return probe.map(state -> new Found<>(state, Optional.empty(), Optional.empty()));
+    }
     return Probe.combine(
         probe,
         spec.labels().hasContext()
@@ -132,7 +135,7 @@ public final class LabelledModule<S extends Record & LabelledModule.Labelled, T>
 
   private <A> Probe<A> question(
       S spec, String script, String scope, Function<Exec.Exited, Reading<A>> parser) {
-    ChangedPath path = target.apply(spec);
+    ChangedPath path = targets(spec).getFirst();
     return Probe.of(
         Command.shell(
             script,
@@ -213,7 +216,7 @@ public final class LabelledModule<S extends Record & LabelledModule.Labelled, T>
 
   private void setContext(S spec, List<String> now, Found<T> found, List<Change> changes) {
     List<String> after = found.contexts().orElseThrow();
-    ChangedPath path = target.apply(spec);
+    ChangedPath path = targets(spec).getFirst();
     Step step =
         FileCommands.label(
             path.path(),
@@ -247,7 +250,7 @@ public final class LabelledModule<S extends Record & LabelledModule.Labelled, T>
   }
 
   private Step attributes(S spec, List<String> options) {
-    ChangedPath path = target.apply(spec);
+    ChangedPath path = targets(spec).getFirst();
     return FileCommands.attributes(path.path(), path.follow(), path.nameInFolder(), options);
   }
 

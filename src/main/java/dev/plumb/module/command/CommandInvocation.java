@@ -44,7 +44,7 @@ record CommandInvocation(Command command, CommandOptions options, Value shown) {
       case CommandState.Due _ ->
           new Plan.Action<>(
               List.of(Change.of("command", "not run", "run", new Step.Run(command))),
-              options.hasGuards() ? Plan.CheckVerdict.CHANGES : Plan.CheckVerdict.UNKNOWN);
+              options.hasGuards() ? Plan.CheckVerdict.DUE : Plan.CheckVerdict.UNKNOWN);
       case CommandState.NoWorkingDirectory missing ->
           Plan.blocked(
               "No such directory",

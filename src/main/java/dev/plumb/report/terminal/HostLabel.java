@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Names hosts on one line: {@code node0, node1} or {@code 12 hosts (web1-web9, db1 ...)}. */
-final class HostLabel {
+public final class HostLabel {
 
   /** More hosts are counted, and consecutive ones are a range. */
   private static final int MAX_NAMED = 3;
@@ -20,7 +20,7 @@ final class HostLabel {
 
   private HostLabel() {}
 
-  static String of(List<HostName> hosts) {
+  public static String of(List<HostName> hosts) {
     if (hosts.size() <= MAX_NAMED) {
       return hosts.isEmpty()
           ? "no host"

@@ -133,6 +133,37 @@ class OriginsTest {
         .contains("Warning: Drift ignored", "      file\n");
   }
 
+  @Test
+  void findsDriftOfATaskThatTheFirstRunLeftOut() throws IOException {
+    write("file", "one");
+    changeMode("rw-------");
+    assertThat(plumb("apply", file("site.yml"), "-i", file("hosts.yml"), "--skip-tags", "all"))
+        .isZero();
+    apply();
+    write("file", "x");
+    assertThat(differences()).containsExactly("content drift");
+  }
+
+  @Test
+  void areThoseOfTheGuardOfACommand() throws IOException {
+    String site =
+        "- {hosts: all, tasks: [{command: {cmd: touch file %s, chdir: %s, creates: file}}, {command: {cmd: touch b, chdir: %2$s, creates: b}}]}";
+    write("site.yml", site.formatted("", folder));
+    apply();
+    Files.delete(folder.resolve("file"));
+    assertThat(differences()).containsExactly("command drift");
+    write("site.yml", site.formatted("more", folder));
+    assertThat(differences()).containsExactly("command pending");
+  }
+
+  @Test
+  void namesTasksWhoseDriftIsUnknown() throws IOException {
+    write("site.yml", "- {hosts: all, tasks: [{name: always, command: 'true'}]}");
+    assertThat(check("--drift-only")).isZero();
+    assertThat(out.toString(StandardCharsets.UTF_8))
+        .contains("Warning: Drift unknown", "      always\n");
+  }
+
   private void declare(String content, String mode) throws IOException {
     write(
         "site.yml",

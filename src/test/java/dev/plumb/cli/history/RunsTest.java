@@ -69,6 +69,8 @@ class RunsTest {
       write("text.yml", "text: " + text);
       assertThat(applyFile()).isZero();
     }
+    plumb("check", file("site.yml"), "-i", file("hosts.yml"), "-e", "text=two");
+    assertThat(plumb("runs", "--format", "json")).isEqualTo(5);
     assertThat(output("runs"))
         .endsWith("\na  always: changed in each of the last 5 runs\na  message: flaps\n");
   }
@@ -98,6 +100,9 @@ class RunsTest {
     write("before", "changed meanwhile");
     String id = ids().getFirst();
     assertThat(output("runs")).contains(id + "   interrupted");
+    assertThat(output("runs", "show", id, "--report", "json=" + file("killed.json")))
+        .contains("before", "Interrupted", "changed=1");
+    assertThat(folder.resolve("killed.json")).content().contains("before");
 
     assertThat(plumb("apply", "--resume", id, "--lock-timeout", "60")).isZero();
     assertThat(folder.resolve("before")).hasContent("one");
@@ -134,6 +139,22 @@ class RunsTest {
     assertThat(plumb("apply", "--resume", id)).isEqualTo(5);
     assertThat(output()).contains("Variable missing");
     assertThat(plumb("apply", "--resume", id, "-e", "db_password=sesame")).isEqualTo(3);
+  }
+
+  @Test
+  void resumesWithTheVariablesBesideASecret() throws IOException {
+    write(
+        "site.yml",
+        "- {hosts: all, vars: {stage: dev, db_password: none}, tasks: [{fail: {msg: 'in ${stage}'}}]}");
+    plumb(
+        "apply", file("site.yml"), "-i", file("hosts.yml"), "-e", "stage=prod db_password=sesame");
+    String id = ids().getFirst();
+    assertThat(plumb("apply", "--resume", id, "-e", "other=1")).isEqualTo(5);
+    out.reset();
+    assertThat(plumb("apply", "--resume", id, "-e", "db_password=sesame")).isEqualTo(3);
+    assertThat(output()).contains("in prod");
+    write(".plumb/runs/" + id + "/" + RunHistory.EVENTS, "");
+    assertThat(plumb("apply", "--resume", id)).isEqualTo(5);
   }
 
   @Test

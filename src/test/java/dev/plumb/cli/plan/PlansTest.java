@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.cli.Cli;
 import dev.plumb.cli.process.TestEnvironments;
+import dev.plumb.value.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plans on two hosts that are this machine. */
 class PlansTest {
@@ -343,6 +345,125 @@ class PlansTest {
         .isZero();
     assertThat(checked).startsWith(output());
     assertThat(folder.resolve("plan.md")).content().contains("+hello from a");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{command: touch ran, environment: {A: \"${file('input')}\"}, args: {creates: ran}}",
+        "{command: 'true', delegate_to: \"${file('input')}\"}",
+        "{command: \"echo ${file('input')}\"}",
+        "{command: 'true', register: r}, {copy: {src: input, dest: /no/where}, when: r.rc == 0}",
+        "{command: 'true', register: r}, {template: {src: input, dest: /no/where}, when: r.rc == 0}",
+        "{include_vars: \"${'vars'}.yml\"}, {command: 'true', register: r}, {command: 'echo ${r.rc} ${v}'}"
+      })
+  void refusesOtherArgumentsOfTheSameTasks(String tasks) throws IOException {
+    write("site.yml", "- {hosts: a, tasks: [%s]}".formatted(tasks));
+    write("input", "a");
+    write("vars.yml", "v: a");
+    assertThat(plan()).isEqualTo(2);
+    write("input", "b");
+    write("vars.yml", "v: b");
+    assertThat(apply("--allow-unknown")).as(output()).isEqualTo(6);
+    assertThat(output()).contains("Plan outdated");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{copy: {dest: %1$s/kept, content: \"${ansible_check_mode?c}\"}}",
+        "{command: 'true'}, {file: {path: %1$s/kept, state: absent}, when: '!ansible_check_mode'}",
+        "{shell: 'printf kept >%1$s/kept'}, {copy: {dest: '%1$s/${item}', content: ''}, loop: [kept, new]}"
+      })
+  void refusesCallsThatWereNotReviewed(String tasks) throws IOException {
+    write("site.yml", "- {hosts: a, tasks: [%s]}".formatted(tasks.formatted(folder)));
+    write("kept", tasks.contains("loop") ? "" : "kept");
+    plan();
+    assertThat(apply("--allow-unknown")).as(output()).isEqualTo(6);
+    assertThat(output()).contains("Change not in the plan");
+    assertThat(folder.resolve("kept")).hasContent("kept");
+  }
+
+  @Test
+  void runsTheRescueAndTheLoopOfAnUnknownTask() throws IOException {
+    write(
+        "site.yml",
+        """
+        - hosts: a
+          tasks:
+            - {command: echo one two, register: words}
+            - block: [{command: "false"}]
+              rescue: [{copy: {dest: %1$s/rescued, content: ""}}]
+            - {copy: {dest: "%1$s/${item}", content: ""}, loop: "${words.stdout?split(' ')}"}
+        """
+            .formatted(folder));
+    plan();
+    assertThat(apply("--allow-unknown")).as(output()).isZero();
+    assertThat(List.of("rescued", "one", "two"))
+        .allMatch(name -> Files.exists(folder.resolve(name)));
+  }
+
+  @Test
+  void containsNeitherAReplacedSecretNorTheDigestOfOne() throws IOException {
+    write("a.key", "the-old-password");
+    plan();
+    assertThat(folder.resolve("plan"))
+        .content()
+        .doesNotContain(
+            "the-old-password", Bytes.utf8("sesame-open").sha256().hex().substring(0, 12));
+  }
+
+  @Test
+  void refusesAnOptionThatTheRunUsesAsASecret() throws IOException {
+    write(
+        "site.yml",
+        "- {hosts: a, vars: {api_token: '${x}'}, tasks: [{debug: {msg: '${api_token}'}}]}");
+    assertThat(
+            plumb(
+                "plan",
+                file("site.yml"),
+                "-i",
+                file("hosts.yml"),
+                "-o",
+                "plan",
+                "-e",
+                "x=hunter22"))
+        .isEqualTo(5);
+    assertThat(folder.resolve("plan")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"apply --approve 00", "apply --allow-unknown", "plan -o site.yml", "plan -o -"})
+  void refusesOptionsThatHaveNoUse(String words) {
+    assertThat(
+            plumb(
+                (words
+                        + " "
+                        + file("site.yml")
+                        + " -i "
+                        + file("hosts.yml")
+                        + " -e @"
+                        + file("secrets.yml"))
+                    .split(" ")))
+        .isEqualTo(5);
+    assertThat(folder.resolve("a.txt")).doesNotExist();
+  }
+
+  @Test
+  void showsRemovalsFirst() throws IOException {
+    write("old", "");
+    write(
+        "site.yml",
+        Files.readString(folder.resolve("site.yml"))
+            + "    - {name: removal, file: {path: %s, state: absent}}\n".formatted(file("old")));
+    plan();
+    out.reset();
+    plumb("plan", "show", file("plan"), "--report", "github=" + file("annotations"));
+    assertThat(output())
+        .startsWith(
+            "These tasks would restart, stop, remove or replace something:\n    a, b  removal\n\n");
+    assertThat(Files.readAllLines(folder.resolve("annotations")).getFirst()).contains("removal");
   }
 
   private int plan() {

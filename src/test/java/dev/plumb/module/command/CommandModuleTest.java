@@ -45,7 +45,7 @@ class CommandModuleTest {
       command
           .plan("{cmd: touch /srv/x, creates: /srv/x}", DUE)
           .acts(
-              CheckVerdict.CHANGES,
+              CheckVerdict.DUE,
               """
               command: not run -> run
                 run touch /srv/x

@@ -12,13 +12,23 @@ import dev.plumb.value.Value;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Finds local files that tasks name without variables and that do not exist. For playbooks whose
- * tasks cannot be rendered, because other parts could not be read.
- */
-record MissingFiles(ModuleRegistry modules, Play play) {
+/** The local files that tasks name without variables. For tasks that cannot be rendered. */
+record NamedFiles(ModuleRegistry modules, Play play) {
 
-  List<Diagnostic> find() {
+  /** Reads those of a task that exist. */
+  void read(Task task, LocalFiles files) {
+    existing(task, Arg.Source.FILE, "files")
+        .forEach(name -> files.source(name.toString(), task, play, name.place(), false));
+    existing(task, Arg.Source.TEMPLATE, "templates")
+        .forEach(name -> files.template(name.toString(), task, play, name.place()));
+  }
+
+  private Stream<Value> existing(Task task, Arg.Source from, String kind) {
+    return names(task, from).filter(name -> missing(task, kind, name).findAny().isEmpty());
+  }
+
+  /** Finds those that do not exist. */
+  List<Diagnostic> findMissing() {
     return play.tasks().stream()
         .takeWhile(task -> !mayWriteFiles(task))
         .filter(task -> !task.isGuarded())
@@ -37,10 +47,14 @@ record MissingFiles(ModuleRegistry modules, Play play) {
         || task.inherited().options().delegateTo().isPresent();
   }
 
-  private Stream<Diagnostic> missing(Task task, Arg.Source from, String kind) {
+  private Stream<Value> names(Task task, Arg.Source from) {
     return modules.find(task.module()).stream()
         .flatMap(module -> module.reader().localNames(task.args(), from).stream())
-        .filter(name -> !name.toString().startsWith("~"))
+        .filter(name -> !name.toString().startsWith("~"));
+  }
+
+  private Stream<Diagnostic> missing(Task task, Arg.Source from, String kind) {
+    return names(task, from)
         .flatMap(name -> missing(task, kind, name))
         .map(problem -> problem.withContext("in task \"" + task.name() + "\""));
   }

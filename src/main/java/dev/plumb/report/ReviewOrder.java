@@ -1,0 +1,35 @@
+package dev.plumb.report;
+
+import dev.plumb.engine.event.TaskResult;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+
+/** The order of results for a reviewer: problems, disruptive changes, then all others. */
+public final class ReviewOrder {
+
+  /** Words after a change that interrupts a service or removes something. */
+  private static final Set<String> DISRUPTIVE =
+      Set.of("absent", "removed", "restarted", "recreated", "stopped", "no");
+
+  private ReviewOrder() {}
+
+  /** Returns the results that are neither ok nor skipped; equal ones are one group. */
+  public static List<EqualResults.Group> of(List<TaskResult> results) {
+    return EqualResults.group(results.stream().filter(Markup::isNotable)).stream()
+        .sorted(Comparator.comparing(group -> rank(group.result())))
+        .toList();
+  }
+
+  /** Returns whether a result restarts, stops, removes or replaces something. */
+  public static boolean isDisruptive(TaskResult result) {
+    return result.differences().stream().anyMatch(change -> DISRUPTIVE.contains(change.after()));
+  }
+
+  private static int rank(TaskResult result) {
+    return switch (result.status()) {
+      case CHANGED, UNKNOWN, OK, SKIPPED -> isDisruptive(result) ? 1 : 2;
+      case FAILED, REFUSED, UNREACHABLE, LOCKED -> result.ignored() ? 2 : 0;
+    };
+  }
+}
