@@ -59,6 +59,7 @@ final class ArgConversion {
     return switch (type) {
       case Class<?> c when c == Value.class -> value;
       case Class<?> c when c == Value.Entries.class && value instanceof Value.Entries -> value;
+      case Class<?> c when c == Value.Entries.class -> throw mustBe(type, value);
       case Class<?> c when c == String.class -> text(value);
       case Class<?> c when c == Secret.class -> Secret.of(text(value));
       case Class<?> c when c == Content.class -> Content.utf8(text(value));

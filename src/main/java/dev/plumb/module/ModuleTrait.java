@@ -17,6 +17,8 @@ public enum ModuleTrait {
   RENDERS_TEMPLATE,
   /** Creates files, with a mode that the umask decides unless the task sets it. */
   CREATES_FILES,
+  /** Its argument {@code name} is the value of the only setting that it manages. */
+  SETS_ONE_VALUE,
   /** Reads or writes files as a whole, not a part such as a line. */
   USES_WHOLE_FILES,
   /**

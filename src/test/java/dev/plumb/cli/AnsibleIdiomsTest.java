@@ -495,6 +495,17 @@ class AnsibleIdiomsTest {
     assertThat(apply("- " + task)).endsWith("status 0");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "docker_image_pull: {name: app, tag: 1.0+5}",
+        "docker_image: {name: app, source: pull, tag: ' '}",
+        "docker_network: {name: n, ipam_config: [10.0.0.0/24]}"
+      })
+  void rejects(String task) throws IOException {
+    assertThat(apply("- " + task)).contains("must ").endsWith("status 5");
+  }
+
   @Test
   void copiesADirectoryWithAPipe() throws IOException {
     write("d/f", "");

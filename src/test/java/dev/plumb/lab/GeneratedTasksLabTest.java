@@ -73,6 +73,11 @@ class GeneratedTasksLabTest {
             task ->
                 ALWAYS.matcher(task).find()
                     || first.getOrDefault(task, NOT_RUN).status().equals("failed"));
+    // Several tasks may name the same package or setting.
+    check
+        .values()
+        .removeIf(
+            outcome -> outcome.message() != null && outcome.message().contains("earlier task"));
     assertThat(GeneratedTasks.differences("check", check, "apply", first)).isEmpty();
     second
         .entrySet()

@@ -11,6 +11,7 @@ import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.task.ChangeReview;
 import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.inventory.Inventory;
+import dev.plumb.playbook.Block;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.playbook.Task;
@@ -34,7 +35,16 @@ import java.util.stream.Stream;
  */
 final class PlanRecorder implements ChangeReview {
 
-  private record TaskOnHost(HostName host, Place task) {}
+  /** A file of tasks may be included several times: with other variables, or in a rescue. */
+  private record TaskOnHost(HostName host, Place task, String inclusion) {
+    static TaskOnHost of(HostName host, Task task) {
+      List<Block.Part> parts = task.location().blocks().stream().map(Block.Position::part).toList();
+      return new TaskOnHost(
+          host,
+          task.location().place(),
+          Canonical.text(List.of(task.inherited().vars(), task.inherited().params(), parts)));
+    }
+  }
 
   /** The calls of a task on a host, by the digests of their declarations. */
   private static final class Calls {
@@ -128,8 +138,7 @@ final class PlanRecorder implements ChangeReview {
     source(result.place());
     // Those of include_vars are in another file.
     task.args().forEachScalar(value -> source(value.place()));
-    Calls calls =
-        tasks.computeIfAbsent(new TaskOnHost(result.host(), result.place()), _ -> new Calls());
+    Calls calls = tasks.computeIfAbsent(TaskOnHost.of(result.host(), task), _ -> new Calls());
     Optional<String> declared = declaration.map(this::digest);
     if (result.status() == Status.OK) {
       declared.ifPresent(calls.inSync::add);
@@ -196,7 +205,7 @@ final class PlanRecorder implements ChangeReview {
                       + String.join(", ", moved)
                       + ". Make a new plan."));
         }
-        Calls calls = reached.get(new TaskOnHost(host, call.instance().task().location().place()));
+        Calls calls = reached.get(TaskOnHost.of(host, call.instance().task()));
         return (calls == null ? more : calls.permits(digest(call.declaration())))
             ? Optional.empty()
             : Optional.of(

@@ -67,6 +67,9 @@ public final class PendingChanges {
     if (planned.stream().allMatch(change -> changes.contains(change.hashCode()))) {
       return Optional.of("an earlier task makes the same change");
     }
+    if (has(call, ModuleTrait.INSTALLS_PACKAGES) && resources.declaresAllOf(call)) {
+      return Optional.of("earlier tasks change the same packages");
+    }
     if (isEmpty()) {
       return Optional.empty();
     }
@@ -249,6 +252,9 @@ public final class PendingChanges {
     }
     if (has(call, ModuleTrait.EDITS_TEXT)) {
       relevant.add(Kind.CONTENT);
+    }
+    if (call.module() instanceof ReadOnlyModule && call.instance().task().register().isPresent()) {
+      relevant.addAll(Set.of(Kind.CONTENT, Kind.PART_OF_CONTENT, Kind.PERMISSIONS));
     }
     if (arguments.has(PERMISSIONS)) {
       relevant.add(Kind.PERMISSIONS);

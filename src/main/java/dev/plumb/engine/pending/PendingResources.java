@@ -40,6 +40,10 @@ final class PendingResources {
               .toLowerCase(Locale.ROOT)
               .replaceAll("restarted|reloaded", "started");
       List<Object> written = given.getOrDefault("name", List.of());
+      if (call.instance().task().has(ModuleTrait.SETS_ONE_VALUE)) {
+        String module = call.module().name();
+        return new Declaration(module, List.of(module), false, Map.of("name", written.hashCode()));
+      }
       List<Object> names =
           written.stream().<Object>map(name -> name.toString().split("[<=>]", 2)[0]).toList();
       Map<String, Integer> hashes = new HashMap<>();
@@ -82,6 +86,15 @@ final class PendingResources {
       byIdentity.computeIfAbsent(identity, _ -> new ArrayList<>()).add(declared);
     }
     installsPackages |= !declared.removes() && task.has(ModuleTrait.INSTALLS_PACKAGES);
+  }
+
+  /** Returns whether earlier tasks of the same module name all that a call names. */
+  boolean declaresAllOf(ModuleCall<?, ?> call) {
+    Declaration declared = Declaration.of(call, new PathArguments(call));
+    return declared.identities().stream()
+        .map(identity -> byIdentity.getOrDefault(identity, List.of()))
+        .allMatch(
+            earlier -> earlier.stream().anyMatch(each -> each.module().equals(declared.module())));
   }
 
   /** Returns the pending change after which a task may no longer be in sync, in words. */

@@ -1,6 +1,7 @@
 package dev.plumb.engine.task;
 
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
@@ -44,12 +45,7 @@ public final class TaskRun {
   private Outcome item(PreparedTask.Item item, List<PreparedTask.Item> rest) {
     return switch (item) {
       case PreparedTask.Item.Skipped(Optional<Value> _, String why) -> Outcome.skipped(why);
-      case PreparedTask.Item.Deferred(Optional<Value> _, String why) -> {
-        if (context.review().needsAllFiles()) {
-          context.preparer().readNamedFiles(task.instance());
-        }
-        yield HostTask.unknownUntilApply(why);
-      }
+      case PreparedTask.Item.Deferred(Optional<Value> _, String why) -> deferred(why);
       case PreparedTask.Item.Invalid(Optional<Value> _, List<Diagnostic> problems) ->
           context.check()
                   && hosts.havePendingChange()
@@ -58,6 +54,17 @@ public final class TaskRun {
               : HostTask.invalid(problems);
       case PreparedTask.Item.Ready(ModuleCall<?, ?> call) -> runWithRetries(call, rest);
     };
+  }
+
+  /** Returns the outcome of a call whose arguments or condition only an apply can determine. */
+  private Outcome deferred(String why) {
+    if (context.review().needsAllFiles()) {
+      context.preparer().readNamedFiles(task.instance());
+    }
+    for (String name : task.instance().task().variablesSet()) {
+      task.host().vars().set(name, new Value.Unknown(why, Place.NONE));
+    }
+    return HostTask.unknownUntilApply(why);
   }
 
   private Outcome runWithRetries(ModuleCall<?, ?> call, List<PreparedTask.Item> rest) {

@@ -19,6 +19,16 @@ public record ImageName(String value) {
     return new ImageName(value);
   }
 
+  /** Rejects a tag that Docker does not accept. */
+  public static void checkTag(String tag) {
+    if (!tag.matches("\\w[\\w.-]{0,127}")) {
+      throw new IllegalArgumentException(
+          "must have up to 128 letters, digits, \"_\", \".\" and \"-\" as \"tag\", but was given \""
+              + tag
+              + "\"");
+    }
+  }
+
   boolean hasTag() {
     return value.contains("@") || value.lastIndexOf(':') > value.lastIndexOf('/');
   }

@@ -6,6 +6,7 @@ import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -42,8 +43,8 @@ public final class HostnameModule
 
   @Override
   public ModuleInfo<Spec> info() {
-    return ModuleInfo.of(
-        "hostname", Spec.class, "Sets the host name, at once and for later boots.");
+    return ModuleInfo.of("hostname", Spec.class, "Sets the host name, at once and for later boots.")
+        .with(ModuleTrait.SETS_ONE_VALUE);
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
@@ -48,7 +49,8 @@ public final class TimezoneModule
 
   @Override
   public ModuleInfo<Spec> info() {
-    return ModuleInfo.of("timezone", Spec.class, "Sets the time zone of the host.");
+    return ModuleInfo.of("timezone", Spec.class, "Sets the time zone of the host.")
+        .with(ModuleTrait.SETS_ONE_VALUE);
   }
 
   @Override

@@ -403,6 +403,23 @@ class PlansTest {
         .allMatch(name -> Files.exists(folder.resolve(name)));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{block: [{include_tasks: i.yml, vars: {n: new}}, {command: 'false'}], rescue: [{include_tasks: i.yml, vars: {n: done}}]}",
+        "{command: echo done, register: r}, {set_fact: {n: '${r.stdout}'}}, {include_tasks: i.yml}",
+        "{set_fact: {n: old}}, {command: 'true', register: r}, {set_fact: {n: done}, when: r.rc == 0}, {include_tasks: i.yml}",
+        "{copy: {dest: %1$s/message.ftl, content: a}}, {stat: {path: %1$s/message.ftl}, register: s},"
+            + " {include_tasks: i.yml, vars: {n: \"${(s.stat.size == 1)?then('done', 'old')}\"}}"
+      })
+  void appliesWhatDependsOnEarlierTasks(String tasks) throws IOException {
+    write("site.yml", "- {hosts: a, tasks: [%s]}".formatted(tasks.formatted(folder)));
+    write("i.yml", "- copy: {dest: %s, content: '${n}'}".formatted(file("result")));
+    assertThat(plan()).as(output()).isEqualTo(2);
+    assertThat(apply("--allow-unknown")).as(output()).isZero();
+    assertThat(folder.resolve("result")).hasContent("done");
+  }
+
   @Test
   void containsNeitherAReplacedSecretNorTheDigestOfOne() throws IOException {
     write("a.key", "the-old-password");

@@ -68,6 +68,7 @@ public final class DockerImageBuildModule
       @Arg(doc = "Labels of the image.", example = "{team: web}") Map<String, String> labels) {
 
     Spec {
+      ImageName.checkTag(tag);
       ImageBuild.checkNames(args.keySet());
     }
 

@@ -42,6 +42,7 @@ public final class DockerImagePullModule
           Optional<String> platform) {
 
     Spec {
+      ImageName.checkTag(tag);
       if (!platform.orElse("linux").matches("[a-z0-9]+(/[a-z0-9_]+(/\\w+)?)?")) {
         throw new IllegalArgumentException(
             "must have a \"platform\" such as linux/arm64, but was given \""

@@ -63,6 +63,7 @@ record ImageSpec(
   }
 
   ImageSpec {
+    ImageName.checkTag(tag);
     if (state == Presence.PRESENT) {
       Source from =
           source.orElseThrow(
