@@ -26,7 +26,6 @@ import dev.plumb.value.FileTree;
 import dev.plumb.value.ModeChange;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
-import dev.plumb.value.Wildcards;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -34,14 +33,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /** Copies a directory to the host and keeps both identical, without rsync. */
 public final class SynchronizeModule
     implements TaskModule<SynchronizeModule.Spec, SynchronizeModule.Found>,
         ChangesFiles<SynchronizeModule.Spec> {
-
-  private static final String EXCLUDE = "--exclude=";
 
   /** The direction. */
   enum Mode {
@@ -73,35 +70,28 @@ public final class SynchronizeModule
       RsyncOptions ignored) {
 
     Spec {
-      for (String option : rsyncOpts) {
-        if (!option.startsWith(EXCLUDE)
-            && !option.matches("-[ahPqvz]+|--(no-motd|progress|quiet|stats|verbose|compress)")) {
-          throw new IllegalArgumentException(
-              "does not support the option \"%s\" in \"rsync_opts\"".formatted(option));
-        }
-      }
+      var _ = new RsyncExcludes(rsyncOpts);
     }
 
-    private boolean includes(String path) {
-      return rsyncOpts.isEmpty()
-          || rsyncOpts.stream()
-              .filter(option -> option.startsWith(EXCLUDE))
-              .noneMatch(option -> matches(option.substring(EXCLUDE.length()), path));
-    }
-
-    /** A pattern with a slash is about whole paths, another one about any name in them. */
-    private static boolean matches(String written, String path) {
-      String pattern = written.replaceFirst("/$", "");
-      if (pattern.contains("/")) {
-        String whole = pattern.replaceFirst("^/", "");
-        return Wildcards.match(whole, path) || Wildcards.match(whole + "/*", path);
-      }
-      return Stream.of(path.split("/")).anyMatch(name -> Wildcards.match(pattern, name));
+    /** Returns a test for paths below the source; those of directories end with a slash. */
+    private Predicate<String> excluded() {
+      RsyncExcludes excludes = new RsyncExcludes(rsyncOpts);
+      String name = src.name().replaceFirst(".*/(?=.)", "");
+      String start =
+          src instanceof FileSource.Folder folder ? (folder.contents() ? "" : name + "/") : name;
+      return path -> excludes.matches(start + path);
     }
 
     private FileTree included(FileTree tree) {
+      Predicate<String> excluded = excluded();
       return new FileTree(
-          tree.name(), tree.entries().stream().filter(entry -> includes(entry.path())).toList());
+          tree.name(),
+          tree.entries().stream()
+              .filter(
+                  entry ->
+                      !excluded.test(
+                          entry.path() + (entry instanceof FileTree.Entry.Folder ? "/" : "")))
+              .toList());
     }
 
     /** The same as a task of module {@code copy}, which does all but the removal. */
@@ -223,6 +213,10 @@ public final class SynchronizeModule
 
   @Override
   public Plan<Found> plan(Spec spec, Found found) {
+    // A pattern can match the source itself.
+    if (spec.excluded().test("")) {
+      return Plan.inSync();
+    }
     List<String> surplus =
         spec.cleaned().map(folder -> surplus(spec, folder, found.others())).orElse(List.of());
     Set<String> rest = new TreeSet<>(found.others());
@@ -269,7 +263,7 @@ public final class SynchronizeModule
         .entries()
         .forEach(entry -> wanted.add(entry.path()));
     // As with rsync, files that are left out stay, and so do their directories.
-    List<String> kept = others.stream().filter(path -> !spec.includes(name(path))).toList();
+    List<String> kept = others.stream().filter(spec.excluded()).toList();
     List<String> surplus = new ArrayList<>();
     for (String path : others) {
       if (!wanted.contains(name(path))

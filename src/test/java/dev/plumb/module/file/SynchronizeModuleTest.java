@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SynchronizeModuleTest {
 
@@ -70,5 +72,43 @@ class SynchronizeModuleTest {
     synchronize.rejects(
         "{src: site, dest: /srv, mode: pull}",
         "Invalid argument: The argument \"mode\" must be one of push, but was \"pull\".");
+  }
+
+  /** The expectations are the results of rsync 3. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          site/ | --exclude=storage/logs  | app/storage/logs/a | true
+          site/ | --exclude=/storage/logs | app/storage/logs/a | false
+          site/ | --exclude=**/logs       | logs/a             | true
+          site/ | --exclude=a/**/c        | a/b/b/c            | true
+          site/ | --exclude=*.py[co]      | a/b.pyc            | true
+          site/ | --exclude=[![:alpha:]]  | a/1                | true
+          site/ | --exclude=a/*.log       | a/b/c.log          | false
+          site/ | --exclude=logs/         | logs               | false
+          site/ | --exclude=logs/         | logs/a             | true
+          site/ | --exclude=logs/***      | logs/a             | true
+          site  | --exclude=/site/a       | site/a             | true
+          site  | --exclude=/a            | site/a             | false
+          site/ | --exclude='.env'        | .env               | true
+          site/ | --exclude", ".env       | .env               | true
+          """)
+  void keepsWhatRsyncExcludes(
+      String src, String options, String file, boolean kept, @TempDir Path folder)
+      throws IOException {
+    Path path = folder.resolve(file);
+    Files.createDirectories(path.getParent());
+    Files.writeString(path, "");
+
+    LocalModuleRunner.in(folder)
+        .apply(
+            synchronize,
+            "{src: %s, dest: %s, delete: true, rsync_opts: [\"%s\"]}"
+                .formatted(src, folder, options));
+
+    assertThat(Files.exists(path)).isEqualTo(kept);
   }
 }
