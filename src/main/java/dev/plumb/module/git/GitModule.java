@@ -32,7 +32,7 @@ public final class GitModule implements TaskModule<GitSpec, GitState> {
           + """
           git=$1 d=$2 url=$3 remote=$4 branch=$5 commit=$6 depth=$7 single=$8
           shift 8
-          recursive=$1 refspec=$2 version=$3
+          recursive=$1 refspec=$2 version=$3 force=$4
           visit "$d" :
           new=
           [ -e .git ] || { new=yes && "$git" init -q .; } || exit
@@ -50,13 +50,17 @@ public final class GitModule implements TaskModule<GitSpec, GitState> {
           # As after a clone: a short name of the default branch, if it was fetched.
           [ -z "$new" ] || run remote set-head "$remote" --auto >/dev/null 2>&1
           if [ "$branch" ]; then
-            "$git" checkout -q --force -B "$branch" "$remote/$branch" -- || exit
+            set -- -B "$branch" "$remote/$branch"
           else
             "$git" cat-file -e "$commit^{commit}" 2>/dev/null || run fetch -q "$remote" "$commit" || exit
-            "$git" checkout -q --force --detach "$commit" -- || exit
+            set -- --detach "$commit"
           fi
+          "$git" checkout -q "${force:---no-overwrite-ignore}" "$@" -- || {
+            [ "$force" ] || echo 'plumb: if local files are in the way, move them, or overwrite them with force: true' >&2
+            exit 1
+          }
           if [ "$recursive" = true ] && [ -e .gitmodules ]; then
-            "$git" submodule -q sync --recursive && run submodule -q update --init --recursive --force || exit
+            "$git" submodule -q sync --recursive && run submodule -q update --init --recursive $force || exit
           fi
           "$git" update-ref refs/plumb/checkout HEAD
           """;
@@ -149,7 +153,8 @@ public final class GitModule implements TaskModule<GitSpec, GitState> {
                 String.valueOf(spec.singleBranch()),
                 String.valueOf(spec.recursive()),
                 spec.refspec().orElse(""),
-                spec.version())
+                spec.version(),
+                spec.force() ? "--force" : "")
             .withEnvironment(spec.environment())
             .withTimeout(LIMIT));
   }

@@ -29,8 +29,8 @@ record GitSpec(
         String version,
     @Arg(
             doc =
-                "Whether to discard local changes and commits. By default, they are an error. Files"
-                    + " that git does not track always stay.")
+                "Whether to discard local changes and commits. By default, they are an error, and so is"
+                    + " an untracked file in the place of a new one. Other untracked files always stay.")
         boolean force,
     @Arg(doc = "Whether to update an existing checkout.", defaultValue = "true") boolean update,
     @Arg(doc = "Whether to create a missing checkout.", defaultValue = "true", aliases = "clone")

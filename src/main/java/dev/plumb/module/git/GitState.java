@@ -7,6 +7,7 @@ import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -85,7 +86,7 @@ sealed interface GitState {
           else
             [ "$clone" = true ] || exit 0
           fi
-          run ls-remote --symref -- "$url" HEAD "refs/heads/$v" "refs/tags/$v" "refs/tags/$v^{}" || exit 2
+          run ls-remote --symref -- "$url" HEAD "refs/heads/$v" "refs/tags/$v" "refs/tags/$v^{}" "$v" "$v^{}" "refs/heads/${v#"$remote"/}" || exit 2
           """;
 
   static Probe<GitState> probe(GitSpec spec) {
@@ -151,13 +152,19 @@ sealed interface GitState {
                       Optional.ofNullable(refs.get("branch"))
                           .map(ref -> ref.replace("ref: refs/heads/", ""))));
     }
-    String branch = refs.get("refs/heads/" + name);
-    if (branch != null) {
-      return Optional.of(new Wanted(branch, Optional.of(name)));
+    for (String prefix : List.of("", "refs/heads/", spec.remote() + "/")) {
+      if (name.startsWith(prefix)) {
+        String branch = name.substring(prefix.length());
+        String commit = refs.get("refs/heads/" + branch);
+        if (commit != null) {
+          return Optional.of(new Wanted(commit, Optional.of(branch)));
+        }
+      }
     }
+    String tag = name.startsWith("refs/tags/") ? name : "refs/tags/" + name;
     // An annotated tag is an object that names its commit.
-    return Optional.ofNullable(refs.get("refs/tags/" + name + "^{}"))
-        .or(() -> Optional.ofNullable(refs.get("refs/tags/" + name)))
+    return Optional.ofNullable(refs.get(tag + "^{}"))
+        .or(() -> Optional.ofNullable(refs.get(tag)))
         .or(() -> spec.isCommit() ? Optional.of(name) : Optional.empty())
         .or(() -> Optional.of(""))
         .map(commit -> new Wanted(commit, Optional.empty()));

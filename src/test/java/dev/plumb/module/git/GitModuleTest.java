@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.module.LocalModuleRunner;
 import dev.plumb.module.ModuleHarness;
+import dev.plumb.remote.Exec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GitModuleTest {
 
@@ -172,5 +175,38 @@ class GitModuleTest {
             "GIT_SSH_COMMAND",
             "ssh -o BatchMode=yes -o IdentitiesOnly=yes -i '/k '\\''y' -o"
                 + " StrictHostKeyChecking=accept-new");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "added"})
+  void overwritesAnUntrackedFileOnlyWithForce(String ignored)
+      throws IOException, InterruptedException {
+    apply("");
+    Files.writeString(
+        Files.createDirectories(folder.resolve("a/b/.git/info")).resolve("exclude"), ignored);
+    Path mine = Files.writeString(folder.resolve("a/b/added"), "mine");
+    Files.writeString(folder.resolve("repo/added"), "theirs");
+    repo("add", "added");
+    commit("four");
+    LocalModuleRunner runner = LocalModuleRunner.in(folder);
+
+    Exec.Exited refused = (Exec.Exited) runner.run(runner.check(git, yaml(""))).getLast();
+
+    assertThat(mine).hasContent("mine");
+    assertThat(refused.err()).contains("added", "force: true");
+    apply(", force: true");
+    assertThat(mine).hasContent("theirs");
+  }
+
+  @Test
+  void acceptsQualifiedNames() throws IOException, InterruptedException {
+    repo("branch", "v1");
+
+    apply(", version: refs/tags/v1");
+    assertThat(file()).hasContent("one");
+    apply(", version: origin/next");
+    assertThat(file()).hasContent("two");
+    apply(", version: refs/heads/v1");
+    assertThat(file()).hasContent("three");
   }
 }
