@@ -17,13 +17,13 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
-import dev.plumb.remote.PlacementFunctions;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
+import dev.plumb.value.Wildcards;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +31,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Packs files of the host into an archive there, again when one of them changed. */
 public final class ArchiveModule
@@ -70,6 +71,10 @@ public final class ArchiveModule
       if (path.isEmpty()) {
         throw new IllegalArgumentException("must have a file in \"path\"");
       }
+      if (Stream.concat(path.stream(), excludePath.stream())
+          .anyMatch(one -> one.value().contains("\n"))) {
+        throw new IllegalArgumentException("must have paths without line breaks");
+      }
     }
 
     FileOptions options() {
@@ -88,12 +93,17 @@ public final class ArchiveModule
                   "PLUMB_FORMAT",
                   format.name().toLowerCase(Locale.ROOT),
                   "PLUMB_FORCE",
-                  forceArchive ? "yes" : "",
+                  isArchive() ? "yes" : "",
                   "PLUMB_REMOVE",
                   remove ? "yes" : "",
                   "PLUMB_ARCHIVE",
                   dest.value()))
           .withTimeout(Duration.ofMinutes(30));
+    }
+
+    /** As in Ansible, the kind of the result does not depend on the number of matches. */
+    private boolean isArchive() {
+      return forceArchive || path.size() > 1 || Wildcards.areIn(path.getFirst().value());
     }
 
     private static String lines(List<RemotePath> paths) {
@@ -107,118 +117,17 @@ public final class ArchiveModule
     SAME,
     DIFFERENT,
     /** A directory that would be removed contains the archive, or a file that is not packed. */
-    CONTAINS_MORE
+    CONTAINS_MORE,
+    LINK_TO_DIRECTORY,
+    LINE_BREAK
   }
 
-  record Found(FileEntry archive, Comparison content) {}
-
-  /*
-   * An archive of the same files has the same bytes: its names are sorted, and it does not contain
-   * the time of packing. So the digest of what would be packed shows whether it is current.
+  /**
+   * What the host has.
+   *
+   * @param obstacle the path that prevents packing; empty without one
    */
-  private static final String PACK =
-      """
-      space=$IFS
-      IFS='
-      '
-      files=
-      for x in $PLUMB_PATHS; do
-        set -f
-        for y in $PLUMB_EXCLUDED; do case $x in $y | $y/*) continue 2 ;; esac; done
-        if [ "$x" != "$PLUMB_ARCHIVE" ] && { [ -e "$x" ] || [ -L "$x" ]; }; then files="$files$IFS$x"; fi
-      done
-      set -f
-      set -- $files
-      root=
-      for x; do
-        d=${x%/*}/
-        root=${root:-$d}
-        while case $d in "$root"*) false ;; esac; do root=${root%/} root=${root%/*}/; done
-      done
-      squeeze() {
-        case $PLUMB_FORMAT in
-          gz) gzip -nc ;;
-          bz2) bzip2 -c ;;
-          xz) xz -T1 -c ;;
-          *) cat ;;
-        esac
-      }
-      # tar itself enters the directories, so nobody can exchange one for a link meanwhile; zip would follow links.
-      pack() {
-        n=$IFS
-        IFS=$space
-        case $#$PLUMB_FORMAT in
-          1gz | 1bz2 | 1xz)
-            if [ -f "$1" ] && [ -z "$PLUMB_FORCE" ]; then
-              enter "$1" yes
-              opened
-              squeeze <&3
-              return
-            fi ;;
-        esac
-        visit "$root"
-        IFS=$n
-        set -- "--exclude=${PLUMB_ARCHIVE#"$root"}" "--exclude=${PLUMB_ARCHIVE#"$root"}.*~" '--exclude=.plumb-*' '--exclude=*/.plumb-*'
-        for x in $PLUMB_EXCLUDED; do set -- "$@" "--exclude=${x#"$root"}"; done
-        for x in $files; do
-          for y in $files; do case $x in "$y"/*) continue 2 ;; esac; done
-          printf '%s\\n' "${x#"$root"}"
-        done | LC_ALL=C sort -u | {
-          # The pipe hides a failure, and the archive would lack files. Status 1 means that one changed meanwhile.
-          tar -cf - --sort=name --anchored "$@" --verbatim-files-from -T - || [ $? = 1 ] || kill $$
-        } | if [ "$PLUMB_FORMAT" = zip ]; then
-          d=$(mktemp -d /var/tmp/plumb-XXXXXXXXXX) && tar -xf - -C "$d" && cd -- "$d" || exit 1
-          find . -name . -o -print | sed 's|^./||' | LC_ALL=C sort | zip -qXy - -@ | cat
-          rm -rf -- "$d"
-        else squeeze; fi
-      }
-      """;
-
-  private static final String QUERY =
-      "# files of archive\n"
-          + PlacementFunctions.ENTER
-          + PACK
-          + """
-          [ "$files" ] || { echo NO_FILES; exit 0; }
-          trap 'exit 2' TERM
-          for x in ${PLUMB_REMOVE:+$files}; do
-            more=$(find "$x" -samefile "${PLUMB_ARCHIVE%/*}/." 2>/dev/null; for y in $PLUMB_EXCLUDED; do find "$x" -path "$y"; done)
-            [ -z "$more" ] || { echo CONTAINS_MORE; exit 0; }
-          done
-          [ -f "$PLUMB_ARCHIVE" ] || { echo DIFFERENT; exit 0; }
-          new=$(pack "$@" | sha256sum) && old=$(sha256sum <"$PLUMB_ARCHIVE") || exit 2
-          if [ "$new" = "$old" ]; then echo SAME; else echo DIFFERENT; fi
-          """;
-
-  private static final String HOOKS =
-      "fill() {\n"
-          + PACK
-          + """
-          pack "$@"
-          }
-          received() {
-            [ -s "$t" ] || no "nothing was packed"
-            k=$(date -r . +%s)
-          }
-          # The archive itself must not change the time of a directory that it contains.
-          placed() {
-            n=$IFS
-            IFS='
-          '
-            for x in $PLUMB_PATHS; do
-              case $h/ in "${x%/}"/*) touch -d "@$k" . ;; esac
-            done
-            IFS=$n
-          }
-          """;
-
-  private static final String REMOVE =
-      "# remove packed files\n"
-          + PlacementFunctions.ENTER
-          + PACK
-          + """
-          for x; do ( IFS=$space; enter "$x" && rm -rf --one-file-system -- "./$a" ) || exit; done
-          """;
+  record Found(FileEntry archive, Comparison content, String obstacle) {}
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -234,14 +143,15 @@ public final class ArchiveModule
     return Probe.combine(
         FileEntry.probeFollowingLinks(spec.dest().value()),
         Probe.of(
-            spec.with(Command.shell(QUERY)),
+            spec.with(Command.shell(ArchiveScripts.QUERY)),
             answer ->
                 answer.succeeded()
-                    ? Reading.of(Comparison.valueOf(answer.out().strip()))
+                    ? Reading.of(List.of(answer.out().split("\n", 2)))
                     : Reading.unreadable(
                         "The files could not be compared with the archive: "
                             + answer.err().strip())),
-        Found::new);
+        (FileEntry archive, List<String> lines) ->
+            new Found(archive, Comparison.valueOf(lines.getFirst()), lines.getLast().strip()));
   }
 
   @Override
@@ -263,7 +173,20 @@ public final class ArchiveModule
     if (found.content() == Comparison.CONTAINS_MORE) {
       return Plan.failed(
           "Removal would lose files",
-          "A directory in \"path\" contains the archive or an excluded file, which \"remove\" would delete too. Name the files in it, as in DIRECTORY/*, or leave \"remove\" out.");
+          "A directory in \"path\" contains the archive or an excluded file, which \"remove\" would delete too: %s. Name the files in it, as in DIRECTORY/*, or leave \"remove\" out."
+              .formatted(found.obstacle()));
+    }
+    if (found.content() == Comparison.LINK_TO_DIRECTORY) {
+      return Plan.failed(
+          "Path is a symbolic link",
+          "%1$s is a symbolic link to a directory, so the archive would contain none of its files. Name the directory itself, or its files as %1$s/*."
+              .formatted(found.obstacle()));
+    }
+    if (found.content() == Comparison.LINE_BREAK) {
+      return Plan.failed(
+          "Name contains a line break",
+          "A wildcard matches \"%s\", which cannot be packed by name. Name its directory, or exclude it."
+              .formatted(found.obstacle()));
     }
     List<Change> changes = new ArrayList<>();
     if (found.content() == Comparison.DIFFERENT) {
@@ -278,7 +201,7 @@ public final class ArchiveModule
                   spec.with(
                       PlacementScript.command(
                           "archive",
-                          HOOKS,
+                          ArchiveScripts.HOOKS,
                           spec.path().getFirst().value(),
                           spec.options(),
                           spec.access().modeFor(before, false))))));
@@ -287,7 +210,11 @@ public final class ArchiveModule
     }
     if (spec.remove() && found.content() != Comparison.NO_FILES) {
       changes.add(
-          Change.of("files", "present", "absent", new Step.Run(spec.with(Command.shell(REMOVE)))));
+          Change.of(
+              "files",
+              "present",
+              "absent",
+              new Step.Run(spec.with(Command.shell(ArchiveScripts.REMOVE)))));
     }
     return Plan.of(
         changes,
@@ -296,7 +223,8 @@ public final class ArchiveModule
                 .appliedTo(
                     archive.orElse(
                         new FileEntry.Regular(FileAttributes.ofNewFile(Permissions.NEW_FILE)))),
-            spec.remove() ? Comparison.NO_FILES : Comparison.SAME));
+            spec.remove() ? Comparison.NO_FILES : Comparison.SAME,
+            ""));
   }
 
   @Override

@@ -64,8 +64,11 @@ public final class UnarchiveModule
         throw new IllegalArgumentException(
             "needs an archive in \"src\", but \"%s\" is a directory".formatted(folder.name()));
       }
+      String previous = "";
       for (String option : extraOpts) {
-        if (!option.startsWith("-")
+        boolean isValue = previous.matches("--(strip-components|exclude|transform|xform)");
+        previous = option;
+        if ((!option.startsWith("-") && !isValue)
             || option.matches("-[kbnuf]|--(keep-(old|new)|skip|backup).*")) {
           throw new IllegalArgumentException(
               "must have options in \"extra_opts\" that begin with a dash and do not depend on the"
@@ -131,7 +134,11 @@ public final class UnarchiveModule
             d=${d%% *} ;;
           esac
           list "$1" "$d" "$4" || exit 2
-          if exists "$l" && cd -- "$1" && sha256sum -c --status -- "$l" 2>/dev/null && { [ -z "$5" ] || exists "$l.names"; }; then
+          intact() {
+            [ ! -s "$l" ] || sha256sum -c --status -- "$l" || return
+            [ ! -s "$l.others" ] || xargs -0 stat -c %i -- <"$l.others"
+          } >/dev/null 2>&1
+          if exists "$l" && cd -- "$1" && intact && { [ -z "$5" ] || exists "$l.names"; }; then
             echo SAME
             [ -z "$5" ] || cat -- "$l.names"
           elif [ "$d" = "$3" ] || tar -tf "$3" >/dev/null 2>&1 || unzip -Z1 "$3" >/dev/null 2>&1; then
@@ -168,7 +175,8 @@ public final class UnarchiveModule
           s=
           visit "$dest"
           exec 6<.
-          trap 'cd -P /proc/self/fd/6 && rm -rf -- "$s"; prune' EXIT
+          unlock() ( into "${s#./}" && [ -O . ] && find . -type d ! -perm -700 -exec chmod u+rwx {} ';' )
+          trap 'cd -P /proc/self/fd/6 && { rm -rf -- "$s" 2>/dev/null || { unlock; rm -rf -- "$s"; }; }; prune' EXIT
           stage
           if [ -z "$archive" ]; then tar -xf - || exit; archive=../archive; fi
           mkdir files && cd files || exit
@@ -182,11 +190,12 @@ public final class UnarchiveModule
             for e in $exclude; do set -- "$@" "--exclude=$e"; done
             # BusyBox prints the names that it writes; GNU tar must be asked to.
             v=--show-transformed-names
-            tar --help 2>&1 | grep -q -e "$v" || v=-v
-            tar -xvf "$archive" $v "$@" -- $include >../names || exit
+            if tar --help 2>&1 | grep -q -e "$v"; then set -- "$v" --quoting-style=literal "$@"; else set -- -v "$@"; fi
+            tar -xvf "$archive" "$@" -- $include >../names || exit
           elif unzip -Z1 "$archive" >../names 2>>../error; then
+            set -- "$@" "$archive" $include
             [ -z "$exclude" ] || set -- "$@" -x $exclude
-            unzip -o -q "$archive" $include "$@" || exit
+            unzip -o -q "$@" || exit
           else
             cat ../error >&2
             exit 1
@@ -195,23 +204,32 @@ public final class UnarchiveModule
           # A directory on the way to an included entry need not be an entry.
           sed -n 's|^\\([^./][^/]*\\)/.*|\\1|p' ../names | sort -u >../top || exit
           cat ../top >>../names
+          # The tree is searched, because the names lack implied directories and depend on the options.
+          top=1
+          if grep -qxF ./ ../names; then top=0; fi
+          [ -z "$newer" ] ||
+            find . -type f -exec sh -c 'for f; do if [ "../../$f" -nt "$f" ]; then rm -f -- "$f" || exit; fi; done' sh {} + || exit
+          find . -type f -exec sha256sum -- {} + >../list && find . -mindepth 1 ! -type f -print0 >../others || exit
+          [ -z "$owner" ] || find . -mindepth $top -exec chown -h -- "$owner" {} + || exit
+          [ -z "$mode" ] || find . -mindepth $top -depth ! -type l -exec chmod -- "$mode" {} + || exit
+          # Only root can move a directory that is not writable. It gets its mode back after the move.
+          if [ "$(id -u)" != 0 ]; then
+            find . -type d ! -perm -700 ! -path "*$IFS*" -exec stat -c '%a %n' {} ';' -exec chmod u+rwx {} ';' || exit
+          fi >../modes
           while IFS= read -r f; do
-            [ -e "./$f" ] || [ -L "./$f" ] || continue
-            if [ "$newer" ] && [ -f "./$f" ] && [ "../../$f" -nt "./$f" ]; then
-              rm -f -- "./$f"
-              continue
-            fi
-            if [ "$owner" ] && [ "$owner" != : ]; then chown -h -- "$owner" "./$f" || exit; fi
-            if [ "$mode" ] && [ ! -L "./$f" ]; then chmod -- "$mode" "./$f" || exit; fi
-            if [ -f "./$f" ] && [ ! -L "./$f" ]; then sha256sum -- "./$f" || exit; fi
-          done <../names >../list || exit
+            if [ "$dirs" ] || [ ! -d "../../${f#* }" ]; then printf '%s\\n' "$f"; fi
+          done <../modes >../locked
           set +f
           IFS=$space
           exec 4<.
           cd -P /proc/self/fd/6 || exit
           merge /proc/self/fd/4/
+          LC_ALL=C sort -r -k 2 </proc/self/fd/4/../locked | while IFS= read -r f; do
+            ( visit "$dest/${f#* }" && chmod -- "${f%% *}" . ) || exit
+          done || exit
           umask 077
-          mkdir -p -- "$st" && cat </proc/self/fd/4/../members >"$l.names" && cat </proc/self/fd/4/../list >"$l.new" && mv -f -- "$l.new" "$l"
+          mkdir -p -- "$st" && cat </proc/self/fd/4/../others >"$l.others" || exit
+          cat </proc/self/fd/4/../members >"$l.names" && cat </proc/self/fd/4/../list >"$l.new" && mv -f -- "$l.new" "$l"
           """;
 
   @Override

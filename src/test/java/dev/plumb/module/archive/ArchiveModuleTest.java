@@ -2,6 +2,7 @@ package dev.plumb.module.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.change.Plan;
 import dev.plumb.module.LocalModuleRunner;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.remote.Command;
@@ -95,5 +96,61 @@ class ArchiveModuleTest {
         .plan(none, LocalModuleRunner.probe(archive, archive.read(none)))
         .isBlocked("Nothing to pack")
         .fixableByEarlierTask();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"'DIR/*.conf'", "[DIR/x.conf, DIR/none]"})
+  void packsATarIfSeveralFilesCouldMatch(String path) {
+    apply("{path: %s, dest: DIR/out}".formatted(path));
+
+    assertThat(output("tar", "-tf", folder + "/out")).isEqualTo("x.conf\n");
+  }
+
+  @Test
+  void refusesALinkToADirectory() throws IOException {
+    Files.createSymbolicLink(folder.resolve("link"), Path.of("app"));
+
+    new ModuleHarness.Planned<>(
+            LocalModuleRunner.in(folder).check(archive, task("{path: DIR/link/, dest: DIR/out}")))
+        .isBlocked("Path is a symbolic link");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a\nb", "a\rb", ".plumb-x"})
+  void neverRemovesWhatItDidNotPack(String name) throws IOException {
+    Path file = Files.writeString(folder.resolve("app/" + name), "1");
+    LocalModuleRunner runner = LocalModuleRunner.in(folder);
+
+    runner.run(
+        runner.check(archive, task("{path: DIR/app, dest: DIR/out, format: zip, remove: true}")));
+
+    assertThat(file).exists();
+    assertThat(folder.resolve("out")).doesNotExist();
+  }
+
+  @Test
+  void refusesAMatchWithALineBreak() throws IOException {
+    Files.writeString(folder.resolve("app/x\n"), "1");
+
+    assertThat(
+            LocalModuleRunner.in(folder).check(archive, task("{path: 'DIR/app/*', dest: DIR/out}")))
+        .isInstanceOf(Plan.Blocked.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"DIR/app/cache", "DIR/app/cache/c"})
+  void matchesExcludedPathsNameByName(String path) {
+    apply(
+        "{path: %s, exclude_path: 'DIR/app/*c', dest: DIR/out, format: tar, remove: true}"
+            .formatted(path));
+
+    assertThat(output("tar", "-xOf", folder + "/out")).isEqualTo("2");
+  }
+
+  @Test
+  void excludesWithAWildcardAboveThePath() {
+    apply("{path: DIR/app/cache, exclude_path: 'DIR/*/cache/c', dest: DIR/out}");
+
+    assertThat(output("tar", "-tf", folder + "/out")).isEqualTo("cache/\n");
   }
 }

@@ -1,18 +1,24 @@
 package dev.plumb.module.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.plumb.change.Plan;
 import dev.plumb.module.LocalModuleRunner;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.module.archive.UnarchiveModule.Comparison;
 import dev.plumb.module.archive.UnarchiveModule.Found;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -96,5 +102,77 @@ class UnarchiveModuleTest {
     assertThat(folder.resolve("to/app/old")).hasContent("archive");
     assertThat(folder.resolve("to/app/missing")).hasContent("archive");
     assertThat(folder.resolve("to/app/new")).hasContent("host");
+  }
+
+  private static String shell(Path folder, String line) {
+    Exec.Exited ended =
+        (Exec.Exited) LocalModuleRunner.run(Command.shell(line).inFolder(folder.toString()));
+    assertThat(ended.succeeded()).as(ended.err()).isTrue();
+    return ended.out();
+  }
+
+  private static String task(Path folder, String more) {
+    return "{src: %1$s/a, remote_src: true, dest: %1$s/to, %2$s}".formatted(folder, more);
+  }
+
+  private void apply(Path folder, String more) {
+    LocalModuleRunner.in(folder).apply(unarchive, task(folder, more));
+  }
+
+  @Test
+  void managesOddNamesAndImpliedDirectories(@TempDir Path folder) {
+    shell(
+        folder,
+        """
+        mkdir -p to deep/a/b
+        echo 1 | tee "deep/a/b/$(printf 'caf\\303\\251')" 'deep/a/b/x\\y'
+        tar -cf a deep/a/b/*
+        """);
+
+    apply(folder, "mode: '0710'");
+    shell(folder, "for f in to/deep/a/b/*; do echo 2 >\"$f\"; done");
+    apply(folder, "mode: '0710'");
+
+    assertThat(shell(folder, "find to/deep ! -perm 710; cat to/deep/a/b/*")).isEqualTo("1\n1\n");
+  }
+
+  @Test
+  void passesOptionsToUnzip(@TempDir Path folder) {
+    shell(folder, "mkdir to app && touch app/x app/y && zip -qr a.zip app && mv a.zip a");
+
+    apply(folder, "extra_opts: [-j], exclude: [app/y]");
+
+    assertThat(shell(folder, "ls to")).isEqualTo("x\n");
+  }
+
+  @Test
+  void unpacksOnlyDirectoriesAndLinks(@TempDir Path folder) {
+    shell(folder, "mkdir -p to app/empty && ln -s none app/link && tar -cf a app");
+
+    apply(folder, "extra_opts: ['--strip-components', '1']");
+    shell(folder, "rm to/link");
+    apply(folder, "extra_opts: ['--strip-components', '1']");
+
+    assertThat(shell(folder, "ls to")).isEqualTo("empty\nlink\n");
+  }
+
+  @Test
+  void unpacksReadOnlyDirectoriesWithoutRoot(@TempDir Path folder) {
+    assumeTrue(shell(folder, "id -u").equals("0\n"));
+    shell(
+        folder,
+        "mkdir -p to app/sub && touch app/sub/x && chmod -R 555 app && tar -cf a app && chown -R 65534 .");
+    Plan.Needed<Found> plan =
+        (Plan.Needed<Found>) unarchive.plan(task(folder, ""), found(Comparison.DIFFERENT)).plan();
+    List<String> words =
+        new ArrayList<>(List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"));
+    words.addAll(((Step.Run) plan.changes().getFirst().steps().getFirst()).command().words());
+    Command unpack = Command.of(words).withEnvironment(Map.of("XDG_STATE_HOME", folder + "/state"));
+
+    assertThat(LocalModuleRunner.run(unpack)).isEqualTo(Exec.Exited.of(0, "", ""));
+    assertThat(LocalModuleRunner.run(unpack)).isEqualTo(Exec.Exited.of(0, "", ""));
+
+    assertThat(shell(folder, "find to -mindepth 1 -printf '%m %P\\n'"))
+        .isEqualTo("555 app\n555 app/sub\n555 app/sub/x\n");
   }
 }
