@@ -30,6 +30,13 @@ public record Command(
     Bytes input,
     Optional<Duration> timeout) {
 
+  /** Where plumb's own scripts find their programs if a task sets another {@code PATH}. */
+  public static final String SYSTEM_PATH =
+      "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+  /** A line for scripts that start a user's program, which gets {@code PATH=$task_path}. */
+  public static final String EXTEND_PATH = "task_path=$PATH PATH=$PATH:" + SYSTEM_PATH + "\n";
+
   public Command {
     words = List.copyOf(words);
     if (words.isEmpty()) {

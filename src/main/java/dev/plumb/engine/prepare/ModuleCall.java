@@ -96,6 +96,13 @@ public record ModuleCall<S extends Record, T>(
   private Command withEnvironment(Command command) {
     // The module's own environment overrides the task's.
     Command with = command.withEnvironment(environment).withEnvironment(command.environment());
+    String path = environment.get("PATH");
+    // A user's command line gets the PATH as given; the scripts around it extend it themselves.
+    if (path != null
+        && !command.environment().containsKey("PATH")
+        && !instance.task().has(ModuleTrait.TAKES_COMMAND_LINE)) {
+      with = with.withEnvironment(Map.of("PATH", path + ":" + Command.SYSTEM_PATH));
+    }
     return timeout.map(with::withTimeout).orElse(with);
   }
 

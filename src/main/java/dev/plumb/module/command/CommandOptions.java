@@ -56,6 +56,7 @@ record CommandOptions(
   // link exists even if its target does not.
   private static final String EXISTS =
       "# exists\n"
+          + Command.EXTEND_PATH
           + FileErrors.EXISTS
           + """
           IFS=
@@ -70,7 +71,10 @@ record CommandOptions(
           """;
 
   private static final String IS_DIRECTORY =
-      "# is a directory\n" + FileErrors.EXISTS + "exists \"$1\" && [ -d \"$1\" ]\n";
+      "# is a directory\n"
+          + Command.EXTEND_PATH
+          + FileErrors.EXISTS
+          + "exists \"$1\" && [ -d \"$1\" ]\n";
 
   /** plumb's own commands have LC_ALL=C, with which databases and programs write no UTF-8. */
   private static final Map<String, String> LOCALE_OF_THE_LOGIN = Map.of("LC_ALL", "");

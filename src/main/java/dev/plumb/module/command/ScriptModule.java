@@ -51,14 +51,15 @@ public final class ScriptModule implements InvocationModule<ScriptModule.Spec> {
 
   // tar detects a stream that ends too early.
   private static final String RUN =
-      """
-      # script
+      "# script\n"
+          + Command.EXTEND_PATH
+          + """
       d=$(mktemp -d) || exit
       trap 'rm -rf "$d"' EXIT
       tar -xf - -C "$d" || exit
       e=$1
       shift
-      if [ "$e" ]; then $e "$d/script" "$@" </dev/null; else "$d/script" "$@" </dev/null; fi
+      PATH=$task_path $e "$d/script" "$@" </dev/null
       """;
 
   @Override
