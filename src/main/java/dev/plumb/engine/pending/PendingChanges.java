@@ -8,13 +8,16 @@ import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -44,7 +47,7 @@ public final class PendingChanges {
 
   private static final Set<Kind> EDITS = EnumSet.of(Kind.CONTENT, Kind.PART_OF_CONTENT);
 
-  private final Map<String, Set<Kind>> paths = new HashMap<>();
+  private final NavigableMap<String, Set<Kind>> paths = new TreeMap<>();
   private final Set<String> emptyDirectories = new HashSet<>();
   private final Map<String, Content> texts = new HashMap<>();
 
@@ -199,11 +202,8 @@ public final class PendingChanges {
 
   /** Returns whether an earlier task would create, replace or remove a part of a path. */
   public synchronized boolean redirects(String path) {
-    return paths.entrySet().stream()
-        .anyMatch(
-            changed ->
-                changed.getValue().contains(Kind.EXISTENCE)
-                    && RemotePath.of(changed.getKey()).contains(path));
+    return related(path, false).stream()
+        .anyMatch(changed -> changed.getValue().contains(Kind.EXISTENCE));
   }
 
   /** Returns the text that a pending change gives to a file, if it is known. */
@@ -254,7 +254,7 @@ public final class PendingChanges {
       relevant.add(Kind.PERMISSIONS);
     }
     for (String path : arguments.named()) {
-      for (Map.Entry<String, Set<Kind>> pending : paths.entrySet()) {
+      for (Map.Entry<String, Set<Kind>> pending : related(path, readsBelow)) {
         String changed = pending.getKey();
         for (Kind kind : ignored.contains(changed) ? Set.<Kind>of() : pending.getValue()) {
           if (path.equals(changed)
@@ -270,6 +270,23 @@ public final class PendingChanges {
     return Optional.empty();
   }
 
+  /** Returns the changes of a path, of those above it and, if asked for, of those below it. */
+  private List<Map.Entry<String, Set<Kind>>> related(String path, boolean below) {
+    List<Map.Entry<String, Set<Kind>>> found = new ArrayList<>();
+    for (int end = 1; end <= path.length(); end++) {
+      if (end == 1 || end == path.length() || path.charAt(end) == '/') {
+        String above = path.substring(0, end);
+        found.addAll(paths.subMap(above, true, above, true).entrySet());
+      }
+    }
+    if (below) {
+      String directory = RemotePath.of(path).value().replaceFirst("/$", "");
+      // "0" is the character after the slash.
+      found.addAll(paths.subMap(directory + "/", directory + "0").entrySet());
+    }
+    return found;
+  }
+
   /**
    * Returns whether a change affects a path that a call names, one above it or one below it.
    *
@@ -277,16 +294,15 @@ public final class PendingChanges {
    */
   public synchronized boolean mayAffect(ModuleCall<?, ?> call, boolean onTexts) {
     Set<String> named = new PathArguments(call).named();
-    return paths.entrySet().stream()
+    return named.stream()
         .anyMatch(
-            changed ->
-                named.stream()
+            path ->
+                related(path, true).stream()
                     .anyMatch(
-                        path ->
-                            path.equals(changed.getKey())
-                                ? !onTexts || !EDITS.containsAll(changed.getValue())
-                                : RemotePath.of(path).contains(changed.getKey())
-                                    || RemotePath.of(changed.getKey()).contains(path)));
+                        changed ->
+                            !path.equals(changed.getKey())
+                                || !onTexts
+                                || !EDITS.containsAll(changed.getValue())));
   }
 
   /** The task was planned on the text that the pending change writes. */
