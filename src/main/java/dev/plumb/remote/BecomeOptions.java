@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * How to become another user on a host.
  *
- * @param program the program, if it differs from the name of the method
+ * @param program the program and its first arguments, if it differs from the name of the method
  * @param flags further options of the program, without special characters of the shell
  * @param password the password that the program asks for
  */

@@ -6,9 +6,11 @@ import dev.plumb.cli.process.TestEnvironments;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -278,7 +280,7 @@ class DynamicPlaybooksTest {
           ansible_ssh_common_args: -o CanonicalizeHostname=yes | plumb does not support "canonicalizehostname yes".
           ansible_become_method: ksu | value of "ansible_become_method": "ksu"
           ansible_become_flags: -x;y | value of "ansible_become_flags": "-x;y"
-          ansible_become_exe: a b | value of "ansible_become_exe": "a b"
+          ansible_become_exe: a;b | value of "ansible_become_exe": "a;b"
           """)
   void refusesInvalidVariablesBeforeTheRun(String variable, String problem) throws IOException {
     write("hosts.yml", "all: {hosts: {d: {" + variable + "}}}\n");
@@ -292,6 +294,7 @@ class DynamicPlaybooksTest {
   @ValueSource(
       strings = {
         "ansible_connection: ansible.builtin.local",
+        "ansible_connection: local, ansible_become_exe: 'sudo su -', ansible_su_flags: '-s /bin/sh'",
         "ansible_connection: local, ansible_become_method: ansible.builtin.sudo",
         "ansible_connection: local, ansible_ssh_common_args: '-C -o ControlPersist=60s'",
         "ansible_connection: local, ansible_become_flags: '-H -S -n', ansible_pipelining: true"
@@ -534,5 +537,23 @@ class DynamicPlaybooksTest {
 
     assertThat(said(again)).containsExactly("b: done", "c: done");
     assertThat(folder.resolve(".plumb/retry")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"ansible_ssh_retries: 2", "ansible_ssh_extra_args: -o ConnectionAttempts=3"})
+  void retriesARefusedConnection(String variable) throws IOException {
+    int port;
+    try (ServerSocket unused = new ServerSocket(0)) {
+      port = unused.getLocalPort();
+    }
+    write(
+        "hosts.yml",
+        "all: {hosts: {d: {ansible_host: 127.0.0.1, ansible_port: %d, %s}}}\n"
+            .formatted(port, variable));
+    long start = System.nanoTime();
+
+    assertThat(plumb("check", "- {hosts: all, tasks: [{ping: {}}]}\n")).contains("refused");
+    assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(2));
   }
 }

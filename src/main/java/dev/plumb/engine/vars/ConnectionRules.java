@@ -46,9 +46,10 @@ public final class ConnectionRules {
 
   private static final String PLUGIN = "(\\w+\\.\\w+\\.)?";
 
-  private static final String PROGRAM = "[\\w/.+-]+";
-  private static final String FLAGS = " *(-[\\w=,/.:@+-]*( +|$))*";
-  private static final String PLAIN = "It must not contain special characters of the shell.";
+  private static final String PROGRAM = "[\\w/.+-]+( [\\w=,/.:@+ -]*)?";
+  private static final String FLAGS = "[\\w=,/.:@+ -]*";
+  private static final String PLAIN =
+      "It must consist of words without quotes and other special characters of the shell.";
 
   static final List<Rule> ALL =
       List.of(

@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads Ansible's connection variables: the address of a host and how to log in. */
 public final class ConnectionVars {
@@ -215,10 +216,24 @@ public final class ConnectionVars {
     }
 
     private List<SshDirective> sshOptions() {
-      return ConnectionRules.SSH_ARGUMENTS.stream()
-          .flatMap(name -> value(name).stream())
-          .flatMap(value -> SshArguments.parse(value.toString(), value.place()).stream())
+      Stream<Value> arguments =
+          ConnectionRules.SSH_ARGUMENTS.stream().flatMap(name -> value(name).stream());
+      return Stream.concat(
+              arguments.flatMap(
+                  value -> SshArguments.parse(value.toString(), value.place()).stream()),
+              value("ansible_ssh_retries").stream().flatMap(retries -> attempts(retries).stream()))
           .toList();
+    }
+
+    private static List<SshDirective> attempts(Value retries) {
+      if (!retries.toString().matches("\\d{1,4}")) {
+        throw invalid(
+            retries,
+            "\"ansible_ssh_retries\" must be a whole number from 0 to 9999, but is \"%s\"."
+                .formatted(retries));
+      }
+      int attempts = Integer.parseInt(retries.toString()) + 1;
+      return SshArguments.parse("-o ConnectionAttempts=" + attempts, retries.place());
     }
 
     private void check(ConnectionRules.Rule rule) {

@@ -143,6 +143,7 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
             "x509_certificate",
             Spec.class,
             "Signs a certificate, by its own key or by an authority's. The host needs openssl 3.")
+        .alias("openssl_certificate")
         .with(ModuleTrait.USES_WHOLE_FILES);
   }
 

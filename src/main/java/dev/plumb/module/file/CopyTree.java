@@ -155,6 +155,7 @@ record CopyTree(CopySpec spec, FileSource.Folder source, boolean existingOnly) {
             true,
             Optional.empty(),
             Optional.empty(),
+            false,
             FileLabels.NONE);
     return new FileModule()
         .plan(entry, new FileFound(now.entry(), List.of(FOLDER), Optional.empty(), List.of()))

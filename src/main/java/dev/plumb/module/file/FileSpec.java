@@ -61,6 +61,8 @@ record FileSpec(
                     + " preserve.",
             example = "preserve")
         Optional<Time> accessTime,
+    @Arg(doc = "Accepted for Ansible compatibility; ignored: the module writes no content.")
+        boolean unsafeWrites,
     FileLabels labels)
     implements LabelledModule.Labelled {
 

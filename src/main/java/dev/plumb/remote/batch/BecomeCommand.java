@@ -49,7 +49,7 @@ public final class BecomeCommand {
     String line =
         "if command -v %s >/dev/null 2>&1; then LC_ALL=C; export LC_ALL; %s fi; "
                 .formatted(
-                    program,
+                    program.split(" ", 2)[0],
                     start.isEmpty()
                         ? SU.formatted(flags).replace("exec su", "exec " + program)
                         : "exec " + program + " " + start)

@@ -20,6 +20,7 @@ final class SshKeywords {
           "certificatefile",
           "ciphers",
           "compression",
+          "connectionattempts",
           "connecttimeout",
           "forwardagent",
           "globalknownhostsfile",
@@ -55,7 +56,7 @@ final class SshKeywords {
               addkeystoagent batchmode canonicaldomains canonicalizefallbacklocal canonicalizemaxdots
               canonicalizepermittedcnames casignaturealgorithms challengeresponseauthentication
               channeltimeout checkhostip clearallforwardings compressionlevel
-              connectionattempts controlmaster controlpath controlpersist dynamicforward
+              controlmaster controlpath controlpersist dynamicforward
               enableescapecommandline enablesshkeysign escapechar exitonforwardfailure fingerprinthash
               forkafterauthentication forwardx11 forwardx11timeout forwardx11trusted gatewayports
               gssapiauthentication gssapiclientidentity gssapidelegatecredentials gssapikeyexchange

@@ -17,7 +17,6 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.SSHRuntimeException;
@@ -174,6 +173,13 @@ final class SshConnection implements HostConnection {
       return null;
     } catch (IOException | SSHRuntimeException | IllegalStateException e) {
       closeSocket();
+      boolean unopened = proxy == null && socket != null && !socket.isConnected();
+      if (unopened
+          && attempt < host.connectionAttempts()
+          && !Thread.currentThread().isInterrupted()) {
+        RetryPauses.afterConnect();
+        return null;
+      }
       Exception reason = fresh.reason(e);
       if (attempt < MAX_LOGINS
           && proxy == null
@@ -181,7 +187,7 @@ final class SshConnection implements HostConnection {
           && check.refusal().isEmpty()
           && SshConnectErrors.isClosedByHost(reason)) {
         refusesEarly |= early != null;
-        pause(attempt);
+        RetryPauses.afterLogin(attempt);
         return null;
       }
       Diagnostic problem =
@@ -234,14 +240,6 @@ final class SshConnection implements HostConnection {
   }
 
   /** Waits longer after each attempt, and not as long as the logins to other hosts. */
-  private static void pause(int attempt) {
-    try {
-      Thread.sleep(ThreadLocalRandom.current().nextLong(50, 100L << attempt));
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
   @Override
   public RemoteProcess start(List<String> words, byte[] input) throws IOException {
     String command = "exec " + ShellQuote.line(words);

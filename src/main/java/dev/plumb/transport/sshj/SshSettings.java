@@ -142,6 +142,11 @@ final class SshSettings {
         .orElse(target.connectTimeout());
   }
 
+  /** How often to try to open the TCP connection. */
+  int connectionAttempts() {
+    return options.number("connectionattempts", Integer.MAX_VALUE).orElse(1);
+  }
+
   /** How often to send something over an idle connection; 0 for never. */
   int aliveInterval() {
     return options.number("serveraliveinterval", MAX_SECONDS).orElse(0);

@@ -178,14 +178,21 @@ public final class KnownHostsModule implements TextFileModule<KnownHostsModule.S
     if (spec.key().isEmpty()) {
       lines.removeIf(line -> Line.of(line).names(spec.name()));
     }
-    for (String given : Line.withKeys(spec.key().orElse(""))) {
-      String wanted = spec.hashHost() ? Line.of(given).hashed(spec.name()) : given;
+    List<String> given =
+        Line.withKeys(spec.key().orElse("")).stream()
+            .map(line -> spec.hashHost() ? Line.of(line).hashed(spec.name()) : line)
+            .toList();
+    for (String wanted : given) {
       Line key = Line.of(wanted);
       List<String> old =
           lines.stream().filter(line -> Line.of(line).isReplacedBy(key, spec.name())).toList();
       boolean present = spec.state() == Presence.PRESENT;
       if (!present || old.stream().noneMatch(line -> Line.of(line).isSame(key))) {
-        lines.removeAll(old);
+        // Several keys of one type in "key" do not replace each other.
+        lines.removeIf(
+            line ->
+                old.contains(line)
+                    && !(present && given.stream().map(Line::of).anyMatch(Line.of(line)::isSame)));
         if (present) {
           lines.add(wanted);
         }

@@ -27,6 +27,7 @@ class KnownHostsModuleTest {
           is in sync                    | {name: A, key: a rsa K me}             | a rsa K,  | a rsa K,
           replaces a key of its type    | {name: a, key: a rsa K}                | a rsa X,a dsa Y,b rsa X, | a dsa Y,b rsa X,a rsa K,
           adds all keys of ssh-keyscan  | {name: a, key: "# a:22\\na rsa K\\na dsa L"} | a rsa K, | a rsa K,a dsa L,
+          adds two keys of one type     | {name: a, key: "a rsa K\\na rsa L"}    | a rsa X,a rsa K, | a rsa K,a rsa L,
           keeps authorities             | {name: a, key: a rsa K}                | @cert-authority * rsa X, | @cert-authority * rsa X,a rsa K,
           removes one key               | {name: a, key: a rsa K, state: absent} | a rsa K,a dsa Y, | a dsa Y,
           removes all keys of a host    | {name: a, state: absent}               | a rsa K,b rsa K,a* dsa X,# a b c, | b rsa K,# a b c,
