@@ -45,7 +45,8 @@ final class BackgroundJob {
             p=$!
             wait $p
             s=$?
-            case $s in 124 | 137 | 143)
+            # ksh adds 256 to the number of a signal.
+            case $s in 124 | 137 | 143 | 265 | 271)
               if [ $(($(date +%s) - start)) -ge "$t" ]; then
                 s=124
                 # timeout ends with the command, whose children may have ignored the signal.
