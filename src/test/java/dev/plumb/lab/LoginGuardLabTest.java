@@ -61,6 +61,22 @@ class LoginGuardLabTest {
   }
 
   @Test
+  void removesSeveralKeysInARow() throws IOException {
+    output("node0", "printf 'ssh-rsa AAAA%s\\n' a b c >/run/several-keys");
+
+    apply(
+            """
+            - hosts: node0
+              tasks:
+                - authorized_key: {user: root, path: /run/several-keys, key: "ssh-rsa AAAA${item}", state: absent}
+                  loop: [a, b, c]
+            """)
+        .endedWith(0);
+
+    assertThat(output("node0", "cat /run/several-keys")).isEmpty();
+  }
+
+  @Test
   void keepsHarmlessAndAllowedChanges() throws IOException {
     try {
       apply(

@@ -26,6 +26,11 @@ public final class ConfirmedChange {
       umask 077
       d=$1
       shift
+      # The trial of the task before may not have noticed its confirmation yet.
+      for i in 1 2 3 4 5 6 7 8 9; do
+        [ -d "$d/decided" ] && read -r p <"$d/pid" && kill -0 "$p" || break
+        sleep 1
+      done 2>/dev/null
       if [ -d "$d" ] && ! { read -r p <"$d/pid" && kill -0 "$p"; } 2>/dev/null; then rm -rf "$d"; fi
       mkdir "$d" || { echo "another trial is under way on this host" >&2; exit 1; }
       exec "$@" >"$d/before"

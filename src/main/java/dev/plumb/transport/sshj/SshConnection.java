@@ -239,7 +239,6 @@ final class SshConnection implements HostConnection {
     }
   }
 
-  /** Waits longer after each attempt, and not as long as the logins to other hosts. */
   @Override
   public RemoteProcess start(List<String> words, byte[] input) throws IOException {
     String command = "exec " + ShellQuote.line(words);
