@@ -59,7 +59,7 @@ record AppliedTask(SortedMap<String, String> declared, SortedMap<String, String>
     String property = word(change.property());
     String last = made.get(property);
     // The value of a command is always "run", whatever its arguments are.
-    if (last != null && !isEdit(change) && !property.equals("command")) {
+    if (last != null && !isEdit(change) && !change.after().equals("run")) {
       boolean playbookMoved = !last.equals(digest(change.after()));
       boolean hostMoved =
           !last.equals(digest(change.before()))
