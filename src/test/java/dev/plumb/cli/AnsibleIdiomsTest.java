@@ -338,7 +338,7 @@ class AnsibleIdiomsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"dest: D/d/x.tgz", "dest: D/x.tgz, exclude_path: 'D/*/kept'"})
+  @ValueSource(strings = {"dest: D/d/x.tgz", "dest: D/x.tgz, exclude_path: 'D/*/*/kept'"})
   void refusesToRemoveWhatItDoesNotPack(String arguments) throws IOException {
     write("d/below/kept", "");
 
