@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -30,6 +31,9 @@ class GeneratedTasksLabTest {
       Pattern.compile(
           " (command|shell|script|tempfile): |state:"
               + " (restarted|reloaded|remounted|forcereinstall)|method: (POST|PUT|DELETE)");
+
+  /** Modules whose tasks declare different states of the same thing: only the last one lasts. */
+  private static final Set<String> CONTRADICTORY = Set.of("dpkg_selections", "pip", "timezone");
 
   private static final Outcome NOT_RUN = new Outcome("not run", "");
 
@@ -64,7 +68,8 @@ class GeneratedTasksLabTest {
 
     Map<String, Outcome> check = GeneratedTasks.run("check", folder, "node0", tasks);
     Map<String, Outcome> first = GeneratedTasks.run("apply", folder, "node0", tasks);
-    Map<String, Outcome> second = GeneratedTasks.run("apply", folder, "node0", tasks);
+    String lasting = CONTRADICTORY.contains(module) ? tasks.lines().toList().getLast() : tasks;
+    Map<String, Outcome> second = GeneratedTasks.run("apply", folder, "node0", lasting);
 
     // Many failures only show when a task runs: a download, a validation.
     check

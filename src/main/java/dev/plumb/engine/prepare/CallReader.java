@@ -30,6 +30,9 @@ record CallReader(
     Redaction redaction,
     ConnectionOptions connection) {
 
+  /** So few hosts keep their probes: that of a large directory takes long to create. */
+  private static final int FEW_HOSTS = 10;
+
   <S extends Record, T> ModuleCall<S, T> read(
       ModuleRegistry.RegisteredModule<S, T> entry,
       TaskInstance instance,
@@ -72,7 +75,7 @@ record CallReader(
         local,
         module,
         spec,
-        new WeakProbe<>(() -> probe(task, module, spec)),
+        new WeakProbe<>(() -> probe(task, module, spec), run.inventorySize() <= FEW_HOSTS),
         runAs,
         delegate,
         limits.environment(),

@@ -14,9 +14,12 @@ public final class WeakProbe<T> {
   private final boolean hasQuestions;
   private volatile WeakReference<Probe<T>> last;
 
-  WeakProbe(Supplier<Probe<T>> create) {
+  /**
+   * @param keep whether the first probe stays in memory nevertheless
+   */
+  WeakProbe(Supplier<Probe<T>> create, boolean keep) {
     Probe<T> first = create.get();
-    this.create = create;
+    this.create = keep ? () -> first : create;
     this.hasQuestions = !first.questions().isEmpty();
     this.last = new WeakReference<>(first);
   }

@@ -153,6 +153,11 @@ public final class RunVars {
     return setByTasks.addAll(names);
   }
 
+  /** Returns the number of hosts in the inventory. */
+  public int inventorySize() {
+    return inventory.vars().size();
+  }
+
   /** Replaces the inventory after tasks have changed it. */
   public synchronized void setInventory(Inventory changed) {
     inventory = changed;
