@@ -58,7 +58,10 @@ final class BackgroundReader {
     try {
       for (int n = stream.read(buffer); n >= 0; n = stream.read(buffer)) {
         ReadResult piece = new ReadResult.Data(ByteBuffer.wrap(Arrays.copyOf(buffer, n)));
-        buffer = new byte[n == buffer.length ? BUFFER_SIZE : IDLE_BUFFER_SIZE];
+        int size = n == buffer.length ? BUFFER_SIZE : IDLE_BUFFER_SIZE;
+        if (size != buffer.length) {
+          buffer = new byte[size];
+        }
         while (!pieces.offer(piece, 1, TimeUnit.SECONDS)) {
           if (ended != null) {
             return;

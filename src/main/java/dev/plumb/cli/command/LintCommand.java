@@ -123,9 +123,7 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
         collectProblems(() -> engine.staticProblems(playbooks), List.of(), found);
     found.addAll(known);
     Redaction redaction = environment.redaction();
-    found.addAll(
-        new Lint(ReplacedCommands::module, text -> !redaction.mask(text).equals(text))
-            .check(playbooks));
+    found.addAll(new Lint(ReplacedCommands::module, redaction::hasSecret).check(playbooks));
     if (!options.inventory().isEmpty()) {
       found.addAll(
           collectProblems(

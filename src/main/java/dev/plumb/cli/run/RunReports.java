@@ -98,16 +98,18 @@ final class RunReports implements EventSink, AutoCloseable {
   }
 
   private static EventSink report(ReportFile report, Mode mode, ProcessEnvironment environment) {
-    Path file = report.path();
-    Redaction redaction = environment.redaction();
-    String version = ProcessEnvironment.version();
     ToIntFunction<Event.RunEnded> status = ended -> ExitStatus.of(ended, mode).number();
     try {
       if (report.isPrinted() && report.format() == ReportFile.Format.JSONL) {
         return new JsonLinesReport(
-            environment.out(), "-", redaction, version, status, InstantSource.system());
+            environment.out(),
+            "-",
+            environment.redaction(),
+            ProcessEnvironment.version(),
+            status,
+            InstantSource.system());
       }
-      EventSink opened = open(report.format(), file, environment, status);
+      EventSink opened = open(report.format(), report.path(), environment, status);
       return report.isPrinted() && opened instanceof FileReport whole
           ? whole.printTo(environment.out())
           : opened;

@@ -182,23 +182,25 @@ public final class EventPublisher {
     }
 
     private TaskResult.PropertyChange difference(Change change, boolean hidden) {
+      boolean secret = !hidden && writesSecret(change);
       return new TaskResult.PropertyChange(
           redaction.apply(change.property()),
-          hidden ? HIDDEN : redaction.apply(withoutDigest(change, change.before())),
-          hidden ? HIDDEN : redaction.apply(withoutDigest(change, change.after())),
+          hidden ? HIDDEN : value(change.before(), secret),
+          hidden ? HIDDEN : value(change.after(), secret),
           hidden || !instance.task().inherited().options().diff().orElse(diffs)
               ? List.of()
               : change.file().map(this::lines).orElse(List.of()),
           applied.origin(change));
     }
 
+    private boolean writesSecret(Change change) {
+      return change.file().map(FileText::after).orElse(null) instanceof Content.Inline(var text)
+          && redaction.hasSecret(text.utf8());
+    }
+
     /** With the digest of a file, anybody could test guesses of a secret in it. */
-    private String withoutDigest(Change change, String value) {
-      return value.startsWith(DIGEST)
-              && change.file().map(FileText::after).orElse(null) instanceof Content.Inline(var text)
-              && redaction.hasSecret(text.utf8())
-          ? DIGEST + Secret.MASK
-          : value;
+    private String value(String text, boolean ofSecretFile) {
+      return redaction.apply(ofSecretFile && text.startsWith(DIGEST) ? DIGEST + Secret.MASK : text);
     }
 
     private List<String> lines(FileText file) {
