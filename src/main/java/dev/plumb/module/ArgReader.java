@@ -159,7 +159,7 @@ public final class ArgReader<S extends Record> {
    * Returns the names of local files and directories in a task's arguments, as far as no template
    * yields them.
    *
-   * @param from {@code FILE} or {@code TEMPLATE}
+   * @param from {@code FILE}, {@code PROGRAM} or {@code TEMPLATE}
    */
   public List<Value> localNames(Value given, Arg.Source from) {
     Value.Entries entries = entries(given, given.place(), new Diagnostics());
@@ -167,6 +167,7 @@ public final class ArgReader<S extends Record> {
     return args.stream()
         .filter(arg -> arg.from() == from && !isAnySet(arg.onHostWhen(), entries, literal))
         .flatMap(arg -> names.find(arg, entries).stream())
+        .map(value -> from == Arg.Source.PROGRAM ? Argument.program(value) : value)
         .filter(value -> value instanceof Value.Text && !LiteralContext.hasTemplate(value))
         .toList();
   }

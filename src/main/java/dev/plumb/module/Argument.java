@@ -243,10 +243,8 @@ public final class Argument {
     if (unwrapped() == FileSource.class) {
       String named = text(value);
       if (arg.from() == Arg.Source.PROGRAM) {
-        String program = FIRST_WORD.matcher(named).replaceFirst("$1$2$3");
-        return asDeclared(
-            List.of(
-                new FileSource.Upload(named, content(program, raw, context), new FileMode(0755))));
+        Content program = content(program(named), raw, context);
+        return asDeclared(List.of(new FileSource.Upload(named, program, new FileMode(0755))));
       }
       return asDeclared(
           List.of(
@@ -301,6 +299,17 @@ public final class Argument {
     return isA(Optional.class) || isA(List.class)
         ? ((ParameterizedType) type).getActualTypeArguments()[0]
         : type;
+  }
+
+  private static String program(String line) {
+    return FIRST_WORD.matcher(line).replaceFirst("$1$2$3");
+  }
+
+  /** Returns the first word of a command line, without its quotes. */
+  static Value program(Value line) {
+    String word = program(line.toString());
+    boolean template = word.contains("${") || word.contains("<#");
+    return new Value.Text(word, template && LiteralContext.hasTemplate(line), line.place());
   }
 
   private Content content(String named, Value raw, ArgContext context) {

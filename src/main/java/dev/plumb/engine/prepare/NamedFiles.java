@@ -19,6 +19,8 @@ record NamedFiles(ModuleRegistry modules, Play play) {
   void read(Task task, LocalFiles files) {
     existing(task, Arg.Source.FILE, "files")
         .forEach(name -> files.source(name.toString(), task, play, name.place(), false));
+    existing(task, Arg.Source.PROGRAM, "files")
+        .forEach(name -> files.file(name.toString(), task, play, name.place()));
     existing(task, Arg.Source.TEMPLATE, "templates")
         .forEach(name -> files.template(name.toString(), task, play, name.place()));
   }

@@ -355,6 +355,8 @@ class PlansTest {
         "{command: \"echo ${file('input')}\"}",
         "{command: 'true', register: r}, {copy: {src: input, dest: /no/where}, when: r.rc == 0}",
         "{command: 'true', register: r}, {template: {src: input, dest: /no/where}, when: r.rc == 0}",
+        "{command: 'true', register: r}, {script: input, when: r.rc == 0}",
+        "{command: 'true', register: r}, {script: 'input ${r.rc}'}",
         "{include_vars: \"${'vars'}.yml\"}, {command: 'true', register: r}, {command: 'echo ${r.rc} ${v}'}"
       })
   void refusesOtherArgumentsOfTheSameTasks(String tasks) throws IOException {
