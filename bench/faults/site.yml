@@ -1,4 +1,4 @@
-# What the fault campaign applies: a user, files of all sizes, a service that is restarted after changes.
+# What the fault campaign applies after etcd and docker: a user, files of all sizes, a service that is restarted after changes.
 - name: Application
   hosts: all
   gather_facts: false

@@ -24,6 +24,26 @@ make_host() {
   authorise_key "$upper/home/deploy" 1001
 
   mv "$new" "$dir"
+  [[ -z ${PLUMB_LAB_DISK-} ]] || move_to_memory "$dir"
+}
+
+# A small disk, which a test can fill without harm to this machine. It outlasts a power-off of the host.
+move_to_memory() {
+  mv "$1" "$1.new"
+  mkdir "$1"
+  mount -t tmpfs -o "size=$PLUMB_LAB_DISK,mode=755" plumb-lab "$1" || {
+    rmdir "$1"
+    fail $exit_usage "PLUMB_LAB_DISK must be a size such as 2g; it is '$PLUMB_LAB_DISK'"
+  }
+  cp -a "$1.new/." "$1"
+  rm -rf "$1.new"
+}
+
+release_memory() {
+  local dir
+  for dir in "$@"; do
+    ! mountpoint -q "$dir" || umount --lazy "$dir"
+  done
 }
 
 # Downloaded packages are kept when a host goes, and given to new ones as hard links. Each host has its own directory of
@@ -203,6 +223,7 @@ remove_host() {
   power_off "$1"
   end_processes "$1"
   link_packages "$lab_dir/hosts/$1" "$cache_dir/apt"
+  release_memory "$lab_dir/hosts/$1"
   rm -rf "$lab_dir/hosts/$1"
 }
 
@@ -215,6 +236,7 @@ remove_hosts() {
   end_processes
   remove_cgroups
   link_packages "$lab_dir/hosts" "$cache_dir/apt"
+  release_memory "$lab_dir/hosts"/*
   rm -rf "$lab_dir/hosts"
 }
 
