@@ -152,8 +152,10 @@ public final class PlacementFunctions {
    * is. Validators check names, so they see the file under its own. An old file is kept by a hard link
    * with a name that cannot be guessed.
    *
-   * Root notes each temporary file and directory in a journal before it creates them, and then the inode of a directory.
-   * prune removes those that a process left, because the power failed or the file system became read-only.
+   * Root notes each temporary file and directory in a journal before it creates them.
+   * prune removes those that a process left, because the power failed or the file system became read-only. Another user may
+   * have given that name to another directory of root, so prune recognizes its own by the mode 1700, which has no other use.
+   * Not by the inode: on some file systems, such as overlays, its number changes with a reboot.
    */
   public static final String PLACE =
       """
@@ -179,10 +181,9 @@ public final class PlacementFunctions {
         enter "$2"
         case $1:$a in
           file:.plumb-*) mine && rm -f -- "./$a" ;;
-          empty:.plumb-*) rmdir -- "./$a" ;;
-          *:.plumb-*)
+          directory:.plumb-*)
             into "$a"
-            [ -O . ] && [ "$(stat -c %i .)" = "$1" ] && find . -xdev -mindepth 1 -delete && cd .. && rmdir -- "./$a"
+            case $(stat -c %a .) in [13]700) [ -O . ] && find . -xdev -mindepth 1 -delete && cd .. && rmdir -- "./$a" ;; esac
             ;;
         esac
       )
@@ -193,14 +194,14 @@ public final class PlacementFunctions {
         prune
       }
       staged() {
-        case $1 in *00) [ -O . ] && [ "$4" = "$x" ] && note "${2#*:}" "${k#./}" ;; *) return 1 ;; esac
+        case $1 in *00) [ -O . ] && [ "$4" = "$x" ] ;; *) return 1 ;; esac
       }
       stage() {
         x=$(stat -c %d:%i .)
         read -r k </proc/sys/kernel/random/uuid || exit 1
         k=./.plumb-${k##*-}
-        note empty "${k#./}"
-        mkdir -m 700 -- "$k" || exit 1
+        note directory "${k#./}"
+        mkdir -m 1700 -- "$k" || exit 1
         cd -P -- "$k" 2>/dev/null && staged $(stat -c '%a %d:%i' . ..) || swapped "${h%/}/${k#./}"
         s=$k
       }

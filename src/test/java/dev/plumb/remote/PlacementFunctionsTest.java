@@ -64,12 +64,27 @@ class PlacementFunctionsTest {
   }
 
   @Test
+  void removesALeftoverWhoseInodeNumberChanged(@TempDir Path folder) throws Exception {
+    Files.setAttribute(folder, "unix:mode", 0777);
+    place(folder, "received() { kill -9 $$; }", 1);
+    Path leftover = entries(folder).getFirst();
+    String copy = "cp -a $0 copy && rm -r $0 && mv copy $0";
+    ProcessBuilder shell = new ProcessBuilder("sh", "-c", copy, leftover.toString());
+    assertThat(shell.directory(folder.toFile()).start().waitFor()).isZero();
+
+    assertThat(place(folder, ":", 2)).isEmpty();
+
+    assertThat(entries(folder)).containsExactly(folder.resolve("a"));
+  }
+
+  @Test
   void keepsADirectoryThatTookTheNameOfALeftover(@TempDir Path folder) throws Exception {
     Files.setAttribute(folder, "unix:mode", 0777);
     place(folder, "received() { kill -9 $$; }", 1);
     Path leftover = entries(folder).getFirst();
     Files.move(leftover, folder.resolve("moved"));
     Files.writeString(Files.createDirectory(leftover).resolve("data"), "kept");
+    Files.setAttribute(leftover, "unix:mode", 0700);
 
     assertThat(place(folder, ":", 2)).isEmpty();
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Installs, upgrades and removes packages of Debian, all packages of a task with one apt-get.
@@ -37,9 +38,13 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
 
   @Override
   public Probe<AptState> probe(AptSpec spec) {
-    return spec.deb().isPresent()
-        ? AptFile.probe(spec.deb().get())
-        : AptUpgrade.verbs(spec).isEmpty() ? AptProbe.of(spec) : AptUpgrade.probe(spec);
+    Probe<AptState> packages =
+        spec.deb().isPresent()
+            ? AptFile.probe(spec.deb().get())
+            : AptUpgrade.verbs(spec).isEmpty() ? AptProbe.of(spec) : AptUpgrade.probe(spec);
+    return packages.and(
+        AptProbe.interrupted(),
+        (state, interrupted) -> interrupted ? new AptState.Interrupted(state) : state);
   }
 
   @Override
@@ -49,6 +54,7 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
           Plan.failed(
               "Host does not run Debian",
               "The module apt needs dpkg and apt-get, and the host has neither.");
+      case AptState.Interrupted(AptState rest) -> planInterrupted(spec, rest);
       case AptState.Pending pending -> AptUpgrade.plan(spec, pending);
       case AptState.FileVersion file -> AptFile.plan(spec, file);
       case AptState.Packages seen -> planSeen(spec, seen);
@@ -63,7 +69,7 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
           case AptState.Packages seen -> seen.justUpdated();
           case AptState.Pending(var packages, var _) ->
               new AptState.Pending(packages, Optional.of(Duration.ZERO));
-          case AptState.FileVersion _, AptState.NoDpkg _ -> after;
+          case AptState.FileVersion _, AptState.NoDpkg _, AptState.Interrupted _ -> after;
         });
   }
 
@@ -90,6 +96,21 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
             "stdout_lines", Value.lines(out.toString()),
             "stderr", Value.text(err.toString()),
             "stderr_lines", Value.lines(err.toString())));
+  }
+
+  private Plan<AptState> planInterrupted(AptSpec spec, AptState rest) {
+    Change finish = Change.of("dpkg", "interrupted", "finished", AptSteps.finish(spec));
+    // apt-get refuses to simulate a removal until then.
+    AptState state = rest instanceof AptState.Packages seen ? seen.withoutRefusal() : rest;
+    Plan<AptState> plan = plan(spec, state);
+    return switch (plan) {
+      case Plan.InSync<AptState> _ -> Plan.of(List.of(finish), state);
+      case Plan.Needed<AptState>(List<Change> changes, AptState expected) ->
+          Plan.of(Stream.concat(Stream.of(finish), changes.stream()).toList(), expected);
+      case Plan.Action<AptState>(List<Change> changes, Plan.CheckVerdict verdict) ->
+          new Plan.Action<>(Stream.concat(Stream.of(finish), changes.stream()).toList(), verdict);
+      case Plan.Waiting<AptState> _, Plan.Blocked<AptState> _, Plan.Refused<AptState> _ -> plan;
+    };
   }
 
   private static Plan<AptState> planSeen(AptSpec spec, AptState.Packages seen) {
@@ -147,7 +168,7 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
         moved.add(new PackageMove(other, "installed", "removed"));
       }
     }
-    List<Change> changes = changes(spec, seen, names(spec, seen, requests), ask, moved, broken);
+    List<Change> changes = changes(spec, seen, names(spec, seen, requests), ask, moved);
     Optional<Duration> age = changes.isEmpty() ? seen.listsAge() : Optional.of(Duration.ZERO);
     return Plan.of(changes, new AptState.Packages(expected, seen.candidates(), age));
   }
@@ -166,8 +187,7 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
       AptState.Packages seen,
       List<String> all,
       List<String> ask,
-      List<PackageMove> moved,
-      boolean broken) {
+      List<PackageMove> moved) {
     List<Change> changes = new ArrayList<>();
     boolean old =
         spec.limitsListsAge()
@@ -188,9 +208,6 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
       List<Step> steps = new ArrayList<>();
       // One apt-get installs all of them.
       if (i == 0) {
-        if (broken) {
-          steps.add(AptSteps.configure(spec));
-        }
         // Lists that are recent enough for the task are not updated.
         if (installs && spec.updateCache() && !spec.limitsListsAge()) {
           steps.addAll(List.of(AptSteps.update(spec)));

@@ -93,7 +93,25 @@ final class AptProbe {
       [ -z "$names" ] || apt-get -s -q -y "$verb" $option -- $names
       """;
 
+  /** dpkg keeps a journal there, which is empty after each of its runs. */
+  private static final String INTERRUPTED =
+      """
+      set -- /var/lib/dpkg/updates/[0-9]*
+      [ ! -e "$1" ] || grep -qsx dpkg /proc/[0-9]*/comm || [ ! -e "$1" ] || echo interrupted
+      """;
+
   private AptProbe() {}
+
+  /** Returns whether the last run of dpkg ended before it was complete. */
+  static Probe<Boolean> interrupted() {
+    return Probe.of(
+        Command.shell(INTERRUPTED),
+        ended ->
+            ended.succeeded()
+                ? Reading.of(ended.out().equals("interrupted\n"))
+                : Reading.unreadable(
+                    "The journal of dpkg could not be read: " + ended.err().strip()));
+  }
 
   /** Returns the age of the package lists, if there are any. */
   static Probe<Optional<Duration>> listsAge() {

@@ -12,6 +12,13 @@ sealed interface AptState {
   record NoDpkg() implements AptState {}
 
   /**
+   * dpkg was interrupted, by a power failure for example.
+   *
+   * @param rest what is known besides
+   */
+  record Interrupted(AptState rest) implements AptState {}
+
+  /**
    * What apt-get would do without the names of packages.
    *
    * @param packages those that it would upgrade or remove
@@ -53,6 +60,10 @@ sealed interface AptState {
         Map<String, String> candidates,
         Optional<Duration> listsAge) {
       this(packages, candidates, listsAge, Removal.ALONE);
+    }
+
+    Packages withoutRefusal() {
+      return new Packages(packages, candidates, listsAge, new Removal(removal.others(), ""));
     }
 
     Packages justUpdated() {

@@ -32,24 +32,36 @@ final class AptSteps {
           "-o",
           "APT::Cmd::Pattern-Only=true");
 
-  // apt-get has several locks, and an option to wait for only one of them.
+  // apt-get has several locks, and an option to wait for only one of them. After an interrupted
+  // dpkg it refuses all work until the unpacked packages are configured, which may need
+  // dependencies that were unpacked in part or not at all. The second attempt reports what remains.
   private static final String APT_GET =
       """
       # apt-get
+      partial() { dpkg-query --show --showformat='${db:Status-Abbrev}${binary:Package}\\n' | sed -n 's/^iH.//p; s/^i.R//p'; }
       exec 3>&1
-      end=$(( $(date +%s) + LOCK_TIMEOUT ))
+      end=$(( $(date +%s) + LOCK_TIMEOUT )) resumed=
       while err=$(apt-get "$@" 2>&1 >&3); s=$?; [ "$s" != 0 ]; do
-        case $err in
-          *'Could not get lock'* | *'lock was locked by'*) [ "$(date +%s)" -lt "$end" ] || break ;;
+        case $resumed$err in
+          *'Could not get lock'* | *'lock was locked by'*) [ "$(date +%s)" -lt "$end" ] || break; sleep 1; continue ;;
+          resumed*) break ;;
+          *'dpkg was interrupted'* | *'Unmet dependencies. Try'*) ;;
+          *'dpkg returned an error'*) [ "$(partial)" ] || break ;;
           *) break ;;
         esac
-        sleep 1
+        resumed=resumed
+        dpkg --configure -a --force-confdef --force-confold 2>&1
+        apt-get -q -y -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold \\
+          --fix-broken --no-remove --no-install-recommends --reinstall install $(partial) 2>&1
       done
       [ -z "$err" ] || printf '%s\\n' "$err" >&2
       exit "$s"\
       """;
 
-  /** Replaces the file that decides whether packages start their services, until the shell ends. */
+  /**
+   * Replaces the file that decides whether packages start their services, until the shell ends. A
+   * file that a killed shell left is not kept.
+   */
   private static final String POLICY =
       """
       p=/usr/sbin/policy-rc.d
@@ -60,8 +72,8 @@ final class AptSteps {
       }
       trap restore EXIT
       trap 'exit 1' HUP INT TERM
-      [ ! -e $p ] || [ -e $p.plumb ] || mv $p $p.plumb || exit
-      printf '#!/bin/sh\\nexit %s\\n' "$POLICY_RC_D" >$p && chmod 755 $p || exit
+      [ ! -e $p ] || [ -e $p.plumb ] || grep -qx '# plumb' $p || mv $p $p.plumb || exit
+      printf '#!/bin/sh\\n# plumb\\nexit %s\\n' "$POLICY_RC_D" >$p && chmod 755 $p || exit
       """;
 
   private AptSteps() {}
@@ -83,25 +95,11 @@ final class AptSteps {
         .withTimeout(LIMIT);
   }
 
-  // Unlike apt-get, dpkg does not wait for its lock, which the remainder of an aborted run may
-  // hold.
-  // The following apt-get finishes what dpkg cannot; it can download a package again
-  // and reports errors.
-  private static final String CONFIGURE =
-      """
-      # finish interrupted installations
-      end=$(( $(date +%s) + $1 ))
-      while ! out=$(dpkg --configure -a --force-confdef --force-confold 2>&1); do
-        case $out in
-          *lock*) [ "$(date +%s)" -lt "$end" ] || { echo "$out" >&2; exit 1; } ;;
-          *) exit 0 ;;
-        esac
-        sleep 1
-      done\
-      """;
-
-  static Step configure(AptSpec spec) {
-    return run(Command.shell(CONFIGURE, Long.toString(spec.lockTimeout().toSeconds())));
+  /** Finishes what an interrupted dpkg left. */
+  static Step finish(AptSpec spec) {
+    List<String> words = new ArrayList<>(OPTIONS);
+    words.addAll(List.of("--fix-broken", "--no-remove", "install"));
+    return aptGet(spec, words);
   }
 
   static Step install(AptSpec spec, List<String> packages) {
@@ -148,8 +146,9 @@ final class AptSteps {
         if command -v curl >/dev/null; then curl -fsSL -o "$d/package.deb" -- "$f"; else wget -qO "$d/package.deb" -- "$f"; fi || exit
         f=$d/package.deb ;;
       esac
-      apt-get "$@" -- "$f"\
-      """;
+      set -- "$@" -- "$f"
+      """
+          + APT_GET;
 
   static Step installFile(AptSpec spec) {
     List<String> words = new ArrayList<>(List.of(spec.deb().orElseThrow()));
@@ -158,8 +157,8 @@ final class AptSteps {
     if (spec.allowDowngrade()) {
       words.add("--allow-downgrades");
     }
-    words.addAll(List.of("-o", "DPkg::Lock::Timeout=" + spec.lockTimeout().toSeconds(), "install"));
-    return run(withPolicy(spec, INSTALL_FILE, words));
+    words.add("install");
+    return run(spec, INSTALL_FILE, words);
   }
 
   static Step remove(AptSpec spec, List<String> packages) {
@@ -175,8 +174,15 @@ final class AptSteps {
   }
 
   private static Step aptGet(AptSpec spec, List<String> words) {
-    String limit = Long.toString(spec.lockTimeout().toSeconds());
-    return run(withPolicy(spec, APT_GET, words).withEnvironment(Map.of("LOCK_TIMEOUT", limit)));
+    return run(spec, APT_GET, words);
+  }
+
+  private static Step run(AptSpec spec, String script, List<String> words) {
+    return new Step.Run(
+        withPolicy(spec, script, words)
+            .withEnvironment(Map.of("LOCK_TIMEOUT", Long.toString(spec.lockTimeout().toSeconds())))
+            .withEnvironment(QUIET)
+            .withTimeout(LIMIT));
   }
 
   private static Command withPolicy(AptSpec spec, String script, List<String> words) {
@@ -189,9 +195,5 @@ final class AptSteps {
                 Command.shell(script.replaceFirst("\n", "\n" + quoteReplacement(POLICY)), args)
                     .withEnvironment(Map.of("POLICY_RC_D", status.toString())))
         .orElseGet(() -> Command.shell(script, args));
-  }
-
-  private static Step run(Command command) {
-    return new Step.Run(command.withEnvironment(QUIET).withTimeout(LIMIT));
   }
 }

@@ -48,6 +48,10 @@ final class AptUpgrade {
     List<Probe<Optional<List<String>>>> simulations = new ArrayList<>();
     for (List<String> verb : verbs(spec)) {
       List<String> words = new ArrayList<>(List.of("apt-get", "-s", "-q"));
+      if (!verb.equals(AUTOCLEAN)) {
+        // The step, too, installs the dependencies that an interrupted dpkg left missing.
+        words.add("--fix-broken");
+      }
       if (spec.autoremove() && verb.getFirst().endsWith("upgrade")) {
         words.add("--auto-remove");
       }

@@ -40,6 +40,8 @@ class AptModuleTest {
   private static final PackageState ABSENT = new PackageState.NotInstalled();
   private static final PackageState V1 = new PackageState.Installed("3.4.23-1");
 
+  private static final Exec.Exited NOT_INTERRUPTED = Exec.Exited.of(0, "", "");
+
   private final ModuleHarness<AptSpec, AptState> apt = ModuleHarness.of(new AptModule());
 
   private static AptState seen(String name, PackageState state) {
@@ -247,13 +249,16 @@ class AptModuleTest {
 
     @Test
     void finishesInterruptedInstallationFirst() {
-      apt.plan("name: etcd", seen("etcd", new PackageState.Broken("half-configured")))
+      AptState broken = seen("etcd", new PackageState.Broken("half-configured"));
+
+      apt.plan("name: etcd", new AptState.Interrupted(broken))
           .needs(
-              "etcd: half-configured -> installed\n"
-                  + "  run finish interrupted installations 120\n"
-                  + "  run "
-                  + APT
-                  + "install -- etcd");
+              """
+              dpkg: interrupted -> finished
+                run %1$s--fix-broken --no-remove install
+              etcd: half-configured -> installed
+                run %1$sinstall -- etcd"""
+                  .formatted(APT));
     }
 
     @Test
@@ -283,7 +288,7 @@ class AptModuleTest {
       Process ran = process.start();
 
       assertThat(new String(ran.getInputStream().readAllBytes(), UTF_8))
-          .isEqualTo("#!/bin/sh\nexit 101\n");
+          .isEqualTo("#!/bin/sh\n# plumb\nexit 101\n");
       assertThat(ran.waitFor()).isZero();
       assertThat(programs).isDirectoryNotContaining("glob:**.plumb");
       assertThat(policy).hasContent("old");
@@ -375,7 +380,7 @@ class AptModuleTest {
       var questions = new AptModule().probe(apt.read("name: [etcd, 'libc6:amd64']")).questions();
 
       assertThat(questions.getFirst().mergeable()).isTrue();
-      assertThat(questions.getLast().mergeable()).isFalse();
+      assertThat(questions.get(1).mergeable()).isFalse();
     }
 
     @Test
@@ -402,14 +407,15 @@ class AptModuleTest {
     @Test
     void readsListsAgeOnlyWhenNeeded() {
       assertThat(new AptModule().probe(apt.read("{name: etcd, update_cache: true}")).questions())
-          .hasSize(1);
+          .doesNotContainAnyElementsOf(AptProbe.listsAge().questions());
       var aged =
           new AptModule().probe(apt.read("{name: etcd, update_cache: true, cache_valid_time: 1h}"));
       assertThat(
               aged.read(
                   List.of(
                       Exec.Exited.of(0, "ii \t1\tetcd\0", ""),
-                      Exec.Exited.of(0, "7200\n60\n", ""))))
+                      Exec.Exited.of(0, "7200\n60\n", ""),
+                      NOT_INTERRUPTED)))
           .isEqualTo(
               Reading.of(
                   new AptState.Packages(
@@ -423,7 +429,9 @@ class AptModuleTest {
       assertThat(
               new AptModule()
                   .probe(apt.read("name: etcd"))
-                  .read(List.of(Exec.Exited.of(127, "", "sh: dpkg-query: not found"))))
+                  .read(
+                      List.of(
+                          Exec.Exited.of(127, "", "sh: dpkg-query: not found"), NOT_INTERRUPTED)))
           .isEqualTo(Reading.of(new AptState.NoDpkg()));
     }
   }
@@ -528,7 +536,8 @@ class AptModuleTest {
                               Inst curl [7.88.1-10] (7.88.1-11 Debian:12.1 [amd64])
                               Conf curl (7.88.1-11 Debian:12.1 [amd64])
                               """,
-                              ""))))
+                              ""),
+                          NOT_INTERRUPTED)))
           .isEqualTo(Reading.of(new AptState.Pending(List.of("curl"), Optional.empty())));
     }
 
@@ -541,7 +550,7 @@ class AptModuleTest {
           .needs(
               "x: 1 -> 2\n  run install package from /tmp/x.deb"
                   + APT.substring("apt-get".length())
-                  + "--allow-unauthenticated -o DPkg::Lock::Timeout=120 install");
+                  + "--allow-unauthenticated install");
       files
           .plan("deb: https://example.com/x.deb", new AptState.FileVersion("x", "2", "2", true))
           .isInSync();

@@ -1,0 +1,87 @@
+package dev.plumb.lab;
+
+import static dev.plumb.lab.LabHosts.output;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The module apt on a host whose dpkg was killed, as by a power failure. */
+@OnTheLab
+class InterruptedAptLabTest {
+
+  private static final Path SCRIPT = Path.of("src/test/resources/generated/interrupted-apt.sh");
+
+  @TempDir Path folder;
+
+  @AfterAll
+  static void removeThePackages() {
+    output(
+        "node1",
+        "rm -rf /etc/apt/apt.conf.d/99demo /srv/demo /usr/sbin/policy-rc.d; dpkg --configure -a;"
+            + " dpkg --purge --force-remove-reinstreq demo-app demo-lib demo-other");
+  }
+
+  private static void interrupt(String how) throws IOException {
+    output("node1", "set -- " + how + "\n" + Files.readString(SCRIPT));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          demo-lib preinst install  | name: demo-app                | demo-app 1, demo-lib 1
+          demo-lib postinst install | name: demo-other              | demo-app 1, demo-lib 1, demo-other 1
+          demo-app postinst install | name: demo-lib                | demo-app 1, demo-lib 1
+          demo-app postinst install | deb: /srv/demo/demo-other.deb | demo-app 1, demo-lib 1, demo-other 1
+          demo-lib preinst upgrade  | upgrade: dist                 | demo-app 2, demo-lib 2
+          demo-lib postinst upgrade | upgrade: dist                 | demo-app 2, demo-lib 2
+          demo-app postinst install | autoclean: true               | demo-app 1, demo-lib 1
+          demo-lib preinst upgrade  | name: demo-app, state: absent | demo-lib 2
+          """)
+  void finishesTheInstallation(String how, String arguments, String installed) throws IOException {
+    interrupt(how);
+    String task = "- apt: {" + arguments + "}";
+
+    LabHosts.check(folder, "node1", task).endedWith(2);
+    LabHosts.apply(folder, "node1", task).endedWith(0);
+
+    String states = "dpkg-query -W -f '${db:Status-Abbrev}${Package} ${Version}\\n' 'demo-*'";
+    assertThat(output("node1", states + " | grep -v '^.n' | sed 's/^ii //'").lines())
+        .containsExactly(installed.split(", "));
+    LabHosts.check(folder, "node1", task).endedWith(0);
+  }
+
+  @Test
+  void keepsADependencyMarkedAsAutomatic() throws IOException {
+    interrupt("demo-lib preinst install");
+
+    LabHosts.apply(folder, "node1", "- apt: {name: demo-app}").endedWith(0);
+
+    assertThat(output("node1", "apt-mark showauto 'demo-*'").lines()).containsExactly("demo-lib");
+  }
+
+  @Test
+  void removesThePolicyThatAKilledRunLeft() throws IOException {
+    interrupt("demo-lib postinst install");
+    output(
+        "node1",
+        "echo 'for p in $(pgrep -f policy-rc.d); do kill -9 $p; done; false' >/srv/demo/hook");
+    output(
+        "node1", "echo 'DPkg::Pre-Invoke {\"sh /srv/demo/hook\"};' >>/etc/apt/apt.conf.d/99demo");
+    String task = "- apt: {name: demo-other, policy_rc_d: 101}";
+    assertThat(LabHosts.apply(folder, "node1", task).status()).isNotZero();
+    output("node1", "test -e /usr/sbin/policy-rc.d && : >/srv/demo/hook");
+
+    LabHosts.apply(folder, "node1", task).endedWith(0);
+
+    output("node1", "test ! -e /usr/sbin/policy-rc.d");
+  }
+}
