@@ -1,5 +1,6 @@
 # Starts an apt-get that is killed, with its dpkg, by a script of a package: interrupted-apt.sh PACKAGE SCRIPT VERB
-# demo-app depends on demo-lib. With the verb upgrade, version 1 of both is installed first.
+# demo-app depends on demo-lib. VERB is install, upgrade (from version 1 to 2), remove, older (installs version 1 of demo-other
+# although there is a version 2) or file (installs demo-other, which is in no list).
 set -e
 mkdir -p /srv/demo
 cd /srv/demo
@@ -12,14 +13,14 @@ offer() { # VERSION
     mkdir -p $name/DEBIAN
     printf '%s\n' "Package: $name" "Version: $1" 'Architecture: all' 'Maintainer: plumb' 'Description: test' >$name/DEBIAN/control
     [ $name != demo-app ] || echo "Depends: demo-lib (= $1)" >>$name/DEBIAN/control
-    for script in preinst postinst; do
+    for script in preinst postinst postrm; do
       printf '#!/bin/sh\nif rm /srv/demo/kill-%s 2>/dev/null; then pkill -9 -x apt-get; kill -9 $PPID; fi\n' $name-$script >$name/DEBIAN/$script
       chmod 755 $name/DEBIAN/$script
     done
-    dpkg-deb -Znone -b $name $name.deb >&2
+    dpkg-deb -Znone -b $name $name-$1.deb >&2
     cat $name/DEBIAN/control
-    printf 'Filename: ./%s.deb\nSize: %s\nSHA256: %s\n\n' $name "$(stat -c %s $name.deb)" "$(sha256sum <$name.deb | cut -c 1-64)"
-  done >Packages
+    printf 'Filename: ./%s.deb\nSize: %s\nSHA256: %s\n\n' $name-$1 "$(stat -c %s $name-$1.deb)" "$(sha256sum <$name-$1.deb | cut -c 1-64)"
+  done >>Packages
   apt-get update
 }
 
@@ -29,10 +30,13 @@ echo 'deb [trusted=yes] file:/srv/demo ./' >sources.list
 printf '%s "%s";\n' Dir::Etc::SourceList $PWD/sources.list Dir::Etc::SourceParts - Dir::State::Lists $PWD/lists Dir::Cache::pkgcache '' \
   Dir::Cache::srcpkgcache '' >/etc/apt/apt.conf.d/99demo
 offer 1
-if [ "$3" = upgrade ]; then
-  apt-get -y install demo-app
-  offer 2
-fi
+command='install demo-app'
+case $3 in
+  upgrade) apt-get -y install demo-app; offer 2 ;;
+  remove) apt-get -y install demo-app; command='remove demo-app' ;;
+  older) offer 2; command='install demo-other=1' ;;
+  file) : >Packages; apt-get update; command='install ./demo-other-1.deb' ;;
+esac
 : >"kill-$1-$2"
-if apt-get -y install demo-app; then exit 1; fi
+if apt-get -y $command; then exit 1; fi
 test ! -e "kill-$1-$2"

@@ -146,7 +146,9 @@ public final class PlacementFunctions {
    * if any, and "$n" if a mount point may be written into.
    *
    * stage                makes a new directory that nobody else can enter the working directory; "$s" is its
-   *                      name in the old one
+   *                      name in the old one. Not with mkdir -m: BusyBox then changes the mode of whatever has the name.
+   * scratch              as stage; when the shell ends, the directory is emptied through descriptor 8, because another
+   *                      user may have given its name to another directory, and then removed
    *
    * The content is staged beside its destination when the directory is "mine", else in a new directory that
    * is. Validators check names, so they see the file under its own. An old file is kept by a hard link
@@ -182,6 +184,7 @@ public final class PlacementFunctions {
         case $1:$a in
           file:.plumb-*) mine && rm -f -- "./$a" ;;
           directory:.plumb-*)
+            ! rmdir -- "./$a" || exit 0
             into "$a"
             case $(stat -c %a .) in [13]700) [ -O . ] && find . -xdev -mindepth 1 -delete && cd .. && rmdir -- "./$a" ;; esac
             ;;
@@ -193,17 +196,31 @@ public final class PlacementFunctions {
         [ -z "$y" ] || rm -rf -- "$y"
         prune
       }
+      vacant() { for x in ./* ./.[!.]* ./..?*; do [ ! -e "$x" ] && [ ! -L "$x" ] || return 1; done; }
       staged() {
-        case $1 in *00) [ -O . ] && [ "$4" = "$x" ] ;; *) return 1 ;; esac
+        [ -O . ] && [ "$4" = "$x" ] && vacant && chmod 1700 . && vacant || return 1
+        case $1 in *00) ;; *) x=$(stat -c %a .); [ "${x%00}" != "$x" ] ;; esac
       }
       stage() {
         x=$(stat -c %d:%i .)
         read -r k </proc/sys/kernel/random/uuid || exit 1
         k=./.plumb-${k##*-}
         note directory "${k#./}"
-        mkdir -m 1700 -- "$k" || exit 1
+        ( umask 077; mkdir -- "$k" ) || exit 1
         cd -P -- "$k" 2>/dev/null && staged $(stat -c '%a %d:%i' . ..) || swapped "${h%/}/${k#./}"
         s=$k
+      }
+      scratch() {
+        s=
+        trap '[ -z "$s" ] || unstage; prune' EXIT
+        stage
+        exec 8<.
+      }
+      unstage() {
+        cd -P /proc/self/fd/8 || return
+        set +f
+        rm -rf -- ./* 2>/dev/null || { find . -type d ! -perm -700 -exec chmod u+rwx {} ';'; rm -rf -- ./*; }
+        cd -P .. && rmdir -- "$s" 2>/dev/null
       }
       inherit() {
         case $8 in 8*) ;; *) return ;; esac

@@ -292,6 +292,31 @@ class EverydayPlaybooksTest {
     assertThat(plumb("check", playbook)).endsWith("status 0\n");
   }
 
+  @Test
+  void replacesTheEmptyKeyThatAKilledRunLeft() throws IOException {
+    write("key", "");
+    String playbook = "- {hosts: a, tasks: [{openssh_keypair: {path: %s/key, type: ed25519}}]}".formatted(folder);
+
+    assertThat(plumb("apply", playbook)).endsWith("status 0\n");
+    assertThat(folder.resolve("key.pub")).content().startsWith("ssh-ed25519 ");
+  }
+
+  @Test
+  void finishesAnInterruptedCloneThatIsNotToBeUpdated() throws IOException {
+    write("origin/file", "content");
+    String playbook =
+        """
+        - hosts: a
+          tasks:
+            - shell: git init -q . && git add . && git -c user.name=a -c user.email=a@a commit -qm a && git init -q ../clone
+              args: {chdir: DIR/origin}
+            - git: {repo: DIR/origin, dest: DIR/clone, update: false}
+        """;
+
+    assertThat(plumb("apply", playbook.replace("DIR", folder.toString()))).endsWith("status 0\n");
+    assertThat(folder.resolve("clone/file")).hasContent("content");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"file", "openssl_privatekey", "openssh_keypair"})
   void removesAFileWhoseOwnerNoLongerExists(String module) throws IOException {

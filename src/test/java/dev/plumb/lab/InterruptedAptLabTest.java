@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The module apt on a host whose dpkg was killed, as by a power failure. */
 @OnTheLab
@@ -37,14 +38,17 @@ class InterruptedAptLabTest {
       delimiter = '|',
       textBlock =
           """
-          demo-lib preinst install  | name: demo-app                | demo-app 1, demo-lib 1
-          demo-lib postinst install | name: demo-other              | demo-app 1, demo-lib 1, demo-other 1
-          demo-app postinst install | name: demo-lib                | demo-app 1, demo-lib 1
-          demo-app postinst install | deb: /srv/demo/demo-other.deb | demo-app 1, demo-lib 1, demo-other 1
-          demo-lib preinst upgrade  | upgrade: dist                 | demo-app 2, demo-lib 2
-          demo-lib postinst upgrade | upgrade: dist                 | demo-app 2, demo-lib 2
-          demo-app postinst install | autoclean: true               | demo-app 1, demo-lib 1
-          demo-lib preinst upgrade  | name: demo-app, state: absent | demo-lib 2
+          demo-lib preinst install  | name: demo-app                  | demo-app 1, demo-lib 1
+          demo-lib postinst install | name: demo-other                | demo-app 1, demo-lib 1, demo-other 1
+          demo-app postinst install | name: demo-lib                  | demo-app 1, demo-lib 1
+          demo-app postinst install | autoclean: true                 | demo-app 1, demo-lib 1
+          demo-app postinst install | deb: /srv/demo/demo-other-1.deb | demo-app 1, demo-lib 1, demo-other 1
+          demo-other preinst file   | deb: /srv/demo/demo-other-1.deb | demo-other 1
+          demo-other preinst older  | name: demo-other=1              | demo-other 1
+          demo-lib preinst upgrade  | upgrade: dist                   | demo-app 2, demo-lib 2
+          demo-lib postinst upgrade | upgrade: dist                   | demo-app 2, demo-lib 2
+          demo-lib preinst upgrade  | name: demo-app, state: absent   | demo-lib 2
+          demo-app postrm remove    | name: demo-lib                  | demo-lib 1
           """)
   void finishesTheInstallation(String how, String arguments, String installed) throws IOException {
     interrupt(how);
@@ -54,7 +58,7 @@ class InterruptedAptLabTest {
     LabHosts.apply(folder, "node1", task).endedWith(0);
 
     String states = "dpkg-query -W -f '${db:Status-Abbrev}${Package} ${Version}\\n' 'demo-*'";
-    assertThat(output("node1", states + " | grep -v '^.n' | sed 's/^ii //'").lines())
+    assertThat(output("node1", states + " | grep -v '^.[nc]' | sed 's/^ii //'").lines())
         .containsExactly(installed.split(", "));
     LabHosts.check(folder, "node1", task).endedWith(0);
   }
@@ -68,19 +72,19 @@ class InterruptedAptLabTest {
     assertThat(output("node1", "apt-mark showauto 'demo-*'").lines()).containsExactly("demo-lib");
   }
 
-  @Test
-  void removesThePolicyThatAKilledRunLeft() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"name: demo-lib", "name: demo-other, policy_rc_d: 101"})
+  void removesThePolicyThatAKilledRunLeft(String arguments) throws IOException {
     interrupt("demo-lib postinst install");
-    output(
-        "node1",
-        "echo 'for p in $(pgrep -f policy-rc.d); do kill -9 $p; done; false' >/srv/demo/hook");
+    output("node1", "echo 'kill -9 $(pgrep -f policy-rc.d); false' >/srv/demo/hook");
     output(
         "node1", "echo 'DPkg::Pre-Invoke {\"sh /srv/demo/hook\"};' >>/etc/apt/apt.conf.d/99demo");
-    String task = "- apt: {name: demo-other, policy_rc_d: 101}";
-    assertThat(LabHosts.apply(folder, "node1", task).status()).isNotZero();
+    output("node1", "dpkg --configure -a && : >/srv/demo/kill-demo-other-postinst");
+    LabHosts.apply(folder, "node1", "- apt: {name: demo-other, policy_rc_d: 101}").endedWith(3);
     output("node1", "test -e /usr/sbin/policy-rc.d && : >/srv/demo/hook");
+    output("node1", "! apt-get -y install demo-other");
 
-    LabHosts.apply(folder, "node1", task).endedWith(0);
+    LabHosts.apply(folder, "node1", "- apt: {" + arguments + "}").endedWith(0);
 
     output("node1", "test ! -e /usr/sbin/policy-rc.d");
   }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlacementFunctionsTest {
 
@@ -75,6 +76,30 @@ class PlacementFunctionsTest {
     assertThat(place(folder, ":", 2)).isEmpty();
 
     assertThat(entries(folder)).containsExactly(folder.resolve("a"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "scratch; : >file; cd ..; swap \"$s\"",
+        "mkdir() { command mkdir \"$@\"; for x; do :; done; case $x in ./.plumb-*) swap \"$x\" ;; esac; }; scratch"
+      })
+  void keepsADirectoryThatTookTheNameOfTheScratchDirectory(String script, @TempDir Path folder)
+      throws Exception {
+    Path backups = Files.createDirectory(folder.resolve("backups"));
+    Files.writeString(backups.resolve("data"), "kept");
+    Files.setAttribute(backups, "unix:mode", 0700);
+    String swap = "swap() { mv \"$1\" moved; mv backups \"$1\"; }\n";
+
+    place(folder, swap + "visit \"$1\"; " + script + "; exit", 1);
+    place(folder, ":", 2);
+
+    Path renamed =
+        entries(folder).stream()
+            .filter(one -> one.toString().contains(".plumb-"))
+            .findAny()
+            .orElseThrow();
+    assertThat(renamed.resolve("data")).hasContent("kept");
   }
 
   @Test

@@ -172,12 +172,9 @@ public final class UnarchiveModule
           dest=$1 archive=$2 options=$3 mode=$4 owner=$5 exclude=$6 include=$7 newer=$8 dirs=yes
           shift 8
           for x; do [ "$x" != --no-overwrite-dir ] || dirs=; done
-          s=
           visit "$dest"
           exec 6<.
-          unlock() ( into "${s#./}" && [ -O . ] && find . -type d ! -perm -700 -exec chmod u+rwx {} ';' )
-          trap 'cd -P /proc/self/fd/6 && { rm -rf -- "$s" 2>/dev/null || { unlock; rm -rf -- "$s"; }; }; prune' EXIT
-          stage
+          scratch
           if [ -z "$archive" ]; then tar -xf - || exit; archive=../archive; fi
           mkdir files && cd files || exit
           d=$(sha256sum -- "$archive") || exit

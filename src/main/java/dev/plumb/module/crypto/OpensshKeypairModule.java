@@ -90,7 +90,7 @@ public final class OpensshKeypairModule
       "# SSH key\n"
           + FileErrors.EXISTS
           + """
-          is_file "$1" || exit 0
+          is_file "$1" && [ -s "$1" ] || exit 0
           ssh-keygen -l -f "$1" </dev/null || exit 2
           if is_file "$1.pub"; then head -n 1 -- "$1.pub"; fi
           """;

@@ -55,7 +55,7 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
           + PlacementFunctions.MERGE
           + """
           own() { [ -z "$owner$group" ] || chown "$@" -- "$owner${group:+:$group}" . || exit; }
-          s= links=
+          links=
           visit "$source"
           if [ "$follow" ]; then
             if mine && alone; then links=-h
@@ -66,8 +66,7 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
           exec 7<.
           visit "$root" own
           exec 6<.
-          trap 'cd -P /proc/self/fd/6 && rm -rf -- "$s"; prune' EXIT
-          stage
+          scratch
           mkdir files && cd files || exit
           { ( cd -P /proc/self/fd/7 && tar -cf - $links . ) && : >../complete; } | tar -xopf - || exit
           [ -e ../complete ] || exit 1

@@ -28,11 +28,9 @@ final class TreeUpload {
           + PlacementFunctions.MERGE
           + """
           command -v tar >/dev/null || no "to copy so many files, the host needs the program tar"
-          s=
           visit "$1"
           exec 6<.
-          trap 'cd -P /proc/self/fd/6 && rm -rf -- "$s"; prune' EXIT
-          stage
+          scratch
           tar -xmpf - || exit
           [ -e ./end ] || no "the connection was lost before all files had arrived"
           cd files || exit

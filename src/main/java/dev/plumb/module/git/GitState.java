@@ -78,7 +78,7 @@ sealed interface GitState {
               m=$("$git" -C "$d" rev-list -n 1 HEAD --not --remotes --tags --glob=refs/plumb/) || exit 2
               [ -z "$m" ] || echo unpublished
             fi
-            [ "$update" = true ] || exit 0
+            [ "$update" = true ] || [ -z "$c" ] || exit 0
           elif exists "$d"; then
             m=$(ls -A -- "$d") || exit 2
             [ -d "$d" ] && [ -z "$m" ] || { echo occupied; exit 0; }

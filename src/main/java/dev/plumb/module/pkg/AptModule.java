@@ -99,6 +99,7 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
   }
 
   private Plan<AptState> planInterrupted(AptSpec spec, AptState rest) {
+    // Last: the other steps recover by themselves, and may bring the lists or the file for that.
     Change finish = Change.of("dpkg", "interrupted", "finished", AptSteps.finish(spec));
     // apt-get refuses to simulate a removal until then.
     AptState state = rest instanceof AptState.Packages seen ? seen.withoutRefusal() : rest;
@@ -106,9 +107,9 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
     return switch (plan) {
       case Plan.InSync<AptState> _ -> Plan.of(List.of(finish), state);
       case Plan.Needed<AptState>(List<Change> changes, AptState expected) ->
-          Plan.of(Stream.concat(Stream.of(finish), changes.stream()).toList(), expected);
+          Plan.of(Stream.concat(changes.stream(), Stream.of(finish)).toList(), expected);
       case Plan.Action<AptState>(List<Change> changes, Plan.CheckVerdict verdict) ->
-          new Plan.Action<>(Stream.concat(Stream.of(finish), changes.stream()).toList(), verdict);
+          new Plan.Action<>(Stream.concat(changes.stream(), Stream.of(finish)).toList(), verdict);
       case Plan.Waiting<AptState> _, Plan.Blocked<AptState> _, Plan.Refused<AptState> _ -> plan;
     };
   }

@@ -38,21 +38,32 @@ final class AptSteps {
   private static final String APT_GET =
       """
       # apt-get
-      partial() { dpkg-query --show --showformat='${db:Status-Abbrev}${binary:Package}\\n' | sed -n 's/^iH.//p; s/^i.R//p'; }
+      states() { dpkg-query --show --showformat='${db:Status-Abbrev}${binary:Package}=${Version}\\n' | sed -n "$1"; }
+      fix() {
+        apt-get -q -y -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold \\
+          --fix-broken --no-remove --no-install-recommends --reinstall install -- "$@"
+      }
+      resume() {
+        dpkg --configure -a --force-confdef --force-confold
+        for x in $(states 's/^[rp]H.//p'); do dpkg --remove -- "${x%%=*}"; done
+        x=$(states 's/^iH.//p; s/^i.R//p')
+        # During an upgrade, dpkg still has the old version on record.
+        fix $x || fix $(echo "$x" | sed 's/=.*//')
+        x=/usr/sbin/policy-rc.d
+        [ "$POLICY_RC_D" ] || ! grep -qsx '# plumb' $x || { rm -f $x; [ ! -e $x.plumb ] || mv $x.plumb $x; }
+      }
       exec 3>&1
       end=$(( $(date +%s) + LOCK_TIMEOUT )) resumed=
       while err=$(apt-get "$@" 2>&1 >&3); s=$?; [ "$s" != 0 ]; do
         case $resumed$err in
           *'Could not get lock'* | *'lock was locked by'*) [ "$(date +%s)" -lt "$end" ] || break; sleep 1; continue ;;
           resumed*) break ;;
-          *'dpkg was interrupted'* | *'Unmet dependencies. Try'*) ;;
-          *'dpkg returned an error'*) [ "$(partial)" ] || break ;;
+          *'dpkg was interrupted'*) ;;
+          *'Unmet dependencies. Try'* | *'dpkg returned an error'*) [ "$(states '/^.[HU]/p')" ] || break ;;
           *) break ;;
         esac
         resumed=resumed
-        dpkg --configure -a --force-confdef --force-confold 2>&1
-        apt-get -q -y -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold \\
-          --fix-broken --no-remove --no-install-recommends --reinstall install $(partial) 2>&1
+        resume 2>&1
       done
       [ -z "$err" ] || printf '%s\\n' "$err" >&2
       exit "$s"\
@@ -157,7 +168,8 @@ final class AptSteps {
     if (spec.allowDowngrade()) {
       words.add("--allow-downgrades");
     }
-    words.add("install");
+    // Without it, apt-get would skip a package that is unpacked in part.
+    words.addAll(List.of("--reinstall", "install"));
     return run(spec, INSTALL_FILE, words);
   }
 

@@ -12,6 +12,7 @@ import dev.plumb.module.system.UserState.Present;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.PlacementFunctions;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
@@ -35,18 +36,20 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
       Optional.of(new SshKeyOptions.Key("", "", ""));
 
   private static final String CREATE_HOME =
-      """
-      # create home directory of
-      set -e
+      "# create home directory of\n"
+          + PlacementFunctions.ENTER
+          + """
       IFS=: read -r _ _ uid gid _ home _ <<E
       $(getent passwd "$1")
       E
+      [ "$home" ] || no "the user $1 has no home directory"
       [ ! -e "$home" ] || exit 0
-      mkdir -p -- "$(dirname -- "$home")"
-      mkdir -m 700 -- "$home"
-      cd -- "$home"
-      # Others may be able to replace the new directory with a link.
-      [ -O . ] && [ -z "$(ls -A)" ]
+      visit "$(dirname -- "$home")" :
+      a=$(basename -- "$home")
+      ( umask 077; mkdir -- "./$a" ) || exit
+      into "$a"
+      [ -O . ] && [ -z "$(ls -A)" ] || swapped "$home"
+      set -e
       [ ! -d "$2" ] || cp -R -- "$2/." .
       umask=$(sed -n 's/^UMASK[[:space:]]*//p' /etc/login.defs 2>/dev/null || true)
       chmod "$(printf %o $((0777 & ~0${umask:-022})))" .

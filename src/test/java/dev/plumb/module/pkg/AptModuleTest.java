@@ -248,16 +248,16 @@ class AptModuleTest {
     }
 
     @Test
-    void finishesInterruptedInstallationFirst() {
+    void finishesAnInterruptedInstallation() {
       AptState broken = seen("etcd", new PackageState.Broken("half-configured"));
 
       apt.plan("name: etcd", new AptState.Interrupted(broken))
           .needs(
               """
-              dpkg: interrupted -> finished
-                run %1$s--fix-broken --no-remove install
               etcd: half-configured -> installed
-                run %1$sinstall -- etcd"""
+                run %1$sinstall -- etcd
+              dpkg: interrupted -> finished
+                run %1$s--fix-broken --no-remove install"""
                   .formatted(APT));
     }
 
@@ -550,7 +550,7 @@ class AptModuleTest {
           .needs(
               "x: 1 -> 2\n  run install package from /tmp/x.deb"
                   + APT.substring("apt-get".length())
-                  + "--allow-unauthenticated install");
+                  + "--allow-unauthenticated --reinstall install");
       files
           .plan("deb: https://example.com/x.deb", new AptState.FileVersion("x", "2", "2", true))
           .isInSync();
