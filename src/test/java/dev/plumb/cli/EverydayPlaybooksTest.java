@@ -295,7 +295,8 @@ class EverydayPlaybooksTest {
   @Test
   void replacesTheEmptyKeyThatAKilledRunLeft() throws IOException {
     write("key", "");
-    String playbook = "- {hosts: a, tasks: [{openssh_keypair: {path: %s/key, type: ed25519}}]}".formatted(folder);
+    String playbook =
+        "- {hosts: a, tasks: [{openssh_keypair: {path: %s/key, type: ed25519}}]}".formatted(folder);
 
     assertThat(plumb("apply", playbook)).endsWith("status 0\n");
     assertThat(folder.resolve("key.pub")).content().startsWith("ssh-ed25519 ");

@@ -157,6 +157,18 @@ class ApplyTest {
   }
 
   @Test
+  void endsALoopWhenTheConnectionIsLost() {
+    node.expect(get("a"), missing()).expect(get("b"), missing());
+    node.expect(put("a", "1"), new Exec.Lost("cut"));
+
+    run.apply(
+        "- {hosts: all, tasks: [{name: all, thing: {name: '${item}', value: '1'}, loop: [a, b]}]}");
+
+    // The scripted host fails the test at any other step.
+    assertThat(run.statuses()).containsExactly("node all unreachable");
+  }
+
+  @Test
   void runsALoopsItemsInOrderAndRegistersThemAll() {
     node.expect(get("a"), is("1")).expect(get("b"), missing());
     node.expect(put("b", "1"), done()).expect(get("b"), is("1"));

@@ -37,9 +37,24 @@ public final class TaskRun {
       task.pauseBetweenItems(i);
       PreparedTask.Item item =
           context.preparer().prepareItem(task.instance(), task.host().vars(), prepared, i);
-      task.itemEnded(prepared, item, item(item, items.subList(i + 1, items.size())));
+      Outcome outcome = item(item, items.subList(i + 1, items.size()));
+      task.itemEnded(prepared, item, outcome);
+      if (endsLoop(outcome)) {
+        break;
+      }
     }
     return task.combined(prepared);
+  }
+
+  /**
+   * A host that answers again must not get the items after a lost one: the next run would add that
+   * line or rule out of order. With {@code delegate_to}, the next item may be for another host.
+   */
+  private boolean endsLoop(Outcome outcome) {
+    var options = task.instance().task().inherited().options();
+    return outcome.status() == Status.UNREACHABLE
+        && !options.ignoreUnreachable()
+        && options.delegateTo().isEmpty();
   }
 
   private Outcome item(PreparedTask.Item item, List<PreparedTask.Item> rest) {
