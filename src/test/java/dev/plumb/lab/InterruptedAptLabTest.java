@@ -64,6 +64,17 @@ class InterruptedAptLabTest {
   }
 
   @Test
+  void updatesTheListsWithoutWritingToTmp() {
+    output("node1", "rm -f /etc/apt/apt.conf.d/99demo; dpkg --configure -a");
+    output("node1", "mount --bind -o ro /tmp /tmp");
+    try {
+      LabHosts.apply(folder, "node1", "- apt: {update_cache: true}").endedWith(0);
+    } finally {
+      output("node1", "umount --lazy /tmp");
+    }
+  }
+
+  @Test
   void keepsADependencyMarkedAsAutomatic() throws IOException {
     interrupt("demo-lib preinst install");
 

@@ -14,7 +14,7 @@ sealed interface AptState {
   /**
    * dpkg was interrupted, by a power failure for example.
    *
-   * @param rest what is known besides
+   * @param rest the state of the packages
    */
   record Interrupted(AptState rest) implements AptState {}
 

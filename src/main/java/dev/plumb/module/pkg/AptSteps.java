@@ -92,9 +92,16 @@ final class AptSteps {
   /** Without it, apt-get only warns when a repository cannot be read. Older ones ignore it. */
   private static final String STRICT = "APT::Update::Error-Mode=any";
 
+  /**
+   * apt verifies signatures in temporary files, which it leaves behind on a disk that becomes
+   * read-only. If it cannot write to this directory, it uses /tmp.
+   */
+  private static final Map<String, String> IN_MEMORY = Map.of("TMPDIR", "/dev/shm");
+
   static Step[] update(AptSpec spec) {
+    Command update = command(spec, APT_GET, List.of("-q", "-o", STRICT, "update"));
     return new Step[] {
-      aptGet(spec, List.of("-q", "-o", STRICT, "update")),
+      new Step.Run(update.withEnvironment(IN_MEMORY)),
       new Step.Run(Command.of("touch", "-c", "/var/lib/apt/lists"))
     };
   }
@@ -103,6 +110,7 @@ final class AptSteps {
   static Command updateOnce() {
     return Command.shell(
             "# apt-get update\napt-get -q -o " + STRICT + " update && touch -c /var/lib/apt/lists")
+        .withEnvironment(IN_MEMORY)
         .withTimeout(LIMIT);
   }
 
@@ -170,7 +178,7 @@ final class AptSteps {
     }
     // Without it, apt-get would skip a package that is unpacked in part.
     words.addAll(List.of("--reinstall", "install"));
-    return run(spec, INSTALL_FILE, words);
+    return new Step.Run(command(spec, INSTALL_FILE, words));
   }
 
   static Step remove(AptSpec spec, List<String> packages) {
@@ -186,15 +194,14 @@ final class AptSteps {
   }
 
   private static Step aptGet(AptSpec spec, List<String> words) {
-    return run(spec, APT_GET, words);
+    return new Step.Run(command(spec, APT_GET, words));
   }
 
-  private static Step run(AptSpec spec, String script, List<String> words) {
-    return new Step.Run(
-        withPolicy(spec, script, words)
-            .withEnvironment(Map.of("LOCK_TIMEOUT", Long.toString(spec.lockTimeout().toSeconds())))
-            .withEnvironment(QUIET)
-            .withTimeout(LIMIT));
+  private static Command command(AptSpec spec, String script, List<String> words) {
+    return withPolicy(spec, script, words)
+        .withEnvironment(Map.of("LOCK_TIMEOUT", Long.toString(spec.lockTimeout().toSeconds())))
+        .withEnvironment(QUIET)
+        .withTimeout(LIMIT);
   }
 
   private static Command withPolicy(AptSpec spec, String script, List<String> words) {
