@@ -83,6 +83,9 @@ public final class SynchronizeModule
     }
 
     private FileTree included(FileTree tree) {
+      if (rsyncOpts.isEmpty()) {
+        return tree;
+      }
       Predicate<String> excluded = excluded();
       return new FileTree(
           tree.name(),
