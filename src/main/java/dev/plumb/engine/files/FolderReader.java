@@ -7,8 +7,12 @@ import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.FileTree;
 import dev.plumb.value.Sha256;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -19,12 +23,18 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Reads a local directory and computes the digests of its files. */
 final class FolderReader extends SimpleFileVisitor<Path> {
+
+  /** How an encrypted file begins. */
+  static final String ENCRYPTED = "$ANSIBLE_VAULT;";
 
   /** Larger files are streamed, not kept in memory; a Dockerfile is never that long. */
   private static final long MAX_INLINE_SIZE = 64 * 1024;
@@ -32,6 +42,15 @@ final class FolderReader extends SimpleFileVisitor<Path> {
   private final Path folder;
   private final IgnoreRules ignored;
   private final List<FileTree.Entry> entries = new ArrayList<>();
+  private final Map<Path, Long> sizes = new HashMap<>();
+  private final Set<String> encrypted = ConcurrentHashMap.newKeySet();
+
+  /**
+   * What a directory contains.
+   *
+   * @param encrypted the paths of the entries that are encrypted files
+   */
+  record Contents(FileTree tree, Set<String> encrypted) {}
 
   private FolderReader(Path folder, IgnoreRules ignored) {
     this.folder = folder;
@@ -44,16 +63,16 @@ final class FolderReader extends SimpleFileVisitor<Path> {
    *
    * @param ignoreFile the name of the ignore file; empty for none
    */
-  static FileTree read(Path folder, String ignoreFile) throws IOException {
+  static Contents read(Path folder, String ignoreFile) throws IOException {
     return read(folder, ignoreFile, Set.of());
   }
 
   /** Reads all files below a directory, and below directories that links in it lead to. */
-  static FileTree readFollowingLinks(Path folder) throws IOException {
+  static Contents readFollowingLinks(Path folder) throws IOException {
     return read(folder, "", Set.of(FileVisitOption.FOLLOW_LINKS));
   }
 
-  private static FileTree read(Path folder, String ignoreFile, Set<FileVisitOption> options)
+  private static Contents read(Path folder, String ignoreFile, Set<FileVisitOption> options)
       throws IOException {
     Path rules = folder.resolve(ignoreFile);
     IgnoreRules ignored =
@@ -62,8 +81,13 @@ final class FolderReader extends SimpleFileVisitor<Path> {
             : IgnoreRules.NONE;
     FolderReader reader = new FolderReader(folder, ignored);
     Files.walkFileTree(folder, options, Integer.MAX_VALUE, reader);
+    try {
+      reader.entries.addAll(reader.sizes.keySet().parallelStream().map(reader::file).toList());
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
     reader.entries.sort(Comparator.comparing(FileTree.Entry::path));
-    return new FileTree(folder.toString(), reader.entries);
+    return new Contents(new FileTree(folder.toString(), reader.entries), reader.encrypted);
   }
 
   @Override
@@ -87,13 +111,31 @@ final class FolderReader extends SimpleFileVisitor<Path> {
     if (attributes.isSymbolicLink()) {
       entries.add(new FileTree.Entry.Link(name, Files.readSymbolicLink(path).toString()));
     } else if (attributes.isRegularFile()) {
-      boolean held =
-          attributes.size() <= MAX_INLINE_SIZE && folder.relativize(path).getNameCount() <= 2;
-      Content content =
-          held ? new Content.Inline(Bytes.of(Files.readAllBytes(path))) : digest(path);
-      entries.add(new FileTree.Entry.File(name, content, mode(path)));
+      sizes.put(path, attributes.size());
     }
     return FileVisitResult.CONTINUE;
+  }
+
+  /** Reads a file that the walk has found. Several threads call it. */
+  private FileTree.Entry file(Path path) {
+    Path name = folder.relativize(path);
+    long size = sizes.get(path);
+    // Files.newInputStream needs much longer to open a file.
+    try (PushbackInputStream in =
+        new PushbackInputStream(new FileInputStream(path.toFile()), ENCRYPTED.length())) {
+      byte[] beginning = in.readNBytes(ENCRYPTED.length());
+      in.unread(beginning);
+      if (new String(beginning, StandardCharsets.US_ASCII).equals(ENCRYPTED)) {
+        encrypted.add(name.toString());
+      }
+      Content content =
+          size <= MAX_INLINE_SIZE && name.getNameCount() <= 2
+              ? new Content.Inline(Bytes.of(in.readAllBytes()))
+              : digest(path, size, in);
+      return new FileTree.Entry.File(name.toString(), content, mode(path));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** As in Ansible, a link to a directory that contains it stays a link. */
@@ -116,25 +158,29 @@ final class FolderReader extends SimpleFileVisitor<Path> {
 
   /** Computes a file's size and digest. */
   static Content.LocalFile digest(Path path) throws IOException {
-    long expected = Files.size(path);
+    try (InputStream in = Files.newInputStream(path)) {
+      return digest(path, Files.size(path), in);
+    }
+  }
+
+  private static Content.LocalFile digest(Path path, long expected, InputStream in)
+      throws IOException {
     MessageDigest digest = Sha256.digest(expected);
     Optional<MessageDigest> fast =
         expected < PlacementFunctions.LARGE
             ? Optional.empty()
             : Optional.of(new FileFingerprint(path));
-    try (InputStream in = Files.newInputStream(path)) {
-      byte[] buffer = new byte[Math.clamp(expected, 1, 64 * 1024)];
-      long size = 0;
-      for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
-        digest.update(buffer, 0, n);
-        if (fast.isPresent()) {
-          fast.get().update(buffer, 0, n);
-        }
-        size += n;
+    byte[] buffer = new byte[Math.clamp(expected, 1, 64 * 1024)];
+    long size = 0;
+    for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
+      digest.update(buffer, 0, n);
+      if (fast.isPresent()) {
+        fast.get().update(buffer, 0, n);
       }
-      Sha256 sha256 = Sha256.of(digest);
-      return new Content.LocalFile(
-          path.toString(), size, sha256, fast.map(Sha256::of).orElse(sha256));
+      size += n;
     }
+    Sha256 sha256 = Sha256.of(digest);
+    return new Content.LocalFile(
+        path.toString(), size, sha256, fast.map(Sha256::of).orElse(sha256));
   }
 }

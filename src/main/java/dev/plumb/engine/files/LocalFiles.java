@@ -1,5 +1,7 @@
 package dev.plumb.engine.files;
 
+import static dev.plumb.engine.files.FolderReader.ENCRYPTED;
+
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.InputFile;
@@ -38,8 +40,6 @@ import java.util.stream.Collectors;
  * tasks use it. Any thread may call it.
  */
 public final class LocalFiles {
-
-  private static final String ENCRYPTED = "$ANSIBLE_VAULT;";
 
   private final BiFunction<String, Place, String> decryption;
   private final Map<Path, Content> files = new ConcurrentHashMap<>();
@@ -132,12 +132,13 @@ public final class LocalFiles {
 
   private Trees trees(Path folder, Place place, boolean decrypts) {
     try {
-      FileTree links = FolderReader.read(folder, "");
-      boolean hasLinks = links.entries().stream().anyMatch(FileTree.Entry.Link.class::isInstance);
-      FileTree followed = hasLinks ? FolderReader.readFollowingLinks(folder) : links;
-      observer.accept(folder.toString(), followed.sha256());
+      FolderReader.Contents links = FolderReader.read(folder, "");
+      boolean hasLinks =
+          links.tree().entries().stream().anyMatch(FileTree.Entry.Link.class::isInstance);
+      FolderReader.Contents followed = hasLinks ? FolderReader.readFollowingLinks(folder) : links;
+      observer.accept(folder.toString(), followed.tree().sha256());
       if (!decrypts) {
-        return new Trees(followed, links);
+        return new Trees(followed.tree(), links.tree());
       }
       FileTree readable = decrypted(links, folder, place);
       return new Trees(hasLinks ? decrypted(followed, folder, place) : readable, readable);
@@ -146,13 +147,14 @@ public final class LocalFiles {
     }
   }
 
-  private FileTree decrypted(FileTree tree, Path folder, Place place) {
+  private FileTree decrypted(FolderReader.Contents contents, Path folder, Place place) {
     return new FileTree(
-        tree.name(),
-        tree.entries().stream()
+        contents.tree().name(),
+        contents.tree().entries().stream()
             .map(
                 entry ->
-                    entry instanceof FileTree.Entry.File(var path, var content, var mode)
+                    contents.encrypted().contains(entry.path())
+                            && entry instanceof FileTree.Entry.File(var path, var content, var mode)
                         ? new FileTree.Entry.File(
                             path, decrypted(folder.resolve(path), place).orElse(content), mode)
                         : entry)
@@ -212,7 +214,7 @@ public final class LocalFiles {
         path,
         found -> {
           try {
-            FileTree tree = FolderReader.read(found, ignoreFile);
+            FileTree tree = FolderReader.read(found, ignoreFile).tree();
             observer.accept(found.toString(), tree.sha256());
             return tree;
           } catch (IOException e) {

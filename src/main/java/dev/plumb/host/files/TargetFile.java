@@ -30,10 +30,20 @@ public record TargetFile(FileEntry entry, FileEntry folder, Optional<Sha256> dig
    */
   public static Probe<TargetFile> probe(RemotePath path, boolean follow, long size) {
     return Probe.combine(
-        follow ? FileEntry.probeFollowingLinks(path.value()) : FileEntry.probe(path.value()),
+        entry(path, follow),
         FileEntry.probeFollowingLinks(path.parent().value()),
         digest(path, size),
         TargetFile::new);
+  }
+
+  /** As {@link #probe(RemotePath, boolean)}, for a caller that knows the directory around it. */
+  public static Probe<TargetFile> probeIn(FileEntry folder, RemotePath path, boolean follow) {
+    return entry(path, follow)
+        .and(digest(path, 0), (entry, digest) -> new TargetFile(entry, folder, digest));
+  }
+
+  private static Probe<FileEntry> entry(RemotePath path, boolean follow) {
+    return follow ? FileEntry.probeFollowingLinks(path.value()) : FileEntry.probe(path.value());
   }
 
   /** The digest of a file. Any number of these are one process on the host. */

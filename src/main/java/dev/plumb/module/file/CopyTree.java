@@ -58,7 +58,8 @@ record CopyTree(CopySpec spec, FileSource.Folder source, boolean existingOnly) {
         entries().stream()
             .map(
                 entry ->
-                    TargetFile.probe(
+                    TargetFile.probeIn(
+                        FOLDER,
                         path(entry),
                         entry instanceof FileTree.Entry.Folder
                             || (spec.follow() && entry instanceof FileTree.Entry.File)))
@@ -167,6 +168,6 @@ record CopyTree(CopySpec spec, FileSource.Folder source, boolean existingOnly) {
             spec.options(path, file.mode()),
             new FilePlacement.FromController(file.content(), Optional.empty()),
             spec.force())
-        .plan(new TargetFile(now.entry(), FOLDER, now.digest()));
+        .plan(now);
   }
 }

@@ -58,8 +58,11 @@ final class QuestionMerger {
     /** Adds a question, unless the process has no room or its answers could be confused. */
     private boolean add(String argument, List<Integer> where) {
       int size = argument.length() * 3 + 1;
+      if (!arguments.isEmpty() && bytes + size > MOST_ARGUMENT_BYTES) {
+        return false;
+      }
       String key = new StringBuilder(argument).reverse().toString();
-      if (!arguments.isEmpty() && (bytes + size > MOST_ARGUMENT_BYTES || endsLikeAnother(key))) {
+      if (endsLikeAnother(key)) {
         return false;
       }
       bytes += size;
@@ -97,12 +100,15 @@ final class QuestionMerger {
               isMergeable(command)
                   ? open.computeIfAbsent(withoutLast(command), _ -> new ArrayList<>())
                   : new ArrayList<>();
-          if (alike.stream().noneMatch(process -> process.add(argument, where))) {
-            OpenProcess process = new OpenProcess(command);
-            process.add(argument, where);
-            alike.add(process);
-            processes.add(process);
+          for (OpenProcess process : alike) {
+            if (process.add(argument, where)) {
+              return;
+            }
           }
+          OpenProcess process = new OpenProcess(command);
+          process.add(argument, where);
+          alike.add(process);
+          processes.add(process);
         });
     return processes.stream().map(OpenProcess::merged).toList();
   }

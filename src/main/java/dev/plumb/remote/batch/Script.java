@@ -76,7 +76,7 @@ public final class Script {
     }
     List<Step> steps = request.steps();
     int toCome = (int) steps.stream().filter(Script::hasPayload).count();
-    toCome += (int) request.questions().stream().distinct().filter(Script::hasInput).count();
+    toCome += (int) request.questions().stream().filter(Script::hasInput).distinct().count();
     for (Step step : steps) {
       toCome -= hasPayload(step) ? 1 : 0;
       // A failed write may have left its content unread.

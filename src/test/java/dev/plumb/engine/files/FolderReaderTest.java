@@ -25,7 +25,7 @@ class FolderReaderTest {
   }
 
   private FileTree read() throws IOException {
-    return FolderReader.read(folder, ".dockerignore");
+    return FolderReader.read(folder, ".dockerignore").tree();
   }
 
   private List<String> names() throws IOException {

@@ -19,6 +19,8 @@
         dest: "${folder}/hosts.yml"
         content: "port=${port}\n<#if port gt 1>more</#if>\n"
         mode: "0644"
+    - name: directory tree
+      synchronize: {src: group_vars/, dest: "${folder}/group_vars", delete: true}
     - name: from a template
       template:
         src: site.ftl
