@@ -9,6 +9,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
@@ -69,6 +70,13 @@ public final class AptRepositoryModule
               + filename.orElse(name).replaceFirst("\\.list$", "")
               + ".list");
     }
+
+    /** An empty file that exists from a change of the repository until the lists are updated. */
+    RemotePath marker() {
+      // Other users can read the name, so it must not depend on a password.
+      String digest = Bytes.utf8(normal(repo).replaceFirst("//[^/ ]*@", "//")).sha256().hex();
+      return RemotePath.of("/var/lib/apt/plumb-pending-" + digest.substring(0, 12));
+    }
   }
 
   @Override
@@ -78,7 +86,7 @@ public final class AptRepositoryModule
 
   @Override
   public Probe<Map<RemotePath, String>> probe(Spec spec) {
-    return AptSources.probe();
+    return AptSources.probe(spec.marker());
   }
 
   @Override
@@ -108,12 +116,24 @@ public final class AptRepositoryModule
       changes.add(
           Change.of("repository", "absent", "present", write(spec, files, text, spec.file())));
     }
-    if (!changes.isEmpty() && spec.updateCache()) {
-      changes.add(
-          Change.of(
-              "package lists", "as they are", "current", AptSteps.update(AptSpec.updating())));
+    if (spec.updateCache() && (!changes.isEmpty() || files.containsKey(spec.marker()))) {
+      addUpdate(changes, spec.marker());
+      after.remove(spec.marker());
     }
     return Plan.of(changes, after);
+  }
+
+  /** The marker makes the next run repeat an update that failed or was interrupted. */
+  private static void addUpdate(List<Change> changes, RemotePath marker) {
+    if (!changes.isEmpty()) {
+      Change first = changes.getFirst();
+      List<Step> steps = new ArrayList<>(first.steps());
+      steps.addFirst(Step.Write.of(marker, Content.utf8(""), Optional.of(new FileMode(0644))));
+      changes.set(0, first.as(first.property(), steps));
+    }
+    List<Step> steps = new ArrayList<>(List.of(AptSteps.update(AptSpec.updating())));
+    steps.add(FileCommands.remove(marker, false));
+    changes.add(Change.of("package lists", "as they are", "current", steps.toArray(Step[]::new)));
   }
 
   private static boolean hasLine(Map<RemotePath, String> files, Predicate<String> wanted) {

@@ -8,14 +8,14 @@ import dev.plumb.value.RemotePath;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The files that list apt's repositories, by path. */
+/** The files that list apt's repositories, and the marker of a pending update, by path. */
 final class AptSources {
 
   private static final String QUERY =
       """
       # apt sources
       ls /etc/apt/sources.list.d >/dev/null || exit
-      for f in /etc/apt/sources.list /etc/apt/sources.list.d/*.list; do
+      for f in /etc/apt/sources.list /etc/apt/sources.list.d/*.list "$1"; do
         [ -e "$f" ] || continue
         printf '%s\\0' "$f"
         cat -- "$f" || exit
@@ -25,8 +25,8 @@ final class AptSources {
 
   private AptSources() {}
 
-  static Probe<Map<RemotePath, String>> probe() {
-    return Probe.of(Command.shell(QUERY), AptSources::parse);
+  static Probe<Map<RemotePath, String>> probe(RemotePath marker) {
+    return Probe.of(Command.shell(QUERY, marker.value()), AptSources::parse);
   }
 
   static Reading<Map<RemotePath, String>> parse(Exec.Exited answer) {

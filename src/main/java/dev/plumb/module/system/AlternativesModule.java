@@ -96,20 +96,22 @@ public final class AlternativesModule
    * @param current the selected path
    * @param links by name: that of the generic name and those of its followers
    * @param lacksProgram whether nothing is at the path of the task
+   * @param lacksLink whether nothing is at the link of the generic name
    */
   record State(
       boolean automatic,
       String current,
       Map<String, String> links,
       Map<String, Alternative> paths,
-      boolean lacksProgram) {
+      boolean lacksProgram,
+      boolean lacksLink) {
 
     State(
         boolean automatic,
         String current,
         Map<String, String> links,
         Map<String, Alternative> paths) {
-      this(automatic, current, links, paths, false);
+      this(automatic, current, links, paths, false, false);
     }
 
     static final State NONE = new State(true, "", Map.of(), Map.of());
@@ -119,6 +121,14 @@ public final class AlternativesModule
   private static final Pattern FOLLOWER = Pattern.compile("  (?:slave|follower) (\\S+): (/.*)");
   private static final Pattern PATH = Pattern.compile("(/.*) - (?:family \\S+ )?priority (-?\\d+)");
   private static final String CURRENT = "  link currently points to ";
+
+  /** update-alternatives does not display whether the link exists. */
+  private static final String HAS_LINK =
+      """
+      # link of alternative
+      l=$(LC_ALL=C update-alternatives --display "$1" 2>/dev/null | sed -n 's,^  link [^ ]* is /,/,p')
+      [ -z "$l" ] || [ -h "$l" ] || [ -e "$l" ]
+      """;
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -130,15 +140,16 @@ public final class AlternativesModule
 
   @Override
   public Probe<State> probe(Spec spec) {
-    return Probe.of(
+    return Probe.combine(
+        Probe.of(
             Command.of("update-alternatives", "--display", spec.name())
                 .withEnvironment(Map.of("LC_ALL", "C")),
-            AlternativesModule::parse)
-        .and(
-            Probe.holds(Command.of("test", "-e", spec.path().map(RemotePath::value).orElse("/"))),
-            (group, exists) ->
-                new State(
-                    group.automatic(), group.current(), group.links(), group.paths(), !exists));
+            AlternativesModule::parse),
+        Probe.holds(Command.of("test", "-e", spec.path().map(RemotePath::value).orElse("/"))),
+        Probe.holds(Command.shell(HAS_LINK, spec.name())),
+        (group, program, link) ->
+            new State(
+                group.automatic(), group.current(), group.links(), group.paths(), !program, !link));
   }
 
   static Reading<State> parse(Exec.Exited answer) {
@@ -174,10 +185,12 @@ public final class AlternativesModule
   @Override
   public Plan<State> plan(Spec spec, State state) {
     String name = spec.name();
-    Step auto = Step.run("update-alternatives", "--auto", name);
+    Change auto =
+        Change.of("automatic", "no", "yes", Step.run("update-alternatives", "--auto", name));
     if (spec.path().isEmpty()) {
-      return Plan.converge("automatic", state.automatic(), true, auto)
-          .map(yes -> new State(yes, "", state.links(), state.paths()));
+      return Plan.of(
+          state.automatic() ? link(name, state) : List.of(auto),
+          new State(true, "", state.links(), state.paths()));
     }
     String path = spec.path().orElseThrow().value();
     Optional<Alternative> now = Optional.ofNullable(state.paths().get(path));
@@ -223,10 +236,20 @@ public final class AlternativesModule
               Step.run("update-alternatives", "--set", name, path)));
     }
     if (spec.state() == Selection.AUTO && !state.automatic()) {
-      changes.add(Change.of("automatic", false, true, auto));
+      changes.add(auto);
     }
     return Plan.of(
-        changes, new State(!selects, selects ? path : state.current(), state.links(), paths));
+        changes.isEmpty() ? link(name, state) : changes,
+        new State(!selects, selects ? path : state.current(), state.links(), paths));
+  }
+
+  /** Restores a missing link by selecting again what is selected. Other changes restore it, too. */
+  private static List<Change> link(String name, State state) {
+    Step select =
+        state.automatic()
+            ? Step.run("update-alternatives", "--auto", name)
+            : Step.run("update-alternatives", "--set", name, state.current());
+    return state.lacksLink() ? List.of(Change.of("link", "absent", "present", select)) : List.of();
   }
 
   private static String inWords(Alternative path) {

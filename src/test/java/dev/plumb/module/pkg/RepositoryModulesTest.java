@@ -68,6 +68,7 @@ class RepositoryModulesTest {
         .needs(
             """
             repository in /etc/apt/sources.list: present -> absent
+              write /var/lib/apt/plumb-pending-2735d9b7386f (empty)
               write /etc/apt/sources.list
                 |deb x y z
             repository in /etc/apt/sources.list.d/a.list: present -> absent
@@ -75,7 +76,15 @@ class RepositoryModulesTest {
             package lists: as they are -> current
               run apt-get -q -o APT::Update::Error-Mode=any update
               run touch -c /var/lib/apt/lists
+              run rm -f /var/lib/apt/plumb-pending-2735d9b7386f
             """);
+  }
+
+  @Test
+  void namesTheMarkerWithoutThePassword() {
+    assertThat(repository.read("repo: deb https://u:p@a/ b c").marker())
+        .isEqualTo(repository.read("repo: deb https://a/ b c").marker())
+        .isNotEqualTo(repository.read("repo: deb https://a/ b d").marker());
   }
 
   @Test

@@ -17,7 +17,9 @@ class SystemSettingsTest {
   private final ModuleHarness<ModprobeModule.Spec, ModprobeModule.State> modprobe =
       ModuleHarness.of(new ModprobeModule()).withReadOnly("/bin/sh");
   private final ModuleHarness<AlternativesModule.Spec, AlternativesModule.State> alternatives =
-      ModuleHarness.of(new AlternativesModule()).withReadOnly("update-alternatives");
+      ModuleHarness.of(new AlternativesModule())
+          .withReadOnly("update-alternatives")
+          .withReadOnly("/bin/sh");
 
   @Test
   void comparesListsOfPortsAsTheKernelPrintsThem() {
@@ -135,7 +137,7 @@ class SystemSettingsTest {
             """
             /bin/vi: absent -> priority 50
               run update-alternatives --install /usr/bin/editor editor /bin/vi 50
-            automatic: false -> true
+            automatic: no -> yes
               run update-alternatives --auto editor
             """);
   }

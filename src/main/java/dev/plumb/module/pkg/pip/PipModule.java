@@ -125,6 +125,8 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
       fi
       case $* in *venv) ;; *) python= ;; esac
       case $* in *' -m venv') python= ;; esac
+      # After an interrupted creation, these records would keep Python from installing pip.
+      [ -e "$dir/bin/pip" ] || rm -rf -- "$dir"/lib/python*/site-packages/pip-*.dist-info
       exec "$@" ${python:+-p "$python"} ${site:+--system-site-packages} "$dir"
       """;
 

@@ -1,0 +1,71 @@
+package dev.plumb.lab;
+
+import static dev.plumb.lab.LabHosts.output;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Modules on a host on which an earlier change was made only in part. */
+@OnTheLab
+class UnfinishedChangesLabTest {
+
+  private static final String HOST = "node1";
+
+  @TempDir Path folder;
+
+  @AfterAll
+  static void removeEverything() {
+    output(
+        HOST,
+        "update-alternatives --remove-all unfinished;"
+            + " rm -rf /srv/unfinished /etc/apt/sources.list.d/unfinished.list");
+  }
+
+  private void repairs(String task) {
+    LabHosts.check(folder, HOST, task).endedWith(2);
+    LabHosts.apply(folder, HOST, task).endedWith(0);
+    LabHosts.check(folder, HOST, task).endedWith(0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"path: /bin/true", "path: /bin/true, state: present", "state: auto"})
+  void restoresTheLinkOfAnAlternative(String arguments) {
+    output(
+        HOST,
+        "update-alternatives --install /usr/bin/unfinished unfinished /bin/true 50"
+            + " && rm /usr/bin/unfinished");
+
+    repairs("- alternatives: {name: unfinished, " + arguments + "}");
+
+    assertThat(output(HOST, "test -x /usr/bin/unfinished && echo found")).contains("found");
+  }
+
+  @Test
+  void repeatsAFailedUpdateOfThePackageLists() {
+    String task =
+        "- apt_repository: {repo: 'deb [trusted=yes] copy:/srv/unfinished/apt ./', filename:"
+            + " unfinished}";
+    LabHosts.apply(folder, HOST, task).endedWith(3);
+    output(HOST, "mkdir -p /srv/unfinished/apt && : >/srv/unfinished/apt/Packages");
+
+    repairs(task);
+  }
+
+  @Test
+  void completesAVirtualEnvironment() {
+    LabHosts.apply(folder, HOST, "- apt: {name: python3-venv, update_cache: true}").endedWith(0);
+    output(
+        HOST,
+        "python3 -m venv --without-pip /srv/unfinished/venv"
+            + " && cd /srv/unfinished/venv/lib/*/site-packages"
+            + " && python3 -m zipfile -e /usr/share/python-wheels/pip-*.whl .");
+
+    repairs(
+        "- pip: {name: pip, virtualenv: /srv/unfinished/venv, virtualenv_command: python3 -m venv}");
+  }
+}
