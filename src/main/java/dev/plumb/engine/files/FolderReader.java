@@ -82,7 +82,10 @@ final class FolderReader extends SimpleFileVisitor<Path> {
     FolderReader reader = new FolderReader(folder, ignored);
     Files.walkFileTree(folder, options, Integer.MAX_VALUE, reader);
     try {
-      reader.entries.addAll(reader.sizes.keySet().parallelStream().map(reader::file).toList());
+      reader.entries.addAll(
+          reader.sizes.entrySet().parallelStream()
+              .map(file -> reader.file(file.getKey(), file.getValue()))
+              .toList());
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
@@ -117,9 +120,8 @@ final class FolderReader extends SimpleFileVisitor<Path> {
   }
 
   /** Reads a file that the walk has found. Several threads call it. */
-  private FileTree.Entry file(Path path) {
+  private FileTree.Entry file(Path path, long size) {
     Path name = folder.relativize(path);
-    long size = sizes.get(path);
     // Files.newInputStream needs much longer to open a file.
     try (PushbackInputStream in =
         new PushbackInputStream(new FileInputStream(path.toFile()), ENCRYPTED.length())) {
