@@ -56,6 +56,7 @@ public final class ShellLoop {
    *                   another user removes it, but a command can.
    * space             whether it has space for small outputs
    * ready             replaces the directory if it is gone or full
+   * quit              removes the directory. A signal calls it, too: it may arrive while the shell exits.
    * take N            copies exactly N bytes from standard input. Some implementations of head read
    *                   ahead (BusyBox's does); then it is dd, in ever smaller blocks.
    * ended JOB STATUS  reports how a job ended, with "o" and "e" if it printed to stdout and stderr, and "f" if
@@ -112,7 +113,7 @@ public final class ShellLoop {
        else echo "plumb: cannot start programs"; fi;
        exit 1;
       };
-      quit() { rm -rf "$_d"; }; trap quit EXIT; trap "exit 1" HUP INT TERM PIPE;
+      quit() { rm -rf "$_d"; _d=; }; trap quit EXIT; trap "quit; exit 1" HUP INT TERM PIPE;
       full() { echo "$_N full"; exit 1; };
       ready() { space || renew || full; };
       take() { head -c "$1"; };

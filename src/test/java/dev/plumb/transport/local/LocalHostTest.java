@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -351,14 +352,31 @@ class LocalHostTest {
 
   @Test
   void leavesNoFolderBehind() throws InterruptedException {
-    String folder = ((Exec.Exited) ask(Command.of("readlink", "/proc/self/fd/1"))).out().strip();
-    Path path = Path.of(folder.substring(0, folder.lastIndexOf('/')));
-    assertThat(path.toString()).contains("/plumb.");
+    Path folder = folderOfTheShell();
     host.close();
-    for (int i = 0; i < 200 && Files.exists(path); i++) {
+    assertDisappears(folder);
+  }
+
+  @RepeatedTest(10)
+  void leavesNoFolderBehindAfterSeveralSignals() throws Exception {
+    Path folder = folderOfTheShell();
+    String pid = folder.getFileName().toString().split("\\.", -1)[1];
+    String signals = "n=0; while [ $((n += 1)) -le 200 ] && kill $0; do :; done";
+    new ProcessBuilder("sh", "-c", signals, pid).start().waitFor();
+    assertDisappears(folder);
+  }
+
+  private Path folderOfTheShell() {
+    String output = ((Exec.Exited) ask(Command.of("readlink", "/proc/self/fd/1"))).out().strip();
+    assertThat(output).contains("/plumb.");
+    return Path.of(output.substring(0, output.lastIndexOf('/')));
+  }
+
+  private static void assertDisappears(Path folder) throws InterruptedException {
+    for (int i = 0; i < 500 && Files.exists(folder); i++) {
       Thread.sleep(10);
     }
-    assertThat(path).doesNotExist();
+    assertThat(folder).doesNotExist();
   }
 
   @Test
