@@ -373,7 +373,7 @@ class LocalHostTest {
   }
 
   private static void assertDisappears(Path folder) throws InterruptedException {
-    for (int i = 0; i < 500 && Files.exists(folder); i++) {
+    for (int i = 0; i < 200 && Files.exists(folder); i++) {
       Thread.sleep(10);
     }
     assertThat(folder).doesNotExist();
