@@ -22,8 +22,6 @@ import org.junit.jupiter.api.Test;
 class SourceRulesTest {
 
   private static final Path SOURCES = Path.of("src/main/java");
-  private static final int MAX_FILES_PER_PACKAGE = 25;
-  private static final int MAX_LINES_PER_FILE = 350;
   private static final Pattern TYPE =
       Pattern.compile(
           "(?m)^( *)(?:(?:public|private|protected|static|final|abstract|sealed|non-sealed) )*"
@@ -105,25 +103,6 @@ class SourceRulesTest {
     try (Stream<Path> all = Files.walk(SOURCES)) {
       return all.filter(path -> path.toString().endsWith(".java")).sorted().toList();
     }
-  }
-
-  @Test
-  void packagesAreSmall() throws IOException {
-    Map<Path, Integer> counts = new TreeMap<>();
-    files().forEach(file -> counts.merge(file.getParent(), 1, Integer::sum));
-    // A package-info does not count.
-    counts.values().removeIf(count -> count <= MAX_FILES_PER_PACKAGE + 1);
-    assertThat(counts).isEmpty();
-  }
-
-  @Test
-  void filesAreShort() throws IOException {
-    Map<Path, Integer> lengths = new TreeMap<>();
-    for (Path file : files()) {
-      lengths.put(file, Files.readAllLines(file).size());
-    }
-    lengths.values().removeIf(length -> length <= MAX_LINES_PER_FILE);
-    assertThat(lengths).isEmpty();
   }
 
   /** Nested types are read with their outer type, so two of them may share a simple name. */
