@@ -1,30 +1,54 @@
 # shellcheck shell=bash
 # The base: the file system that all hosts start from. Built once, kept, and shared by all labs, which only read it. Each
-# recipe has its own base, so that labs of different checkouts do not rebuild each other's.
+# release and each recipe has its own base, so that labs of different checkouts do not rebuild each other's.
 
 base_dir=''
+# Another checkout, or the next test, is likely to need a base that was used as recently as this.
+readonly days_to_keep_a_base=7
+
+has_hosts() {
+  compgen -G "$lab_dir/hosts/*" >/dev/null
+}
+
+# Hosts hold their user's work, so only `reset` and `down` remove them.
+choose_release() { # RELEASE, or nothing for the one that the lab has
+  load_release
+  if [[ -n $1 && $1 != "$release" ]]; then
+    ! has_hosts || fail $exit_usage "this lab's hosts run Debian $release. To replace them all: $lab_command reset --release $1" \
+      "To keep them, make another lab: plumb lab --name NAME up --release $1"
+    use_release "$1"
+  fi
+  echo "$release" | write_file "$lab_dir/release" 600
+}
 
 make_base() {
-  local recipe used=$lab_dir/base-in-use
-  recipe=$(recipe_digest)
-  base_dir=$base_store/$recipe
-  if [[ -d $lab_dir/hosts && $(cat "$used" 2>/dev/null) != "$recipe" ]] && compgen -G "$lab_dir/hosts/*" >/dev/null; then
-    say "the recipe of the base has changed: re-creating the hosts"
+  local name used=$lab_dir/base-in-use previous
+  name=$release-$(recipe_digest)
+  previous=$(cat "$used" 2>/dev/null) || true
+  if has_hosts && [[ $previous != "$name" ]]; then
+    if [[ -n $previous && -d $(directory_of_base "$previous") ]]; then
+      say "the recipe of the base has changed; the hosts keep their base until: $lab_command reset"
+      base_dir=$(directory_of_base "$previous")
+      return 0
+    fi
+    say "the base of the hosts is gone: re-creating the hosts"
     remove_hosts
     mkdir "$lab_dir/hosts"
   fi
 
+  base_dir=$(directory_of_base "$name")
   lock_bases
-  printf '%s\n' "$recipe" | write_file "$used" 600
+  printf '%s\n' "$name" | write_file "$used" 600
   [[ -d $base_dir ]] || build_base
+  touch "$base_dir"
   remove_unused_bases
   unlock_bases
 }
 
-# Held on descriptor 7: one build at a time, and no removal beside it.
+# Held on descriptor 7: one build of a release at a time, and no removal beside it.
 lock_bases() {
   mkdir -p "$base_store"
-  exec 7<"$base_store"
+  exec 7>>"$base_store/$release.lock"
   if ! flock --nonblock 7; then
     say "another lab is building its base; waiting for it"
     flock --timeout 1800 7 || fail $exit_busy "it is still building after half an hour; giving up"
@@ -36,15 +60,16 @@ unlock_bases() {
 }
 
 build_base() {
-  say "building the base (Debian 12): one or two minutes, the first time only"
-  rm -rf "$base_dir.new"
+  local log=$base_store/$release.log
+  say "building the base (Debian $release): one or two minutes, the first time only"
+  rm -rf "$base_store/$release"-*.new
   mkdir "$base_dir.new"
   # When this script dies, unshare dies with it, and with unshare all that runs and is mounted inside.
   setpriv --pdeathsig KILL \
     unshare --mount --propagation private --pid --fork --kill-child --mount-proc \
-    "$here/make-base" "$base_dir.new/root" "$cache_dir/debootstrap" 9>&- 7>&- </dev/null >"$lab_root/base.log" 2>&1 || {
-    tail -n 15 "$lab_root/base.log" >&2
-    fail $exit_failed "building the base failed; all of its output is in $lab_root/base.log"
+    "$here/make-base" "$base_dir.new/root" "$cache_dir/debootstrap-$codename" "$codename" 9>&- 7>&- </dev/null >"$log" 2>&1 || {
+    tail -n 15 "$log" >&2
+    fail $exit_failed "building the base failed; all of its output is in $log"
   }
   # Only a whole base ever has this name.
   mv "$base_dir.new" "$base_dir"
@@ -53,8 +78,9 @@ build_base() {
 remove_unused_bases() {
   local dir used
   used=" $({ cat "$lab_root/base-in-use" "$lab_root"/labs/*/base-in-use 2>/dev/null || true; } | tr '\n' ' ')"
-  for dir in "$base_store"/*; do
-    [[ $used == *" ${dir##*/} "* ]] || rm -rf "$dir"
+  for dir in "$base_store/$release"-* "$lab_root"/base/*; do
+    [[ -d $dir && $used != *" ${dir##*/} "* ]] || continue
+    [[ -n $(find "$dir" -maxdepth 0 -mtime -$days_to_keep_a_base) ]] || rm -rf "$dir"
   done
 }
 

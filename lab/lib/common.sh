@@ -34,7 +34,7 @@ readonly hosts
 readonly default_root=/var/lib/plumb-lab default_name=default
 # What all labs share, in the root directory: the base and the downloaded packages.
 readonly lab_root=${PLUMB_LAB_DIR:-$default_root} lab_name=${PLUMB_LAB:-$default_name}
-readonly base_store=$lab_root/base cache_dir=$lab_root/cache
+readonly base_store=$lab_root/bases cache_dir=$lab_root/cache
 if [[ $lab_name == "$default_name" ]]; then
   readonly lab_dir=$lab_root lab_command='plumb lab'
 else
@@ -75,6 +75,37 @@ load_number() {
   fi
 }
 load_number
+
+readonly default_release=12
+release='' codename=''
+
+use_release() {
+  case $1 in
+    12) codename=bookworm ;;
+    13) codename=trixie ;;
+    *) fail $exit_usage "the lab has the Debian releases 12 and 13; there is no release '$1'" ;;
+  esac
+  release=$1
+}
+
+load_release() {
+  if [[ -r $lab_dir/release ]]; then
+    use_release "$(<"$lab_dir/release")"
+  else
+    use_release $default_release
+  fi
+}
+load_release
+
+# A base is named RELEASE-RECIPE. One without a release is of an earlier plumb, which removes from its own directory
+# whatever no lab uses.
+directory_of_base() {
+  if [[ $1 == *-* ]]; then
+    echo "$base_store/$1"
+  else
+    echo "$lab_root/base/$1"
+  fi
+}
 
 has_number() {
   [[ -n $number ]]

@@ -35,7 +35,7 @@ $(for host in "${hosts[@]}"; do printf '    %s:\n      ansible_host: %s\n' "$hos
     ansible_ssh_private_key_file: $key_file
     ansible_ssh_known_hosts_file: $known_hosts_file
     # Without a registry: images are built on the lab's base image, and Jupyter is installed from Debian.
-    base_image: lab-base:bookworm
+    base_image: lab-base:$codename
     base_image_source: import
     base_image_path: /srv/lab-base
     jupyter_from: debian
@@ -65,9 +65,9 @@ stand_in_checksum() {
   echo "sha256:$digest"
 }
 
-# The one in the repository is the default lab's in the default directory; every other lab has its own.
+# The one in the repository is the default lab's in the default directory, on the default release; every other lab has its own.
 inventory_to_use() {
-  if [[ $lab_dir == "$default_root" ]]; then
+  if [[ $lab_dir == "$default_root" && $release == "$default_release" ]]; then
     echo inventory/lab.yml
   else
     echo "$inventory_file"
@@ -107,8 +107,8 @@ lab_state() {
 
 status_as_json() {
   local host name separator=''
-  printf '{"state": "%s", "name": "%s", "directory": "%s", "inventory": "%s",\n "network": "%s", "gateway": "%s", "stand_ins": [' \
-    "$(lab_state)" "$lab_name" "$lab_dir" "$(inventory_to_use)" "$network" "$gateway"
+  printf '{"state": "%s", "name": "%s", "release": "%s", "directory": "%s", "inventory": "%s",\n "network": "%s", "gateway": "%s", "stand_ins": [' \
+    "$(lab_state)" "$lab_name" "$release" "$lab_dir" "$(inventory_to_use)" "$network" "$gateway"
   while read -r name; do
     printf '%s"%s"' "$separator" "$name"
     separator=', '
@@ -126,6 +126,7 @@ status_as_json() {
 status_as_table() {
   local host names
   printf 'lab %s: %s (in %s; inventory %s)\n' "$lab_name" "$(lab_state)" "$lab_dir" "$(inventory_to_use)"
+  printf 'Debian %s (%s)\n' "$release" "$codename"
   names=$(stand_ins | paste -sd ' ')
   [[ -z $names ]] || printf 'stand-ins, not the real programs: %s\n' "$names"
   for host in "${hosts[@]}"; do
