@@ -19,6 +19,8 @@ for name in $({ cat /etc/apt/sources.list; apt-config dump | grep -i proxy; } | 
 done
 ip route del default
 echo 'Acquire::Retries "0";' >/etc/apt/apt.conf.d/no-retries
+# The tests expect package lists.
+apt-get -qq update >&2
 touch /run/started
 readlink /proc/1/ns/net
 """
@@ -40,7 +42,7 @@ class LabHost:
 
     @classmethod
     def all(cls, lab):
-        subprocess.run([LAB, "--name", lab, "up"], check=True, stdout=subprocess.DEVNULL)
+        subprocess.run([LAB, "--name", lab, "up", "--closed"], check=True, stdout=subprocess.DEVNULL)
         return [cls(lab, host) for host in json.loads(subprocess.check_output([LAB, "--name", lab, "status", "--json"]))["hosts"]]
 
     def inventory(self):

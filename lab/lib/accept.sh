@@ -8,6 +8,8 @@ source "$here/lib/common.sh"
 readonly plumb=${PLUMB:-$here/../plumb} lab
 inventory=$inventory_file
 failures=0
+# Nothing that a test runs on the hosts can contact another address.
+export PLUMB_LAB_CLOSED=yes
 
 main() {
   ((EUID == 0)) || { echo "the lab needs root" >&2 && exit 5; }

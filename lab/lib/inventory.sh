@@ -107,8 +107,8 @@ lab_state() {
 
 status_as_json() {
   local host name separator=''
-  printf '{"state": "%s", "name": "%s", "release": "%s", "directory": "%s", "inventory": "%s",\n "network": "%s", "gateway": "%s", "stand_ins": [' \
-    "$(lab_state)" "$lab_name" "$release" "$lab_dir" "$(inventory_to_use)" "$network" "$gateway"
+  printf '{"state": "%s", "name": "%s", "release": "%s", "closed": %s, "directory": "%s", "inventory": "%s",\n "network": "%s", "gateway": "%s", "stand_ins": [' \
+    "$(lab_state)" "$lab_name" "$release" "$(is_closed && echo true || echo false)" "$lab_dir" "$(inventory_to_use)" "$network" "$gateway"
   while read -r name; do
     printf '%s"%s"' "$separator" "$name"
     separator=', '
@@ -127,6 +127,7 @@ status_as_table() {
   local host names
   printf 'lab %s: %s (in %s; inventory %s)\n' "$lab_name" "$(lab_state)" "$lab_dir" "$(inventory_to_use)"
   printf 'Debian %s (%s)\n' "$release" "$codename"
+  ! is_closed || echo 'closed: the hosts reach only the lab and the package sources'
   names=$(stand_ins | paste -sd ' ')
   [[ -z $names ]] || printf 'stand-ins, not the real programs: %s\n' "$names"
   for host in "${hosts[@]}"; do

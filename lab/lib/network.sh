@@ -12,17 +12,27 @@ claim_network() {
 }
 
 make_network() {
+  local rules
+  # Before the lock: resolving names can take long.
+  rules=$(rules_for_leaving)
   lock_machine
+  close_ipv6
   ip address replace "$gateway/${network#*/}" dev "$bridge"
   ip link set dev "$bridge" up
   turn_forwarding_on
 
+  # Accepted by name, because docker and many firewalls set the policy of FORWARD to DROP. Of packets for the lab, only
+  # replies: this chain may come before that of a closed lab. All rules are replaced at once, so it is never open in between.
+  iptables-restore -w --noflush <<RULES
+*filter
+:$tables_chain - [0:0]
+$rules
+-A $tables_chain -o $bridge -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT
+COMMIT
+RULES
+  have_chain filter FORWARD
   have_chain nat POSTROUTING
   have_rule nat "$tables_chain" -s "$network" ! -o "$bridge" -j MASQUERADE
-  # Accepted by name, because docker and many firewalls set the policy of FORWARD to DROP.
-  have_chain filter FORWARD
-  have_rule filter "$tables_chain" -i "$bridge" -j ACCEPT
-  have_rule filter "$tables_chain" -o "$bridge" -j ACCEPT
   unlock_machine
 }
 

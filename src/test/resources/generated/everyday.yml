@@ -11,6 +11,24 @@
         - apt: {upgrade: dist, update_cache: true, cache_valid_time: 3600}
         - file: {path: /srv/everyday/data/sub, state: directory}
         - copy: {content: "a\n", dest: /srv/everyday/data/file}
+        - command: {cmd: tar -cf /srv/everyday/a.tar -C /srv/everyday/data file, creates: /srv/everyday/a.tar}
+
+    - file: {path: /srv/everyday/files/unpacked, state: directory, mode: '0755'}
+    - copy: {content: "a=1\n", dest: /srv/everyday/files/settings, force: false, mode: '0640'}
+    - lineinfile: {path: /srv/everyday/files/settings, regexp: '^a=', line: a=2, backup: true}
+    - blockinfile: {path: /srv/everyday/files/settings, block: b=1, marker: '# {mark}'}
+    - file: {path: /srv/everyday/files/link, src: settings, state: link}
+    - file: {path: /srv/everyday/files/none, state: absent}
+    - get_url: {url: 'file:///etc/hostname', dest: /srv/everyday/files/download, mode: '0644'}
+    - ini_file: {path: /srv/everyday/files/new.ini, section: s, option: o, value: v, mode: '0644'}
+    - stat: {path: /srv/everyday/files/none}
+    - find: {paths: /srv/everyday/data}
+    - slurp: {src: /etc/hostname}
+    - group: {name: everyday}
+    - user: {name: everyday, group: everyday, shell: /bin/sh}
+    - cron: {name: everyday, job: 'true', special_time: daily}
+    - service: {name: cron, state: started, enabled: true}
+    - sysctl: {name: net.ipv4.ip_default_ttl, value: '63'}
 
     - mysql_db: {name: app, login_unix_socket: /run/mysqld/mysqld.sock}
     - mysql_user: {name: app, password: secret, priv: 'app.*:ALL,GRANT/mysql.user:SELECT (User, Host)'}
@@ -55,6 +73,7 @@
     - openssl_privatekey: {path: /srv/everyday/key, size: 2048, passphrase: secret, group: www-data, mode: '0640'}
     - archive: {path: /srv/everyday/data, dest: "/srv/everyday/data.${item}", format: "${item}"}
       loop: [gz, xz, zip]
+    - unarchive: {src: /srv/everyday/a.tar, dest: /srv/everyday/files/unpacked, remote_src: true}
     - git_config: {name: user.email, value: everyday@example.com, scope: global}
     - copy: {content: "all: x\nx:\n\techo x >x\n", dest: /srv/everyday/Makefile}
     - make: {chdir: /srv/everyday, target: x}

@@ -37,7 +37,7 @@ class CheckPredictionsLabTest {
           "cron: {name: TEXT, state: absent}",
           "service: {name: cron, state: stopped, enabled: false}",
           "service: {name: cron, state: started, enabled: true}",
-          "apt: {name: tree}",
+          "apt: {name: tree, update_cache: true}",
           "apt: {name: tree, state: absent}",
           "sysctl: {name: net.ipv4.ip_default_ttl, value: \"64\"}",
           "sysctl: {name: net.ipv4.ip_default_ttl, state: absent}",

@@ -76,7 +76,8 @@ class DeclaredModulesLabTest {
   @Test
   @Tag("long")
   void managesAPackageOfNpm() {
-    plumb("run", "node0", "-m", "apt", "-a", "name=npm install_recommends=false").endedWith(0);
+    plumb("run", "node0", "-m", "apt", "-a", "name=npm update_cache=true install_recommends=false")
+        .endedWith(0);
 
     assertThat(example("check", "-t", "npm").endedWith(2).out())
         .contains("version: absent -> 7.6.0");

@@ -107,7 +107,13 @@ class FirewallLabTest {
 
   @Test
   void repairsWhatHandsHaveDoneAndLeavesDockersRulesAlone() {
-    plumb("run", "node0", "-m", "apt", "-a", "name=docker.io install_recommends=false")
+    plumb(
+            "run",
+            "node0",
+            "-m",
+            "apt",
+            "-a",
+            "name=docker.io update_cache=true install_recommends=false")
         .endedWith(0);
     output("node0", "systemctl start docker");
     String dockers =

@@ -37,7 +37,10 @@ final class LabExtension implements BeforeAllCallback, ExecutionCondition {
 
     Lab() {
       wasThere = !LabHosts.status("state").equals("down");
-      LabHosts.lab("up").endedWith(0);
+      // A lab that is up keeps its release, unless the property names one.
+      String release =
+          System.getProperty("plumb.release", wasThere ? LabHosts.status("release") : "12");
+      LabHosts.lab("up", "--release", release).endedWith(0);
     }
 
     @Override

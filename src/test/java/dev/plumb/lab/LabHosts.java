@@ -22,11 +22,12 @@ import java.util.regex.Pattern;
 /**
  * Plumb as a person runs it on the lab, and a shell on each of its hosts. The tests have a separate
  * lab, one for each checkout, so that they leave the user's alone and several builds can run at
- * once. {@code PLUMB_TEST_LAB} names another; one that is up already stays up.
+ * once. {@code PLUMB_TEST_LAB} names another; one that is up already stays up. The lab is closed:
+ * its hosts reach only the package sources. {@code -Dplumb.release=13} selects the Debian release.
  */
 public final class LabHosts {
 
-  private static final String NAME =
+  static final String NAME =
       Optional.ofNullable(System.getenv("PLUMB_TEST_LAB"))
           .orElseGet(
               () -> "test-%06x".formatted(Path.of("").toAbsolutePath().hashCode() & 0xff_ffff));
@@ -57,17 +58,21 @@ public final class LabHosts {
 
   /** A property of the lab: its {@code state}, for example. */
   static String status(String property) {
-    return json().get(property).orElseThrow().toString();
+    return status(NAME, property);
+  }
+
+  static String status(String lab, String property) {
+    return json(lab).get(property).orElseThrow().toString();
   }
 
   private static List<Value.Entries> hosts() {
-    return ((Value.Items) json().get("hosts").orElseThrow())
+    return ((Value.Items) json(NAME).get("hosts").orElseThrow())
         .list().stream().map(Value.Entries.class::cast).toList();
   }
 
-  private static Value.Entries json() {
+  private static Value.Entries json(String lab) {
     return (Value.Entries)
-        JsonReader.read(lab("status", "--json").endedWith(0).out()).orElseThrow();
+        JsonReader.read(lab("--name", lab, "status", "--json").endedWith(0).out()).orElseThrow();
   }
 
   /** Runs a command of {@code plumb lab}. */
@@ -84,6 +89,7 @@ public final class LabHosts {
     command.addAll(List.of(words));
     ProcessBuilder process = new ProcessBuilder(command);
     process.environment().put("PLUMB_LAB", NAME);
+    process.environment().put("PLUMB_LAB_CLOSED", "yes");
     return process;
   }
 
@@ -116,8 +122,12 @@ public final class LabHosts {
 
   /** Runs plumb on the lab's inventory. */
   static Ran plumb(String... arguments) {
+    return plumbOn(inventory(), arguments);
+  }
+
+  static Ran plumbOn(Path inventory, String... arguments) {
     List<String> words = new ArrayList<>(List.of(arguments));
-    words.addAll(List.of("-i", inventory().toString()));
+    words.addAll(List.of("-i", inventory.toString()));
     ByteArrayOutputStream said = new ByteArrayOutputStream();
     int status =
         InProcess.run(

@@ -114,7 +114,7 @@ class LinksLabTest {
     String vlan =
         ", \"links_vlan\": {\"id\": 10, \"namespace\": \"blue\", \"address\": \"10.30.0.1/24\","
             + " \"peer_address\": \"10.30.0.2/24\"}";
-    plumb("run", "node1", "-m", "apt", "-a", "name=tcpdump").endedWith(0);
+    plumb("run", "node1", "-m", "apt", "-a", "name=tcpdump update_cache=true").endedWith(0);
 
     links("apply", vlan).endedWith(0);
 

@@ -48,7 +48,7 @@ class MesosLabTest {
   @BeforeAll
   static void bringsItUp() {
     plumb("apply", "playbooks/etcd.yml", "playbooks/docker.yml").endedWith(0);
-    plumb("run", "node0", "-m", "apt", "-a", "name=busybox-static").endedWith(0);
+    plumb("run", "node0", "-m", "apt", "-a", "name=busybox-static update_cache=true").endedWith(0);
     output("node0", IMAGE);
     mesos("apply", "").endedWith(0);
   }

@@ -27,7 +27,7 @@ class ShellcheckTest {
           .forEach(command::add);
     }
     assertThat(command).contains("lab/lab", "lab/accept", "lab/test");
-    command.addAll(List.of("plumb", ".ci/run"));
+    command.addAll(List.of("plumb", ".ci/run", "lab/base-files/usr/local/sbin/lab-sysctl"));
 
     Process shellcheck;
     try {

@@ -16,6 +16,7 @@ public final class LabScript {
 
   private static final String INVENTORY = "inventory/lab.yml";
   private static final String DEFAULT_NAME = "default";
+  private static final String DEFAULT_RELEASE = "12";
   private static final String DEFAULT_DIRECTORY = "/var/lib/plumb-lab";
 
   private LabScript() {}
@@ -28,7 +29,7 @@ public final class LabScript {
 
   /**
    * Returns the inventory of a lab. The script writes one for every lab except the default lab in
-   * the default directory, whose inventory is in the repository.
+   * the default directory and on the default release, whose inventory is in the repository.
    */
   static String inventoryFile(String name, ProcessEnvironment environment) {
     String directory = environment.variables().getOrDefault("PLUMB_LAB_DIR", "");
@@ -37,7 +38,17 @@ public final class LabScript {
       return root.resolve("labs").resolve(name).resolve("inventory.yml").toString();
     }
     Path written = root.resolve("inventory.yml");
-    return !directory.isEmpty() && Files.exists(written) ? written.toString() : INVENTORY;
+    boolean differs = !directory.isEmpty() || hasAnotherRelease(root);
+    return differs && Files.exists(written) ? written.toString() : INVENTORY;
+  }
+
+  private static boolean hasAnotherRelease(Path lab) {
+    try {
+      return !Files.readString(lab.resolve("release")).strip().equals(DEFAULT_RELEASE);
+    } catch (IOException _) {
+      // The script, too, takes the default then.
+      return false;
+    }
   }
 
   /** Runs {@code lab/lab WORDS} to its end and returns its exit status. */

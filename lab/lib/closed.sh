@@ -1,0 +1,63 @@
+# shellcheck shell=bash
+# A closed lab: its hosts reach each other, the control machine, the resolver and the package sources, and nothing else.
+
+readonly npm_registry=registry.npmjs.org
+
+# The lab remembers an option. The variable holds for one command, so that a test leaves a user's lab as it was.
+choose_access() { # closed, open, or nothing for what the lab has
+  case $1 in
+    closed) touch "$lab_dir/closed" ;;
+    open) rm -f "$lab_dir/closed" ;;
+  esac
+  [[ $1 != open ]] || unset PLUMB_LAB_CLOSED
+}
+
+check_access_variable() {
+  [[ ${PLUMB_LAB_CLOSED:-yes} == yes ]] || fail $exit_usage "PLUMB_LAB_CLOSED must be 'yes' or empty; it is '$PLUMB_LAB_CLOSED'"
+}
+
+must_be_closed() {
+  [[ -n ${PLUMB_LAB_CLOSED-} || -e $lab_dir/closed ]]
+}
+
+# As the packet filter has it now.
+is_closed() {
+  has_number && [[ $(iptables -w -S "$tables_chain" 2>/dev/null) == *'-j REJECT'* ]]
+}
+
+# The rules for packets that leave the lab, as iptables-restore reads them.
+rules_for_leaving() {
+  local address protocol rule="-A $tables_chain -i $bridge"
+  if ! must_be_closed; then
+    echo "$rule -j ACCEPT"
+    return
+  fi
+  echo "$rule -o $bridge -j ACCEPT"
+  for address in $(resolver 2>/dev/null | awk '$1 == "nameserver" && $2 ~ /^[0-9.]+$/ {print $2}'); do
+    for protocol in udp tcp; do
+      echo "$rule -d $address -p $protocol --dport 53 -j ACCEPT"
+    done
+  done
+  for address in $(package_source_addresses | sort -u); do
+    echo "$rule -d $address -p tcp --dport 80 -j ACCEPT"
+    echo "$rule -d $address -p tcp --dport 443 -j ACCEPT"
+  done
+  # Rejected, not dropped: a task fails at once.
+  echo "$rule -p tcp -j REJECT --reject-with tcp-reset"
+  echo "$rule -j REJECT"
+}
+
+package_source_addresses() {
+  local name
+  for name in $(sed -n 's,^deb .*://\([^/:]*\).*,\1,p' "$base_dir/root/etc/apt/sources.list" | sort -u) $npm_registry; do
+    getent ahostsv4 "$name" | awk '{print $1}' ||
+      complain "$name does not resolve: the hosts of this closed lab cannot reach it until the next 'up'"
+  done
+}
+
+# The rules are for IPv4, and the lab routes no IPv6.
+close_ipv6() {
+  local setting=/proc/sys/net/ipv6/conf/$bridge/disable_ipv6
+  [[ -e $setting ]] || return 0
+  if must_be_closed; then echo 1; else echo 0; fi >"$setting"
+}
