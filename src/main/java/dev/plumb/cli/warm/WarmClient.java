@@ -42,17 +42,18 @@ public final class WarmClient {
    */
   public static void main(String[] args) throws IOException, InterruptedException {
     Path address = Path.of(args[0]);
-    WarmRequest request =
-        new WarmRequest(Arrays.asList(args).subList(3, args.length), System.getenv(), args[2]);
+    List<String> command = Arrays.asList(args).subList(3, args.length);
     int status = -1;
     try (SocketChannel socket = SocketChannel.open(StandardProtocolFamily.UNIX)) {
       if (connect(socket, address)) {
+        WarmRequest request =
+            new WarmRequest(command, System.getenv(), args[2], ProcessContext.describe());
         status = new WarmClient(new WarmChannel(socket)).run(request);
       }
     } catch (IOException _) {
       // The server refused the command: it runs another one, or is about to end.
     }
-    Runtime.getRuntime().halt(status < 0 ? runWithout(args[1], request.command()) : status);
+    Runtime.getRuntime().halt(status < 0 ? runWithout(args[1], command) : status);
   }
 
   private static boolean connect(SocketChannel socket, Path address) throws IOException {

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -50,7 +51,12 @@ final class WarmServer implements Prompter {
 
   private final ProcessEnvironment own;
   private final TrainCommand.Runner plumb;
-  private final KeptHosts hosts = new KeptHosts();
+  private final KeptHosts hosts =
+      new KeptHosts(
+          List.of(
+              Path.of(System.getProperty("user.home"), ".ssh"),
+              Path.of("/etc/ssh"),
+              Path.of("/etc/hosts")));
   private final Semaphore free = new Semaphore(1);
   private final BlockingQueue<Optional<String>> answers = new LinkedBlockingQueue<>();
 
@@ -76,6 +82,7 @@ final class WarmServer implements Prompter {
    */
   void serve(Duration idle) throws IOException {
     WarmAddress address = WarmAddress.of(own);
+    String context = ProcessContext.describe();
     Path socket = address.newSocket();
     try (ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
       listener.bind(UnixDomainSocketAddress.of(socket));
@@ -84,7 +91,7 @@ final class WarmServer implements Prompter {
       Thread.ofPlatform().daemon().start(() -> closeWhenIdle(listener, idle));
       while (true) {
         SocketChannel next = listener.accept();
-        Thread.ofPlatform().daemon().start(() -> answer(next, listener));
+        Thread.ofPlatform().daemon().start(() -> answer(next, listener, context));
       }
     } catch (ClosedChannelException _) {
       hosts.closeAll();
@@ -111,7 +118,7 @@ final class WarmServer implements Prompter {
   }
 
   /** Runs the command of a client. Another one that comes meanwhile runs without this server. */
-  private void answer(SocketChannel socket, ServerSocketChannel listener) {
+  private void answer(SocketChannel socket, ServerSocketChannel listener, String context) {
     try (socket) {
       String user = socket.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
       if (!user.equals(System.getProperty("user.name"))) {
@@ -126,10 +133,12 @@ final class WarmServer implements Prompter {
       } else if (message == WarmChannel.COMMAND && free.tryAcquire()) {
         try {
           WarmRequest request = WarmRequest.receive(channel);
-          if (relevant(request.variables()).equals(relevant(own.variables()))) {
-            run(request, channel);
-          } else {
+          if (!request.context().equals(context)
+              || !relevant(request.variables()).equals(relevant(own.variables()))) {
             listener.close();
+          } else if (!CallerFiles.areNeeded(request, own.workingDirectory())) {
+            hosts.closeIfOutdated();
+            run(request, channel);
           }
         } finally {
           lastUse = System.nanoTime();

@@ -13,11 +13,14 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Separate processes, as a launcher starts them. */
 class WarmProcessTest {
@@ -150,6 +153,59 @@ class WarmProcessTest {
     Files.createFile(folder.resolve("end"));
     assertThat(output(first)).contains("1 host changed");
     assertThat(address).exists();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "-e=@/dev/stdin",
+        "--report=json=/dev/stdout",
+        "--report=json=link",
+        "--vault-password-file=launcher"
+      })
+  void runsWithoutTheServerIfItNeedsFilesOfItsCaller(String option) throws Exception {
+    launcher();
+    Files.createSymbolicLink(folder.resolve("link"), Path.of("/dev/stderr"));
+
+    assertThat(output(client("check", "site.yml", option))).isEqualTo("no check\n");
+    assertThat(address).exists();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"umask 0137", "ulimit -f 1000000", "cd sshd"})
+  void endsIfACommandInheritsSomethingElse(String change) throws Exception {
+    launcher();
+    ProcessBuilder client =
+        PlumbProcess.of(
+            WarmClient.class,
+            folder,
+            List.of(),
+            "" + address,
+            folder + "/launcher",
+            "0 0 0 0",
+            "check");
+    client.environment().put("XDG_RUNTIME_DIR", folder.toString());
+    List<String> words =
+        new ArrayList<>(List.of("sh", "-c", change + "; exec env \"$@\"", "sh", "-u", "PWD"));
+    // The variables must not be what differs.
+    Optional.ofNullable(client.environment().get("PWD")).ifPresent(old -> words.add("PWD=" + old));
+    words.addAll(client.command());
+
+    assertThat(output(client.command(words).start())).isEqualTo("no check\n");
+    assertThat(server.waitFor(60, TimeUnit.SECONDS)).isTrue();
+  }
+
+  @Test
+  void runsWithoutTheServerInANewDirectoryOfTheSameName(@TempDir Path other) throws Exception {
+    launcher();
+    Path old = Files.move(folder, other.resolve("old"));
+    Files.createDirectory(folder);
+    for (String name : List.of("plumb-warm", "launcher")) {
+      Files.move(old.resolve(name), folder.resolve(name));
+    }
+    playbook("{debug: {msg: new}}");
+
+    assertThat(output(client("check", "site.yml"))).isEqualTo("no check\n");
   }
 
   @Test
