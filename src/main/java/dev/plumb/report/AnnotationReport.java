@@ -61,6 +61,13 @@ public final class AnnotationReport extends FileReport {
   }
 
   @Override
+  OutputStream redacted(OutputStream target, Redaction secrets) {
+    return style == Style.GITHUB
+        ? RedactedStream.forAnnotations(target, secrets)
+        : super.redacted(target, secrets);
+  }
+
+  @Override
   void write(RunRecord run, Event.RunEnded ended, OutputStream out) throws IOException {
     List<Annotation> all = annotations(run);
     String text =

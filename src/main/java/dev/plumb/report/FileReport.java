@@ -28,6 +28,10 @@ public abstract class FileReport implements EventSink {
     return this;
   }
 
+  OutputStream redacted(OutputStream target, Redaction secrets) {
+    return new RedactedStream(target, secrets);
+  }
+
   abstract void write(RunRecord run, Event.RunEnded ended, OutputStream out) throws IOException;
 
   /**
@@ -54,7 +58,7 @@ public abstract class FileReport implements EventSink {
           file,
           false,
           target -> {
-            OutputStream out = new RedactedStream(target, redaction);
+            OutputStream out = redacted(target, redaction);
             write(run, ended, out);
             out.flush();
           });

@@ -9,8 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.UnaryOperator;
 
 /**
- * Masks secrets and control characters in UTF-8 text on its way out of plumb: standard output,
- * standard error and every report pass through one of these.
+ * Masks secrets, control characters and commands to CI runners in UTF-8 text on its way out of
+ * plumb: standard output, standard error and every report pass through one of these.
  *
  * <p>Holds back an unfinished line until its end, a flush or the close, so that a secret written in
  * pieces is masked as well. A secret of several lines is registered line by line.
@@ -21,7 +21,7 @@ public final class RedactedStream extends FilterOutputStream {
   private final ByteArrayOutputStream unfinished = new ByteArrayOutputStream();
 
   public RedactedStream(OutputStream out, Redaction redaction) {
-    this(out, redaction::apply);
+    this(out, text -> redaction.isOff() ? text : RunnerCommands.disarm(redaction.apply(text)));
   }
 
   private RedactedStream(OutputStream out, UnaryOperator<String> mask) {
@@ -34,7 +34,12 @@ public final class RedactedStream extends FilterOutputStream {
    * it shows come from events, which have none.
    */
   public static RedactedStream forScreen(OutputStream out, Redaction redaction) {
-    return new RedactedStream(out, redaction::mask);
+    return new RedactedStream(out, text -> RunnerCommands.disarm(redaction.mask(text)));
+  }
+
+  /** Returns a stream for plumb's own commands to GitHub, each of which is one line. */
+  public static RedactedStream forAnnotations(OutputStream out, Redaction redaction) {
+    return new RedactedStream(out, text -> RunnerCommands.disarmInsideLines(redaction.apply(text)));
   }
 
   @Override

@@ -116,6 +116,11 @@ public final class Redaction {
     off = true;
   }
 
+  /** Returns whether {@link #turnOff} was called. */
+  public boolean isOff() {
+    return off;
+  }
+
   /** Returns whether the text contains a secret. */
   public boolean hasSecret(String text) {
     return !mask(text).equals(text);

@@ -145,7 +145,8 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
       environment.screen().print(text(sorted, environment.style()));
       environment.screen().flush();
     } else {
-      environment.out().print(annotations(sorted, options.format()));
+      (options.format().equals("github") ? environment.annotations() : environment.out())
+          .print(annotations(sorted, options.format()));
     }
     boolean failed =
         sorted.stream().anyMatch(d -> d.severity() == Severity.ERROR || options.strict());

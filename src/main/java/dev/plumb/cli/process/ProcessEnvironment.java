@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  * @param screen standard output for a live terminal: it lets control characters pass
  * @param err standard error, which masks secrets too
  * @param errScreen standard error for coloured text
+ * @param annotations standard output for commands to GitHub, which the other streams disarm
  * @param terminals which of the streams are terminals
  * @param variables the environment variables
  * @param home the directory of the launcher, which contains the playbooks that plumb ships
@@ -42,6 +43,7 @@ public record ProcessEnvironment(
     PrintStream screen,
     PrintStream err,
     PrintStream errScreen,
+    PrintStream annotations,
     Terminals terminals,
     ColorMode colors,
     Map<String, String> variables,
@@ -97,6 +99,7 @@ public record ProcessEnvironment(
         stream(RedactedStream.forScreen(out, redaction)),
         stream(new RedactedStream(err, redaction)),
         stream(RedactedStream.forScreen(err, redaction)),
+        stream(RedactedStream.forAnnotations(out, redaction)),
         terminals,
         ColorMode.AUTO,
         variables,
@@ -129,6 +132,7 @@ public record ProcessEnvironment(
         screen,
         err,
         errScreen,
+        annotations,
         terminals,
         colors,
         variables,
@@ -146,6 +150,7 @@ public record ProcessEnvironment(
         screen,
         err,
         errScreen,
+        annotations,
         terminals,
         newColors,
         variables,

@@ -111,7 +111,10 @@ final class RunReports implements EventSink, AutoCloseable {
       }
       EventSink opened = open(report.format(), report.path(), environment, status);
       return report.isPrinted() && opened instanceof FileReport whole
-          ? whole.printTo(environment.out())
+          ? whole.printTo(
+              report.format() == ReportFile.Format.GITHUB
+                  ? environment.annotations()
+                  : environment.out())
           : opened;
     } catch (UncheckedIOException e) {
       throw new BadInputException("Report not writable", e.getMessage() + ": " + reason(e) + ".");
