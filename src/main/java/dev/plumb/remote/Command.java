@@ -84,6 +84,14 @@ public record Command(
     return new Command(words, mergeable, all, folder, input, timeout);
   }
 
+  /**
+   * Returns the command for a caller that reads its messages. {@code LC_ALL} is not enough:
+   * Python's gettext prefers {@code LANGUAGE}, and uutils read only {@code LANG}.
+   */
+  public Command inEnglish() {
+    return withEnvironment(Map.of("LC_ALL", "C", "LANG", "C", "LANGUAGE", ""));
+  }
+
   public Command inFolder(String newFolder) {
     return new Command(words, mergeable, environment, Optional.of(newFolder), input, timeout);
   }

@@ -281,7 +281,7 @@ public final class PlacementFunctions {
         approve "$@"
         [ -z "$b" ] || [ ! -f "$o" ] || keep
         if x=$(mv -fT -- "$t" "$o" 2>&1); then t=; return; fi
-        case $x in *busy) ;; *) no "$x" ;; esac
+        case $x in *busy | *'busy (os error '*) ;; *) no "$x" ;; esac
         [ "$n" ] || no "$p is a mount point, so it cannot be replaced; to write into it, set unsafe_writes: true"
         # Nobody can exchange a mount point.
         cat -- "$t" >"$o" || exit 1
@@ -293,12 +293,20 @@ public final class PlacementFunctions {
   /*
    * merge FOLDER/        moves what it has into the working directory, which may have some of its directories
    *                      already. FOLDER begins with /proc/self/fd/4.
+   * move PATH...         moves them into the working directory. mv of uutils 0.0.30 refuses a dangling link.
    *
    * The caller may define met, which is called with each FOLDER/ in the working directory that it is merged into.
    */
   public static final String MERGE =
       """
       met() { :; }
+      move() (
+        mv -f -- "$@" . 4<&4 2>/dev/null && exit
+        for k; do
+          if [ -L "$k" ] && ln -fT -- "$k" "./${k##*/}" 4<&4 2>/dev/null; then rm -f -- "$k" 4<&4 || exit
+          elif [ -e "$k" ] || [ -L "$k" ]; then mv -f -- "$k" . 4<&4 || exit; fi
+        done
+      )
       merge() {
         q=$1
         met "$q"
@@ -312,10 +320,10 @@ public final class PlacementFunctions {
             ) || exit
           elif [ -e "$k" ] || [ -L "$k" ]; then
             set -- "$@" "$k"
-            [ $# -lt 500 ] || { mv -f -- "$@" . 4<&4 || exit; set --; }
+            [ $# -lt 500 ] || { move "$@" 4<&4 || exit; set --; }
           fi
         done
-        [ $# = 0 ] || mv -f -- "$@" . 4<&4 || exit
+        [ $# = 0 ] || move "$@" 4<&4 || exit
       }
       """;
 

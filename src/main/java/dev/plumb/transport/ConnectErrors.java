@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Target;
 import java.io.IOException;
+import java.util.stream.Stream;
 
 /** Explains why no shell could be started on a reachable host. */
 final class ConnectErrors {
@@ -51,7 +52,11 @@ final class ConnectErrors {
           + ". plumb tries it once."
           + " Check ansible_become_password for this host, or run with -K and enter it.";
     }
-    if (said.contains("a password is required")) {
+    if (hasAny(
+        said,
+        "a password is required",
+        "interactive authentication is required",
+        "Interaction is required")) {
       return login
           + " may become "
           + user
@@ -60,7 +65,8 @@ final class ConnectErrors {
           + " only with a password, but none was given."
           + " Run with -K, or set ansible_become_password for this host.";
     }
-    if (said.contains("not in the sudoers") || said.contains("not allowed to execute")) {
+    if (hasAny(
+        said, "not in the sudoers", "not allowed to execute", "I can't do that", " may not run ")) {
       return login
           + " is not allowed to become "
           + user
@@ -102,10 +108,20 @@ final class ConnectErrors {
           + program
           + " there.";
     }
-    if (said.contains("unknown user") || said.contains("does not exist")) {
+    if (hasAny(
+        said,
+        "unknown user",
+        "does not exist",
+        "user '" + user + "' not found",
+        "user '#" + user + "' not found")) {
       return "There is no user " + user + " on " + host + ".";
     }
     return login + " could not become " + user + " on " + host + ".";
+  }
+
+  /** sudo and sudo-rs have different words for the same error. */
+  private static boolean hasAny(String said, String... texts) {
+    return Stream.of(texts).anyMatch(said::contains);
   }
 
   private static String indented(String said) {

@@ -50,8 +50,16 @@ public record ModuleCall<S extends Record, T>(
     Probe<T> probe = weakProbe.get();
     return usesDefaults()
         ? probe
-        : new Probe<>(
-            probe.questions().stream().map(this::withEnvironment).toList(), probe.reader());
+        : new Probe<>(probe.questions().stream().map(this::question).toList(), probe.reader());
+  }
+
+  /** Keeps the messages that a probe reads in English if the task selects a locale. */
+  private Command question(Command command) {
+    boolean translated =
+        environment.containsKey("LC_ALL")
+            && !command.environment().containsKey("LC_ALL")
+            && !instance.task().has(ModuleTrait.TAKES_COMMAND_LINE);
+    return withEnvironment(translated ? command.withEnvironment(Map.of("LANGUAGE", "C")) : command);
   }
 
   /** Returns all that decides what the call does, where, and as which user. */

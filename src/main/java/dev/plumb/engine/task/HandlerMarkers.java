@@ -43,11 +43,11 @@ public final class HandlerMarkers {
    * not.
    */
   public static Probe<Set<String>> probe() {
-    Command list = Command.shell(FIND_FOLDER + "ls -A \"$d\"");
+    Command list = Command.shell(FIND_FOLDER + "ls -A \"$d\"").inEnglish();
     return Probe.of(
         list,
         answer ->
-            answer.succeeded() || answer.err().strip().endsWith(": No such file or directory")
+            answer.succeeded() || answer.err().contains(": No such file or directory")
                 ? Reading.of(answer.out().lines().collect(Collectors.toUnmodifiableSet()))
                 : Reading.unreadable(
                     "The notes about pending handlers cannot be read: " + answer.err().strip()));

@@ -64,7 +64,11 @@ public sealed interface DockerInspection {
           .formatted(FAIL_IF_STOPPED);
 
   Pattern MISSING = Pattern.compile("(?i)no such (?:image|container|object): (\\S+)");
-  List<String> UNREACHABLE = List.of("Cannot connect to the Docker daemon", "error during connect");
+  List<String> UNREACHABLE =
+      List.of(
+          "Cannot connect to the Docker daemon",
+          "error during connect",
+          "failed to connect to the docker API");
 
   /**
    * @param kind {@code image} or {@code container}

@@ -100,14 +100,16 @@ public enum DigestAlgorithm {
     return Probe.of(
         question(path, size),
         sum ->
-            sum.err().strip().endsWith(path + ": Permission denied")
+            // The shell has the same error for a program that may not be run.
+            sum.err().startsWith(program() + ": ")
+                    && FileErrors.failedWith(sum, "Permission denied")
                 ? Reading.of(Optional.empty())
                 : parse(sum));
   }
 
   private Command question(RemotePath path, long size) {
     String program = size < PlacementFunctions.LARGE ? script : scriptForLarge;
-    return Command.ofMergeable(List.of("/bin/sh", "-c", program, "sh"), path.value());
+    return Command.ofMergeable(List.of("/bin/sh", "-c", program, "sh"), path.value()).inEnglish();
   }
 
   Reading<Optional<String>> parse(Exec.Exited sum) {
@@ -116,10 +118,12 @@ public enum DigestAlgorithm {
     }
     String error = sum.err().strip();
     boolean nothingToSum =
-        error.endsWith(": No such file or directory")
-            || error.endsWith(": Too many levels of symbolic links")
-            || error.endsWith(": Is a directory")
-            || error.endsWith(": Not a directory");
+        FileErrors.failedWith(
+            sum,
+            FileErrors.NO_ENTRY,
+            FileErrors.NO_DIRECTORY,
+            "Too many levels of symbolic links",
+            "Is a directory");
     return nothingToSum
         ? Reading.of(Optional.empty())
         : Reading.unreadable("The file's digest could not be taken: " + error);

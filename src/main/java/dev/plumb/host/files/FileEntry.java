@@ -125,16 +125,19 @@ public sealed interface FileEntry {
   }
 
   private static Probe<FileEntry> ask(List<String> stat, String path) {
-    // %N is "PATH" or "PATH -> TARGET"; without quotes around them both can be taken as they are.
+    // The one style for %N that GNU and uutils share; uutils warn of "literal".
     Command question =
-        Command.ofMergeable(stat, path).withEnvironment(Map.of("QUOTING_STYLE", "literal"));
+        Command.ofMergeable(stat, path)
+            .inEnglish()
+            .withEnvironment(Map.of("QUOTING_STYLE", "shell-escape-always"));
     return Probe.of(question, answer -> parse(path, answer));
   }
 
   static Reading<FileEntry> parse(String path, Exec.Exited stat) {
     String told = stat.err().strip();
     if (FileErrors.isMissing(stat)) {
-      return Reading.of(told.endsWith(": Not a directory") ? new Obstructed() : new Missing());
+      return Reading.of(
+          FileErrors.failedWith(stat, FileErrors.NO_DIRECTORY) ? new Obstructed() : new Missing());
     }
     String[] fields = stat.out().split(":", 13);
     if (!stat.succeeded() || fields.length < 13) {
@@ -160,23 +163,13 @@ public sealed interface FileEntry {
         switch (type & 0170000) {
           case 0100000 -> new Regular(attributes);
           case 0040000 -> new Directory(attributes);
-          case 0120000 -> new Link(target(path, fields[12]), attributes);
+          case 0120000 ->
+              new Link(LinkTarget.read(path, fields[12], attributes.size()), attributes);
           case 0060000 -> new Other("block device", attributes);
           case 0020000 -> new Other("character device", attributes);
           case 0010000 -> new Other("pipe", attributes);
           case 0140000 -> new Other("socket", attributes);
           default -> new Other("unknown kind", attributes);
         });
-  }
-
-  /** From {@code PATH -> TARGET:PATH}. */
-  private static String target(String path, String named) {
-    String record = named.endsWith("\0") ? named.substring(0, named.length() - 1) : named;
-    // BusyBox quotes both.
-    if (record.startsWith("'" + path + "' -> '")) {
-      return record.substring(path.length() + 7, record.length() - path.length() - 2);
-    }
-    int from = path.length() + " -> ".length();
-    return record.substring(Math.min(from, record.length()), record.length() - path.length() - 1);
   }
 }

@@ -1,8 +1,13 @@
 package dev.plumb.host.files;
 
 import dev.plumb.remote.Exec;
+import java.util.List;
 
-/** What programs of coreutils and BusyBox print about paths, with messages in English. */
+/**
+ * What the programs of GNU coreutils, uutils and BusyBox print about paths, in English. An exit
+ * status or {@code test} does not distinguish a missing file from an I/O error; only this text
+ * does.
+ */
 public final class FileErrors {
 
   /**
@@ -15,8 +20,8 @@ public final class FileErrors {
       """
       exists() {
         [ -e "$1" ] || [ -L "$1" ] && return 0
-        e=$(LC_ALL=C ls -d -- "$1" 2>&1) && return 0
-        case $e in
+        e=$(LC_ALL=C LANG=C stat -- "$1" 2>&1) && return 0
+        case ${e%" (os error "[0-9]*")"} in
           *': No such file or directory') return 1 ;;
           *': Not a directory') return 1 ;;
         esac
@@ -29,6 +34,12 @@ public final class FileErrors {
       }
       """;
 
+  /** The text of ENOENT. */
+  public static final String NO_ENTRY = "No such file or directory";
+
+  /** The text of ENOTDIR. */
+  public static final String NO_DIRECTORY = "Not a directory";
+
   private FileErrors() {}
 
   /**
@@ -36,14 +47,32 @@ public final class FileErrors {
    * all directories on the way could be searched.
    */
   public static boolean isMissing(Exec.Exited ended) {
-    return !ended.succeeded()
-        && !ended.err().isBlank()
-        && ended
-            .err()
-            .lines()
-            .allMatch(
-                line ->
-                    line.endsWith(": No such file or directory")
-                        || line.endsWith(": Not a directory"));
+    return failedWith(ended, NO_ENTRY, NO_DIRECTORY);
+  }
+
+  /** Whether the program failed, and each of its errors has one of these texts of strerror(3). */
+  public static boolean failedWith(Exec.Exited ended, String... reasons) {
+    return !ended.succeeded() && !ended.err().isBlank() && reportsOnly(ended, reasons);
+  }
+
+  /** Whether each error of the program, if it reports any, has one of these texts. */
+  public static boolean reportsOnly(Exec.Exited ended, String... reasons) {
+    List<String> accepted = List.of(reasons);
+    return ended.err().lines().allMatch(line -> accepted.contains(reason(line)));
+  }
+
+  private static String reason(String line) {
+    // uutils append the number of the error, and their ls prints some errors as a Rust structure.
+    int end = line.length();
+    if (line.endsWith("\" }'")) {
+      int from = line.lastIndexOf("message: \"");
+      return from < 0 || from + 10 > end - 4 ? "" : line.substring(from + 10, end - 4);
+    }
+    int number = line.lastIndexOf(" (os error ");
+    if (number >= 0 && line.substring(number).matches(" \\(os error \\d+\\)")) {
+      end = number;
+    }
+    int colon = line.lastIndexOf(": ", end - 2);
+    return colon < 0 ? "" : line.substring(colon + 2, end);
   }
 }

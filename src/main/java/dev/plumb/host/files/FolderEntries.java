@@ -14,7 +14,7 @@ public final class FolderEntries {
   /** The names in a directory, hidden ones too; none when it does not exist. */
   public static Probe<List<String>> probe(RemotePath folder) {
     return Probe.of(
-        Command.of("ls", "-A", "--", folder.value()),
+        Command.of("ls", "-A", "--", folder.value()).inEnglish(),
         ls ->
             ls.succeeded()
                 ? Reading.of(ls.out().lines().toList())

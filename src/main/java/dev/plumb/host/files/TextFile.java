@@ -26,7 +26,7 @@ public sealed interface TextFile {
 
   /** Reads the file; links are followed. Asked once, however many tasks edit the same file. */
   static Probe<TextFile> probe(RemotePath path) {
-    return Probe.of(Command.shell(CAT, path.value()), TextFile::parse);
+    return Probe.of(Command.shell(CAT, path.value()).inEnglish(), TextFile::parse);
   }
 
   private static Reading<TextFile> parse(Exec.Exited cat) {
@@ -34,7 +34,7 @@ public sealed interface TextFile {
       return Reading.of(new Present(cat.stdout()));
     }
     String told = cat.err().strip();
-    return told.endsWith(": No such file or directory")
+    return FileErrors.failedWith(cat, FileErrors.NO_ENTRY)
         ? Reading.of(new Missing())
         : Reading.unreadable("The file could not be read: " + told);
   }

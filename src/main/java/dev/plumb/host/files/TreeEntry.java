@@ -35,8 +35,7 @@ public record TreeEntry(RemotePath path, FileEntry.Present entry) {
   static Reading<List<TreeEntry>> parse(Exec.Exited find) {
     // A missing directory has nothing below it; an entry that vanished during the probe does not
     // exist either.
-    boolean seenAll =
-        find.err().lines().allMatch(line -> line.endsWith(": No such file or directory"));
+    boolean seenAll = FileErrors.reportsOnly(find, FileErrors.NO_ENTRY);
     if (!seenAll) {
       return Reading.unreadable("find could not read everything:\n" + find.err().strip());
     }

@@ -87,7 +87,8 @@ public final class UnitAge {
   /** When a file last changed; links are followed. Empty when it does not exist. */
   public static Probe<Optional<BigDecimal>> modified(RemotePath file) {
     return Probe.of(
-        Command.ofMergeable(List.of("stat", "-L", "--printf=%.9Y %n\\0", "--"), file.value()),
+        Command.ofMergeable(List.of("stat", "-L", "--printf=%.9Y %n\\0", "--"), file.value())
+            .inEnglish(),
         stat -> {
           String time = stat.out().split(" ", 2)[0];
           return time.matches("\\d+(\\.\\d+)?")

@@ -141,8 +141,6 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
    */
   record State(boolean enabled, Map<String, String> policies, boolean ruleIsSet) {}
 
-  private static final Map<String, String> ENGLISH = Map.of("LC_ALL", "C");
-
   // A rule has no inverse: it replaces one with another verdict, and their order matters.
   private static final Command SAVE = Command.shell("cd /etc/ufw && tar -cf - user*.rules");
   private static final Command RESTORE = Command.shell("cd /etc/ufw && tar -xpf - && ufw reload");
@@ -177,14 +175,14 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
 
   @Override
   public Probe<State> probe(Spec spec) {
-    Probe<State> status = Probe.of(Command.shell(QUERY).withEnvironment(ENGLISH), UfwModule::parse);
+    Probe<State> status = Probe.of(Command.shell(QUERY).inEnglish(), UfwModule::parse);
     if (spec.rule().isEmpty()) {
       return status;
     }
     return status.and(
         Probe.of(
             Command.shell(TRY_RULE, spec.command("--dry-run").words().toArray(String[]::new))
-                .withEnvironment(ENGLISH),
+                .inEnglish(),
             UfwModule::parseRule),
         (state, set) -> new State(state.enabled(), state.policies(), set));
   }

@@ -76,11 +76,11 @@ final class AptProbe {
       [ -e "$1" ] || [ -z "$(apt-get indextargets --no-release-info 2>/dev/null)" ] || exit 0
       now=$(date +%s)
       for f in /var/lib/apt/lists /var/lib/apt/periodic/update-success-stamp; do
-        if t=$(LC_ALL=C stat -c %Y "$f" 2>&1); then
+        if t=$(LC_ALL=C LANG=C stat -c %Y "$f" 2>&1); then
           echo $((now - t))
         else
           case $t in
-            *': No such file or directory') ;;
+            *': No such file or directory'*) ;;
             *) echo "$t" >&2; exit 2 ;;
           esac
         fi

@@ -15,10 +15,20 @@ final class AptSteps {
   /** Downloads take long; the timeout only ends what hangs. */
   private static final Duration LIMIT = Duration.ofMinutes(30);
 
-  /** Packages of databases create them with the locale of apt-get. */
+  /**
+   * Packages of databases create them with the locale of apt-get. In that locale, LANGUAGE would
+   * select the language of the messages.
+   */
   private static final Map<String, String> QUIET =
       Map.of(
-          "DEBIAN_FRONTEND", "noninteractive", "DEBIAN_PRIORITY", "critical", "LC_ALL", "C.UTF-8");
+          "DEBIAN_FRONTEND",
+          "noninteractive",
+          "DEBIAN_PRIORITY",
+          "critical",
+          "LC_ALL",
+          "C.UTF-8",
+          "LANGUAGE",
+          "");
 
   /** Without Pattern-Only, apt-get reads an unknown name such as g++ as a regular expression. */
   private static final List<String> OPTIONS =

@@ -12,7 +12,6 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.RemotePath;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -83,9 +82,7 @@ public final class DpkgDivertModule
 
   @Override
   public Probe<Optional<Diversion>> probe(Spec spec) {
-    return Probe.output(
-            Command.of("dpkg-divert", "--list", spec.path().value())
-                .withEnvironment(Map.of("LC_ALL", "C")))
+    return Probe.output(Command.of("dpkg-divert", "--list", spec.path().value()).inEnglish())
         .map(out -> parse(spec.path().value(), out));
   }
 

@@ -56,7 +56,7 @@ public final class DpkgSelectionsModule implements TaskModule<DpkgSelectionsModu
   public Probe<String> probe(Spec spec) {
     return Probe.of(
         Command.of("dpkg-query", "--show", "--showformat=${db:Status-Want}", "--", spec.name())
-            .withEnvironment(Map.of("LC_ALL", "C")),
+            .inEnglish(),
         DpkgSelectionsModule::parse);
   }
 

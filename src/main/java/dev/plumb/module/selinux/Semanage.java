@@ -6,7 +6,6 @@ import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 
 /** What semanage lists of one kind of record: the question that sefcontext and seport share. */
@@ -44,8 +43,7 @@ sealed interface Semanage {
    */
   static Probe<Semanage> probe(String kind, String text) {
     // The kinds of files are translated.
-    return Probe.of(
-        Command.shell(QUERY, kind, text).withEnvironment(Map.of("LC_ALL", "C")), Semanage::parse);
+    return Probe.of(Command.shell(QUERY, kind, text).inEnglish(), Semanage::parse);
   }
 
   static Reading<Semanage> parse(Exec.Exited answer) {

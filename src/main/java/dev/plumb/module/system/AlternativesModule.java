@@ -142,8 +142,7 @@ public final class AlternativesModule
   public Probe<State> probe(Spec spec) {
     return Probe.combine(
         Probe.of(
-            Command.of("update-alternatives", "--display", spec.name())
-                .withEnvironment(Map.of("LC_ALL", "C")),
+            Command.of("update-alternatives", "--display", spec.name()).inEnglish(),
             AlternativesModule::parse),
         Probe.holds(Command.of("test", "-e", spec.path().map(RemotePath::value).orElse("/"))),
         Probe.holds(Command.shell(HAS_LINK, spec.name())),

@@ -3,6 +3,7 @@ package dev.plumb.module.system;
 import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
 import dev.plumb.change.Plan;
+import dev.plumb.host.files.FileErrors;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
@@ -105,7 +106,8 @@ public final class SysctlModule
     return Probe.combine(
         spec.setsRunningValue()
             ? Probe.of(
-                Command.of("cat", "--", "/proc/sys/" + spec.name().path()), SysctlModule::parse)
+                Command.of("cat", "--", "/proc/sys/" + spec.name().path()).inEnglish(),
+                SysctlModule::parse)
             : Probe.<RunningValue>constant(new RunningValue.NotRequested()),
         TextFile.probe(spec.sysctlFile()),
         State::new);
@@ -116,7 +118,7 @@ public final class SysctlModule
       return Reading.of(new RunningValue.Present(SysctlKey.normalize(cat.out())));
     }
     String error = cat.err().strip();
-    return error.endsWith(": No such file or directory")
+    return FileErrors.failedWith(cat, FileErrors.NO_ENTRY)
         ? Reading.of(new RunningValue.NoSuchSetting())
         : Reading.unreadable("The kernel parameter could not be read: " + error);
   }

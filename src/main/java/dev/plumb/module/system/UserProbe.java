@@ -127,7 +127,7 @@ final class UserProbe {
 
   private static Reading<List<String>> membership(Exec.Exited id) {
     // getent reports the missing user.
-    return id.succeeded() || id.err().contains("no such user")
+    return id.succeeded() || id.err().contains("no such user") || id.err().contains("unknown user")
         ? Reading.of(id.succeeded() ? List.of(id.out().strip().split("\\s+")) : List.<String>of())
         : unreadable("the groups of the user", id);
   }

@@ -62,7 +62,8 @@ final class WeaveProbe {
     }
     List<String> containers = lines.stream().filter(line -> line.startsWith("/")).toList();
     if (!containers.contains("/weave true")) {
-      boolean answered = ended.err().lines().allMatch(line -> line.contains("No such "));
+      boolean answered =
+          ended.err().lines().allMatch(line -> line.matches("(?i).*no such (object|container).*"));
       return answered && !(containers.isEmpty() && ended.err().isEmpty())
           ? Reading.of(new Down(names(containers)))
           : Reading.unreadable("docker did not list weave's containers: " + ended.err().strip());

@@ -106,6 +106,22 @@ class BecomeTest {
         .contains(" may become nobody on here only with a password, but none was given.");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "sudo-rs: interactive authentication is required | Run with -K",
+        "sudo-rs: I'm sorry anna. I'm afraid I can't do that | the sudoers policy denies it",
+        "sudo-rs: user 'nobody' not found | There is no user nobody on here."
+      })
+  void explainsTheErrorsOfSudoRs(String error, String advice) throws IOException {
+    Optional<String> program = program("#!/bin/sh\necho \"" + error + "\" >&2; exit 1\n");
+
+    assertThat(refusal(new BecomeOptions(BecomeOptions.Method.SUDO, program, "", Optional.empty())))
+        .contains(advice);
+  }
+
   @Test
   void reportsAMissingProgram() {
     assertThat(

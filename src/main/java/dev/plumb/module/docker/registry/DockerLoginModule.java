@@ -2,6 +2,7 @@ package dev.plumb.module.docker.registry;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.host.files.FileErrors;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
@@ -129,7 +130,7 @@ public final class DockerLoginModule
     if (answer.status() == 127) {
       return Reading.of(new State.NoDocker());
     }
-    if (answer.err().strip().endsWith(": No such file or directory")) {
+    if (FileErrors.failedWith(answer, FileErrors.NO_ENTRY)) {
       return Reading.of(new State.LoggedOut());
     }
     Optional<JsonView> config = JsonView.parseObject(answer.out());

@@ -1,5 +1,6 @@
 package dev.plumb.module.file.read;
 
+import dev.plumb.host.files.FileErrors;
 import dev.plumb.module.file.read.FindSpec.FileType;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -113,7 +114,7 @@ record FoundFiles(
 
   /** A missing directory has no entries, nor has one that vanished meanwhile. */
   private static boolean isComplete(Exec.Exited answer) {
-    return answer.err().lines().allMatch(line -> line.endsWith(": No such file or directory"));
+    return FileErrors.reportsOnly(answer, FileErrors.NO_ENTRY);
   }
 
   static Reading<FoundFiles> parse(FindSpec spec, Exec.Exited find) {
