@@ -5,3 +5,11 @@
   gather_facts: false
   roles:
     - etcd
+
+# The regular expression selects the group docker, and is no error in an inventory without it.
+- name: etcd clients
+  hosts: etcd:~docker$
+  gather_facts: false
+  tasks:
+    - import_role: {name: etcd, tasks_from: certificates}
+      when: etcd_tls && ((groups.docker)![])?filter(host -> !groups.etcd?seq_contains(host))?has_content

@@ -74,6 +74,12 @@
   tasks:
     - import_role: {name: etcd, tasks_from: absent}
 
+- name: remove the certificates of etcd's clients
+  hosts: docker
+  gather_facts: false
+  tasks:
+    - import_role: {name: etcd, tasks_from: client_absent}
+
 - name: forget the removed units
   hosts: etcd:docker:zookeeper:mesos_master:mesos_agent:mesos_framework:proxy
   gather_facts: false

@@ -31,12 +31,23 @@ etcd_prune: false
 # Additional etcd settings as environment variables, for example {ETCD_AUTO_COMPACTION_RETENTION: 1h}.
 etcd_settings: {}
 
+# Whether members and clients use https and must present certificates. Set it in inventory/group_vars/all.yml, because docker
+# and Calico use it too. The files are in /etc/etcd/tls; see `plumb doc etcd_certificates`.
+etcd_tls: false
+# How many days a new certificate is valid, and how many days before its end an apply renews it.
+etcd_tls_days: 730
+etcd_tls_renew_days: 90
+
 # Timeout in seconds for a member to become healthy.
 etcd_patience: 60
 
 # Risky actions that need explicit permission; see `plumb doc etcd_member`. Do not leave them enabled.
 etcd_allow_data_reset: false
+etcd_allow_new_ca: false
 etcd_allow_even: false
 etcd_allow_single: false
 etcd_recover_from: ''
 etcd_accept_data_loss: false
+
+# Where etcd-backup.yml and etcd-restore.yml keep their files on the host.
+etcd_backup_dir: /var/backups/etcd

@@ -49,6 +49,7 @@ import dev.plumb.module.docker.network.DockerNetworkModule;
 import dev.plumb.module.docker.registry.DockerLoginModule;
 import dev.plumb.module.docker.volume.DockerVolumeModule;
 import dev.plumb.module.etcd.EtcdMemberModule;
+import dev.plumb.module.etcd.tls.EtcdCertificatesModule;
 import dev.plumb.module.facts.GetentModule;
 import dev.plumb.module.facts.PackageFactsModule;
 import dev.plumb.module.facts.PingModule;
@@ -166,6 +167,7 @@ public final class Modules {
         new DockerVolumeModule(),
         new DpkgDivertModule(),
         new DpkgSelectionsModule(),
+        new EtcdCertificatesModule(),
         new EtcdMemberModule(),
         new FailModule(),
         new FetchModule(),

@@ -51,7 +51,7 @@ final class ReadOnlyCommands {
           Map.entry("sha256sum", ANY_ARGUMENTS),
           Map.entry("sha384sum", ANY_ARGUMENTS),
           Map.entry("sha512sum", ANY_ARGUMENTS),
-          Map.entry("openssl", first("dgst")),
+          Map.entry("openssl", first("dgst", "x509", "pkey", "verify").and(without("-out"))),
           Map.entry("test", ANY_ARGUMENTS),
           Map.entry("[", ANY_ARGUMENTS),
           Map.entry("true", ANY_ARGUMENTS),

@@ -36,7 +36,7 @@ final class FileSaver {
     try {
       Files.createDirectories(file.resolveSibling("."));
       try {
-        Sha256 digest = write(output, part);
+        Sha256 digest = write(output, part, file);
         Exec ended = end.get();
         if (!ended.exitedWithZero()) {
           return ended;
@@ -45,7 +45,6 @@ final class FileSaver {
         if (expected.isPresent() && !expected.get().equals(digest)) {
           return failed("The file on the host changed while it was copied.");
         }
-        keepMode(file, part);
         Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
         return ended;
       } finally {
@@ -56,9 +55,11 @@ final class FileSaver {
     }
   }
 
-  private static Sha256 write(InputStream output, Path part) throws IOException {
+  private static Sha256 write(InputStream output, Path part, Path file) throws IOException {
     MessageDigest digest = Sha256.digest();
     try (OutputStream out = Files.newOutputStream(part, StandardOpenOption.CREATE_NEW)) {
+      // Before the content, which may be private.
+      keepMode(file, part);
       new DigestInputStream(output, digest).transferTo(out);
     }
     return Sha256.of(digest);

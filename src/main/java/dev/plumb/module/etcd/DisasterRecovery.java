@@ -27,7 +27,7 @@ final class DisasterRecovery {
     Optional<HostName> chosen =
         view.wanted().stream()
             .filter(host -> view.spec(host).name().equals(from.get()))
-            .filter(host -> view.state(host).hasData())
+            .filter(host -> hasUsableData(view.state(host)))
             .findFirst();
     if (chosen.isEmpty()) {
       return Refusals.refused(
@@ -35,17 +35,57 @@ final class DisasterRecovery {
           "\"recover_from\" names %s, but no probed host has data of that member. %s"
               .formatted(from.get(), runbook(view)));
     }
-    return refuseIfAnotherIsAhead(view, chosen.get()).or(() -> startAlone(view, chosen.get()));
+    return refuseIfLed(view)
+        .or(() -> refuseIfAnotherIsAhead(view, chosen.get()))
+        .or(() -> refuseIfIncomparable(view))
+        .or(() -> startAlone(view, chosen.get()));
+  }
+
+  private static boolean hasUsableData(HostState state) {
+    return state.hasData()
+        && !QuorumRecovery.damaged(state)
+        && !(state.data() instanceof HostState.Data.LostLog);
+  }
+
+  private static List<HostName> survivors(ClusterView view) {
+    return view.states().keySet().stream().filter(h -> hasUsableData(view.state(h))).toList();
+  }
+
+  /** Returns the survivors that cannot be compared with the others. A sole survivor needs none. */
+  private static List<HostName> incomparable(ClusterView view) {
+    List<HostName> survivors = survivors(view);
+    return survivors.size() < 2
+        ? List.of()
+        : survivors.stream().filter(host -> view.state(host).raftIndex().isEmpty()).toList();
+  }
+
+  /** A health check can time out in a cluster that works. A learner never forgets its leader. */
+  private static Optional<ClusterPlan<HostState>> refuseIfLed(ClusterView view) {
+    return view.states().keySet().stream()
+        .filter(
+            h -> view.state(h).status().filter(s -> s.leader() != 0 && !s.learner()).isPresent())
+        .findFirst()
+        .flatMap(
+            host ->
+                Refusals.refused(
+                    "Cluster still has a leader",
+                    """
+                    %s failed its health check but reports a leader, so the cluster may have a quorum, and a \
+                    rebuild would split it. Include all hosts in the run, and apply again in a few seconds.\
+                    """
+                        .formatted(view.spec(host).name())));
+  }
+
+  private static Optional<ClusterPlan<HostState>> refuseIfIncomparable(ClusterView view) {
+    return incomparable(view).isEmpty()
+        ? Optional.empty()
+        : Refusals.refused("Most recent data is unknown", runbook(view));
   }
 
   /** Refuses if another reachable member has more recent data. */
   private static Optional<ClusterPlan<HostState>> refuseIfAnotherIsAhead(
       ClusterView view, HostName chosen) {
-    long index = view.state(chosen).status().map(MemberStatus::raftIndex).orElse(-1L);
-    return view.states().keySet().stream()
-        .filter(host -> !host.equals(chosen))
-        .filter(host -> view.state(host).status().filter(a -> a.raftIndex() > index).isPresent())
-        .findFirst()
+    return aheadOf(view, chosen)
         .flatMap(
             host ->
                 Refusals.refused(
@@ -61,7 +101,7 @@ final class DisasterRecovery {
     // First, because a surviving member of the old cluster would form a second one.
     for (HostName host : view.states().keySet()) {
       if (!host.equals(chosen)) {
-        round.stop(host).moveDataAside(host);
+        round.discard(host);
       }
     }
     EtcdSpec spec = view.spec(chosen);
@@ -104,6 +144,7 @@ final class DisasterRecovery {
       found.put(view.spec(host).name(), describe(view.state(host)));
     }
     found.forEach((name, what) -> seen.append("    %s: %s\n".formatted(name, what)));
+    seen.append(howToCompare(view));
     return """
     %d of %d members are needed for a quorum. Found:
     %sNothing was changed, because any change could lose data. What to do:
@@ -118,10 +159,31 @@ final class DisasterRecovery {
         .formatted(ClusterView.quorum(voters.size()), voters.size(), seen, proposedMember(view));
   }
 
+  private static String howToCompare(ClusterView view) {
+    List<HostName> unknown = incomparable(view);
+    if (unknown.isEmpty()) {
+      return "";
+    }
+    EtcdSpec spec = view.spec(unknown.getFirst());
+    return """
+    The raft index of %s is unknown, so plumb rebuilds from no member: any may be the stale one. A member logs its \
+    index ("lastindex") when it starts:
+        systemctl restart --no-block %s; sleep 5; journalctl -u %s | grep newRaft | tail -n 1
+    To rebuild, first stop etcd and move %s away on the hosts with the lower indexes.
+    """
+        .formatted(
+            String.join(", ", unknown.stream().map(host -> view.spec(host).name()).toList()),
+            spec.service(),
+            spec.service(),
+            spec.dataDir());
+  }
+
   private static String describe(HostState state) {
-    if (state.status().isPresent()) {
-      MemberStatus answer = state.status().get();
-      return "runs without the others, at raft index " + Long.toUnsignedString(answer.raftIndex());
+    if (state.raftIndex().isPresent()) {
+      return "runs without the others, at raft index " + state.raftIndex().get();
+    }
+    if (state.data() instanceof HostState.Data.LostLog) {
+      return "has lost its log";
     }
     if (QuorumRecovery.damaged(state)) {
       return "has an unreadable log and does not start";
@@ -131,13 +193,22 @@ final class DisasterRecovery {
         : "has no data";
   }
 
+  /** Proposes only a member that is known to be behind no other. */
   private static String proposedMember(ClusterView view) {
-    return view.wanted().stream()
-        .filter(host -> view.state(host).hasData() && !QuorumRecovery.damaged(view.state(host)))
-        .max(
-            Comparator.comparing(
-                host -> view.state(host).status().map(MemberStatus::raftIndex).orElse(0L)))
+    return survivors(view).stream()
+        .filter(host -> incomparable(view).isEmpty() && aheadOf(view, host).isEmpty())
+        .min(
+            Comparator.comparing((HostName host) -> !view.spec(host).present())
+                .thenComparing(
+                    h -> view.state(h).status().filter(MemberStatus::learner).isPresent()))
         .map(host -> view.spec(host).name())
         .orElse("NAME");
+  }
+
+  private static Optional<HostName> aheadOf(ClusterView view, HostName host) {
+    long index = view.state(host).raftIndex().orElse(Long.MAX_VALUE);
+    return view.states().keySet().stream()
+        .filter(other -> view.state(other).raftIndex().filter(its -> its > index).isPresent())
+        .findFirst();
   }
 }

@@ -30,14 +30,15 @@ public final class EtcdMemberModule implements ClusterModule<EtcdSpec, HostState
   @Override
   public ClusterPlan<HostState> plan(
       Map<HostName, EtcdSpec> specs, Map<HostName, HostState> states) {
-    return DecisionTable.on(new ClusterView(specs, states));
+    return TlsTransition.plan(new ClusterView(specs, states));
   }
 
   @Override
   public int rounds(int hosts) {
     // The worst case is a wiped host that must also move: repair, reset, remove, add, start,
-    // promote, and the final rewrite on all hosts. Each host may also leave a member to prune.
-    return 8 + 8 * hosts;
+    // promote, and the final rewrite on all hosts. Each host may also leave a member to prune,
+    // and restart once more when TLS is turned on or off.
+    return 10 + 10 * hosts;
   }
 
   @Override

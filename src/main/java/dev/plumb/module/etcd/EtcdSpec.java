@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 record EtcdSpec(
     @Arg(
@@ -176,5 +177,110 @@ record EtcdSpec(
   /** The URL for clients on the host itself. */
   MemberUrl endpoint() {
     return clientUrls.getFirst();
+  }
+
+  /** The TLS files of one side of a member: towards clients, or towards other members. */
+  record TlsFiles(Optional<RemotePath> cert, Optional<RemotePath> key, Optional<RemotePath> ca) {
+
+    static TlsFiles ofClients(Map<String, String> settings) {
+      return of(settings, "ETCD_");
+    }
+
+    static TlsFiles ofPeers(Map<String, String> settings) {
+      return of(settings, "ETCD_PEER_");
+    }
+
+    private static TlsFiles of(Map<String, String> settings, String prefix) {
+      Function<String, Optional<RemotePath>> file =
+          name ->
+              Optional.ofNullable(settings.get(prefix + name))
+                  .filter(path -> path.startsWith("/"))
+                  .map(RemotePath::of);
+      Optional<RemotePath> cert = file.apply("CERT_FILE");
+      Optional<RemotePath> key = file.apply("KEY_FILE");
+      return new TlsFiles(
+          cert.filter(_ -> key.isPresent()),
+          key.filter(_ -> cert.isPresent()),
+          file.apply("TRUSTED_CA_FILE"));
+    }
+  }
+
+  private record Side(List<MemberUrl> urls, List<MemberUrl> listen, TlsFiles files) {
+    Side withTls(boolean secure) {
+      return new Side(
+          urls.stream().map(url -> url.withTls(secure)).distinct().toList(),
+          listen.stream().map(url -> url.withTls(secure)).distinct().toList(),
+          files);
+    }
+  }
+
+  private Side peers() {
+    return new Side(
+        peerUrls, listenPeerUrls, new TlsFiles(peerCertFile, peerKeyFile, peerTrustedCaFile));
+  }
+
+  private Side clients() {
+    return new Side(clientUrls, listenClientUrls, new TlsFiles(certFile, keyFile, trustedCaFile));
+  }
+
+  /** Returns the spec with another scheme in its peer URLs; the files stay. */
+  EtcdSpec withPeerTls(boolean secure) {
+    return with(peers().withTls(secure), clients());
+  }
+
+  EtcdSpec withPeerFiles(TlsFiles files) {
+    return with(new Side(peerUrls, listenPeerUrls, files), clients());
+  }
+
+  /** Returns the spec with http in its client URLs; the files stay. */
+  EtcdSpec withPlainClients() {
+    return with(peers(), clients().withTls(false));
+  }
+
+  /** Returns the spec with the client URL and files of a running process, if they are known. */
+  EtcdSpec withClientAccess(Map<String, String> running) {
+    String url = running.getOrDefault("ETCD_ADVERTISE_CLIENT_URLS", "").split(",", 2)[0];
+    if (!MemberUrl.isValid(url)) {
+      return this;
+    }
+    TlsFiles files = TlsFiles.ofClients(running);
+    return with(
+        peers(),
+        new Side(
+            List.of(new MemberUrl(url)),
+            listenClientUrls,
+            files.ca().isPresent() ? files : clients().files()));
+  }
+
+  private EtcdSpec with(Side peers, Side clients) {
+    return new EtcdSpec(
+        name,
+        peers.urls(),
+        clients.urls(),
+        peers.listen(),
+        clients.listen(),
+        dataDir,
+        token,
+        unit,
+        user,
+        state,
+        members,
+        enableV2,
+        settings,
+        clients.files().cert(),
+        clients.files().key(),
+        clients.files().ca(),
+        peers.files().cert(),
+        peers.files().key(),
+        peers.files().ca(),
+        prune,
+        allowDataReset,
+        allowEven,
+        allowSingle,
+        allowNone,
+        recoverFrom,
+        acceptDataLoss,
+        patience,
+        backupDir);
   }
 }

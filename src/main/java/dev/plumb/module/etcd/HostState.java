@@ -85,7 +85,7 @@ record HostState(
   /**
    * What a member reports.
    *
-   * @param members the members that it lists
+   * @param members the members that it lists; empty if it did not answer that request
    * @param healthy client URLs of members that serve linearizable reads
    * @param leader the leader's id; 0 without a leader
    * @param alarms active alarms, as etcd words them
@@ -127,6 +127,16 @@ record HostState(
 
   boolean isRunning() {
     return !environment.isEmpty();
+  }
+
+  /** Returns the raft index of the member, which only its answer shows. */
+  Optional<Long> raftIndex() {
+    return status.map(MemberStatus::raftIndex).filter(index -> index > 0);
+  }
+
+  /** Returns the settings of the running process, else those of the file. */
+  Map<String, String> currentSettings() {
+    return isRunning() ? environment : MemberConfig.environment(settings.orElse(""), "");
   }
 
   /** Returns whether the host runs the member with this id. */

@@ -19,6 +19,8 @@ final class MemberConfig {
   /** The prefix of settings that etcd reads only while it has no data. */
   private static final String INITIAL = "ETCD_INITIAL_";
 
+  static final String ADVERTISED_PEER_URLS = INITIAL + "ADVERTISE_PEER_URLS";
+
   static final String FORCE = "ETCD_FORCE_NEW_CLUSTER";
 
   /** The environment variable with the digest of the unit that started a process. */
@@ -122,7 +124,7 @@ final class MemberConfig {
     StringBuilder text = new StringBuilder(HEADER);
     settings.forEach((name, value) -> appendSetting(text, name, value));
     text.append('\n').append(INITIAL_HEADER);
-    appendSetting(text, INITIAL + "ADVERTISE_PEER_URLS", joined(spec.peerUrls()));
+    appendSetting(text, ADVERTISED_PEER_URLS, joined(spec.peerUrls()));
     appendSetting(text, INITIAL + "CLUSTER", cluster(peers));
     appendSetting(text, INITIAL + "CLUSTER_TOKEN", spec.token());
     appendSetting(text, INITIAL + "CLUSTER_STATE", founding ? "new" : "existing");
@@ -187,6 +189,12 @@ final class MemberConfig {
   /** Returns whether the settings bootstrap a cluster. */
   static boolean isBootstrap(String settings) {
     return settings.lines().anyMatch((INITIAL + "CLUSTER_STATE=new")::equals);
+  }
+
+  /** Returns the member's own peer URLs in the settings. */
+  static List<String> peerUrls(String settings) {
+    String urls = environment(settings, "").getOrDefault(ADVERTISED_PEER_URLS, "");
+    return urls.isEmpty() ? List.of() : List.of(urls.split(","));
   }
 
   /** Returns the members named in the settings, sorted. */

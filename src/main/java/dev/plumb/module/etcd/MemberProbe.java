@@ -52,6 +52,14 @@ final class MemberProbe {
           echo "$with" | sed 's/^/with /'
           command -v etcdctl >/dev/null || fail "there is no etcdctl to query etcd with"
           advertised=$(echo "$with" | sed -n 's/^ETCD_ADVERTISE_CLIENT_URLS=//p' | cut -d, -f1)
+          # The process may run with other TLS settings than the task has, whose files may not exist yet.
+          setting() { echo "$with" | sed -n "s/^ETCD_$1=//p"; }
+          if [ -n "$(setting TRUSTED_CA_FILE)" ]; then
+            set -- "--cacert=$(setting TRUSTED_CA_FILE)" "--cert=$(setting CERT_FILE)" "--key=$(setting KEY_FILE)"
+          fi
+          for option in "$@"; do
+            [ -r "${option#*=}" ] || set --
+          done
           export ETCDCTL_API=3
           ask() { word=$1; shift; said=$(etcdctl --endpoints="${advertised:-$endpoint}" --dial-timeout=1s --command-timeout=2s -w json "$@" 2>/dev/null); echo "$word $said"; }
           ask status "$@" endpoint status
@@ -63,6 +71,8 @@ final class MemberProbe {
             *) lost_log ;;
           esac
           ask members "$@" member list
+          # Since 3.5 the list needs a quorum; 3.6 can list without one.
+          [ -n "$said" ] || ask members "$@" member list --consistency=s
           exit 0
           """;
 

@@ -125,6 +125,20 @@ final class MemberRemoval {
         && view.specs().values().stream().allMatch(EtcdSpec::allowNone);
   }
 
+  /** Uses the settings files if the members answer without a list, as 3.5 does without a quorum. */
+  private static List<String> membersWithoutHost(ClusterView view) {
+    boolean answers = view.states().values().stream().anyMatch(s -> s.status().isPresent());
+    if (answers && view.lastKnown().isEmpty()) {
+      return QuorumRecovery.voters(view).keySet().stream()
+          .filter(name -> view.specs().values().stream().noneMatch(s -> s.name().equals(name)))
+          .toList();
+    }
+    return view.members().stream()
+        .filter(member -> view.hostOf(member).isEmpty())
+        .map(Member::displayName)
+        .toList();
+  }
+
   /**
    * Stops all members together: one at a time, the last ones would wait for a quorum until they
    * time out.
@@ -133,7 +147,7 @@ final class MemberRemoval {
     if (!isDissolution(view)) {
       return Optional.empty();
     }
-    List<Member> others = view.members().stream().filter(m -> view.hostOf(m).isEmpty()).toList();
+    List<String> others = membersWithoutHost(view);
     if (!others.isEmpty() || !view.unprobed().isEmpty()) {
       return Refusals.refused(
           "Some members were not probed",
@@ -142,8 +156,7 @@ final class MemberRemoval {
           Without the others they would stop working. Make their hosts reachable and include them in the task, or \
           remove them from the cluster first, with "prune: true".\
           """
-              .formatted(
-                  others.isEmpty() ? String.join(", ", view.unprobed()) : Refusals.names(others)));
+              .formatted(String.join(", ", others.isEmpty() ? view.unprobed() : others)));
     }
     RoundBuilder round = new RoundBuilder(view);
     List<HostName> hosts = view.unwanted();

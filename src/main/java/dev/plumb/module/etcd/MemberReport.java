@@ -61,7 +61,8 @@ record MemberReport(
   }
 
   /**
-   * Returns the status only if all requests were answered in time. A learner does not list members.
+   * Returns the status whatever became of the other requests: a learner lists no members, and
+   * neither does etcd 3.5 without a quorum, when its raft index matters most.
    */
   private static Optional<MemberStatus> status(
       List<JsonView> statuses, List<JsonView> health, Optional<JsonView> members) {
@@ -71,7 +72,7 @@ record MemberReport(
     JsonView status = statuses.getFirst().object("Status");
     JsonView header = status.object("header");
     boolean learner = status.isTrue("isLearner");
-    if (header.text("member_id").isEmpty() || (members.isEmpty() && !learner)) {
+    if (header.text("member_id").isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(

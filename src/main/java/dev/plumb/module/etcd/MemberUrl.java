@@ -29,6 +29,22 @@ record MemberUrl(String value) implements Comparable<MemberUrl> {
         && url.group(1).matches("localhost|127\\..*|0\\.0\\.0\\.0|\\[::1?]|\\[0:.*:[01]]");
   }
 
+  static boolean isValid(String text) {
+    return FORM.matcher(text).matches();
+  }
+
+  static boolean isSecure(String url) {
+    return url.startsWith("https:");
+  }
+
+  boolean isSecure() {
+    return isSecure(value);
+  }
+
+  MemberUrl withTls(boolean secure) {
+    return new MemberUrl((secure ? "https" : "http") + value.substring(value.indexOf(':')));
+  }
+
   @Override
   public int compareTo(MemberUrl other) {
     return value.compareTo(other.value);

@@ -41,6 +41,13 @@ final class QuorumRecovery {
         }
       }
     }
+    // The files of the others lag behind while members change their URLs.
+    for (HostName host : view.states().keySet()) {
+      List<String> own = MemberConfig.peerUrls(view.state(host).settings().orElse(""));
+      if (view.state(host).hasData() && !own.isEmpty()) {
+        voters.replace(view.spec(host).name(), own);
+      }
+    }
     voters.replaceAll((_, urls) -> new TreeSet<>(urls).stream().toList());
     return voters.isEmpty() ? view.wantedPeers() : voters;
   }

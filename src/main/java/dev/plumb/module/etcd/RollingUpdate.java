@@ -94,19 +94,37 @@ final class RollingUpdate {
     if (next.isEmpty() || moreComeFirst(view)) {
       return Optional.empty();
     }
-    HostName host = next.get();
+    // A member whose move was interrupted may still look healthy, over its old connections.
+    HostName host =
+        restartOrder(view).stream()
+            .filter(h -> isHalfMoved(view, h))
+            .findFirst()
+            .orElse(next.get());
     Member member = view.memberOf(host).orElseThrow();
     if (!view.members().stream().allMatch(view::alive)) {
       return Refusals.unhealthyMember(view, "change the peer URLs of " + member.displayName());
     }
     RoundBuilder round = new RoundBuilder(view);
     transferLeadership(view, round, host);
+    if (view.peerUrlsDiffer(host, member)) {
+      round.update(view.commandHost(), member, host);
+    }
     return round
-        .update(view.commandHost(), member, host)
         .write(host, view.config(host))
         .startExisting(host, new Ids(view.quorumStatus().ids().cluster(), member.id()))
         .await(host, false)
         .plan();
+  }
+
+  /** Returns whether the cluster has the new peer URLs of a member that runs with its old ones. */
+  private static boolean isHalfMoved(ClusterView view, HostName host) {
+    String running =
+        view.state(host).environment().getOrDefault(MemberConfig.ADVERTISED_PEER_URLS, "");
+    return view.needsRestart(host)
+        && view.memberOf(host)
+            .filter(member -> !view.peerUrlsDiffer(host, member))
+            .filter(member -> !List.of(running.split(",")).containsAll(member.peerUrls()))
+            .isPresent();
   }
 
   /** Additions go first in a cluster of two, which does not tolerate even a restart. */

@@ -79,6 +79,13 @@ final class RoundBuilder {
     changes.add(new HostChange(on, Change.of(property, before, after, steps)));
   }
 
+  /**
+   * Returns the spec with the client URLs and certificates that the member has before a restart.
+   */
+  private EtcdSpec asRunning(HostName host) {
+    return view.spec(host).withClientAccess(expected.state(host).environment());
+  }
+
   private Step systemctl(String verb, HostName host) {
     return Step.run("systemctl", verb, "--", view.spec(host).service());
   }
@@ -224,13 +231,13 @@ final class RoundBuilder {
         "member " + added.name(),
         "absent",
         learner ? "learner" : "present",
-        Etcdctl.addMember(view.spec(helper), added, learner));
+        Etcdctl.addMember(asRunning(helper), added, learner));
     expected.added(MemberConfig.urls(added.peerUrls()), learner);
     return this;
   }
 
   RoundBuilder promote(HostName helper, Member member) {
-    Step promote = Etcdctl.promoted(view.spec(helper), member.id());
+    Step promote = Etcdctl.promoted(asRunning(helper), member.id());
     change(helper, "member " + member.displayName(), "learner", "present", promote);
     expected.promoted(member.id());
     return this;
@@ -244,14 +251,14 @@ final class RoundBuilder {
         "peer URLs of " + member.displayName(),
         String.join(",", member.peerUrls()),
         String.join(",", urls),
-        Etcdctl.updateMember(view.spec(helper), member.id(), updated));
+        Etcdctl.updateMember(asRunning(helper), member.id(), updated));
     expected.updated(member.id(), urls);
     return this;
   }
 
   /** Removes a member from the cluster after a backup. */
   RoundBuilder remove(HostName helper, Member member) {
-    EtcdSpec at = view.spec(helper);
+    EtcdSpec at = asRunning(helper);
     change(helper, "backup", "older", "in " + at.backupDir(), Etcdctl.backup(at));
     change(
         helper,
@@ -264,7 +271,7 @@ final class RoundBuilder {
   }
 
   RoundBuilder moveLeader(HostName from, Member to) {
-    EtcdSpec leader = view.spec(from);
+    EtcdSpec leader = asRunning(from);
     change(from, "leader", leader.name(), "another", Etcdctl.moveLeader(leader, to.id()));
     expected.leaderMovedTo(to.id());
     return this;
@@ -291,6 +298,24 @@ final class RoundBuilder {
     if (expected.state(host).hasData()) {
       change(host, "data", "present", "moved aside", dataStep(MOVE_ASIDE, host));
       expected.set(host, expected.state(host).withData(new Data.None()));
+    }
+    return this;
+  }
+
+  /**
+   * Stops a member and moves its data aside in one request: an interruption between the two would
+   * leave data whose raft index is unknown.
+   */
+  RoundBuilder discard(HostName host) {
+    int first = changes.size();
+    stop(host).moveDataAside(host);
+    List<HostChange> both = changes.subList(first, changes.size());
+    if (both.size() > 1) {
+      List<Change> each = both.stream().map(HostChange::change).toList();
+      List<Step> steps = each.stream().flatMap(change -> change.steps().stream()).toList();
+      both.clear();
+      Change.withSteps(each.stream().map(c -> c.as(c.property(), List.of())).toList(), steps)
+          .forEach(change -> changes.add(new HostChange(host, change)));
     }
     return this;
   }

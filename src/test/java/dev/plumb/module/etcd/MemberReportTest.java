@@ -116,7 +116,15 @@ class MemberReportTest {
   @Test
   void treatsATimeoutAsNoStatus() {
     assertThat(seen("with ETCD_NAME=node0\nstatus \nhealth \nmembers \n").status()).isEmpty();
-    assertThat(seen(STATUS + "health \nmembers \n").status()).isEmpty();
+  }
+
+  @Test
+  void keepsTheStatusWhenTheListNeedsAQuorum() {
+    HostState.MemberStatus answer = seen(STATUS + "health \nmembers \n").status().orElseThrow();
+
+    assertThat(answer.raftIndex()).isEqualTo(9);
+    assertThat(answer.members()).isEmpty();
+    assertThat(answer.hasQuorum()).isFalse();
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.plumb.host.systemd.UnitName;
 import dev.plumb.state.Probe;
 import dev.plumb.value.RemotePath;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,6 +28,13 @@ final class ConfigReadTime {
   static final RemotePath STAMP = RemotePath.of("/run/plumb-docker-reloaded");
 
   private ConfigReadTime() {}
+
+  /** Probes for a TLS file of the store that changed since the start; a reload reads none. */
+  static Probe<Optional<RemotePath>> changedCertificate(List<RemotePath> files) {
+    return files.isEmpty()
+        ? Probe.constant(Optional.empty())
+        : UnitAge.changedSinceStart(DOCKER, files);
+  }
 
   static Probe<Boolean> hasReadCurrentFile(RemotePath file) {
     Probe<Optional<BigDecimal>> reloaded =

@@ -209,6 +209,15 @@ final class DaemonPlanner {
           Change.of(
               "up to date", "has not read " + spec.configFile() + " since it changed", "yes"));
     }
+    if (!changedKeys.contains("cluster-store-opts")) {
+      running
+          .changedCertificate()
+          .ifPresent(
+              file ->
+                  changes.add(
+                      Change.of(
+                          "certificate", "has not read " + file + " since it changed", "read")));
+    }
     if (!running.commandLine().equals(commandLine)) {
       return;
     }

@@ -11,6 +11,7 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.HashMap;
 import java.util.List;
@@ -94,13 +95,18 @@ final class DaemonProbe {
             DaemonHealth.connected(spec.requested("cluster-store").map(Value::toString)),
             FileEntry.probeFollowingLinks(SWARM_STATE)
                 .map(entry -> entry instanceof FileEntry.Regular(var file) && file.size() > 0),
+            ConfigReadTime.changedCertificate(spec.storeCertificates()),
             Checks::new),
         DaemonProbe::state);
   }
 
   private record ServiceProcess(Map<String, String> properties, Optional<JsonView> info) {}
 
-  private record Checks(boolean hasReadCurrentFile, boolean connected, boolean hasSwarmState) {}
+  private record Checks(
+      boolean hasReadCurrentFile,
+      boolean connected,
+      boolean hasSwarmState,
+      Optional<RemotePath> changedCertificate) {}
 
   private static DaemonState state(
       ServiceProcess process, DaemonUnit unit, ConfigFile file, Checks checks) {
@@ -129,7 +135,8 @@ final class DaemonProbe {
                         checks.hasReadCurrentFile(),
                         checks.connected(),
                         (int) shown.number("ContainersRunning"),
-                        inUse(shown)))
+                        inUse(shown),
+                        checks.changedCertificate()))
             .orElseGet(
                 () -> new DaemonProcess.Stopped(properties.getOrDefault("ActiveState", ""))));
   }

@@ -3,6 +3,7 @@ package dev.plumb.module.docker.daemon;
 import dev.plumb.module.Arg;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -72,6 +73,20 @@ record DaemonSpec(
   Stream<String> keys() {
     return Stream.concat(
         settings.orElse(Map.of()).keySet().stream(), flags.orElse(Map.of()).keySet().stream());
+  }
+
+  /** Returns the TLS files with which dockerd connects to its store. */
+  List<RemotePath> storeCertificates() {
+    Map<String, Value> options =
+        requested("cluster-store-opts").orElse(null) instanceof Value.Entries entries
+            ? entries.map()
+            : Map.of();
+    return Stream.of("kv.cacertfile", "kv.certfile", "kv.keyfile")
+        .flatMap(key -> Stream.ofNullable(options.get(key)))
+        .map(Value::toString)
+        .filter(path -> path.startsWith("/"))
+        .map(RemotePath::of)
+        .toList();
   }
 
   /** Returns the declared value of a key, from either place. */

@@ -1,8 +1,10 @@
 package dev.plumb.module.docker.daemon;
 
+import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The state of dockerd on a host. */
 sealed interface DaemonState {
@@ -77,7 +79,19 @@ sealed interface DaemonState {
         boolean hasReadCurrentFile,
         boolean connected,
         int containers,
-        Map<String, Value> inUse)
-        implements DaemonProcess {}
+        Map<String, Value> inUse,
+        Optional<RemotePath> changedCertificate)
+        implements DaemonProcess {
+
+      /** A dockerd that has read the current TLS files of its store. */
+      Running(
+          List<String> commandLine,
+          boolean hasReadCurrentFile,
+          boolean connected,
+          int containers,
+          Map<String, Value> inUse) {
+        this(commandLine, hasReadCurrentFile, connected, containers, inUse, Optional.empty());
+      }
+    }
   }
 }
