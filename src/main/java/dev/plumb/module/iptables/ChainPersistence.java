@@ -82,8 +82,13 @@ record ChainPersistence(TextFile rules, TextFile unit, Enabled enabled) {
 
   private static RemotePath file(IptablesChainSpec spec) {
     return RemotePath.of(
-        "%s/%s_%s_%s.rules"
-            .formatted(DIRECTORY, spec.table().program(), spec.table().table(), spec.chain()));
+        "%s/%s_%s_%s%s.rules"
+            .formatted(
+                DIRECTORY,
+                spec.table().program(),
+                spec.table().table(),
+                spec.chain(),
+                spec.name().map(name -> "@" + name).orElse("")));
   }
 
   /** Returns why the chain cannot be persisted, if it cannot. */

@@ -158,8 +158,10 @@ public final class IptablesChainModule
     FirewallRule jump = FirewallRule.jumpTo(spec.ownChain());
     int times = Collections.frequency(rules, jump);
     boolean first = spec.position() == IptablesChainSpec.Position.FIRST;
-    int wanted = first ? 0 : rules.size() - 1;
-    if (times == 1 && rules.indexOf(jump) == wanted) {
+    int at = rules.indexOf(jump);
+    if (times == 1
+        && (first ? rules.subList(0, at) : rules.subList(at + 1, rules.size()))
+            .stream().allMatch(IptablesChainModule::sharesPosition)) {
       return;
     }
     changes.add(
@@ -171,6 +173,14 @@ public final class IptablesChainModule
             (first ? "first" : "last") + " rule of " + spec.chain()));
     edits.addAll(Collections.nCopies(times, new TableEdit.Delete(spec.chain(), jump)));
     edits.add(spec.jumpEdit());
+  }
+
+  /** Returns whether the rule would compete for the position of plumb's jump in every run. */
+  private static boolean sharesPosition(FirewallRule rule) {
+    String target = rule.clause(MatchClause.JUMP).orElse("");
+    return ContainerNetworkRules.passesOn(rule)
+        || (target.startsWith(IptablesChainSpec.PREFIX)
+            && rule.equals(FirewallRule.jumpTo(target)));
   }
 
   private static void planAbsent(

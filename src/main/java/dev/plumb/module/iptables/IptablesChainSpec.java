@@ -17,6 +17,12 @@ record IptablesChainSpec(
             example = "INPUT")
         String chain,
     @Arg(
+            doc =
+                "For a built-in chain: names the separate chain plumb-NAME, so that several tasks"
+                    + " can each have rules in it. The order among such chains is not defined.",
+            example = "ports")
+        Optional<String> name,
+    @Arg(
             doc = "The rules in order, each with the arguments of a rule in module iptables.",
             example = "[{protocol: tcp, destination_port: 80, jump: ACCEPT}]")
         List<RuleArgs> rules,
@@ -43,6 +49,9 @@ record IptablesChainSpec(
     LAST
   }
 
+  /** The beginning of the names of the separate chains. */
+  static final String PREFIX = "plumb-";
+
   IptablesChainSpec {
     ChainChecks.validate(chain);
     if (ChainChecks.isForeign(chain)) {
@@ -56,6 +65,17 @@ record IptablesChainSpec(
       throw new IllegalArgumentException(
           "must have a \"policy\" only for a built-in chain: "
               + String.join(", ", table.table().chains()));
+    }
+    if (name.isPresent() && !isBuiltIn) {
+      throw new IllegalArgumentException(
+          "must have a \"name\" only for a built-in chain: "
+              + String.join(", ", table.table().chains()));
+    }
+    // Lower case, unlike the chains of tasks without a name; iptables allows 28 characters.
+    if (name.isPresent() && !name.get().matches("[a-z0-9_-]{1,22}")) {
+      throw new IllegalArgumentException(
+          "must have a \"name\" of at most 22 lower-case letters, digits, hyphens and underscores, but has \"%s\""
+              .formatted(name.get()));
     }
     if (state == Presence.ABSENT && !rules.isEmpty()) {
       throw new IllegalArgumentException("must have no \"rules\" when its state is absent");
@@ -80,7 +100,7 @@ record IptablesChainSpec(
 
   /** Returns the chain that plumb manages completely. */
   String ownChain() {
-    return isBuiltIn() ? "plumb-" + chain : chain;
+    return isBuiltIn() ? PREFIX + name.orElse(chain) : chain;
   }
 
   List<FirewallRule> wantedRules() {

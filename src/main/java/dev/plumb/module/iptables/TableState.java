@@ -22,7 +22,7 @@ sealed interface TableState {
    *
    * @param backend the packet filter that was read
    * @param otherFilterEntries the number of rules and non-ACCEPT policies in the same table of the
-   *     other packet filter
+   *     other packet filter, without the rules of container networks
    */
   record Table(Map<String, Chain> chains, FirewallBackend backend, int otherFilterEntries)
       implements TableState {
@@ -91,13 +91,16 @@ sealed interface TableState {
     String[] both = SEPARATOR.split(ended.out(), 2);
     Map<String, Chain> other = both.length == 1 ? Map.of() : chains(both[1], List.of());
     int otherHolds =
-        other.values().stream()
-            .mapToInt(
-                c -> c.rules().size() + (int) c.policy().filter("DROP"::equals).stream().count())
-            .sum();
+        other.entrySet().stream().mapToInt(c -> entries(c.getKey(), c.getValue())).sum();
     FirewallBackend backend =
         both[0].contains("(nf_tables)") ? FirewallBackend.NFT : FirewallBackend.LEGACY;
     return Reading.of(new Table(chains(both[0], builtIn), backend, otherHolds));
+  }
+
+  private static int entries(String name, Chain chain) {
+    long rules =
+        chain.rules().stream().filter(rule -> !ContainerNetworkRules.contains(name, rule)).count();
+    return (int) (rules + chain.policy().filter("DROP"::equals).stream().count());
   }
 
   private static Map<String, Chain> chains(String saved, List<String> builtIn) {
