@@ -27,7 +27,7 @@ public final class WeaveModule implements TaskModule<WeaveSpec, WeaveState> {
     return ModuleInfo.of(
         "weave",
         WeaveSpec.class,
-        "Runs Weave's router on a host, connected to the declared peers.");
+        "Runs Weave's router on a host, connected to the declared peers, with its check for updates turned off.");
   }
 
   @Override
@@ -104,6 +104,7 @@ public final class WeaveModule implements TaskModule<WeaveSpec, WeaveState> {
     addDifference(
         changes, "password", found.passwordRight() ? "as declared" : "different", "as declared");
     addDifference(changes, "discovery", onOff(found.discovery()), onOff(spec.discovery()));
+    addDifference(changes, "update check", onOff(found.updateCheck()), "off");
     addDifference(changes, "default subnet", found.subnet(), spec.subnet());
     addDifference(
         changes, "trusted subnets", list(found.trusted()), list(Set.copyOf(spec.trustedSubnets())));
@@ -168,7 +169,8 @@ public final class WeaveModule implements TaskModule<WeaveSpec, WeaveState> {
         spec.targets(),
         exposed,
         active,
-        true);
+        true,
+        false);
   }
 
   private static String onOff(boolean on) {

@@ -31,7 +31,9 @@ final class WeaveProbe {
       printf '%%s\\n' "$containers"
       printf '%%s\\n' "$containers" | grep -qx '/weave true' || exit 0
       IFS= read -r password
-      is=$(docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' weave | sed -n 's/^WEAVE_PASSWORD=//p')
+      variables=$(docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' weave)
+      is=$(printf '%%s\\n' "$variables" | sed -n 's/^WEAVE_PASSWORD=//p')
+      printf '%%s\\n' "$variables" | grep -q '^CHECKPOINT_DISABLE=.' || echo 'checks for updates'
       if test "$is" = "$password"; then echo 'password right'; else echo 'password wrong'; fi
       "$1" ps weave:expose
       echo '=== report'
@@ -88,7 +90,8 @@ final class WeaveProbe {
             WeaveSpec.withoutPort(router.texts("Targets")),
             lines.stream().anyMatch(line -> line.matches("weave:expose \\S+ \\S+/\\d+.*")),
             (int) addresses.number("ActiveIPs"),
-            containers.contains("/weaveplugin true")));
+            containers.contains("/weaveplugin true"),
+            lines.contains("checks for updates")));
   }
 
   private static Set<String> names(List<String> containers) {

@@ -30,6 +30,7 @@ sealed interface WeaveState {
    * @param targets the peers it connects to, without the default port
    * @param active the number of addresses in use on this host, including the host's own
    * @param plugin whether the container runs through which docker uses weave
+   * @param updateCheck whether it contacts Weaveworks to check for updates
    */
   record Router(
       String nickname,
@@ -41,6 +42,7 @@ sealed interface WeaveState {
       Set<String> targets,
       boolean exposed,
       int active,
-      boolean plugin)
+      boolean plugin,
+      boolean updateCheck)
       implements WeaveState {}
 }

@@ -15,6 +15,8 @@ final class WeaveSteps {
       # launch the router with
       IFS= read -r WEAVE_PASSWORD
       if test -n "$WEAVE_PASSWORD"; then export WEAVE_PASSWORD; else unset WEAVE_PASSWORD; fi
+      # Otherwise the router reports its version and kernel to Weaveworks, to check for updates.
+      export CHECKPOINT_DISABLE=1
       exec "$@"
       """;
 

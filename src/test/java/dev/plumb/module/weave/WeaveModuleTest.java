@@ -43,7 +43,8 @@ class WeaveModuleTest {
         targets,
         false,
         active,
-        true);
+        true,
+        false);
   }
 
   private static String with(String more) {
@@ -86,6 +87,7 @@ class WeaveModuleTest {
                   r.targets(),
                   false,
                   0,
+                  false,
                   false))
           .needs(
               """
@@ -247,7 +249,16 @@ class WeaveModuleTest {
                       Set.of("192.0.2.9", "192.0.2.10"),
                       true,
                       1,
-                      true)));
+                      true,
+                      false)));
+    }
+
+    @Test
+    void relaunchesARouterThatChecksForUpdates() {
+      var seen = (Reading.Observed<WeaveState>) read("checks for updates\n" + REPORT);
+      weave
+          .plan(ARGS, seen.state())
+          .needs("update check: on -> off\n  run /usr/local/bin/weave stop\n" + LAUNCH);
     }
 
     @Test
