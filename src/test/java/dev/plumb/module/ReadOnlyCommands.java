@@ -113,6 +113,7 @@ final class ReadOnlyCommands {
           Map.entry("ip6tables-save", without("-M", "--modprobe")),
           Map.entry("curl", ReadOnlyCommands::onlyGets),
           Map.entry("calicoctl", first("get")),
+          Map.entry("cmp", ANY_ARGUMENTS),
           Map.entry("etcd", first("--version")),
           Map.entry("od", ANY_ARGUMENTS),
           Map.entry("etcdctl", ReadOnlyCommands::onlyReadsEtcd),

@@ -43,6 +43,7 @@ record CalicoIpPoolSpec(
             doc = "The URLs of etcd: of each member, or just of this host's.",
             example = "['http://192.168.199.108:2379']")
         List<String> etcdEndpoints,
+    EtcdCertificates certificates,
     @Arg(
             doc = "The path of the program calicoctl on the hosts.",
             example = "/usr/local/bin/calicoctl",

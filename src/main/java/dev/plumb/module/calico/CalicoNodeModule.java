@@ -47,6 +47,15 @@ public final class CalicoNodeModule implements TaskModule<CalicoNodeSpec, Calico
       case DockerUnavailable(DockerInspection.NoDocker _) when spec.state() == Presence.ABSENT ->
           Plan.inSync();
       case DockerUnavailable(DockerInspection why) -> Plan.blocked(DockerInspection.explain(why));
+      case CalicoNodeState.LooseFilter(String value) ->
+          Plan.blocked(
+              "Reverse path filter is loose",
+              """
+              net.ipv4.conf.all.rp_filter is %s on this host. Calico's Felix exits at every start unless it is 0 or 1, \
+              because containers could use foreign source addresses. Set it before this task:
+                  sysctl: {name: net.ipv4.conf.all.rp_filter, value: 1}\
+              """
+                  .formatted(value));
       case Snapshot found ->
           spec.state() == Presence.ABSENT ? planAbsent(spec, found) : planPresent(spec, found);
     };
@@ -101,7 +110,7 @@ public final class CalicoNodeModule implements TaskModule<CalicoNodeSpec, Calico
           Diagnostic.error(
               "calico-node does not become healthy",
               "The container runs, but not all of its parts do. To see why, run:\n"
-                  + "    docker logs calico-node"));
+                  + "    docker logs calico-node; tail %s/*/current".formatted(spec.logDir())));
     }
     // A node registers before it starts its processes, so this is not waited for.
     failures.addAll(NodeDrift.ofRegistration(spec, found.registration()));

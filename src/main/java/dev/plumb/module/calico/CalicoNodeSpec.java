@@ -82,12 +82,7 @@ record CalicoNodeSpec(
             doc = "The URLs of etcd: of each member, or just of this host's.",
             example = "['http://192.168.199.108:2379']")
         List<String> etcdEndpoints,
-    @Arg(doc = "The CA certificate of etcd.", example = "/etc/etcd/ca.crt")
-        Optional<RemotePath> etcdCaCertFile,
-    @Arg(doc = "The client certificate for etcd.", example = "/etc/etcd/client.crt")
-        Optional<RemotePath> etcdCertFile,
-    @Arg(doc = "The key of the client certificate.", example = "/etc/etcd/client.key")
-        Optional<RemotePath> etcdKeyFile,
+    EtcdCertificates certificates,
     @Arg(
             doc = "The path of the program calicoctl on the host.",
             example = "/usr/local/bin/calicoctl",
@@ -144,10 +139,6 @@ record CalicoNodeSpec(
     if (etcdEndpoints.isEmpty() || !etcdEndpoints.stream().allMatch(CalicoNodeSpec::isUrl)) {
       throw new IllegalArgumentException(
           "must have \"etcd_endpoints\" with URLs such as \"http://192.168.199.108:2379\"");
-    }
-    if (etcdCertFile.isPresent() != etcdKeyFile.isPresent()) {
-      throw new IllegalArgumentException(
-          "must have both \"etcd_cert_file\" and \"etcd_key_file\", or neither");
     }
   }
 

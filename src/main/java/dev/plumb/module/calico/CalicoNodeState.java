@@ -11,6 +11,9 @@ sealed interface CalicoNodeState {
   /** Docker is missing or stopped. */
   record DockerUnavailable(DockerInspection why) implements CalicoNodeState {}
 
+  /** The kernel's reverse path filter is loose, and Felix is not set to ignore that. */
+  record LooseFilter(String value) implements CalicoNodeState {}
+
   /**
    * Docker answers.
    *
@@ -41,6 +44,7 @@ sealed interface CalicoNodeState {
    * @param mounts as {@code FROM:TO}
    * @param restart the name of its restart policy
    * @param seconds the time since it was started
+   * @param replaced the certificates and keys on the host that are no longer the ones it mounted
    */
   record Container(
       boolean running,
@@ -51,7 +55,8 @@ sealed interface CalicoNodeState {
       String restart,
       String network,
       boolean privileged,
-      long seconds) {}
+      long seconds,
+      Set<String> replaced) {}
 
   /** The datastore in calicoctl's configuration file, by the file's own keys. */
   record CalicoctlConfig(Map<String, String> spec) {}

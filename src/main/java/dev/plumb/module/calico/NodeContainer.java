@@ -1,12 +1,10 @@
 package dev.plumb.module.calico;
 
-import dev.plumb.value.RemotePath;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -47,16 +45,7 @@ final class NodeContainer {
 
   /** Returns the variables that configure calicoctl's datastore. */
   static Map<String, String> calicoctlEnvironment(CalicoNodeSpec spec) {
-    Map<String, String> environment = new TreeMap<>();
-    environment.put("ETCD_ENDPOINTS", String.join(",", spec.etcdEndpoints()));
-    put(environment, "ETCD_CA_CERT_FILE", spec.etcdCaCertFile());
-    put(environment, "ETCD_CERT_FILE", spec.etcdCertFile());
-    put(environment, "ETCD_KEY_FILE", spec.etcdKeyFile());
-    return environment;
-  }
-
-  private static void put(Map<String, String> environment, String name, Optional<RemotePath> path) {
-    path.ifPresent(p -> environment.put(name, p.value()));
+    return spec.certificates().environment(spec.etcdEndpoints());
   }
 
   /** Returns the declared container, long after its start. */
@@ -70,7 +59,8 @@ final class NodeContainer {
         "always",
         "host",
         true,
-        Duration.ofHours(1).toSeconds());
+        Duration.ofHours(1).toSeconds(),
+        Set.of());
   }
 
   private static Map<String, String> environment(CalicoNodeSpec spec, String hostname) {

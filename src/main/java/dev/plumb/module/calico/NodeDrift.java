@@ -32,6 +32,7 @@ final class NodeDrift {
     }
     compareAll(drift, "env ", is.environment(), wanted.environment());
     compareAll(drift, "mount ", present(is.mounts()), present(wanted.mounts()));
+    is.replaced().forEach(file -> compare(drift, "mounted " + file, "outdated", "current"));
     compare(drift, "restart policy", is.restart(), wanted.restart());
     compare(drift, "network", is.network(), wanted.network());
     compare(drift, "privileged", is.privileged() ? "yes" : "no", "yes");

@@ -39,6 +39,22 @@ final class NodeProbe {
         if test -S "$socket" && grep -q " $socket\\$" /proc/net/unix; then echo "socket $plugin"; fi
       done
       cat /proc/[0-9]*/comm 2>/dev/null | grep -xE 'calico-felix|bird|calico-bgp-daem' | sort -u | sed 's/^/process /'
+      # A mount keeps the file that was replaced on the host.
+      if test -n "$ETCD_CA_CERT_FILE$ETCD_CERT_FILE"; then
+        felix=$(grep -lsx calico-felix /proc/[0-9]*/comm | head -n 1)
+        for pair in "ca_cert.crt:$ETCD_CA_CERT_FILE" "cert.crt:$ETCD_CERT_FILE" "key.pem:$ETCD_KEY_FILE"; do
+          cmp -s "${felix%/comm}/root/etc/calico/certs/${pair%%:*}" "${pair#*:}"
+          test $? != 1 || echo "replaced ${pair#*:}"
+        done
+      fi
+      filter=$(cat /proc/sys/net/ipv4/conf/all/rp_filter)
+      if test "$3" = PRESENT && test "${filter:-0}" -gt 1; then
+        echo "rp_filter $filter"
+        for scope in "--node=${4:-$(uname -n)}" ''; do
+          ignore=$("$1" config get IgnoreLooseRPF --raw=felix "--config=$2" ${scope:+"$scope"}) || break
+          test "$ignore" = '(unset)' || { echo "ignore_loose $ignore"; break; }
+        done
+      fi
       if test -e "$2"; then echo config; cat "$2"; fi
       """;
 
@@ -58,7 +74,13 @@ final class NodeProbe {
   static Probe<CalicoNodeState> of(CalicoNodeSpec spec) {
     return Probe.combine(
         Probe.of(
-            Command.shell(HOST, spec.calicoctl().value(), spec.config().value()),
+            Command.shell(
+                    HOST,
+                    spec.calicoctl().value(),
+                    spec.config().value(),
+                    spec.state().name(),
+                    spec.name().orElse(""))
+                .withEnvironment(NodeContainer.calicoctlEnvironment(spec)),
             ended ->
                 ended.out().contains("now ")
                     ? Reading.of(Host.parse(ended.out()))
@@ -73,12 +95,14 @@ final class NodeProbe {
       Map<String, String> facts,
       Set<String> sockets,
       Set<String> processes,
+      Set<String> replaced,
       Optional<CalicoctlConfig> config) {
 
     static Host parse(String out) {
       Map<String, String> facts = new HashMap<>();
       Set<String> sockets = new TreeSet<>();
       Set<String> processes = new TreeSet<>();
+      Set<String> replaced = new TreeSet<>();
       Optional<CalicoctlConfig> config = Optional.empty();
       List<String> lines = out.lines().toList();
       for (int i = 0; i < lines.size() && config.isEmpty(); i++) {
@@ -87,11 +111,12 @@ final class NodeProbe {
         switch (words[0]) {
           case "socket" -> sockets.add(rest);
           case "process" -> processes.add(rest);
+          case "replaced" -> replaced.add(rest);
           case "config" -> config = Optional.of(readConfig(lines.subList(i + 1, lines.size())));
           default -> facts.put(words[0], rest);
         }
       }
-      return new Host(facts, sockets, processes, config);
+      return new Host(facts, sockets, processes, replaced, config);
     }
 
     private String fact(String name, String byDefault) {
@@ -107,13 +132,21 @@ final class NodeProbe {
     if (!(container instanceof DockerInspection.Shown(Map<String, JsonView> containers))) {
       return new DockerUnavailable(container);
     }
+    // The values that Felix reads as true. A datastore that does not answer is reported instead.
+    if (host.facts().containsKey("rp_filter")
+        && !(registration instanceof Registration.Unknown)
+        && !host.fact("ignore_loose", "").matches("(?i)true|1|yes|y|t")) {
+      return new CalicoNodeState.LooseFilter(host.fact("rp_filter", ""));
+    }
     Optional<JsonView> found = images.values().stream().findFirst();
     long now = Long.parseLong(host.fact("now", "0"));
     return new Snapshot(
         host.fact("hostname", ""),
         host.facts().containsKey("calicoctl"),
         found.map(json -> json.text("Id")),
-        containers.values().stream().findFirst().map(json -> read(json, found, now)),
+        containers.values().stream()
+            .findFirst()
+            .map(json -> read(json, found, now, host.replaced())),
         host.sockets(),
         host.processes(),
         host.config(),
@@ -162,7 +195,8 @@ final class NodeProbe {
     return CalicoNodeSpec.canonical(withLength.replaceFirst("/.*", ""));
   }
 
-  private static Container read(JsonView json, Optional<JsonView> image, long now) {
+  private static Container read(
+      JsonView json, Optional<JsonView> image, long now, Set<String> replaced) {
     JsonView config = json.object("Config");
     JsonView host = json.object("HostConfig");
     Map<String, String> environment = variables(config);
@@ -181,7 +215,8 @@ final class NodeProbe {
         host.object("RestartPolicy").text("Name"),
         host.text("NetworkMode"),
         host.isTrue("Privileged"),
-        now - epoch(json.object("State").text("StartedAt")));
+        now - epoch(json.object("State").text("StartedAt")),
+        replaced);
   }
 
   private static Map<String, String> variables(JsonView config) {

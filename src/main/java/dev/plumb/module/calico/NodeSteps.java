@@ -3,6 +3,7 @@ package dev.plumb.module.calico;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import java.time.Duration;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The steps that start calico/node and wait until it is healthy. */
@@ -34,8 +35,14 @@ final class NodeSteps {
         case $wanted in
           calico | calico-ipam) grep -q " /run/docker/plugins/$wanted.sock\\$" /proc/net/unix ;;
           *) cat /proc/[0-9]*/comm 2>/dev/null | grep -qx "$wanted" ;;
-        esac || { echo "$wanted is missing; the log of calico-node ends with:"; docker logs --tail 15 calico-node 2>&1; exit 1; }
+        esac || { echo "$wanted is missing; the log of calico-node ends with:"; docker logs --tail 15 calico-node 2>&1; break; }
+        wanted=
       done
+      test -n "$wanted" || exit 0
+      # Each process logs to a file of its own.
+      case $wanted in calico | calico-ipam) wanted=libnetwork ;; calico-felix) wanted=felix ;; esac
+      tail -n 5 "$LOG_DIR/$wanted"*/current 2>/dev/null
+      exit 1
       """;
 
   private NodeSteps() {}
@@ -53,6 +60,9 @@ final class NodeSteps {
         Stream.concat(NodeContainer.sockets(spec).stream(), NodeContainer.processes(spec).stream())
             .sorted()
             .toArray(String[]::new);
-    return new Step.Await(Command.shell(HEALTHY, wanted), spec.timeout(), Duration.ofSeconds(1));
+    return new Step.Await(
+        Command.shell(HEALTHY, wanted).withEnvironment(Map.of("LOG_DIR", spec.logDir().value())),
+        spec.timeout(),
+        Duration.ofSeconds(1));
   }
 }

@@ -82,7 +82,7 @@ final class PoolProbe {
   }
 
   static Map<String, String> environment(CalicoIpPoolSpec spec) {
-    return Map.of("ETCD_ENDPOINTS", String.join(",", spec.etcdEndpoints()));
+    return spec.certificates().environment(spec.etcdEndpoints());
   }
 
   static PoolsState read(Exec.Exited ended) {

@@ -54,7 +54,8 @@ class CalicoNodeModuleTest {
         "always",
         "host",
         true,
-        3600);
+        3600,
+        Set.of());
   }
 
   private static Map<String, String> environment() {
@@ -183,7 +184,8 @@ class CalicoNodeModuleTest {
                           "no",
                           "bridge",
                           false,
-                          3600)))
+                          3600,
+                          Set.of())))
           .needs(
               "image: quay.io/calico/node:latest -> quay.io/calico/node:v1.1.3\n"
                   + STEPS
@@ -217,7 +219,8 @@ class CalicoNodeModuleTest {
                           c.restart(),
                           c.network(),
                           true,
-                          3600)))
+                          3600,
+                          Set.of())))
           .needs("image id: sha256:old -> sha256:1\n" + STEPS);
     }
 
@@ -419,7 +422,8 @@ class CalicoNodeModuleTest {
           c.restart(),
           c.network(),
           true,
-          c.seconds());
+          c.seconds(),
+          Set.of());
     }
 
     private Container variables(Container c, Map<String, String> environment) {
@@ -432,7 +436,8 @@ class CalicoNodeModuleTest {
           c.restart(),
           c.network(),
           true,
-          c.seconds());
+          c.seconds(),
+          Set.of());
     }
 
     private Container seconds(Container c, long seconds) {
@@ -445,7 +450,8 @@ class CalicoNodeModuleTest {
           c.restart(),
           c.network(),
           true,
-          seconds);
+          seconds,
+          Set.of());
     }
   }
 
@@ -513,6 +519,36 @@ class CalicoNodeModuleTest {
     void readsAHealthyNode() {
       assertThat(read(ok(HOST), ok(REGISTERED), ok(IMAGE), ok(CONTAINER)))
           .isEqualTo(Reading.of(healthy()));
+    }
+
+    @Test
+    void refusesALooseReversePathFilterUnlessFelixIgnoresIt() {
+      String loose = HOST + "rp_filter 2\n";
+      assertThat(read(ok(loose + "ignore_loose True\n"), ok(REGISTERED), ok(IMAGE), ok(CONTAINER)))
+          .isEqualTo(Reading.of(healthy()));
+      assertThat(read(ok(loose), ok(REGISTERED), ok(IMAGE), ok(CONTAINER)))
+          .isEqualTo(Reading.of(new CalicoNodeState.LooseFilter("2")));
+      node.plan(ARGS, new CalicoNodeState.LooseFilter("2"))
+          .isBlocked("Reverse path filter is loose")
+          .withDetail(
+              """
+              net.ipv4.conf.all.rp_filter is 2 on this host. Calico's Felix exits at every start unless it is 0 or 1, \
+              because containers could use foreign source addresses. Set it before this task:
+                  sysctl: {name: net.ipv4.conf.all.rp_filter, value: 1}\
+              """);
+    }
+
+    @Test
+    void restartsANodeWhoseCertificateWasReplaced() {
+      var seen =
+          (Reading.Observed<CalicoNodeState>)
+              read(
+                  ok(HOST + "replaced /etc/etcd/tls/client.crt\n"),
+                  ok(REGISTERED),
+                  ok(IMAGE),
+                  ok(CONTAINER));
+      node.plan(ARGS, seen.state())
+          .needs("mounted /etc/etcd/tls/client.crt: outdated -> current\n" + STEPS);
     }
 
     @Test

@@ -57,6 +57,19 @@ class CalicoScriptsTest {
         .endsWith("=== networks\ndockerd does not run.\n=== end\n");
   }
 
+  @Test
+  void passesTheCertificatesToCalicoctl() {
+    CalicoIpPoolSpec spec =
+        ClusterHarness.of(new CalicoIpPoolModule())
+            .read(
+                "{cidr: 192.0.2.0/24, etcd_endpoints: ['https://a:1'], etcd_ca_cert_file: /ca, etcd_cert_file: /crt, etcd_key_file: /key}");
+
+    assertThat(PoolProbe.of(spec).questions().getFirst().environment())
+        .containsEntry("ETCD_CA_CERT_FILE", "/ca")
+        .containsEntry("ETCD_CERT_FILE", "/crt")
+        .containsEntry("ETCD_KEY_FILE", "/key");
+  }
+
   private String lookForPools(String args) throws Exception {
     CalicoIpPoolSpec spec =
         ClusterHarness.of(new CalicoIpPoolModule())
