@@ -100,6 +100,7 @@ import dev.plumb.module.pkg.RpmKeyModule;
 import dev.plumb.module.pkg.YumRepositoryModule;
 import dev.plumb.module.pkg.pip.PipModule;
 import dev.plumb.module.preflight.PreflightModule;
+import dev.plumb.module.secret.ClusterSecretModule;
 import dev.plumb.module.proxy.HttpProxyModule;
 import dev.plumb.module.selinux.SebooleanModule;
 import dev.plumb.module.selinux.SefcontextModule;
@@ -222,6 +223,7 @@ public final class Modules {
         new PostgresqlPrivsModule(),
         new PostgresqlUserModule(),
         new PreflightModule(),
+        new ClusterSecretModule(),
         new RebootModule(),
         new LabelledModule<>(new ReplaceModule()),
         new RpmKeyModule(),

@@ -4,6 +4,9 @@ import dev.plumb.change.ClusterPlan;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.util.Map;
+import java.util.List;
+import dev.plumb.value.Secret;
+import dev.plumb.diagnostic.Diagnostic;
 
 /**
  * Keeps something that hosts have together: who belongs to an etcd cluster, a network that all
@@ -26,6 +29,16 @@ public non-sealed interface ClusterModule<S extends Record, T> extends PlumbModu
 
   /** How many rounds of changes may be needed at most, for this many hosts. */
   int rounds(int hosts);
+
+  /** Returns the secrets that a probe read from a host; all later output masks them. */
+  default List<Secret> secrets(T state) {
+    return List.of();
+  }
+
+  /** Returns what the user must know but does not stop the task; reported before the first plan. */
+  default List<Diagnostic> warnings(Map<HostName, S> specs, Map<HostName, T> states) {
+    return List.of();
+  }
 
   /** What {@code register} keeps on a host, as in {@link TaskModule#result}. */
   default Map<String, Value> result(HostName host, S spec, T state) {

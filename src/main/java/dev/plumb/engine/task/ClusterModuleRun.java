@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.host.FileTextLoader;
 import dev.plumb.engine.host.HostLockedException;
@@ -65,7 +66,7 @@ final class ClusterModuleRun<S extends Record, T> {
   }
 
   Map<HostName, Outcome> check() {
-    return probe(progress.participants()).orElseGet(this::checkRounds);
+    return firstProbe().orElseGet(this::checkRounds);
   }
 
   private Map<HostName, Outcome> checkRounds() {
@@ -102,7 +103,7 @@ final class ClusterModuleRun<S extends Record, T> {
   }
 
   Map<HostName, Outcome> apply() {
-    Optional<Map<HostName, Outcome>> ended = probe(progress.participants());
+    Optional<Map<HostName, Outcome>> ended = firstProbe();
     int rounds = 0;
     Set<List<Object>> waited = new HashSet<>();
     while (ended.isEmpty() && !progress.states().isEmpty()) {
@@ -140,6 +141,16 @@ final class ClusterModuleRun<S extends Record, T> {
       }
     }
     return ended.orElseGet(() -> progress.inSync());
+  }
+
+  private Optional<Map<HostName, Outcome>> firstProbe() {
+    Optional<Map<HostName, Outcome>> ended = probe(progress.participants());
+    if (ended.isEmpty()) {
+      module
+          .warnings(specs, progress.states())
+          .forEach(warning -> context.events().publish(new Event.Warned(warning)));
+    }
+    return ended;
   }
 
   private Optional<Diagnostic> objection(List<HostChange> needed) {
@@ -315,8 +326,10 @@ final class ClusterModuleRun<S extends Record, T> {
             case ProbeResult.Unreachable<T>(Diagnostic reason) -> progress.lost(host, reason);
             case ProbeResult.Read<T>(Reading.Unreadable<T>(String why)) ->
                 unreadable.put(host, why);
-            case ProbeResult.Read<T>(Reading.Observed<T>(T state)) ->
-                progress.states().put(host, state);
+            case ProbeResult.Read<T>(Reading.Observed<T>(T state)) -> {
+              module.secrets(state).forEach(context.events()::mask);
+              progress.states().put(host, state);
+            }
           }
         });
     return unreadable.isEmpty()

@@ -83,6 +83,11 @@ public final class EventPublisher {
     };
   }
 
+  /** Masks a secret in all later events. */
+  void mask(Secret secret) {
+    redaction.register(secret);
+  }
+
   public void publishBusy(HostName host, String doing) {
     publish(new Event.HostBusy(host, redaction.apply(doing)));
   }
