@@ -4,6 +4,7 @@ import dev.plumb.cli.command.AdHocCommand;
 import dev.plumb.cli.command.ConvertCommand;
 import dev.plumb.cli.command.FactsCommand;
 import dev.plumb.cli.command.GraphCommand;
+import dev.plumb.cli.command.InitCommand;
 import dev.plumb.cli.command.InventoryCommand;
 import dev.plumb.cli.command.LabCommand;
 import dev.plumb.cli.command.LintCommand;
@@ -45,6 +46,7 @@ public final class Cli {
           new PlaybookCommand.Check(),
           new PlaybookCommand.Apply(),
           new PlaybookCommand.Up(),
+          new InitCommand(),
           new PlanCommand(),
           new LabCommand(),
           new InventoryCommand(),

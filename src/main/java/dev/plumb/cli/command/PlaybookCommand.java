@@ -187,6 +187,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
     public void declare(CommandSpec spec) {
       Flags.positional(
           spec, "0..1", "PLAYBOOK", "Playbook to apply (default: " + DEFAULT_PLAYBOOK + ").");
+      Flags.flag(spec, "Change nothing, like plumb check.", "-C", "--check");
       Flags.flag(spec, "Start the lab, three local hosts, and run on it.", "--lab");
       Flags.value(
           spec, "NAME", "Name of the lab, if there are several; implies --lab.", "--lab-name");
@@ -199,7 +200,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
       List<String> named = Flags.positionals(given);
       return read(
           named.isEmpty() ? List.of(defaultPlaybook(environment)) : named,
-          Mode.APPLY,
+          Flags.has(given, "--check") ? Mode.CHECK : Mode.APPLY,
           given,
           environment);
     }
