@@ -10,3 +10,11 @@
     downloads: ${preflight_downloads}
     problems: ${preflight_problems}
     clocks_within: ${preflight_clocks_within}
+    systems: ${preflight_systems}
+    architectures: ${preflight_architectures}
+    conflicts: ${preflight_conflicts}
+    sysctl: ${preflight_sysctl}
+    packet_filter: ${preflight_packet_filter}
+    public_address: ${preflight_public_address}
+    alternative: ${preflight_alternative}
+    warnings: ${preflight_warnings}

@@ -1,12 +1,12 @@
 package dev.plumb.module;
 
 import dev.plumb.change.ClusterPlan;
-import dev.plumb.value.HostName;
-import dev.plumb.value.Value;
-import java.util.Map;
-import java.util.List;
-import dev.plumb.value.Secret;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.value.HostName;
+import dev.plumb.value.Secret;
+import dev.plumb.value.Value;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Keeps something that hosts have together: who belongs to an etcd cluster, a network that all

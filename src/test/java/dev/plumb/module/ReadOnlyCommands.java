@@ -108,6 +108,7 @@ final class ReadOnlyCommands {
           Map.entry("pvs", ANY_ARGUMENTS),
           Map.entry("lvs", ANY_ARGUMENTS),
           Map.entry("crontab", args -> args.contains("-l")),
+          Map.entry("nft", first("list")),
           Map.entry("iptables", args -> args.contains("-C")),
           Map.entry("iptables-save", without("-M", "--modprobe")),
           Map.entry("ip6tables-save", without("-M", "--modprobe")),

@@ -24,7 +24,13 @@ record ObservedHost(
     Map<String, String> packages,
     Set<String> missingKernelFeatures,
     Map<String, Long> freeMebibytes,
-    Map<String, String> unreachable) {
+    Map<String, String> unreachable,
+    HostSystem system) {
+
+  /** Without package lists, the version of a package that is not installed is unknown. */
+  boolean knowsVersionOf(String name) {
+    return packages.getOrDefault(name, "").matches("(\\d+:)?\\d.*");
+  }
 
   /**
    * The process that holds a port.

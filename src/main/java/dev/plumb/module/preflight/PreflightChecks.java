@@ -4,7 +4,6 @@ import dev.plumb.module.preflight.ObservedHost.PortHolder;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,13 +23,14 @@ final class PreflightChecks {
   private static final String NO_CGROUP_V1 =
       "the controller %s of cgroup v1 is not mounted, and Mesos agents do not start without it. Add"
           + " systemd.unified_cgroup_hierarchy=0 to the kernel's command line (GRUB_CMDLINE_LINUX"
-          + " in /etc/default/grub, then update-grub) and reboot.";
+          + " in /etc/default/grub, then update-grub) and reboot; systemd 256 and 257 also need"
+          + " SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1 there, and later ones have no cgroup v1. Or install"
+          + " ClusterD, which runs on cgroup v2; see docs/cluster.md.";
 
   private final SortedMap<HostName, PreflightSpec> specs;
   private final SortedMap<HostName, ObservedHost> observed;
 
-  /** The problems, each with its hosts; without hosts if the text names them. */
-  private final Map<String, List<String>> findings = new LinkedHashMap<>();
+  private final Findings findings = new Findings();
 
   private PreflightChecks(Map<HostName, PreflightSpec> specs, Map<HostName, ObservedHost> found) {
     this.specs = new TreeMap<>(specs);
@@ -53,25 +53,11 @@ final class PreflightChecks {
     objections.observed.forEach(
         (host, is) -> objections.checkHost(host, objections.spec(host), is));
     objections.checkClocks();
-    return objections.findings.entrySet().stream()
-        .map(
-            entry ->
-                entry.getValue().isEmpty()
-                    ? entry.getKey()
-                    : String.join(", ", entry.getValue()) + ": " + entry.getKey())
-        .toList();
+    return objections.findings.lines();
   }
 
   private PreflightSpec spec(HostName host) {
     return Objects.requireNonNull(specs.get(host));
-  }
-
-  private void report(String text) {
-    findings.put(text, List.of());
-  }
-
-  private void reportFor(HostName host, String text) {
-    findings.computeIfAbsent(text, _ -> new ArrayList<>()).add(host.value());
   }
 
   private void reportDuplicates(Function<HostName, String> what, String text) {
@@ -85,20 +71,18 @@ final class PreflightChecks {
     hosts.forEach(
         (value, names) -> {
           if (names.size() > 1) {
-            report(String.join(" and ", names) + " " + text.formatted(value));
+            findings.add(String.join(" and ", names) + " " + text.formatted(value));
           }
         });
   }
 
   private void checkHost(HostName host, PreflightSpec spec, ObservedHost is) {
-    spec.problems().stream()
-        .filter(text -> !text.isBlank())
-        .forEach(text -> reportFor(host, text.strip()));
+    spec.problems().forEach(text -> findings.add(host, text));
     spec.address()
         .filter(address -> !is.addresses().contains(address))
         .ifPresent(
             address ->
-                report(
+                findings.add(
                     ("%s does not have the address %s at which the others are to reach it;"
                             + " its addresses are %s. Set its cluster_address.")
                         .formatted(
@@ -106,17 +90,23 @@ final class PreflightChecks {
     for (PortHolder holder : is.ports()) {
       String unit = spec.ports().getOrDefault(holder.port(), "");
       if (!holder.isUnit(unit)) {
-        reportFor(
+        findings.add(
             host,
             "port %s, needed by %s, is in use by %s. Stop that process or choose another port."
                 .formatted(holder.port(), unit, holder.describe()));
       }
     }
-    is.packages().forEach((name, version) -> checkPackage(host, spec, name, version));
+    is.packages()
+        .forEach(
+            (name, version) -> {
+              if (is.knowsVersionOf(name)) {
+                checkPackage(host, spec, name, version);
+              }
+            });
     is.missingKernelFeatures()
         .forEach(
             name ->
-                reportFor(
+                findings.add(
                     host,
                     (name.startsWith("cgroup/") ? NO_CGROUP_V1 : NO_KERNEL_FEATURE)
                         .formatted(name.replaceFirst("^cgroup/", ""))));
@@ -125,7 +115,7 @@ final class PreflightChecks {
             (folder, wanted) -> {
               long free = is.freeMebibytes().getOrDefault(folder, -1L);
               if (free >= 0 && free < wanted) {
-                reportFor(
+                findings.add(
                     host,
                     "%d MiB are free in %s, but %d MiB are needed. Free some space."
                         .formatted(free, folder, wanted));
@@ -134,7 +124,7 @@ final class PreflightChecks {
     is.unreachable()
         .forEach(
             (url, error) ->
-                reportFor(
+                findings.add(
                     host,
                     ("%s is needed but cannot be reached: %s. Make it reachable or set"
                             + " another URL.")
@@ -147,13 +137,12 @@ final class PreflightChecks {
 
   private void checkPackage(HostName host, PreflightSpec spec, String name, String version) {
     String below = spec.packages().getOrDefault(name, "");
-    // Without package lists the version is unknown.
-    if (version.matches("(\\d+:)?\\d.*") && compare(version, below) >= 0) {
-      reportFor(
+    if (compare(version, below) >= 0) {
+      findings.add(
           host,
           ("%s is %s, but must be below %s. Install an older version, such as that of"
-                  + " Debian 12, or remove the host from the group.")
-              .formatted(name, version, below));
+                  + " Debian 12, or remove the host from the group. %s")
+              .formatted(name, version, below, spec.remedy()));
     }
   }
 
@@ -200,7 +189,7 @@ final class PreflightChecks {
     long most =
         specs.values().stream().mapToLong(spec -> spec.clocksWithin().toSeconds()).min().orElse(0);
     if (apart > most) {
-      report(
+      findings.add(
           ("The clock of %s is %d s ahead of that of %s; the limit is %d s. Logs,"
                   + " certificates and timeouts need synchronized clocks: run a time client such"
                   + " as chrony on the hosts.")

@@ -2,10 +2,12 @@ package dev.plumb.module.preflight;
 
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -18,7 +20,10 @@ public final class PreflightModule implements ClusterModule<PreflightSpec, Obser
         "preflight",
         PreflightSpec.class,
         "Checks that hosts are ready for their roles, and fails with all problems of"
-            + " all hosts. Changes nothing.");
+            + " all hosts. Changes nothing. A wrong system, architecture, kernel setting, packet"
+            + " filter, a conflict or a public address is a refusal (status 6). On a host where a"
+            + " unit of the argument ports runs already, system, architecture and packet filter are"
+            + " only warnings.");
   }
 
   @Override
@@ -29,15 +34,35 @@ public final class PreflightModule implements ClusterModule<PreflightSpec, Obser
   @Override
   public ClusterPlan<ObservedHost> plan(
       Map<HostName, PreflightSpec> specs, Map<HostName, ObservedHost> found) {
-    List<String> objections = PreflightChecks.findProblems(specs, found);
-    return objections.isEmpty()
-        ? new ClusterPlan.InSync<>()
-        : new ClusterPlan.Blocked<>(
-            Diagnostic.error(
-                "Hosts are not ready",
-                "Nothing was changed. Fix these problems first:\n    - "
-                    + String.join("\n    - ", objections)),
-            false);
+    List<String> refusals = SystemChecks.of(specs, found).refusals().lines();
+    List<String> all = new ArrayList<>(refusals);
+    all.addAll(PreflightChecks.findProblems(specs, found));
+    if (all.isEmpty()) {
+      return new ClusterPlan.InSync<>();
+    }
+    Diagnostic reason =
+        Diagnostic.error(
+            "Hosts are not ready", "Nothing was changed. Fix these problems first:" + list(all));
+    return refusals.isEmpty()
+        ? new ClusterPlan.Blocked<>(reason, false)
+        : new ClusterPlan.Refused<>(reason);
+  }
+
+  @Override
+  public List<Diagnostic> warnings(
+      Map<HostName, PreflightSpec> specs, Map<HostName, ObservedHost> found) {
+    List<String> warnings = SystemChecks.of(specs, found).warnings().lines();
+    return warnings.isEmpty()
+        ? List.of()
+        : List.of(
+            Diagnostic.warning(
+                "Cluster at risk",
+                Place.NONE,
+                "These findings do not stop the run:" + list(warnings)));
+  }
+
+  private static String list(List<String> lines) {
+    return "\n    - " + String.join("\n    - ", lines);
   }
 
   @Override

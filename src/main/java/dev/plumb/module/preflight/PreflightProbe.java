@@ -24,6 +24,13 @@ final class PreflightProbe {
       fail() { echo "$1" >&2; exit 3; }
       echo "hostname $(uname -n)"
       echo "clock $(date +%s)"
+      echo "architecture $(uname -m)"
+      for file in /etc/os-release /usr/lib/os-release; do
+        [ -r "$file" ] || continue
+        tr -d '"\\047' <"$file" | sed -n 's/^ID=/distribution /p; s/^VERSION_ID=/release /p'
+        break
+      done
+      PATH=$PATH:/usr/sbin:/sbin
       addresses=$(ip -o addr show) || fail 'ip printed no addresses'
       echo "$addresses" | while read -r _ _ _ address _; do echo "address ${address%%/*}"; done
       sockets=$(ss -Hltnp) || fail 'ss printed no sockets'
@@ -40,8 +47,40 @@ final class PreflightProbe {
       }
       package() {
         version=$(dpkg-query -W -f '${db:Status-Status} ${Version}\\n' "$1" 2>/dev/null | sed -n 's/^installed //p')
-        [ -n "$version" ] || version=$(apt-cache policy "$1" 2>/dev/null | sed -n 's/^ *Candidate: //p')
+        [ -n "$version" ] || version=$(LC_ALL=C LANGUAGE='' apt-cache policy "$1" 2>/dev/null | sed -n 's/^ *Candidate: //p')
         echo "package $1 $version"
+      }
+      conflict() {
+        case $1 in
+          /*) [ -e "$1" ] ;;
+          *) dpkg-query -W -f '${db:Status-Status}\\n' "$1" 2>/dev/null | grep -qvx -e not-installed -e config-files ;;
+        esac && echo "conflict $1"
+      }
+      setting() {
+        file=/proc/sys/$(echo "$1" | tr ./ /.)
+        ! [ -e "$file" ] || echo "sysctl $1 $(cat "$file")"
+      }
+      # The policy of iptables' chain FORWARD is docker's.
+      filters() {
+        ! systemctl is-active --quiet firewalld 2>/dev/null || echo 'filter - firewalld is active'
+        if grep -qsx ENABLED=yes /etc/ufw/ufw.conf; then
+          echo 'filter - ufw is enabled'
+        elif command -v iptables-save >/dev/null; then
+          rules=$(iptables-save) || fail 'iptables-save printed no rules'
+          ! echo "$rules" | grep -q '^:INPUT DROP' || echo 'filter - the policy of the chain INPUT is DROP'
+        fi
+        command -v nft >/dev/null || return 0
+        chains=$(nft list chains) || fail 'nft printed no chains'
+        echo "$chains" | while read -r first second third rest; do
+          case $first in
+            table) table="$second $third" ;;
+            chain) chain=$second ;;
+          esac
+          echo "$table" | grep -qEx 'ip6? (filter|mangle)' && echo "$chain" | grep -qEx 'INPUT|FORWARD' && continue
+          echo "$third $rest" | grep -qE '^hook (input|forward) .*policy drop' &&
+            echo "filter - the policy of the chain $chain in the nftables table $table is drop"
+        done
+        return 0
       }
       kernel() {
         case $1 in
@@ -89,6 +128,9 @@ final class PreflightProbe {
             shift 5 ;;
           port) port "$2"; shift 2 ;;
           package) package "$2"; shift 2 ;;
+          conflict) conflict "$2"; shift 2 ;;
+          sysctl) setting "$2"; shift 2 ;;
+          filters) filters; shift ;;
           kernel) kernel "$2"; shift 2 ;;
           space) space "$2"; shift 2 ;;
         esac
@@ -106,6 +148,11 @@ final class PreflightProbe {
     spec.packages().keySet().forEach(name -> words.addAll(List.of("package", name)));
     spec.kernel().forEach(name -> words.addAll(List.of("kernel", name)));
     spec.space().keySet().forEach(folder -> words.addAll(List.of("space", folder)));
+    spec.conflicts().forEach(name -> words.addAll(List.of("conflict", name)));
+    spec.sysctl().keySet().forEach(name -> words.addAll(List.of("sysctl", name)));
+    if (spec.packetFilter()) {
+      words.add("filters");
+    }
     for (Download file : spec.downloads()) {
       words.addAll(
           List.of(
@@ -131,6 +178,9 @@ final class PreflightProbe {
     Set<String> lacks = new TreeSet<>();
     Map<String, Long> space = new TreeMap<>();
     Map<String, String> unreachable = new TreeMap<>();
+    List<String> conflicts = new ArrayList<>();
+    Map<String, String> sysctl = new TreeMap<>();
+    List<String> filters = new ArrayList<>();
     for (String line : ended.out().lines().toList()) {
       String[] words = line.split(" ", 3);
       String word = words.length > 1 ? words[1] : "";
@@ -142,6 +192,9 @@ final class PreflightProbe {
         case "lacks" -> lacks.add(word);
         case "space" -> space.put(word, rest.matches("\\d+") ? Long.parseLong(rest) / 1024 : -1L);
         case "unreachable" -> unreachable.put(word, rest);
+        case "conflict" -> conflicts.add(word);
+        case "sysctl" -> sysctl.put(word, rest);
+        case "filter" -> filters.add(rest);
         default -> one.put(words[0], word);
       }
     }
@@ -156,7 +209,14 @@ final class PreflightProbe {
                 packages,
                 lacks,
                 space,
-                unreachable))
+                unreachable,
+                new HostSystem(
+                    one.getOrDefault("distribution", ""),
+                    one.getOrDefault("release", ""),
+                    one.getOrDefault("architecture", ""),
+                    conflicts,
+                    sysctl,
+                    filters)))
         : Reading.unreadable("The host printed an invalid time: " + clock);
   }
 

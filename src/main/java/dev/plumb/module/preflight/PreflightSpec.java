@@ -49,7 +49,56 @@ record PreflightSpec(
             doc = "Maximum difference between the clocks of the hosts.",
             example = "10s",
             defaultValue = "10s")
-        Duration clocksWithin) {
+        Duration clocksWithin,
+    @Arg(
+            doc =
+                "Systems that the host can have: the ID of /etc/os-release, optionally with its"
+                    + " VERSION_ID (default: any). Only a release that is named here can lack"
+                    + " package lists for the argument packages.",
+            example = "[debian 12, ubuntu]")
+        List<String> systems,
+    @Arg(
+            doc = "Architectures that the host can have, as uname -m prints them (default: any).",
+            example = "[x86_64]")
+        List<String> architectures,
+    @Arg(
+            doc = "Debian packages and absolute paths that must not exist.",
+            example = "[docker-ce, /snap/bin/docker]")
+        List<String> conflicts,
+    @Arg(
+            doc = "Kernel settings, each with the values that it can have; the first is proposed.",
+            example = "{net.ipv4.conf.all.rp_filter: ['1', '0']}")
+        Map<String, List<String>> sysctl,
+    @Arg(
+            doc =
+                "Whether to refuse a host with firewalld, ufw, or a policy that drops incoming or"
+                    + " forwarded packets, other than docker's.",
+            example = "true",
+            defaultValue = "false")
+        boolean packetFilter,
+    @Arg(
+            doc = "What to do if the argument address is a public one.",
+            example = "refuse",
+            defaultValue = "allow")
+        PublicAddress publicAddress,
+    @Arg(
+            doc = "A sentence that follows each problem of system, architecture or package.",
+            example = "Or choose another stack.")
+        Optional<String> alternative,
+    @Arg(
+            doc = "Texts to report as a warning. Empty texts are ignored.",
+            example = "['etcd_tls is not set.']")
+        List<String> warnings) {
+
+  enum PublicAddress {
+    ALLOW,
+    WARN,
+    REFUSE
+  }
+
+  String remedy() {
+    return alternative.orElse("");
+  }
 
   PreflightSpec {
     for (String port : ports.keySet()) {

@@ -25,8 +25,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Keeps one secret in a file on all hosts. The hosts are its only store, so a check from any control
- * machine gives the same result.
+ * Keeps one secret in a file on all hosts. The hosts are its only store, so a check from any
+ * control machine gives the same result.
  */
 public final class ClusterSecretModule implements ClusterModule<ClusterSecretSpec, SecretFile> {
 

@@ -26,6 +26,9 @@ class PreflightModuleTest {
       downloads: [{url: 'https://example.org/tool', dest: /usr/local/bin/tool, checksum: 'sha256:00'}]
       """;
 
+  private static final HostSystem DEBIAN_12 =
+      new HostSystem("debian", "12", "x86_64", List.of(), Map.of(), List.of());
+
   private final ClusterHarness<PreflightSpec, ObservedHost> preflight =
       ClusterHarness.of(new PreflightModule());
 
@@ -38,7 +41,8 @@ class PreflightModuleTest {
         Map.of("docker.io", "20.10.24+dfsg1-1+b3"),
         Set.of(),
         Map.of("/var/lib", 1024L),
-        Map.of());
+        Map.of(),
+        DEBIAN_12);
   }
 
   private static ObservedHost held(int number, PortHolder... holders) {
@@ -51,7 +55,8 @@ class PreflightModuleTest {
         is.packages(),
         is.missingKernelFeatures(),
         is.freeMebibytes(),
-        is.unreachable());
+        is.unreachable(),
+        is.system());
   }
 
   @Test
@@ -93,7 +98,8 @@ class PreflightModuleTest {
             Map.of("docker.io", "5:26.1.0"),
             Set.of("overlay"),
             Map.of("/var/lib", 7L),
-            Map.of("https://example.org/tool", "curl: (6) Could not resolve host: example.org"));
+            Map.of("https://example.org/tool", "curl: (6) Could not resolve host: example.org"),
+            DEBIAN_12);
 
     assertThat(
             objections(
@@ -138,13 +144,15 @@ class PreflightModuleTest {
             Map.of(),
             Set.of("cgroup/cpu"),
             Map.of(),
-            Map.of());
+            Map.of(),
+            DEBIAN_12);
 
     assertThat(objections(Map.of("node0", v2), Map.of("node0", ARGS.formatted(0))))
         .endsWith(
             "- node0: the controller cpu of cgroup v1 is not mounted, and Mesos agents do not start"
                 + " without it. Add systemd.unified_cgroup_hierarchy=0 to the kernel's command line"
-                + " (GRUB_CMDLINE_LINUX in /etc/default/grub, then update-grub) and reboot.");
+                + " (GRUB_CMDLINE_LINUX in /etc/default/grub, then update-grub) and reboot; systemd 256 and 257 also need SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1 there,"
+                + " and later ones have no cgroup v1. Or install ClusterD, which runs on cgroup v2; see docs/cluster.md.");
   }
 
   @Test
@@ -200,6 +208,12 @@ class PreflightModuleTest {
             package docker.io 20.10.24+dfsg1-1+b3
             package none\s
             lacks vxlan
+            architecture x86_64
+            distribution debian
+            release 12
+            conflict docker-ce
+            sysctl net.ipv4.conf.all.rp_filter 2
+            filter - ufw is enabled
             space /var/lib 2097152
             unreachable http://10.0.0.9/tool curl: (7) Failed to connect\s
             """,
@@ -218,7 +232,14 @@ class PreflightModuleTest {
                     Map.of("docker.io", "20.10.24+dfsg1-1+b3", "none", ""),
                     Set.of("vxlan"),
                     Map.of("/var/lib", 2048L),
-                    Map.of("http://10.0.0.9/tool", "curl: (7) Failed to connect"))));
+                    Map.of("http://10.0.0.9/tool", "curl: (7) Failed to connect"),
+                    new HostSystem(
+                        "debian",
+                        "12",
+                        "x86_64",
+                        List.of("docker-ce"),
+                        Map.of("net.ipv4.conf.all.rp_filter", "2"),
+                        List.of("ufw is enabled")))));
   }
 
   @Test
