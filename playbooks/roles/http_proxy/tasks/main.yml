@@ -1,9 +1,9 @@
 - name: check the token
   assert:
-    that: http_proxy_token?length >= 16
+    that: http_proxy_token == "" || http_proxy_token?length >= 16
     fail_msg: >-
-      The proxy's API needs a token of at least 16 characters, so that nobody else on the host can redirect requests. Set
-      http_proxy_token, for example to the output of "openssl rand -hex 32".
+      The proxy's API needs a token of at least 16 characters, so that nobody else on the host can redirect requests. Remove
+      http_proxy_token, and plumb generates one.
 
 # npm as one file from its registry: the distribution's package pulls in 400 others. The first change: if the download fails,
 # nothing has been stopped yet.
@@ -27,10 +27,22 @@
     set -e
     folder=$(mktemp -d)
     trap 'rm -rf "$folder"' EXIT
-    tar -xzf ${http_proxy_npm} -C "$folder"
-    node "$folder/package/bin/npm-cli.js" install --global --prefix /usr/local --cache "$folder/cache" --no-audit --no-fund \
-      --no-update-notifier --registry ${http_proxy_registry} configurable-http-proxy@${http_proxy_version}
+    cd "$folder"
+    tar -xzf ${http_proxy_npm}
+    npm() { node package/bin/npm-cli.js "$@" --cache cache --no-audit --no-fund --no-update-notifier --registry ${http_proxy_registry}; }
+    cat >package-lock.json
+    echo '{"name": "http-proxy", "dependencies": {"configurable-http-proxy": "${http_proxy_version}"}}' >package.json
+    # npm keeps what the lock file says unless the version differs. With this strategy, the package contains its dependencies.
+    npm install --install-strategy=shallow --ignore-scripts
+    installed=/usr/local/lib/node_modules/configurable-http-proxy
+    mkdir -p /usr/local/lib/node_modules
+    rm -rf $installed.new
+    cp -R node_modules/configurable-http-proxy $installed.new
+    rm -rf $installed/package.json $installed
+    ln -sfn ../lib/node_modules/configurable-http-proxy/bin/configurable-http-proxy /usr/local/bin/configurable-http-proxy
+    mv $installed.new $installed
   args:
+    stdin: ${file("package-lock.json")}
     unless: grep -q '"version"[:] "${http_proxy_version}"' /usr/local/lib/node_modules/configurable-http-proxy/package.json
 
 - name: create the token's directory
@@ -41,12 +53,18 @@
     owner: root
     group: root
 
+- name: generate the token
+  cluster_secret:
+    path: /etc/http-proxy/token
+  register: http_proxy_generated
+  when: http_proxy_token == ""
+
 # systemd reads it as root; the proxy runs as an unprivileged user.
 - name: write the token
   copy:
     dest: ${http_proxy_env_file}
     content: |
-      CONFIGPROXY_AUTH_TOKEN=${http_proxy_token}
+      CONFIGPROXY_AUTH_TOKEN=${http_proxy_token?has_content?then(http_proxy_token, http_proxy_generated.secret)}
     mode: '0600'
     owner: root
     group: root
@@ -67,11 +85,12 @@
     restart_when_newer:
       - ${http_proxy_unit_file}
       - ${http_proxy_env_file}
+      - /usr/local/lib/node_modules/configurable-http-proxy/package.json
 
 - name: declare the routes
   http_proxy:
     api: http://127.0.0.1:${http_proxy_api_port}
-    token: ${http_proxy_token}
+    token: ${http_proxy_token?has_content?then(http_proxy_token, http_proxy_generated.secret)}
     default_target: ${http_proxy_default_target}
     routes: ${http_proxy_routes}
     exclusive: ${http_proxy_exclusive}
