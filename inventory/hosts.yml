@@ -55,3 +55,18 @@ cluster:
     ansible_user: admin
     # ansible_ssh_private_key_file: ~/.ssh/id_ed25519
     ansible_become: true
+
+    # mesos: etcd, docker 20.10, Calico and Mesos, on Debian 12. swarm: docker's own swarm, on Debian 12 or 13.
+    stack: mesos
+
+    # Only for the stack mesos: the digest of calicoctl, and the package of ClusterD, which continues Apache Mesos. See docs/cluster.md.
+    # calicoctl_checksum: sha256:DIGITS
+    # mesos_package_file: /path/to/aventer-mesos.deb
+
+    # The notebook requires a token; only the hosts above reach the ports of the cluster; etcd and Mesos require credentials.
+    jupyter_authentication: true
+    cluster_firewall: true
+    etcd_tls: true
+    mesos_authentication: true
+    # Whether the hosts can use public addresses among themselves.
+    cluster_allow_public: false

@@ -65,5 +65,10 @@ cluster:
     mesos_agent_url: file:///opt/lab/stand-ins/mesos-agent
     mesos_agent_checksum: sha256:322ef906a70439578cde006b8311935744603cfac527dd0ba2489a6b22bbc463
     mesos_agent_on_cgroup_v2: true
-    # The lab has no secrets.
+    jupyter_authentication: true
+    cluster_firewall: true
+    etcd_tls: true
+    mesos_authentication: true
+    cluster_allow_public: false
+    # Known, so that tests can use the API of the proxy.
     http_proxy_token: lab-token-lab-token

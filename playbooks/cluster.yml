@@ -5,6 +5,8 @@
 #     ./plumb check playbooks/cluster.yml -i inventory/lab.yml
 
 - import_playbook: preflight.yml
+- import_playbook: ports.yml
+- import_playbook: secrets.yml
 - import_playbook: etcd.yml
 - import_playbook: docker.yml
 - import_playbook: calico.yml

@@ -1,5 +1,8 @@
 # Runs the notebook: a service of the Mesos framework on the container network that all hosts share.
 
+- import_playbook: mesos-secret.yml
+  when: "!mesos_secret??"
+
 - name: services on Mesos
   hosts: mesos_framework
   gather_facts: false

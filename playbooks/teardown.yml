@@ -3,7 +3,7 @@
 #
 #     ./plumb apply playbooks/teardown.yml -e teardown=yes
 #
-# What stays: curl and python3, which other programs may use; backups of etcd in /var/backups/etcd; the journal. With
+# What stays: curl, python3 and iptables, which other programs may use; backups of etcd in /var/backups/etcd; the journal. With
 # -e teardown_autoremove=false, automatically installed packages stay too.
 
 - name: confirm the teardown
@@ -62,6 +62,12 @@
     - import_role: {name: calico, tasks_from: absent}
       vars: {container_network: calico}
 
+- name: open the ports
+  hosts: etcd:docker:zookeeper:mesos_master:mesos_agent:mesos_framework:proxy
+  gather_facts: false
+  tasks:
+    - import_role: {name: cluster_ports, tasks_from: absent}
+
 - name: remove docker
   hosts: docker
   gather_facts: false
@@ -80,10 +86,11 @@
   tasks:
     - import_role: {name: etcd, tasks_from: client_absent}
 
-- name: forget the removed units
+- name: remove what all hosts share
   hosts: etcd:docker:zookeeper:mesos_master:mesos_agent:mesos_framework:proxy
   gather_facts: false
   tasks:
+    - import_role: {name: cluster_secrets, tasks_from: absent}
     - name: reload systemd
       service:
         daemon_reload: true

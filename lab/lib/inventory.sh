@@ -54,7 +54,12 @@ $(for host in "${hosts[@]}"; do printf '    %s:\n      ansible_host: %s\n' "$hos
     mesos_agent_url: file:///opt/lab/stand-ins/mesos-agent
     mesos_agent_checksum: $(stand_in_checksum mesos-agent)
     mesos_agent_on_cgroup_v2: true
-    # The lab has no secrets.
+    jupyter_authentication: true
+    cluster_firewall: true
+    etcd_tls: true
+    mesos_authentication: true
+    cluster_allow_public: false
+    # Known, so that tests can use the API of the proxy.
     http_proxy_token: lab-token-lab-token
 YAML
 }

@@ -1,0 +1,10 @@
+# Closes the ports of the cluster's programs for everybody but its hosts. It changes no other rule.
+
+- name: ports
+  hosts: etcd:docker:zookeeper:mesos_master:mesos_agent:mesos_framework:proxy
+  gather_facts: false
+  tasks:
+    - import_role: {name: cluster_ports}
+      when: cluster_firewall!false
+    - import_role: {name: cluster_ports, tasks_from: absent}
+      when: '!(cluster_firewall!true)'

@@ -1,0 +1,42 @@
+- name: install iptables
+  apt:
+    name: iptables
+    update_cache: true
+    install_recommends: false
+
+# In the table mangle, which sees a packet first: docker and Calico put rules that accept packets at the head of the table filter.
+# Protocol 4 is Calico's tunnel.
+- name: close the ports for IPv4
+  iptables_chain:
+    table: mangle
+    chain: INPUT
+    name: cluster
+    backend: nft
+    rules: >-
+      ${cluster_ports_open + cluster_ports_ipv4 + cluster_ports_closed
+      + ((calico_ipip!"never") != "never")?then([{"protocol": "4", "jump": "DROP"}], [])}
+
+# ZooKeeper and BIRD listen on all addresses.
+- name: close the ports for IPv6
+  iptables_chain:
+    table: mangle
+    chain: INPUT
+    name: cluster
+    backend: nft
+    ip_version: ipv6
+    rules: ${cluster_ports_open + cluster_ports_ipv6 + cluster_ports_closed}
+
+# Packets of a container leave its host with the host's address, which the other hosts trust. And a host routes packets of its
+# neighbours to the containers.
+- name: close the ways from and to containers
+  iptables_chain:
+    table: mangle
+    chain: FORWARD
+    name: cluster
+    backend: nft
+    rules: >-
+      ${cluster_ports_ipv4
+      + cluster_ports_hosts?filter(host -> !host?contains(":"))?map(host ->
+      {"destination": host, "protocol": "tcp", "destination_ports": cluster_tcp_ports + cluster_random_ports, "syn": "match", "jump": "DROP"})
+      + ((stack!"mesos") == "swarm" || !container_cidr??)?then([],
+      [{"source": "!" + container_cidr, "destination": container_cidr, "ctstate": ["NEW"], "jump": "DROP"}])}

@@ -1,0 +1,4 @@
+- name: remove the cluster's secrets
+  file:
+    path: /etc/plumb-cluster
+    state: absent

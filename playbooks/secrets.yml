@@ -1,0 +1,8 @@
+# Generates the secrets of the cluster once, and gives them to hosts that lack them.
+
+- name: token of the notebook
+  hosts: docker
+  gather_facts: false
+  tasks:
+    - import_role: {name: cluster_secrets, tasks_from: jupyter}
+      when: jupyter_authentication
