@@ -12,4 +12,4 @@
   gather_facts: false
   tasks:
     - import_role: {name: etcd, tasks_from: certificates}
-      when: etcd_tls && ((groups.docker)![])?filter(host -> !groups.etcd?seq_contains(host))?has_content
+      when: bool(etcd_tls) && ((groups.docker)![])?filter(host -> !groups.etcd?seq_contains(host))?has_content

@@ -5,6 +5,6 @@
   gather_facts: false
   tasks:
     - import_role: {name: cluster_ports}
-      when: cluster_firewall!false
+      when: bool(cluster_firewall!false)
     - import_role: {name: cluster_ports, tasks_from: absent}
-      when: '!(cluster_firewall!true)'
+      when: '!bool(cluster_firewall!true)'

@@ -5,4 +5,4 @@
   gather_facts: false
   tasks:
     - import_role: {name: cluster_secrets, tasks_from: jupyter}
-      when: jupyter_authentication
+      when: bool(jupyter_authentication)

@@ -6,7 +6,15 @@
 <#else>${value?c}<#t>
 </#if>
 </#macro>
+<#-- The notebook does not start without its token, whatever the inventory says of its volumes. -->
+<#function with_token service>
+<#local volume = "/etc/plumb-cluster/jupyter-token:/run/secrets/jupyter-token:ro">
+<#if bool(jupyter_authentication!false) && (service.image!"") == (jupyter_image!"jupyter:latest")>
+<#return service + {"volumes": unique((service.volumes![]) + [volume])}>
+</#if>
+<#return service>
+</#function>
 <@json value={"masters": mesos_framework_masters, "relaunch_delay": mesos_relaunch_delay, "state": mesos_scheduler_state,
   "framework": {"name": mesos_framework_name, "user": mesos_framework_user, "failover_timeout": mesos_framework_failover_timeout},
-  "services": mesos_services}/>
+  "services": mesos_services?map(service -> with_token(service))?sequence}/>
 

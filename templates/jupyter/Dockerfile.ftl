@@ -1,4 +1,4 @@
-<#assign token = jupyter_authentication!false>
+<#assign token = bool(jupyter_authentication!false)>
 # Jupyter at ${jupyter_address}, <#if token>with a token<#else>without authentication</#if>. Rendered by plumb from jupyter/Dockerfile.ftl.
 FROM ${base_image}
 RUN apt-get update \

@@ -8,7 +8,7 @@
   iptables_chain:
     table: mangle
     chain: ${item.chain}
-    name: cluster
+    name: ${item.name}
     backend: nft
     ip_version: ${item.ip_version}
     state: absent

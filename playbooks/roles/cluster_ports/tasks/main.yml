@@ -32,7 +32,7 @@
   iptables_chain:
     table: mangle
     chain: FORWARD
-    name: cluster
+    name: containers
     backend: nft
     rules: >-
       ${cluster_ports_ipv4

@@ -16,6 +16,6 @@ cluster_ports_closed: >-
   + cluster_udp_ports?map(port -> {"protocol": "udp", "destination_port": port, "jump": "DROP"})}
 
 cluster_ports_chains:
-  - {chain: INPUT, ip_version: ipv4}
-  - {chain: INPUT, ip_version: ipv6}
-  - {chain: FORWARD, ip_version: ipv4}
+  - {chain: INPUT, name: cluster, ip_version: ipv4}
+  - {chain: INPUT, name: cluster, ip_version: ipv6}
+  - {chain: FORWARD, name: containers, ip_version: ipv4}

@@ -30,7 +30,7 @@ docker_settings: {}
 
 docker_daemon: >-
   ${{"cluster-store": docker_cluster_store, "cluster-advertise": docker_cluster_advertise}
-  + (etcd_tls!false)?then(docker_cluster_store_tls, {}) + docker_settings}
+  + bool(etcd_tls!false)?then(docker_cluster_store_tls, {}) + docker_settings}
 
 docker_daemon_file: /etc/docker/daemon.json
 

@@ -3,4 +3,4 @@
   file:
     path: /etc/etcd/tls
     state: absent
-  when: etcd_tls && !groups.etcd?seq_contains(inventory_hostname)
+  when: bool(etcd_tls) && !groups.etcd?seq_contains(inventory_hostname)

@@ -33,4 +33,4 @@
     - {path: /usr/bin/etcdctl, mode: '0755'}
 
 - import_tasks: certificates.yml
-  when: etcd_tls
+  when: bool(etcd_tls)

@@ -1,7 +1,7 @@
 # One decision for all hosts of the group, one safe change at a time.
 - name: configure the cluster members
   vars:
-    etcd_scheme: ${etcd_tls?then("https", "http")}
+    etcd_scheme: ${bool(etcd_tls)?then("https", "http")}
     etcd_member_files: /etc/etcd/tls/member-${etcd_unit}
   etcd_member:
     name: ${etcd_name}
@@ -21,12 +21,12 @@
     prune: ${etcd_prune}
     # Docker's cluster store requires the v2 API, which etcd 3.4 disables by default.
     enable_v2: true
-    cert_file: ${etcd_tls?then(etcd_member_files + ".crt", omit)}
-    key_file: ${etcd_tls?then(etcd_member_files + ".key", omit)}
-    trusted_ca_file: ${etcd_tls?then("/etc/etcd/tls/ca.crt", omit)}
-    peer_cert_file: ${etcd_tls?then(etcd_member_files + ".crt", omit)}
-    peer_key_file: ${etcd_tls?then(etcd_member_files + ".key", omit)}
-    peer_trusted_ca_file: ${etcd_tls?then("/etc/etcd/tls/ca.crt", omit)}
+    cert_file: ${bool(etcd_tls)?then(etcd_member_files + ".crt", omit)}
+    key_file: ${bool(etcd_tls)?then(etcd_member_files + ".key", omit)}
+    trusted_ca_file: ${bool(etcd_tls)?then("/etc/etcd/tls/ca.crt", omit)}
+    peer_cert_file: ${bool(etcd_tls)?then(etcd_member_files + ".crt", omit)}
+    peer_key_file: ${bool(etcd_tls)?then(etcd_member_files + ".key", omit)}
+    peer_trusted_ca_file: ${bool(etcd_tls)?then("/etc/etcd/tls/ca.crt", omit)}
     settings: ${etcd_settings}
     patience: ${etcd_patience}
     allow_data_reset: ${etcd_allow_data_reset}
@@ -42,7 +42,7 @@
     state: absent
   loop: ['member-${etcd_unit}.key', 'member-${etcd_unit}.crt', ca.key]
   when:
-    - etcd_tls && etcd_state == "absent"
+    - bool(etcd_tls) && etcd_state == "absent"
     - >-
       item != "ca.key" || !etcd_member_hosts?map(member -> (hostvars[member].ansible_host)!member)
       ?seq_contains(ansible_host!inventory_hostname)

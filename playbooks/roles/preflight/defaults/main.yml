@@ -121,10 +121,18 @@ preflight_problems: >-
   "mesos_package_checksum is not set: the digest of the file at mesos_package_url in the form sha256:DIGITS.", ""),
   (preflight_groups?seq_contains("proxy") && (http_proxy_token!"")?has_content && http_proxy_token?length < 16)?then(
   "http_proxy_token has fewer than 16 characters, so others could guess it and redirect requests. Remove it, and plumb generates one.",
-  "")]}
+  "")]
+  + preflight_switches?keys?filter(name -> !preflight_switches[name]?string?matches("true|false|yes|no|on|off|1|0", "i"))
+  ?map(name -> name + " is \"" + preflight_switches[name] + "\", but must be true or false.")}
+# A misspelt value must not turn a protection off.
+preflight_switches:
+  jupyter_authentication: ${jupyter_authentication!false}
+  cluster_firewall: ${cluster_firewall!false}
+  etcd_tls: ${etcd_tls!false}
+  mesos_authentication: ${mesos_authentication!false}
 
 # An inventory that does not decide on a protection runs without it.
-preflight_public_address: ${(cluster_allow_public??)?then(cluster_allow_public?then("allow", "refuse"), "warn")}
+preflight_public_address: ${(cluster_allow_public??)?then(bool(cluster_allow_public)?then("allow", "refuse"), "warn")}
 preflight_warnings: >-
   ${[
   (preflight_groups?seq_contains("docker") && !jupyter_authentication??)?then(
