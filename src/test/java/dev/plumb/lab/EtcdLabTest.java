@@ -3,6 +3,7 @@ package dev.plumb.lab;
 import static dev.plumb.lab.LabHosts.shows;
 
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,5 +16,17 @@ class EtcdLabTest {
   @Test
   void keepsAClusterThroughALostDiskAndALostQuorum() {
     shows(Map.of("LONGEST_GAP", "20"), "accept-etcd", "wiped", "lost");
+  }
+
+  @Test
+  @Tag("long")
+  void turnsTlsOnAndOffAndRestoresABackup() {
+    shows(Map.of(), "accept-etcd", "tls", "restored");
+  }
+
+  @Test
+  @Tag("long")
+  void rebuildsFromNoStaleMember() {
+    shows(Map.of(), "accept-etcd", "stale");
   }
 }

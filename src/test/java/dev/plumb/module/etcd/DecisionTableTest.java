@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullUnmarked;
@@ -561,6 +562,90 @@ class DecisionTableTest {
     states.compute(name(2), (_, state) -> with(state, a -> answer(a, 99, List.of())));
 
     assertThat(planOf(states)).containsExactly("refused: Another member has more recent data");
+  }
+
+  /** Two of five members with data, which list no members, as etcd 3.5 without a quorum. */
+  private Map<HostName, HostState> twoSurvivors(String more, long first, long second) {
+    hosts.members.clear();
+    cluster(1, 2, 3, 4, 5);
+    wanted(more, 1, 2, 3, 4, 5);
+    for (int n : new int[] {3, 4, 5}) {
+      hosts.stop(name(n));
+      host(n).data = Optional.empty();
+    }
+    Map<HostName, HostState> states = hosts.look();
+    Map.of(1, first, 2, second)
+        .forEach(
+            (number, index) ->
+                states.compute(
+                    name(number),
+                    (_, state) ->
+                        index < 0
+                            ? state.withStatus(Optional.empty())
+                            : with(
+                                state,
+                                a ->
+                                    new MemberStatus(
+                                        a.ids(), List.of(), Set.of(), 0, index, false,
+                                        List.of()))));
+    return states;
+  }
+
+  private String refusal(Map<HostName, HostState> states) {
+    ClusterPlan<HostState> plan = new EtcdMemberModule().plan(hosts.specs, states);
+    return ((ClusterPlan.Refused<HostState>) plan).reason().detail();
+  }
+
+  @Test
+  void comparesRaftIndexesWithoutAMemberList() {
+    assertThat(refusal(twoSurvivors("", 10, 15)))
+        .contains("node2: runs without the others, at raft index 15", "recover_from: node2");
+    assertThat(planOf(twoSurvivors("recover_from: node1\naccept_data_loss: true", 10, 15)))
+        .containsExactly("refused: Another member has more recent data");
+    assertThat(planOf(twoSurvivors("recover_from: node2\naccept_data_loss: true", 10, 15)))
+        .endsWith("node2: running: without a quorum -> as a single member");
+  }
+
+  @Test
+  void neitherProposesNorAcceptsAMemberWhileARaftIndexIsUnknown() {
+    for (long[] indexes : new long[][] {{10, -1}, {-1, 10}, {-1, -1}}) {
+      assertThat(refusal(twoSurvivors("", indexes[0], indexes[1])))
+          .contains("is unknown, so plumb rebuilds from no member", "recover_from: NAME");
+      assertThat(
+              planOf(
+                  twoSurvivors(
+                      "recover_from: node1\naccept_data_loss: true", indexes[0], indexes[1])))
+          .containsExactly("refused: Most recent data is unknown");
+    }
+  }
+
+  @Test
+  void doesNotRebuildWhileAMemberHasALeader() {
+    Map<HostName, HostState> states =
+        twoSurvivors("recover_from: node1\naccept_data_loss: true", 10, 10);
+    states.compute(name(1), (_, state) -> with(state, a -> a.with(List.of(), Set.of(), 7)));
+
+    assertThat(planOf(states)).containsExactly("refused: Cluster still has a leader");
+  }
+
+  @Test
+  void doesNotRebuildFromAnUnreadableLog() {
+    cluster(1, 2, 3);
+    List.of(1, 2).forEach(this::dies);
+    List.of(1, 2).forEach(number -> host(number).damaged = true);
+    wanted("recover_from: node1\naccept_data_loss: true", 1, 2, 3);
+
+    assertThat(plan()).containsExactly("refused: No data to rebuild from");
+  }
+
+  @Test
+  void refusesToDissolveAPartOfAClusterThatListsNoMembers() {
+    Map<HostName, HostState> states = twoSurvivors("", 10, 10);
+    hosts.specs.clear();
+    none(1, 2);
+    states.keySet().retainAll(hosts.specs.keySet());
+
+    assertThat(planOf(states)).containsExactly("refused: Some members were not probed");
   }
 
   @Test

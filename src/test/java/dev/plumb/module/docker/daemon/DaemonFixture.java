@@ -175,6 +175,11 @@ final class DaemonFixture {
     };
   }
 
+  /** The file renewed.crt changed after the start of dockerd. */
+  private String changedAt(String path) {
+    return path.endsWith("/renewed.crt") ? "1795613800.0" : changed;
+  }
+
   private Exec answer(Command question) {
     List<String> words = question.words();
     return switch (question.toString().split(" --", 2)[0].split(" etcd://", 2)[0]) {
@@ -187,7 +192,7 @@ final class DaemonFixture {
       case "stat -L" ->
           words.getLast().endsWith("/docker-state.json")
               ? swarmState(words.getLast())
-              : Exec.Exited.of(0, changed + " " + words.getLast() + "\0", "");
+              : Exec.Exited.of(0, changedAt(words.getLast()) + " " + words.getLast() + "\0", "");
       case "is dockerd connected to its store" -> Exec.Exited.of(connected, "", "");
       default ->
           words.getLast().equals("ExecReload")

@@ -74,6 +74,27 @@ class DockerDaemonModuleTest {
     }
 
     @Test
+    void restartsForARenewedCertificateOfTheStore() {
+      String file = "{\"cluster-store-opts\": {\"kv.certfile\": \"/tls/%s.crt\"},";
+      plan(
+              settings("cluster-store-opts: {kv.certfile: /tls/client.crt}"),
+              DaemonFixture.running().file(DaemonFixture.STORE.replace("{", file.formatted("client"))))
+          .isInSync();
+      plan(
+              settings("cluster-store-opts: {kv.certfile: /tls/renewed.crt}"),
+              DaemonFixture.running().file(DaemonFixture.STORE.replace("{", file.formatted("renewed"))))
+          .needs(
+              """
+              node0: certificate: has not read /tls/renewed.crt since it changed -> read
+              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
+                run systemctl reset-failed -- docker.service
+                run systemctl restart -- docker.service
+                %s
+              """
+                  .formatted(WAIT));
+    }
+
+    @Test
     void restartsForALogLevelWhichAReloadIgnores() {
       plan(settings("log-level: warn"), DaemonFixture.running())
           .needs(
