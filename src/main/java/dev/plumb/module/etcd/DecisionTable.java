@@ -27,6 +27,7 @@ final class DecisionTable {
   private static final List<DecisionRule> WITHOUT_QUORUM =
       List.of(
           Bootstrap::bootstrap,
+          QuorumRecovery::finishMove,
           QuorumRecovery::tooManyMoved,
           QuorumRecovery::startAdded,
           QuorumRecovery::startStopped,

@@ -87,6 +87,27 @@ final class QuorumRecovery {
     return able >= ClusterView.quorum(voters(view).size());
   }
 
+  /** Completes an interrupted change of peer URLs, which costs a cluster of two its quorum. */
+  static Optional<ClusterPlan<HostState>> finishMove(ClusterView view) {
+    List<HostName> running =
+        recoverable(view).stream().filter(h -> view.state(h).status().isPresent()).toList();
+    Optional<HostName> next =
+        running.stream()
+            .filter(view.wanted()::contains)
+            .filter(host -> RollingUpdate.isHalfMoved(view, host)).findFirst();
+    if (next.isEmpty() || !isQuorum(view, running.size())) {
+      return Optional.empty();
+    }
+    HostName host = next.get();
+    RoundBuilder round =
+        new RoundBuilder(view)
+            .write(host, config(view, host))
+            .startExisting(host, view.state(host).status().orElseThrow().ids())
+            .await(host, false);
+    round.recovered(running, voters(view));
+    return round.plan();
+  }
+
   /** Refuses if too many members change their addresses together to find each other. */
   static Optional<ClusterPlan<HostState>> tooManyMoved(ClusterView view) {
     Map<String, List<String>> voters = voters(view);

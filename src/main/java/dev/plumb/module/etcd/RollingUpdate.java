@@ -117,7 +117,7 @@ final class RollingUpdate {
   }
 
   /** Returns whether the cluster has the new peer URLs of a member that runs with its old ones. */
-  private static boolean isHalfMoved(ClusterView view, HostName host) {
+  static boolean isHalfMoved(ClusterView view, HostName host) {
     String running =
         view.state(host).environment().getOrDefault(MemberConfig.ADVERTISED_PEER_URLS, "");
     return view.needsRestart(host)

@@ -649,6 +649,22 @@ class DecisionTableTest {
   }
 
   @Test
+  void finishesAnInterruptedMoveInAClusterOfTwo() {
+    cluster(1, 2);
+    for (int n : new int[] {1, 2}) {
+      hosts.specs.put(
+          name(n), Specs.read(Specs.yaml(n).replace(":2380", ":2381") + "allow_even: true"));
+    }
+    Member old = hosts.members.lastEntry().getValue();
+    hosts.members.put(
+        old.id(),
+        new Member(old.id(), old.name(), List.of("http://10.0.0.2:2381"), old.clientUrls(), false));
+    hosts.elect();
+
+    assertThat(plan()).endsWith("node2: running: yes -> restarted", "node2: healthy: no -> yes");
+  }
+
+  @Test
   void clearsTheForceFlagBeforeOthersJoin() {
     cluster(1);
     wanted(1, 2, 3);
