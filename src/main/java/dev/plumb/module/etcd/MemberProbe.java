@@ -61,7 +61,7 @@ final class MemberProbe {
             [ -r "${option#*=}" ] || set --
           done
           export ETCDCTL_API=3
-          ask() { word=$1; shift; said=$(etcdctl --endpoints="${advertised:-$endpoint}" --dial-timeout=1s --command-timeout=2s -w json "$@" 2>/dev/null); echo "$word $said"; }
+          ask() { word=$1; shift; said=$(etcdctl --endpoints="${advertised:-$endpoint}" --dial-timeout=1s --command-timeout=2s -w json "$@" 2>/dev/null | head -n 1); printf '%s %s\\n' "$word" "$said"; }
           ask status "$@" endpoint status
           ask health "$@" endpoint health --cluster
           # A crash-looping member may be running right now, and even answer.
@@ -71,8 +71,10 @@ final class MemberProbe {
             *) lost_log ;;
           esac
           ask members "$@" member list
-          # Since 3.5 the list needs a quorum; 3.6 can list without one.
-          [ -n "$said" ] || ask members "$@" member list --consistency=s
+          # Since 3.5 the list needs a quorum; only 3.6 has an option against that.
+          if [ -z "$said" ] && etcdctl member list --help 2>/dev/null | grep -q -e --consistency; then
+            ask members "$@" member list --consistency=s
+          fi
           exit 0
           """;
 
