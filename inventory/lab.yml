@@ -53,11 +53,11 @@ cluster:
     ssh_password: plumb-lab
     # Stand-ins, for programs that the lab cannot download. Nothing else differs from a run with the real ones.
     calicoctl_url: file:///opt/lab/stand-ins/calicoctl
-    calicoctl_checksum: sha256:3f3ffc8a6bb980e68e546946a8dbe19b34f5513bd5b251937ff739ddc67e03b1
-    calico_node_image: plumb-lab/calico-node:stand-in
+    calicoctl_checksum: sha256:9a926176b005fcdaddd971b6c6f7858220f4be80a082bf0246d23cc82c2120ec
+    calico_node_image: plumb-lab/calico-node:stand-in.2
     calico_node_archive: /opt/lab/images/calico-node.tar
     weave_url: file:///opt/lab/stand-ins/weave
-    weave_checksum: sha256:5df907a3759bdf4493c66401d964aa182302829235dbc863950d0cb4d3ef7836
+    weave_checksum: sha256:3759a93755d0a62fd153184ffd687298468973331fc89c8d6059192c57db96e6
     weave_images: [plumb-lab/weave:stand-in]
     weave_archive: /opt/lab/images/weave.tar
     mesos_master_url: file:///opt/lab/stand-ins/mesos-master

@@ -43,7 +43,7 @@ $(for host in "${hosts[@]}"; do printf '    %s:\n      ansible_host: %s\n' "$hos
     # Stand-ins, for programs that the lab cannot download. Nothing else differs from a run with the real ones.
     calicoctl_url: file:///opt/lab/stand-ins/calicoctl
     calicoctl_checksum: $(stand_in_checksum calicoctl)
-    calico_node_image: plumb-lab/calico-node:stand-in
+    calico_node_image: plumb-lab/calico-node:stand-in.2
     calico_node_archive: /opt/lab/images/calico-node.tar
     weave_url: file:///opt/lab/stand-ins/weave
     weave_checksum: $(stand_in_checksum weave)

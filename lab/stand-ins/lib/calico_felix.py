@@ -1,13 +1,19 @@
-"""What Felix does in the lab: routes to this host's containers, address translation, and the policy of profiles, as iptables chains."""
+"""What Felix does in the lab: routes to this host's containers, address translation, and the policy of profiles, as legacy iptables chains."""
 import json
 import os
 import subprocess
+import sys
 import time
 
-from calico_store import V1, Unreachable, net, pools
+from calico_store import V1, Etcd, Unreachable, net, pools
 
 # Packets of the other direction of an allowed connection, and of the end of one.
 ANSWERS = "-m conntrack --ctstate RELATED,ESTABLISHED -j RETURN"
+# The original's image has no other: it does not see the rules of a host that uses nft, and they do not see its rules.
+IPTABLES = "iptables-legacy"
+LOOSE = ("Kernel's RPF check is set to 'loose'.  This would allow endpoints to spoof their IP address.  Calico requires "
+         "net.ipv4.conf.all.rp_filter to be set to 0 or 1. If you require loose RPF and you are not concerned about spoofing, "
+         "this check can be disabled by setting the IgnoreLooseRPF configuration parameter to 'true'.")
 
 
 def say(text):
@@ -93,6 +99,8 @@ def policy(node, found):
                 chains[chain].append("%s %s -g %s" % (side, link, own))
     for chain in ("cali-to", "cali-from"):
         chains[chain].append("-j DROP")
+    chains["cali-INPUT"] = ["-i cali+ -g cali-from"]
+    chains["cali-OUTPUT"] = ["-o cali+ -j RETURN"]
     chains["cali-FORWARD"] = ["-i cali+ -j cali-from", "-o cali+ -j cali-to", "-i cali+ -j ACCEPT", "-o cali+ -j ACCEPT"]
     return chains
 
@@ -103,29 +111,53 @@ def policy(node, found):
 class Chains:
     """Chains of one table. They are replaced at once, and only when they must or when somebody changed them."""
 
-    def __init__(self, table, parent):
-        self.table, self.parent, self.wanted, self.shown = table, parent, None, None
+    def __init__(self, table, *parents):
+        self.table, self.parents, self.wanted, self.shown = table, parents, None, None
 
     def show(self):
-        return [line for line in run("iptables", "-w", "-t", self.table, "-S").splitlines() if " cali-" in line]
+        """Returns the own rules and those of the parents: a jump that is no longer the first rule is moved back."""
+        return [line for line in run(IPTABLES, "-w", "-t", self.table, "-S").splitlines()
+                if " cali-" in line or line.split()[1] in self.parents]
 
     def keep(self, wanted):
         if wanted == self.wanted and self.show() == self.shown:
             return
-        entry = "cali-" + self.parent
         old = {line.split()[1] for line in self.show() if line.startswith("-N")} - wanted.keys()
         lines = ["*" + self.table] + [":%s - [0:0]" % chain for chain in [*wanted, *old]]
         lines += ["-A %s %s" % (chain, rule) for chain, rules in wanted.items() for rule in rules]
-        run("xtables-nft-multi", "iptables-restore", "-w", "--noflush", text="\n".join(lines + ["COMMIT"]) + "\n")
+        run(IPTABLES + "-restore", "-w", "--noflush", text="\n".join(lines + ["COMMIT"]) + "\n")
         for chain in old:
-            run("iptables", "-w", "-t", self.table, "-X", chain, check=False)
-        run("iptables", "-w", "-t", self.table, "-D", self.parent, "-j", entry, check=False)
-        run("iptables", "-w", "-t", self.table, "-I", self.parent, "-j", entry)
+            run(IPTABLES, "-w", "-t", self.table, "-X", chain, check=False)
+        for parent in self.parents:
+            run(IPTABLES, "-w", "-t", self.table, "-D", parent, "-j", "cali-" + parent, check=False)
+            run(IPTABLES, "-w", "-t", self.table, "-I", parent, "-j", "cali-" + parent)
         self.wanted, self.shown = wanted, self.show()
 
 
+def check_kernel(etcd: Etcd, node: str) -> None:
+    """Ends the process if the kernel lets containers use foreign source addresses."""
+    with open("/proc/sys/net/ipv4/conf/all/rp_filter", encoding="ascii") as file:
+        loose = int(file.read()) > 1
+    if loose:
+        ignore = etcd.get("%s/host/%s/config/IgnoreLooseRPF" % (V1, node)) or etcd.get(V1 + "/config/IgnoreLooseRPF") or ""
+        if ignore.lower() not in ("true", "1", "yes", "y", "t"):
+            sys.exit(LOOSE)
+    write("/proc/sys/net/ipv4/conf/default/rp_filter", "1")
+
+
+def remove_nft_chains() -> None:
+    """Removes the chains of an older stand-in, which wrote nft. They would drop the packets of every new container."""
+    for table in ("filter", "nat"):
+        lines = [line for line in run("iptables-nft", "-t", table, "-S").splitlines() if " cali-" in line]
+        removal = ["-D" + line[2:] for line in lines if line.startswith("-A")] + ["-X" + line[2:] for line in lines if line.startswith("-N")]
+        if removal:
+            run("xtables-nft-multi", "iptables-restore", "--noflush", text="\n".join(["*" + table, *removal, "COMMIT", ""]))
+
+
 def felix(etcd, node):
-    forward, nat = Chains("filter", "FORWARD"), Chains("nat", "POSTROUTING")
+    check_kernel(etcd, node)
+    remove_nft_chains()
+    forward, nat = Chains("filter", "INPUT", "FORWARD", "OUTPUT"), Chains("nat", "POSTROUTING")
     while True:
         index = 0
         try:

@@ -3,8 +3,10 @@ import http.client
 import ipaddress
 import json
 import socket
+import ssl
 import urllib.parse
 import zlib
+from collections.abc import Mapping
 
 BGP, V1, IPAM = "/calico/bgp/v1", "/calico/v1", "/calico/ipam/v2"
 
@@ -30,16 +32,30 @@ def endpoints(settings):
     return (settings.get("ETCD_ENDPOINTS") or one).split(",")
 
 
+def tls_context(settings: Mapping[str, str]) -> ssl.SSLContext:
+    """Returns the settings of the original's Go: at most TLS 1.2, and the server's address among the certificate's alternative names."""
+    context = ssl.create_default_context(cafile=settings.get("ETCD_CA_CERT_FILE") or None)
+    context.maximum_version = ssl.TLSVersion.TLSv1_2
+    context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+    if settings.get("ETCD_CERT_FILE") and settings.get("ETCD_KEY_FILE"):
+        context.load_cert_chain(settings["ETCD_CERT_FILE"], settings["ETCD_KEY_FILE"])
+    return context
+
+
 class Etcd:
-    def __init__(self, urls):
-        self.addresses = [url.split("://")[-1].strip("/") for url in urls]
+    def __init__(self, settings):
+        self.urls = [url.strip("/") for url in endpoints(settings)]
+        # The files are read once: a running node does not notice new certificates.
+        self.tls = tls_context(settings) if any(url.startswith("https://") for url in self.urls) else None
         self.index = 0  # The state of etcd that the last answer was about.
 
     def ask(self, method, key, form=None, timeout=30, **query):
         """Returns the answer as JSON, errors included."""
         path, text = "/v2/keys" + urllib.parse.quote(key) + "?" + urllib.parse.urlencode(query), ""
-        for number, address in enumerate(self.addresses):
-            connection = http.client.HTTPConnection(address, timeout=timeout)
+        for number, url in enumerate(self.urls):
+            address = url.split("://")[-1]
+            connection = (http.client.HTTPSConnection(address, timeout=timeout, context=self.tls) if url.startswith("https://")
+                          else http.client.HTTPConnection(address, timeout=timeout))
             try:
                 body = urllib.parse.urlencode(form) if form is not None else None
                 connection.request(method, path, body, {"Content-Type": "application/x-www-form-urlencoded"})
@@ -82,6 +98,10 @@ def in_words(problem, address):
         return "dial tcp: lookup %s: no such host" % address.rsplit(":", 1)[0]
     if isinstance(problem, TimeoutError):
         return "client: endpoint http://%s exceeded header timeout" % address
+    if isinstance(problem, ssl.SSLCertVerificationError):
+        return "x509: " + problem.verify_message
+    if isinstance(problem, ssl.SSLError):
+        return "remote error: tls: %s" % problem.reason
     if isinstance(problem, OSError) and problem.strerror:
         return "dial tcp %s: connect: %s" % (address, problem.strerror.lower())
     return "%s: %s" % (address, problem)

@@ -240,10 +240,11 @@ class Router:
         if not os.path.exists("/sys/class/net/" + TUNNEL):
             run("ip", "link", "add", TUNNEL, "type", "vxlan", "id", str(VXLAN), "dstport", str(VXLAN))
         run("ip", "link", "set", TUNNEL, "master", BRIDGE, "up")
+        # The original's image has only legacy iptables.
         for direction in ("-i", "-o"):
             rule = ("FORWARD", direction, BRIDGE, "-j", "ACCEPT")
-            if run("iptables", "-w", "-C", *rule, check=False) is None:
-                run("iptables", "-w", "-I", *rule)
+            if run("iptables-legacy", "-w", "-C", *rule, check=False) is None:
+                run("iptables-legacy", "-w", "-I", *rule)
         for address, whose in list(self.owned.items()):
             if whose == "weave:expose":
                 run("ip", "addr", "replace", "%s/%d" % (address, self.subnet.prefixlen), "dev", BRIDGE)
