@@ -1,7 +1,7 @@
 # Defaults for Calico. Override them in inventory/group_vars/docker.yml or with -e.
 
-# The URL of calicoctl and the SHA-256 digest of the file. The release page lists the digest; `sha256sum` prints the digest of a
-# file you trust.
+# The URL of calicoctl and the SHA-256 digest of the file. Calico publishes no digest for this release: download the file once,
+# and take the output of `sha256sum`. That pins the file for all hosts and later runs, but does not prove where it came from.
 calicoctl_url: https://github.com/projectcalico/calicoctl/releases/download/v1.1.3/calicoctl
 calicoctl_checksum: ''
 calicoctl: /usr/local/bin/calicoctl
@@ -14,16 +14,24 @@ calico_node_archive: ''
 calico_name: ${inventory_hostname}
 calico_address: ${cluster_address!ansible_host}
 
-# Calico's datastore. Each host uses its own etcd member.
-calico_etcd_endpoints: ["http://${calico_address}:${etcd_client_port!2379}"]
+# Calico's datastore. Each host uses its own etcd member; with etcd_tls, the certificates that the role etcd puts on the host.
+calico_etcd_endpoints: ["${(etcd_tls!false)?then('https', 'http')}://${calico_address}:${etcd_client_port!2379}"]
 
-# When to tunnel packets to other hosts: never, always, or cross-subnet. With cross-subnet, each node detects its address and subnet with
-# the method in calico_detection: on the interface that leads to another host, or interface=REGEX.
+# When to tunnel packets to other hosts: never, always, or cross-subnet. Without a tunnel, all hosts must be on one layer-2 network that
+# does not check source addresses; most clouds do check them. A tunnel needs the kernel module ipip and IP protocol 4 between the hosts.
+# With cross-subnet, each node detects its address and subnet with the method in calico_detection: on the interface that leads to
+# another host, or interface=REGEX.
 calico_ipip: never
+# Whether the routers between the hosts have routes to the containers' addresses, so that no tunnel is needed.
+calico_routed: false
 calico_detection: >-
   ${(calico_ipip == "cross-subnet" && calico_others?has_content)?then(
-  "can-reach=" + calico_others?map(host -> hostvars[host].cluster_address!hostvars[host].ansible_host)?first, "first-found")}
+  "can-reach=" + calico_other_addresses?first, "first-found")}
 calico_others: ${groups.docker?sort?filter(host -> host != inventory_hostname)}
+calico_other_addresses: ${calico_others?map(host -> hostvars[host].cluster_address!hostvars[host].ansible_host!host)}
+
+# Whether Felix sends usage reports to Project Calico.
+calico_usage_reporting: false
 
 # The rules for packets to and from containers, as `calicoctl get profile -o yaml` shows them. Traffic that no rule allows is dropped, also
 # packets from the hosts: the proxies reach the notebook only if a rule allows it.
@@ -39,5 +47,6 @@ calico_only_pool: true
 calico_patience: 60
 
 # Addresses that containers request by themselves. When such a container's host is lost, apply releases its address, so that another
-# host can start the container. A host counts as lost when it does not answer on port 22.
+# host can start the container. A host counts as lost when it answers on none of calico_alive_ports: those of BGP and SSH.
+calico_alive_ports: ${[179, 22] + groups.docker?map(host -> hostvars[host].ansible_port!22)?filter(port -> port?string != "22")}
 calico_fixed_addresses: ${[jupyter_address!""]?filter(address -> address?has_content)}

@@ -5,8 +5,7 @@
 
 - name: check whether Calico's datastore answers
   shell: timeout 20 ${calicoctl} get ipPool >/dev/null && echo yes
-  environment:
-    ETCD_ENDPOINTS: ${calico_etcd_endpoints?join(",")}
+  environment: ${calico_environment}
   register: calico_answers
   changed_when: false
   failed_when: false
@@ -23,8 +22,7 @@
     name: ${container_network}
     calicoctl: ${calicoctl}
     state: absent
-  environment:
-    ETCD_ENDPOINTS: ${calico_etcd_endpoints?join(",")}
+  environment: ${calico_environment}
   run_once: true
   when: docker_look.stdout == "answers" && calico_answers.stdout == "yes"
 
@@ -33,6 +31,9 @@
     cidr: ${container_cidr}
     state: absent
     etcd_endpoints: ${calico_etcd_endpoints}
+    etcd_ca_cert_file: ${calico_certificates.ETCD_CA_CERT_FILE!omit}
+    etcd_cert_file: ${calico_certificates.ETCD_CERT_FILE!omit}
+    etcd_key_file: ${calico_certificates.ETCD_KEY_FILE!omit}
     calicoctl: ${calicoctl}
   when: docker_look.stdout == "answers" && calico_answers.stdout == "yes"
 
@@ -40,10 +41,14 @@
   calico_node:
     name: ${calico_name}
     etcd_endpoints: ${calico_etcd_endpoints}
+    etcd_ca_cert_file: ${calico_certificates.ETCD_CA_CERT_FILE!omit}
+    etcd_cert_file: ${calico_certificates.ETCD_CERT_FILE!omit}
+    etcd_key_file: ${calico_certificates.ETCD_KEY_FILE!omit}
     calicoctl: ${calicoctl}
     state: absent
   when: docker_look.stdout?starts_with("answers")
 
+# The rules in the kernel go with docker's.
 - name: remove the files
   file:
     path: ${item}
@@ -53,3 +58,4 @@
     - /etc/calico
     - /var/log/calico
     - /run/calico
+    - /etc/plumb/iptables/iptables-nft_filter_FORWARD@calico.rules

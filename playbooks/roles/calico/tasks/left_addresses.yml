@@ -9,8 +9,7 @@
       ip=${item} whose=mine node=${calico_name}
       ${calico_address_functions}
       gone
-  environment:
-    ETCD_ENDPOINTS: ${calico_etcd_endpoints?join(",")}
+  environment: ${calico_environment}
   loop: ${calico_fixed_addresses}
 
 - name: release fixed addresses of hosts that are lost
@@ -23,7 +22,6 @@
       ip=${item} whose=others node=${calico_name}
       ${calico_address_functions}
       gone
-  environment:
-    ETCD_ENDPOINTS: ${calico_etcd_endpoints?join(",")}
+  environment: ${calico_environment}
   loop: ${calico_fixed_addresses}
   run_once: true

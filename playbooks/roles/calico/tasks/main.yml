@@ -28,6 +28,30 @@
     load_path: ${calico_node_archive}
   when: calico_node_archive?has_content
 
+- name: forward packets between the hosts
+  calico_routing:
+    neighbours: ${(calico_ipip == "never" && !calico_routed)?then(calico_other_addresses, [])}
+
+# Felix writes legacy iptables. Docker writes nft and sets the policy of FORWARD to DROP there, and a packet must pass both.
+# What reaches a container is still decided by Felix's rules. Last, because docker inserts its rules at each start.
+- name: pass the packets of containers through docker's filter
+  iptables_chain:
+    chain: FORWARD
+    name: calico
+    backend: nft
+    position: last
+    rules:
+      - {in_interface: cali+, jump: ACCEPT}
+      - {out_interface: cali+, jump: ACCEPT}
+
+# Before Felix starts. By default, it sends the host's name and the cluster's size to usage.projectcalico.org every day.
+- name: set Felix's usage reporting
+  calico_felix_setting:
+    name: UsageReportingEnabled
+    value: ${calico_usage_reporting?c}
+    calicoctl: ${calicoctl}
+  environment: ${calico_environment}
+
 - name: run the Calico node
   calico_node:
     name: ${calico_name}
@@ -36,6 +60,9 @@
     ip_autodetection_method: ${calico_detection}
     node_image: ${calico_node_image}
     etcd_endpoints: ${calico_etcd_endpoints}
+    etcd_ca_cert_file: ${calico_certificates.ETCD_CA_CERT_FILE!omit}
+    etcd_cert_file: ${calico_certificates.ETCD_CERT_FILE!omit}
+    etcd_key_file: ${calico_certificates.ETCD_KEY_FILE!omit}
     calicoctl: ${calicoctl}
     # Calico creates its default pool 192.168.0.0/16 only when no other pool is wanted; the next task creates one.
     no_default_ippools: true
@@ -51,6 +78,9 @@
     nat_outgoing: ${calico_nat_outgoing}
     only: ${calico_only_pool}
     etcd_endpoints: ${calico_etcd_endpoints}
+    etcd_ca_cert_file: ${calico_certificates.ETCD_CA_CERT_FILE!omit}
+    etcd_cert_file: ${calico_certificates.ETCD_CERT_FILE!omit}
+    etcd_key_file: ${calico_certificates.ETCD_KEY_FILE!omit}
     calicoctl: ${calicoctl}
 
 # Before the first container: the network driver would make a profile that only containers of the same network pass.
@@ -60,8 +90,7 @@
     ingress: ${calico_ingress}
     egress: ${calico_egress}
     calicoctl: ${calicoctl}
-  environment:
-    ETCD_ENDPOINTS: ${calico_etcd_endpoints?join(",")}
+  environment: ${calico_environment}
   run_once: true
 
 # All hosts learn of it through docker's cluster store. After the pool: the plugin accepts only subnets of Calico pools.

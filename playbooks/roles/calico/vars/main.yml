@@ -1,3 +1,9 @@
+# How calicoctl reaches its datastore.
+calico_certificates: >-
+  ${(etcd_tls!false)?then({"ETCD_CA_CERT_FILE": "/etc/etcd/tls/ca.crt", "ETCD_CERT_FILE": "/etc/etcd/tls/client.crt",
+  "ETCD_KEY_FILE": "/etc/etcd/tls/client.key"}, {})}
+calico_environment: '${{"ETCD_ENDPOINTS": calico_etcd_endpoints?join(",")} + calico_certificates}'
+
 # Finds out whether the container of a fixed address is gone, and releases the address. The lines that use it set ip, whose ("mine" for
 # containers of this host, "others" for those of other hosts) and node, the name of this host in Calico.
 calico_address_functions: |
@@ -19,13 +25,15 @@ calico_address_functions: |
       [ "$1" != "$node" ] && silent "$1"
     fi
   }
-  # A host that is up answers on port 22 or refuses the connection. Without etcd's majority, calicoctl fails and nobody counts as lost.
+  # A host that is up accepts or refuses a connection to one of the ports. Without etcd's majority, calicoctl fails and nobody counts as lost.
   silent() {
     at=$($calicoctl get node "$1" --output=custom-columns=IPV4 | sed -n '2s|/.*||p')
     [ -n "$at" ] || return 1
-    for attempt in 1 2 3; do
-      said=$(timeout 3 bash -c "exec 3<>/dev/tcp/$at/22" 2>&1) && return 1
-      case $said in *refused*) return 1 ;; esac
+    ports=$(printf '%s\n' ${calico_alive_ports?map(port -> port?string?number)?join(" ")} | sort -u)
+    for port in $ports $ports; do
+      said=$(LC_ALL=C timeout 3 bash -c "exec 3<>/dev/tcp/$at/$port" 2>&1)
+      # Only silence and a missing route are evidence.
+      case $?:$said in 124:* | 1:*'No route to host'*) ;; *) return 1 ;; esac
     done
   }
   release() {

@@ -13,6 +13,34 @@
   loop: [docker.socket, docker.service, containerd.service]
   when: docker_program.stat.exists
 
+# The rules of docker and of the container networks outlive them, in both packet filters of the kernel. All other rules stay, in their
+# order; a policy DROP of FORWARD is docker's if its chains are in the table. Before the packages: iptables may be removed with them.
+- name: remove the packet filter rules # noqa: risky-shell-pipe -- a table without its last line is not restored
+  shell: |
+    set -e
+    for filter in ${docker_filters}; do
+      for table in $($filter-save 2>/dev/null | sed -n 's/^[*]//p'); do
+        rules=$($filter-save -t $table)
+        printf '%s\n' "$rules" | grep -qE '${docker_rules}' || continue
+        case $rules in *:DOCKER*) rules=$(printf '%s\n' "$rules" | sed '/^:FORWARD DROP/s/DROP/ACCEPT/') ;; esac
+        printf '%s\n' "$rules" | grep -vE '${docker_rules}' | $filter-restore -w --table=$table
+      done
+    done
+  args:
+    onlyif: for filter in ${docker_filters}; do $filter-save 2>/dev/null; done | grep -qE '${docker_rules}'
+  vars:
+    docker_filters: iptables-nft iptables-legacy ip6tables-nft ip6tables-legacy
+    docker_rules: DOCKER|docker0|br-[0-9a-f]{12}|cali[-+]|plumb-calico|WEAVE|weave|--mark 0x20000/0x20000
+
+# The container networks' roles have removed their files. The unit stays while it restores other rules.
+- name: remove the unit that restores packet filter rules
+  shell: |
+    systemctl disable --now plumb-iptables.service
+    rm /etc/systemd/system/plumb-iptables.service
+    rmdir --ignore-fail-on-non-empty /etc/plumb/iptables /etc/plumb 2>/dev/null || true
+  args:
+    onlyif: test -e /etc/systemd/system/plumb-iptables.service && test -z "$(ls -A /etc/plumb/iptables 2>/dev/null)"
+
 - name: remove the packages
   apt:
     name: ${docker_packages}
@@ -50,18 +78,6 @@
   network_link:
     name: docker0
     state: absent
-
-# The rules of docker and of the container networks outlive them. All other rules stay, in their order.
-- name: remove the packet filter rules # noqa: risky-shell-pipe -- a table without its last line is not restored
-  shell: |
-    set -e
-    for table in $(iptables-save | sed -n 's/^[*]//p'); do
-      iptables-save -t $table | sed '/^:FORWARD DROP/s/DROP/ACCEPT/' | grep -vE '${docker_rules}' | iptables-restore -w --table=$table
-    done
-  args:
-    onlyif: iptables-save | grep -qE '${docker_rules}'
-  vars:
-    docker_rules: DOCKER|docker0|br-[0-9a-f]{12}|cali[-+]|WEAVE|weave
 
 - name: remove the group
   group:

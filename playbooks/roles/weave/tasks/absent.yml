@@ -15,7 +15,11 @@
     state: absent
   when: docker_look.stdout == "answers"
 
-- name: remove the program
+# The rules in the kernel go with docker's.
+- name: remove the files
   file:
-    path: ${weave}
+    path: ${item}
     state: absent
+  loop:
+    - ${weave}
+    - /etc/plumb/iptables/iptables-nft_filter_FORWARD@weave.rules

@@ -23,6 +23,18 @@
   loop: ${weave_images}
   when: weave_archive?has_content
 
+# Weave writes legacy iptables. Docker writes nft and sets the policy of FORWARD to DROP there, and a packet must pass both, also on a
+# bridge. These are Weave's own rules. Last, because docker inserts its rules at each start.
+- name: pass the packets of containers through docker's filter
+  iptables_chain:
+    chain: FORWARD
+    name: weave
+    backend: nft
+    position: last
+    rules:
+      - {in_interface: weave, jump: ACCEPT}
+      - {out_interface: weave, ctstate: [RELATED, ESTABLISHED], jump: ACCEPT}
+
 - name: run the router
   weave:
     peers: ${weave_peers}

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The network between containers. The longer tests are in {@code lab/accept-network} and left out
- * here: reboot, unreachable, weave; its drift runs with the long ones.
+ * here: reboot, unreachable, weave; drift, filter and refusals run with the long ones.
  */
 @OnTheLab
 class CalicoLabTest {
@@ -18,6 +18,8 @@ class CalicoLabTest {
   @Tag("long")
   void repairsDrift() {
     shows("accept-network", "drift");
+    shows("accept-network", "filter");
+    shows("accept-network", "refusals");
   }
 
   /** Needs none of the lab's hosts, but root. */
