@@ -11,7 +11,9 @@ StartLimitIntervalSec=0
 Type=exec
 User=zookeeper
 Group=zookeeper
-ExecStart=/usr/bin/java ${zookeeper_java_opts} -cp ${zookeeper_config?keep_before_last("/")}:/usr/share/java/zookeeper.jar \
+# Debian's zookeeper.jar names no logging library: without the last two jars, the server logs nothing.
+ExecStart=/usr/bin/java ${zookeeper_java_opts} \
+  -cp ${zookeeper_config?keep_before_last("/")}:/usr/share/java/zookeeper.jar:/usr/share/java/slf4j-log4j12.jar:/usr/share/java/log4j-1.2.jar \
   org.apache.zookeeper.server.quorum.QuorumPeerMain ${zookeeper_config}
 Restart=always
 RestartSec=2s
