@@ -61,9 +61,9 @@ cluster:
     weave_images: [plumb-lab/weave:stand-in]
     weave_archive: /opt/lab/images/weave.tar
     mesos_master_url: file:///opt/lab/stand-ins/mesos-master
-    mesos_master_checksum: sha256:8637f3e61454287ae74370e9bf22e5c521ec5966917b1b78cda95eca8445966d
+    mesos_master_checksum: sha256:0640b4fa0b949dcb684fdded3d932db10350c4ad18663d8f722e2c1e05e655c9
     mesos_agent_url: file:///opt/lab/stand-ins/mesos-agent
-    mesos_agent_checksum: sha256:322ef906a70439578cde006b8311935744603cfac527dd0ba2489a6b22bbc463
+    mesos_agent_checksum: sha256:5704595cf041da83b39d8ce088d4dc128f1c91d9492c814c07841e9b7bb9e1a8
     mesos_agent_on_cgroup_v2: true
     jupyter_authentication: true
     cluster_firewall: true

@@ -14,6 +14,12 @@
   roles:
     - mesos_master
 
+- name: credential of a running scheduler
+  hosts: mesos_framework
+  gather_facts: false
+  tasks:
+    - import_role: {name: mesos_service, tasks_from: resubscribe}
+
 - name: mesos agents
   hosts: mesos_agent
   gather_facts: false

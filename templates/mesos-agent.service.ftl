@@ -9,6 +9,12 @@ StartLimitIntervalSec=0
 Type=exec
 # All flags are in this file: a flag on the command line would override it.
 EnvironmentFile=${mesos_agent_settings_file}
+<#if bool(mesos_authentication!false)>
+# The login that the running process accepts: plumb needs it to restart one at a time after the secret has changed.
+RuntimeDirectory=mesos-agent
+RuntimeDirectoryMode=0700
+ExecStartPre=/usr/bin/install --mode=0600 ${mesos_agent_secrets_dir}/login /run/mesos-agent/login
+</#if>
 ExecStart=${mesos_agent_program}
 Restart=always
 RestartSec=2s

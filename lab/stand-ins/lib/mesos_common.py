@@ -1,4 +1,5 @@
 """Code shared by the stand-ins for mesos-master and mesos-agent: flags, HTTP and ZooKeeper."""
+import base64
 import http.client
 import http.server
 import json
@@ -48,7 +49,9 @@ def read_flags(program, known, words):
             flags[name[6:].lower()] = value
     flags.update(given)
     for name, value in flags.items():
-        if value.startswith("file://"):
+        if name in ("credential", "credentials", "http_credentials"):  # paths, with or without the scheme
+            flags[name] = value.removeprefix("file://")
+        elif value.startswith("file://"):
             with open(value[7:], encoding="utf-8") as file:
                 flags[name] = file.read().strip()
     return flags
@@ -108,6 +111,29 @@ def own_address(flags):
         probe.close()
 
 
+# ---- authentication
+
+
+def read_credentials(flags: dict, flag: str) -> list:
+    """Returns the pairs of principal and secret in the file that a flag names."""
+    if flag not in flags:
+        return []
+    try:
+        with open(flags[flag], encoding="utf-8") as file:
+            found = json.load(file)
+        return [[one["principal"], one["secret"]] for one in ([found] if flag == "credential" else found["credentials"])]
+    except (OSError, ValueError, KeyError) as problem:
+        raise UsageError("Failed to read credentials file '%s': %s (see --%s flag)" % (flags[flag], problem, flag)) from problem
+
+
+def realms(flags: dict, credentials: list, by_flag: dict) -> dict:
+    """Returns the realm of each path that needs a login. `by_flag` has the realm and the paths that each flag protects."""
+    found = {path: realm for flag, (realm, paths) in by_flag.items() if flags[flag] == "true" for path in paths.split()}
+    if found and not credentials:
+        raise UsageError("No credentials provided for the default 'basic' HTTP authenticator for realm '%s'" % min(found.values()))
+    return found
+
+
 # ---- HTTP
 
 
@@ -115,7 +141,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
     """Dispatches GET and POST by path to the functions in `routes`, with and without the program's name as prefix."""
 
     protocol_version = "HTTP/1.1"
-    routes, prefix = {}, ""
+    routes, prefix, realms, credentials = {}, "", {}, []
 
     def log_message(self, format, *args):  # noqa: A002 the name in the library
         pass
@@ -126,11 +152,23 @@ class Handler(http.server.BaseHTTPRequestHandler):
             path = path[len(self.prefix):]
         route = self.routes.get(path)
         try:
-            route(self) if route else self.reply(404, "")
+            self.principal = self.authenticated() if path in self.realms else None
+            if path in self.realms and not self.principal:
+                self.rfile.read(int(self.headers.get("Content-Length") or 0))
+                self.reply(401, "401 Unauthorized.", WWW_Authenticate='Basic realm="%s"' % self.realms[path])
+            else:
+                route(self) if route else self.reply(404, "")
         except (BrokenPipeError, ConnectionError):
             self.close_connection = True
 
     do_POST = do_GET
+
+    def authenticated(self) -> str | None:
+        """Returns the principal of the request, if its secret is right."""
+        for principal, secret in self.credentials:
+            if self.headers.get("Authorization") == "Basic " + base64.b64encode(("%s:%s" % (principal, secret)).encode()).decode():
+                return principal
+        return None
 
     def body(self):
         return json.loads(self.rfile.read(int(self.headers.get("Content-Length") or 0)) or b"{}")

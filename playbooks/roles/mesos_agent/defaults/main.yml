@@ -1,11 +1,14 @@
 # Defaults for Mesos agents. Override them in inventory/group_vars/mesos_agent.yml or with -e.
 
-# The URL of the program and its digest, sha256:..., or of an archive; see roles/mesos_master/defaults/main.yml. Tasks in docker also need
+# See roles/mesos_master/defaults/main.yml for the sources of the package.
+mesos_from_package: ${(mesos_package_repository!{})?has_content || (mesos_package_file!"")?has_content || (mesos_package_url!"")?has_content}
+
+# Instead of the package: the URL of the program or of an archive, and its digest, sha256:... Tasks in docker also need
 # mesos-docker-executor in the directory that Mesos was built for, or in that of the flag launcher_dir: a program that needs helpers must
 # come in an archive or from packages.
 mesos_agent_url: ''
 mesos_agent_checksum: ''
-mesos_agent_program: /usr/local/sbin/mesos-agent
+mesos_agent_program: ${mesos_from_package?then("/usr/bin", "/usr/local/sbin")}/mesos-agent
 # curl queries the agent's state.
 mesos_agent_packages: [curl]
 
@@ -22,11 +25,21 @@ mesos_zk: >-
 mesos_agent_attributes: {}
 # The resources it offers, for example cpus:4;mem:1024. Mesos detects them when empty.
 mesos_agent_resources: ''
-# Whether the program starts on cgroup v2, so that preflight does not require v1. Mesos 1.9 to 1.11 do not.
-mesos_agent_on_cgroup_v2: false
+# Whether the program starts on cgroup v2, so that preflight does not require v1. ClusterD does, Apache Mesos does not.
+mesos_agent_on_cgroup_v2: ${mesos_from_package}
 mesos_agent_containerizers: docker,mesos
 # More flags by name. The timeout leaves docker time to pull an image.
 mesos_agent_flags: {executor_registration_timeout: 5mins}
+
+# For mesos_authentication; see roles/mesos_master/defaults/main.yml.
+mesos_agent_secrets_dir: /etc/mesos/agent-secrets
+mesos_agent_authentication_flags:
+  credential: ${mesos_agent_secrets_dir}/own.json
+  http_credentials: ${mesos_agent_secrets_dir}/accepted.json
+  authenticate_http_readonly: 'true'
+  authenticate_http_readwrite: 'true'
+  # Each executor listens on a random port and authenticates nobody. Only its agent must reach it.
+  executor_environment_variables: '{"LIBPROCESS_IP":"127.0.0.1"}'
 
 mesos_agent_work_dir: /var/lib/mesos/agent
 mesos_agent_settings_file: /etc/mesos/agent.env

@@ -23,5 +23,6 @@
     - ${mesos_agent_unit_file}
     - ${mesos_agent_settings_file}
     - ${mesos_agent_work_dir}
+    - ${mesos_agent_secrets_dir}
     - /etc/mesos
     - /var/lib/mesos

@@ -27,6 +27,22 @@
     - /etc/mesos
     - ${mesos_agent_work_dir}
 
+- import_tasks: ../../mesos_program/tasks/secrets.yml
+  vars:
+    mesos_secrets_dir: ${mesos_agent_secrets_dir}
+  when: bool(mesos_authentication!false)
+
+- name: write the credential of the agent
+  copy:
+    dest: ${mesos_agent_secrets_dir}/own.json
+    content: |
+      {"principal": "plumb", "secret": "${mesos_secret}"}
+    mode: '0600'
+    owner: root
+    group: root
+  no_log: true
+  when: bool(mesos_authentication!false)
+
 - name: write the unit
   template:
     src: mesos-agent.service.ftl
@@ -43,10 +59,21 @@
     attributes: ${mesos_agent_attributes}
     resources: ${mesos_agent_resources}
     work_dir: ${mesos_agent_work_dir}
-    flags: ${mesos_agent_flags}
+    flags: ${combine(bool(mesos_authentication!false)?then(mesos_agent_authentication_flags, {}), mesos_agent_flags)}
+    login_file: /run/mesos-agent/login
     settings_file: ${mesos_agent_settings_file}
-    restart_when_newer:
-      - ${mesos_agent_unit_file}
-      - ${mesos_agent_program}
+    # The files of a package keep the time of its build; dpkg's list has that of the installation.
+    restart_when_newer: >-
+      ${[mesos_agent_unit_file, mesos_agent_program] + mesos_from_package?then(["/var/lib/dpkg/info/aventer-mesos.list"], [])
+      + bool(mesos_authentication!false)?then(["accepted.json", "login", "own.json"]?map(name -> mesos_agent_secrets_dir + "/" + name), [])}
     allow_agent_id_change: ${mesos_allow_agent_id_change}
     patience: ${mesos_agent_patience}
+
+- name: remove credentials that are no longer used
+  file:
+    path: ${item}
+    state: absent
+  loop:
+    - ${mesos_agent_secrets_dir}
+    - /run/mesos-agent/login
+  when: '!bool(mesos_authentication!false)'

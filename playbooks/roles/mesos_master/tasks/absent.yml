@@ -23,5 +23,6 @@
     - ${mesos_master_unit_file}
     - ${mesos_master_settings_file}
     - ${mesos_master_work_dir}
+    - ${mesos_master_secrets_dir}
     - /etc/mesos
     - /var/lib/mesos

@@ -29,6 +29,11 @@
     - /etc/mesos
     - ${mesos_master_work_dir}
 
+- import_tasks: ../../mesos_program/tasks/secrets.yml
+  vars:
+    mesos_secrets_dir: ${mesos_master_secrets_dir}
+  when: bool(mesos_authentication!false)
+
 - name: write the unit
   template:
     src: mesos-master.service.ftl
@@ -44,10 +49,21 @@
     port: ${mesos_master_port}
     cluster: ${mesos_cluster}
     work_dir: ${mesos_master_work_dir}
-    flags: ${mesos_master_flags}
+    flags: ${combine(bool(mesos_authentication!false)?then(mesos_master_authentication_flags, {}), mesos_master_flags)}
+    login_file: /run/mesos-master/login
     settings_file: ${mesos_master_settings_file}
-    restart_when_newer:
-      - ${mesos_master_unit_file}
-      - ${mesos_master_program}
+    # The files of a package keep the time of its build; dpkg's list has that of the installation.
+    restart_when_newer: >-
+      ${[mesos_master_unit_file, mesos_master_program] + mesos_from_package?then(["/var/lib/dpkg/info/aventer-mesos.list"], [])
+      + bool(mesos_authentication!false)?then(["accepted.json", "login"]?map(name -> mesos_master_secrets_dir + "/" + name), [])}
     allow_registry_loss: ${mesos_allow_registry_loss}
     patience: ${mesos_master_patience}
+
+- name: remove credentials that are no longer used
+  file:
+    path: ${item}
+    state: absent
+  loop:
+    - ${mesos_master_secrets_dir}
+    - /run/mesos-master/login
+  when: '!bool(mesos_authentication!false)'

@@ -1,4 +1,18 @@
 # Removes what main.yml installs.
+- name: remove the package of ClusterD
+  apt:
+    name: aventer-mesos
+    state: absent
+    purge: true
+    autoremove: ${teardown_autoremove!true}
+  when: mesos_from_package
+
+- name: remove the repository of ClusterD
+  deb822_repository:
+    name: clusterd
+    state: absent
+  when: (mesos_package_repository!{})?has_content
+
 - vars:
     archive: /var/lib/mesos/${mesos_program?keep_after_last("/")}.archive
     prefix: ${mesos_prefix!"/usr/local"}

@@ -3,7 +3,10 @@
 #   mesos_program_checksum  its digest
 #   mesos_program           the path of the program
 # An archive is unpacked in mesos_prefix, /usr/local by default. That must be the directory that Mesos was built for (configure --prefix),
-# so that the program finds its helpers and libraries. To make one: make install DESTDIR=/tmp/x; tar -C /tmp/x/usr/local -czf mesos.tar.gz .
+# so that the program finds its helpers and libraries.
+- import_tasks: package.yml
+  when: mesos_from_package
+
 - vars:
     archive: /var/lib/mesos/${mesos_program?keep_after_last("/")}.archive
     prefix: ${mesos_prefix!"/usr/local"}

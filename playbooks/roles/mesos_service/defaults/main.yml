@@ -10,6 +10,7 @@
 #       mem: 512
 #       command: ''                      # a shell command; the image's own when empty
 #       env: {NAME: value}
+#       volumes: ["/etc/a:/run/a:ro"]    # files or directories of the host, as for docker run --volume
 #       parameters: {label: "a=b"}       # more options of docker run
 #       hosts: [node1]                   # agents that may run it, by hostname; all by default
 #       attributes: {rack: "2"}          # attributes that the agent must have

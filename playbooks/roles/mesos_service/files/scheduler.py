@@ -4,13 +4,17 @@
     scheduler.py run --config FILE       subscribe to the leading master and keep the services running; started by systemd
     scheduler.py status --config FILE    list services that do not run; exit status 1 if there are any
     scheduler.py wait --config FILE      the same, after waiting until all run or the time is up
+    scheduler.py subscribed --config FILE    wait until the framework has subscribed with its current principal
 
 The configuration is JSON and is reread whenever it changes:
 
     {"masters": ["192.0.2.1:5050"], "framework": {"name": "plumb", "user": "root", "failover_timeout": 604800},
      "state": "/var/lib/mesos-scheduler/state.json", "relaunch_delay": 5,
      "services": [{"name": "web", "image": "web:1", "network": "calico", "ip": "192.0.2.100", "cpus": 0.5, "mem": 256,
-                   "command": "", "env": {}, "hosts": ["node1"], "attributes": {"rack": "1"}, "parameters": {"label": "x=y"}}]}
+                   "command": "", "env": {}, "hosts": ["node1"], "attributes": {"rack": "1"}, "parameters": {"label": "x=y"},
+                   "volumes": ["/etc/token:/run/token:ro"]}]}
+
+If credential.json exists beside it, {"principal": "plumb", "secret": "..."}, every request to a master is authenticated.
 
 A changed service is killed and relaunched; a service that is no longer declared is killed. The state file keeps the framework's id and
 its tasks, so that a restarted scheduler resumes both.
@@ -19,6 +23,7 @@ The framework checkpoints: its tasks survive a restart of their agent. It is par
 master may still run. A service with a fixed address is then launched elsewhere only once the host itself is lost.
 """
 import argparse
+import base64
 import hashlib
 import http.client
 import json
@@ -63,6 +68,25 @@ def read_state(path):
         return {"framework_id": None, "tasks": {}}
 
 
+def read_credential(config_path: str) -> dict:
+    """Returns principal and secret; empty without authentication."""
+    try:
+        with open(os.path.join(os.path.dirname(config_path), "credential.json"), encoding="utf-8") as file:
+            credential = json.load(file)
+        return {name: credential[name] for name in ("principal", "secret")}
+    except FileNotFoundError:
+        return {}
+    except (OSError, ValueError, KeyError, TypeError) as problem:
+        raise Lost("cannot read credential.json beside %s: %s" % (config_path, type(problem).__name__)) from problem
+
+
+def authorization(credential: dict) -> dict:
+    """Returns the headers that authenticate a request."""
+    if not credential:
+        return {}
+    return {"Authorization": "Basic " + base64.b64encode(("%(principal)s:%(secret)s" % credential).encode()).decode()}
+
+
 class Lost(Exception):
     """The connection to the master is lost; subscribe again."""
 
@@ -75,10 +99,12 @@ class Removed(Exception):
 
 
 def refusal(master, answer):
+    if answer.status == 401:
+        return "%s requires other credentials (status 401): set the same mesos_authentication and mesos_secret for all hosts" % master
     return "%s answered with status %d: %s" % (master, answer.status, answer.read(300).decode(errors="replace"))
 
 
-def ask_leader(masters, path, body, content_type):
+def ask_leader(masters, path, body, content_type, login):
     """Returns the leading master, the connection to it, and its answer."""
     asked, told = [], "no master is declared"
     waiting = random.sample(masters, len(masters))
@@ -87,7 +113,7 @@ def ask_leader(masters, path, body, content_type):
         asked.append(master)
         connection = http.client.HTTPConnection(master, timeout=10)
         try:
-            connection.request("POST", path, body, {"Content-Type": content_type, "Accept": "application/json"})
+            connection.request("POST", path, body, {"Content-Type": content_type, "Accept": "application/json", **login})
             answer = connection.getresponse()
             if answer.status != 307 and answer.status < 500:
                 return master, connection, answer
@@ -105,17 +131,18 @@ def ask_leader(masters, path, body, content_type):
 class Subscription:
     """The connection that delivers events; each call uses a separate connection."""
 
-    def __init__(self, masters, framework, framework_id):
-        self.master, self.connection, answer = self._subscribe(masters, framework, framework_id)
+    def __init__(self, masters, framework, framework_id, login):
+        self.login = login
+        self.master, self.connection, answer = self._subscribe(masters, framework, framework_id, login)
         self.answer, self.stream_id = answer, answer.getheader("Mesos-Stream-Id")
 
     @staticmethod
-    def _subscribe(masters, framework, framework_id):
+    def _subscribe(masters, framework, framework_id, login):
         call = {"type": "SUBSCRIBE", "subscribe": {"framework_info": dict(framework)}}
         if framework_id:
             call["framework_id"] = {"value": framework_id}
             call["subscribe"]["framework_info"]["id"] = {"value": framework_id}
-        master, connection, answer = ask_leader(masters, API, json.dumps(call), "application/json")
+        master, connection, answer = ask_leader(masters, API, json.dumps(call), "application/json", login)
         if answer.status != 200:
             connection.close()
             raise Lost(refusal(master, answer))
@@ -153,7 +180,8 @@ class Subscription:
             call[kind.lower()] = body
         connection = http.client.HTTPConnection(self.master, timeout=10)
         try:
-            connection.request("POST", API, json.dumps(call), {"Content-Type": "application/json", "Mesos-Stream-Id": self.stream_id})
+            connection.request("POST", API, json.dumps(call),
+                               {"Content-Type": "application/json", "Mesos-Stream-Id": self.stream_id, **self.login})
             answer = connection.getresponse()
             text = answer.read(300).decode(errors="replace")
         except (OSError, http.client.HTTPException) as problem:
@@ -180,6 +208,7 @@ class Subscription:
 def task_info(service, task_id, agent_id):
     network = service.get("network", "bridge")
     parameters = [{"key": key, "value": str(value)} for key, value in sorted(service.get("parameters", {}).items())]
+    parameters += [{"key": "volume", "value": volume} for volume in service.get("volumes", [])]
     if service.get("ip"):
         parameters.append({"key": "ip", "value": service["ip"]})
     docker = {"image": service["image"], "parameters": parameters, "privileged": bool(service.get("privileged"))}
@@ -270,6 +299,7 @@ class Scheduler:
         self.state = read_state(self.config["state"])
         self.lock, self.subscription, self.killed = threading.RLock(), None, {}
         self.failures, self.not_before, self.silent = {}, {}, {}
+        self.credential = {}
 
     def save(self):
         """Called before a launch: a task that is not in the state file would run forever."""
@@ -295,7 +325,8 @@ class Scheduler:
     # ---- the subscription
 
     def framework(self):
-        return {**self.config["framework"], "checkpoint": True, "capabilities": [{"type": "PARTITION_AWARE"}]}
+        principal = {"principal": self.credential["principal"]} if self.credential else {}
+        return {**self.config["framework"], **principal, "checkpoint": True, "capabilities": [{"type": "PARTITION_AWARE"}]}
 
     def run(self):
         threading.Thread(target=self.look_after, daemon=True).start()
@@ -321,12 +352,13 @@ class Scheduler:
             time.sleep(pause)
 
     def listen(self):
+        self.credential = read_credential(self.path)
         framework = self.framework()
-        # A master either refuses to change these for a known id, or silently keeps the previous ones.
-        fixed = {name: framework.get(name) for name in ("user", "principal", "checkpoint")}
-        if self.state["framework_id"] and self.state.get("fixed") != fixed:
-            raise Removed("a framework cannot change its user, principal or checkpointing")
-        self.subscription = Subscription(self.config["masters"], framework, self.state["framework_id"])
+        # A master silently keeps the previous values of these for a known id. It reports a principal that it does not accept.
+        fixed = {name: framework.get(name) for name in ("user", "checkpoint")}
+        if self.state["framework_id"] and not fixed.items() <= self.state.get("fixed", {}).items():
+            raise Removed("a framework cannot change its user or checkpointing")
+        self.subscription = Subscription(self.config["masters"], framework, self.state["framework_id"], authorization(self.credential))
         self.state["fixed"] = fixed
         log("subscribed to %s" % self.subscription.master)
         for event in self.subscription.events():
@@ -337,7 +369,8 @@ class Scheduler:
         """Gives up the framework's id. The master ends the tasks that it still has under that id."""
         log("%s; registering a new framework" % problem)
         form = urllib.parse.urlencode({"frameworkId": self.state["framework_id"]})
-        master, connection, answer = ask_leader(self.config["masters"], "/master/teardown", form, "application/x-www-form-urlencoded")
+        master, connection, answer = ask_leader(self.config["masters"], "/master/teardown", form, "application/x-www-form-urlencoded",
+                                                authorization(self.credential))
         told = refusal(master, answer)
         connection.close()
         if answer.status not in (200, 400):  # 400: the master has no such framework
@@ -350,6 +383,7 @@ class Scheduler:
         kind = event["type"]
         if kind == "SUBSCRIBED":
             self.state["framework_id"] = event["subscribed"]["framework_id"]["value"]
+            self.state["principal"] = self.credential.get("principal")
             self.state.pop("problem", None)
             self.save()
             self.reconcile()
@@ -535,23 +569,33 @@ def not_running(config):
     return problems + ["the framework is not subscribed: " + state["problem"]] if problems and "problem" in state else problems
 
 
+def not_subscribed(config_path: str) -> list:
+    state = read_state(read_config(config_path)["state"])
+    if state["framework_id"] and "problem" not in state and state.get("principal") == read_credential(config_path).get("principal"):
+        return []
+    return ["the framework is not subscribed: " + state.get("problem", "the scheduler has not reached a master")]
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    parser.add_argument("command", choices=("run", "status", "wait"))
+    parser.add_argument("command", choices=("run", "status", "wait", "subscribed"))
     parser.add_argument("--config", required=True)
-    parser.add_argument("--seconds", type=int, default=60, help="how long wait waits")
+    parser.add_argument("--seconds", type=int, default=60, help="how long to wait")
     given = parser.parse_args()
     if given.command == "run":
         signal.signal(signal.SIGTERM, lambda *_: os._exit(0))
         Scheduler(given.config).run()
-    deadline = time.time() + (given.seconds if given.command == "wait" else 0)
-    problems = not_running(read_config(given.config))
+    deadline = time.time() + (0 if given.command == "status" else given.seconds)
+
+    def find_problems() -> list:
+        return not_subscribed(given.config) if given.command == "subscribed" else not_running(read_config(given.config))
+    problems = find_problems()
     if problems and given.command == "wait":
         os.utime(given.config)  # The scheduler rereads it and relaunches without further delay.
     while problems and time.time() < deadline:
         time.sleep(0.5)
-        problems = not_running(read_config(given.config))
-    print("\n".join(problems) or "all services run")
+        problems = find_problems()
+    print("\n".join(problems) or ("subscribed" if given.command == "subscribed" else "all services run"))
     sys.exit(1 if problems else 0)
 
 

@@ -40,6 +40,7 @@
   loop:
     - ${mesos_scheduler_unit_file}
     - ${mesos_scheduler_config}
+    - ${mesos_scheduler_config?keep_before_last("/")}/credential.json
     - ${mesos_scheduler_program}
     - ${mesos_scheduler_state}
     - /etc/mesos-scheduler

@@ -27,6 +27,8 @@
     dest: ${mesos_scheduler_program}
     mode: '0755'
 
+- import_tasks: credential.yml
+
 # The running scheduler rereads the file by itself: no restart.
 - name: declare the services
   template:

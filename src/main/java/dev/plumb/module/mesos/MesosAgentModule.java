@@ -47,7 +47,7 @@ public final class MesosAgentModule
    * @param version empty without an answer
    * @param hasId whether its disk has an agent id
    * @param reportedIncompatible whether it exited because its configuration does not match that id
-   * @param hangs whether it accepts connections without answering
+   * @param hangs whether it accepts connections without answering, or refuses the login
    */
   record AgentState(
       ServiceState daemon,

@@ -41,6 +41,13 @@ record MesosAgentSpec(
             example = "/etc/mesos/agent.env",
             defaultValue = "/etc/mesos/agent.env")
         RemotePath settingsFile,
+    @Arg(
+            doc =
+                "A configuration file of curl with the login for the HTTP endpoints: user ="
+                    + " \"PRINCIPAL:SECRET\". It is used if it exists. An agent that refuses the login is"
+                    + " restarted.",
+            example = "/run/mesos-agent/login")
+        Optional<RemotePath> loginFile,
     @Arg(doc = "The systemd service.", example = "mesos-agent", defaultValue = "mesos-agent")
         UnitName unit,
     @Arg(
@@ -94,7 +101,7 @@ record MesosAgentSpec(
   }
 
   MesosApi api() {
-    return new MesosApi(ip + ":" + port);
+    return new MesosApi(ip + ":" + port, loginFile);
   }
 
   RemotePath latestLink() {

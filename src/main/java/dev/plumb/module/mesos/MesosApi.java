@@ -6,6 +6,7 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -18,15 +19,25 @@ import java.util.TreeMap;
  * The HTTP API of a master or an agent, queried from its own host.
  *
  * @param address host and port
+ * @param loginFile a configuration file of curl, which keeps the secret out of the arguments
  */
-record MesosApi(String address) {
+record MesosApi(String address, Optional<RemotePath> loginFile) {
 
-  // $1: address, $2: pattern. Slashes in JSON may be escaped.
+  // $1: URL, $2: login file. A daemon that runs without authentication has no such file.
+  private static final String GET =
+      """
+      # ask Mesos:
+      [ -e "$2" ] || set -- "$1" /dev/null
+      exec curl -qgfsS --config "$2" --max-time 5 "$1"
+      """;
+
+  // $1: address, $2: pattern, $3: login file, if any. Slashes in JSON may be escaped.
   private static final String IS_SERVING =
       """
       # Mesos is healthy and its metric is 1:
+      [ -e "${3-}" ] || set -- "$1" "$2" /dev/null
       curl -qgfsS --max-time 5 "http://$1/health" >/dev/null &&
-        curl -qgfsS --max-time 5 "http://$1/metrics/snapshot" | tr -d '\\\\ ' | grep -Eq "$2"
+        curl -qgfsS --config "$3" --max-time 5 "http://$1/metrics/snapshot" | tr -d '\\\\ ' | grep -Eq "$2"
       """;
 
   /**
@@ -35,6 +46,7 @@ record MesosApi(String address) {
    */
   private static final Set<Integer> NO_ANSWER = Set.of(6, 7, 22, 28, 52, 56, 127);
 
+  private static final int HTTP_ERROR = 22;
   private static final int TIMED_OUT = 28;
 
   /** Probes the flags in effect; empty without an answer. */
@@ -69,9 +81,21 @@ record MesosApi(String address) {
     return json("/version").map(answer -> answer.map(object -> object.text("version")).orElse(""));
   }
 
-  /** Probes whether it accepts connections without answering. A daemon that starts refuses them. */
+  /**
+   * Probes whether it accepts connections without answering, or refuses the login. A daemon that
+   * starts refuses connections.
+   */
   Probe<Boolean> hangs() {
-    return Probe.of(get("/flags"), curl -> read(curl).map(_ -> curl.status() == TIMED_OUT));
+    return Probe.of(get("/flags"), this::readHanging);
+  }
+
+  Reading<Boolean> readHanging(Exec.Exited curl) {
+    boolean refused = curl.status() == HTTP_ERROR && curl.err().matches("(?s).*: 401\\b.*");
+    if (refused && loginFile.isEmpty()) {
+      return Reading.unreadable(
+          "Mesos at %s requires a login. Set the argument login_file.".formatted(address));
+    }
+    return read(curl).map(_ -> refused || curl.status() == TIMED_OUT);
   }
 
   private Probe<Optional<JsonView>> json(String path) {
@@ -79,7 +103,10 @@ record MesosApi(String address) {
   }
 
   private Command get(String path) {
-    return Command.of("curl", "-qgfsS", "--max-time", "5", "http://" + address + path);
+    String url = "http://" + address + path;
+    return loginFile
+        .map(file -> Command.shell(GET, url, file.value()))
+        .orElseGet(() -> Command.of("curl", "-qgfsS", "--max-time", "5", url));
   }
 
   static Reading<Optional<JsonView>> read(Exec.Exited curl) {
@@ -93,8 +120,11 @@ record MesosApi(String address) {
 
   /** Waits until Mesos is healthy and the metric is 1. */
   Step.Await awaitServing(String metric, Duration timeout) {
+    String pattern = "\"" + metric + "\":1[^0-9]";
     return new Step.Await(
-        Command.shell(IS_SERVING, address, "\"" + metric + "\":1[^0-9]"),
+        loginFile
+            .map(file -> Command.shell(IS_SERVING, address, pattern, file.value()))
+            .orElseGet(() -> Command.shell(IS_SERVING, address, pattern)),
         timeout,
         Duration.ofSeconds(1));
   }

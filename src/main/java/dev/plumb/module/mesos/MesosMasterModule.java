@@ -36,7 +36,7 @@ public final class MesosMasterModule
    *
    * @param flags the flags in effect; empty without an answer
    * @param hasLog whether it has a replicated log
-   * @param hangs whether it accepts connections without answering
+   * @param hangs whether it accepts connections without answering, or refuses the login
    */
   record MasterState(
       ServiceState daemon,

@@ -42,6 +42,13 @@ record MesosMasterSpec(
             example = "/etc/mesos/master.env",
             defaultValue = "/etc/mesos/master.env")
         RemotePath settingsFile,
+    @Arg(
+            doc =
+                "A configuration file of curl with the login for the HTTP endpoints: user ="
+                    + " \"PRINCIPAL:SECRET\". It is used if it exists. A master that refuses the login is"
+                    + " restarted.",
+            example = "/run/mesos-master/login")
+        Optional<RemotePath> loginFile,
     @Arg(doc = "The systemd service.", example = "mesos-master", defaultValue = "mesos-master")
         UnitName unit,
     @Arg(
@@ -96,6 +103,6 @@ record MesosMasterSpec(
   }
 
   MesosApi api() {
-    return new MesosApi(ip + ":" + port);
+    return new MesosApi(ip + ":" + port, loginFile);
   }
 }

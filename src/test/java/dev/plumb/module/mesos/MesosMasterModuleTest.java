@@ -431,6 +431,20 @@ class MesosMasterModuleTest {
   }
 
   @Test
+  void takesARefusedLoginForNoAnswerOnlyWithALoginFile() {
+    Exec.Exited refused =
+        Exec.Exited.of(22, "", "curl: (22) The requested URL returned error: 401\n");
+    Exec.Exited starting =
+        Exec.Exited.of(22, "", "curl: (22) The requested URL returned error: 503\n");
+    MesosApi with = new MesosApi("h:5050", Optional.of(RemotePath.of("/run/login")));
+    assertThat(with.readHanging(refused)).isEqualTo(Reading.of(true));
+    assertThat(with.readHanging(starting)).isEqualTo(Reading.of(false));
+    assertThat(new MesosApi("h:5050", Optional.empty()).readHanging(refused))
+        .isEqualTo(
+            Reading.unreadable("Mesos at h:5050 requires a login. Set the argument login_file."));
+  }
+
+  @Test
   void readsEscapedSlashes() {
     assertThat(MesosApi.read(Exec.Exited.of(0, "{\"registrar\\/log\\/recovered\":1.0}", "")))
         .isEqualTo(
