@@ -57,7 +57,7 @@ class EverydayModulesLabTest {
           - hosts: node0
             gather_facts: false
             tasks:
-              - shell: test $(id -u) = 0 && stat --version | grep uutils
+              - shell: test $(id -u) = 0 && test $(command -v stat) -ef /usr/bin/coreutils
           """);
       host.plumb("apply", folder.resolve("versions.yml").toString(), withSudo[0], withSudo[1])
           .endedWith(0);
