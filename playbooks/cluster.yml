@@ -5,18 +5,27 @@
 #     ./plumb check playbooks/cluster.yml -i inventory/lab.yml
 
 - import_playbook: preflight.yml
+- import_playbook: stack.yml
 - import_playbook: ports.yml
 - import_playbook: secrets.yml
+- import_playbook: swarm.yml
+  when: (stack!"mesos") == "swarm"
 - import_playbook: etcd.yml
+  when: (stack!"mesos") == "mesos"
 - import_playbook: docker.yml
+  when: (stack!"mesos") == "mesos"
 - import_playbook: calico.yml
-  when: (network_provider!"calico") == "calico"
+  when: (stack!"mesos") == "mesos" && (network_provider!"calico") == "calico"
 - import_playbook: weave.yml
-  when: (network_provider!"calico") == "weave"
+  when: (stack!"mesos") == "mesos" && (network_provider!"calico") == "weave"
 - import_playbook: images.yml
+  when: (stack!"mesos") == "mesos"
 - import_playbook: mesos.yml
+  when: (stack!"mesos") == "mesos"
 - import_playbook: jupyter.yml
+  when: (stack!"mesos") == "mesos"
 - import_playbook: proxy.yml
+  when: (stack!"mesos") == "mesos"
 
 # The purpose of the cluster: every proxy reaches the notebook over the container network, on whichever host it runs.
 - name: verify the notebook
@@ -31,3 +40,4 @@
         msg: >-
           The notebook does not answer, although Mesos reports it as running. To see where it runs and why it does not
           answer, run on ${groups.mesos_framework?first}: journalctl -u mesos-scheduler -n 20
+      when: (stack!"mesos") == "mesos"

@@ -4,4 +4,5 @@
   hosts: docker
   gather_facts: false
   roles:
+    - {role: stack, vars: {stack_wanted: mesos}}
     - docker

@@ -15,7 +15,7 @@
       assert:
         that: (teardown!"no")?string == "yes"
         fail_msg: >-
-          This ends the cluster: it removes the services, Mesos, ZooKeeper, docker with all of its containers, images and volumes, and etcd
+          This ends the cluster: it removes the services, the swarm, Mesos, ZooKeeper, docker with all of its containers, images and volumes, and etcd
           from these hosts, data included. To confirm, pass: -e teardown=yes
 
 - name: remove the HTTP proxy
@@ -23,6 +23,12 @@
   gather_facts: false
   tasks:
     - import_role: {name: http_proxy, tasks_from: absent}
+
+- name: remove the swarm
+  hosts: docker
+  gather_facts: false
+  tasks:
+    - import_role: {name: swarm, tasks_from: absent}
 
 - name: remove the Mesos framework
   hosts: mesos_framework
@@ -72,7 +78,10 @@
   hosts: docker
   gather_facts: false
   tasks:
+    - import_role: {name: docker, tasks_from: vendor}
+    # A docker of another vendor stays, unless docker_packages names it.
     - import_role: {name: docker, tasks_from: absent}
+      when: docker_source.stdout != "other" || !docker_packages?seq_contains("docker.io")
 
 - name: remove etcd
   hosts: etcd

@@ -30,7 +30,7 @@
     onlyif: for filter in ${docker_filters}; do $filter-save 2>/dev/null; done | grep -qE '${docker_rules}'
   vars:
     docker_filters: iptables-nft iptables-legacy ip6tables-nft ip6tables-legacy
-    docker_rules: DOCKER|docker0|br-[0-9a-f]{12}|cali[-+]|plumb-calico|WEAVE|weave|--mark 0x20000/0x20000
+    docker_rules: DOCKER|docker0|docker_gwbridge|br-[0-9a-f]{12}|cali[-+]|plumb-calico|WEAVE|weave|--mark 0x20000/0x20000
 
 # The container networks' roles have removed their files. The unit stays while it restores other rules.
 - name: remove the unit that restores packet filter rules
@@ -43,7 +43,7 @@
 
 - name: remove the packages
   apt:
-    name: ${docker_packages}
+    name: ${docker_packages + (((docker_source.stdout)!"") == "split")?then(["docker-cli"], [])}
     state: absent
     purge: true
     autoremove: ${teardown_autoremove!true}

@@ -29,3 +29,4 @@
     source: build
     build:
       template: jupyter/Dockerfile.ftl
+  register: images_jupyter

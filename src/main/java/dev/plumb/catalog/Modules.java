@@ -47,6 +47,8 @@ import dev.plumb.module.docker.image.DockerImageModule;
 import dev.plumb.module.docker.image.DockerImagePullModule;
 import dev.plumb.module.docker.network.DockerNetworkModule;
 import dev.plumb.module.docker.registry.DockerLoginModule;
+import dev.plumb.module.docker.service.DockerSwarmServiceModule;
+import dev.plumb.module.docker.swarm.DockerSwarmModule;
 import dev.plumb.module.docker.volume.DockerVolumeModule;
 import dev.plumb.module.etcd.EtcdMemberModule;
 import dev.plumb.module.etcd.tls.EtcdCertificatesModule;
@@ -165,6 +167,8 @@ public final class Modules {
         new DockerImagePullModule(),
         new DockerLoginModule(),
         new DockerNetworkModule(),
+        new DockerSwarmModule(),
+        new DockerSwarmServiceModule(),
         new DockerVolumeModule(),
         new DpkgDivertModule(),
         new DpkgSelectionsModule(),

@@ -125,7 +125,8 @@ final class ReadOnlyCommands {
                   .or(
                       args ->
                           String.join(" ", args)
-                              .matches("compose (version|(\"\\$@\" )?config)\\b.*"))));
+                              .matches(
+                                  "(node (ls|inspect)|compose (version|(\"\\$@\" )?config))\\b.*"))));
 
   /** Words of the shell itself that change nothing beyond the shell. */
   private static final Set<String> BUILTINS =

@@ -2,24 +2,22 @@ package dev.plumb.module.docker.container;
 
 import dev.plumb.host.text.JsonView;
 import dev.plumb.module.Arg;
+import dev.plumb.module.docker.ByteSize;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Arguments for the resources of the host that a container may use. */
 record ContainerLimits(
     @Arg(doc = "The maximum memory, in bytes or with a unit. 0 means no limit.", example = "512M")
-        Optional<Size> memory,
+        Optional<ByteSize> memory,
     @Arg(doc = "The memory that docker tries to reserve.", example = "256M")
-        Optional<Size> memoryReservation,
-    @Arg(doc = "The size of /dev/shm.", example = "1G") Optional<Size> shmSize,
+        Optional<ByteSize> memoryReservation,
+    @Arg(doc = "The size of /dev/shm.", example = "1G") Optional<ByteSize> shmSize,
     @Arg(doc = "The number of processors that it may use.", example = "1.5") Optional<String> cpus,
     @Arg(
             doc = "Devices of the host, as HOST[:CONTAINER[:PERMISSIONS]].",
@@ -40,31 +38,6 @@ record ContainerLimits(
         Optional<Boolean> init,
     @Arg(doc = "The namespace of its processes.", example = "host") Optional<String> pidMode,
     @Arg(doc = "The namespace of its shared memory.", example = "host") Optional<String> ipcMode) {
-
-  /** A number of bytes. */
-  record Size(long bytes) {
-
-    private static final Pattern TEXT =
-        Pattern.compile("(\\d+(?:\\.\\d+)?) ?([kmgt]?)(?:i?b)?", Pattern.CASE_INSENSITIVE);
-
-    public static Size of(String text) {
-      Matcher found = TEXT.matcher(text);
-      if (!found.matches()) {
-        throw new IllegalArgumentException(
-            "must be a size such as \"512M\", but was \"" + text + "\"");
-      }
-      int power = " kmgt".indexOf((found.group(2) + " ").toLowerCase(Locale.ROOT).charAt(0));
-      return new Size(
-          new BigDecimal(found.group(1))
-              .multiply(BigDecimal.valueOf(1L << (10 * power)))
-              .longValue());
-    }
-
-    @Override
-    public String toString() {
-      return Long.toString(bytes);
-    }
-  }
 
   ContainerLimits {
     if (cpus.filter(number -> !number.matches("\\d+(\\.\\d+)?")).isPresent()) {

@@ -9,6 +9,7 @@ import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.docker.network.NetworkState.Existing;
+import dev.plumb.module.docker.network.NetworkState.InSwarm;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
@@ -21,8 +22,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Maintains a docker network: created once if hosts share it through docker's cluster store, or on
- * each host if it is local.
+ * Maintains a docker network: created once if hosts share it through a swarm or a cluster store, or
+ * on each host if it is local.
  */
 public final class DockerNetworkModule implements ClusterModule<NetworkSpec, NetworkState> {
 
@@ -58,7 +59,7 @@ public final class DockerNetworkModule implements ClusterModule<NetworkSpec, Net
                 case NetworkState.Unavailable(DockerInspection why) -> unavailable.put(host, why);
                 case NetworkState.Ambiguous(List<String> ids) ->
                     ambiguous.add("    %s: %s".formatted(host, String.join(", ", ids)));
-                case NetworkState.Missing _, Existing _ -> {}
+                case NetworkState.Missing _, Existing _, InSwarm _ -> {}
               }
             });
     if (!unavailable.isEmpty()) {
@@ -116,7 +117,7 @@ public final class DockerNetworkModule implements ClusterModule<NetworkSpec, Net
         || seen.entrySet().stream()
             .anyMatch(
                 one ->
-                    one.getValue() instanceof Existing found
+                    one.getValue().network() instanceof Existing found
                         && found.scope().equals("local")
                         && found
                             .driver()
@@ -157,7 +158,7 @@ public final class DockerNetworkModule implements ClusterModule<NetworkSpec, Net
 
   @Override
   public Map<String, Value> result(HostName host, NetworkSpec spec, NetworkState state) {
-    return state instanceof Existing found
+    return state.network() instanceof Existing found
         ? Map.of(
             "network",
             Value.map(

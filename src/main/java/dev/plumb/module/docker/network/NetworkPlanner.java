@@ -6,6 +6,7 @@ import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.Presence;
 import dev.plumb.module.docker.network.NetworkState.Existing;
+import dev.plumb.module.docker.network.NetworkState.InSwarm;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,13 +40,22 @@ final class NetworkPlanner {
     Set<String> ids = new HashSet<>();
     states.forEach(
         (host, state) -> {
-          if (state instanceof Existing one) {
+          if (state.network() instanceof Existing one) {
             existing.put(host, one);
-            if (ids.add(one.id())) {
+            if (!(isWorker(host) && hasManager() && !one.isLocal()) && ids.add(one.id())) {
               distinct.put(host, one);
             }
           }
         });
+  }
+
+  /** A worker has a copy of a swarm's network only while it uses it, and cannot change it. */
+  private boolean isWorker(HostName host) {
+    return states.get(host) instanceof InSwarm node && !node.manager();
+  }
+
+  private boolean hasManager() {
+    return states.values().stream().anyMatch(one -> one instanceof InSwarm node && node.manager());
   }
 
   ClusterPlan<NetworkState> plan() {
@@ -53,7 +63,7 @@ final class NetworkPlanner {
   }
 
   private ClusterPlan<NetworkState> planAbsent() {
-    if (existing.isEmpty()) {
+    if (distinct.isEmpty()) {
       return new ClusterPlan.InSync<>();
     }
     if (isInUse()) {
@@ -67,7 +77,7 @@ final class NetworkPlanner {
   }
 
   private ClusterPlan<NetworkState> planPresent() {
-    if (existing.isEmpty()) {
+    if (distinct.isEmpty()) {
       return planMissing();
     }
     SortedMap<HostName, List<Change>> drift = new TreeMap<>();
@@ -85,7 +95,7 @@ final class NetworkPlanner {
           false);
     }
     return states.keySet().stream()
-        .filter(host -> !existing.containsKey(host))
+        .filter(host -> !existing.containsKey(host) && !isWorker(host))
         .findFirst()
         .map(this::awaitOn)
         .orElseGet(ClusterPlan.InSync::new);
@@ -102,6 +112,9 @@ final class NetworkPlanner {
   }
 
   private ClusterPlan<NetworkState> planMissing() {
+    if (!spec.isLocal() && states.values().stream().anyMatch(InSwarm.class::isInstance)) {
+      return planMissingInSwarm();
+    }
     List<HostName> withoutStore =
         states.keySet().stream()
             .filter(
@@ -117,6 +130,21 @@ final class NetworkPlanner {
           true);
     }
     return needed(List.of(create(states.firstKey(), "absent", "present")), expected());
+  }
+
+  private ClusterPlan<NetworkState> planMissingInSwarm() {
+    return states.keySet().stream()
+        .filter(host -> states.get(host) instanceof InSwarm node && node.manager())
+        .findFirst()
+        .map(manager -> needed(List.of(create(manager, "absent", "present")), expected()))
+        .orElseGet(
+            () ->
+                new ClusterPlan.Blocked<>(
+                    Diagnostic.error(
+                        "No manager was reached",
+                        "Only a manager can create the network %s in a swarm, but none of %s is one. Run the task on a manager."
+                            .formatted(spec.name(), HostName.join(states.keySet()))),
+                    true));
   }
 
   private ClusterPlan<NetworkState> planDrift(SortedMap<HostName, List<Change>> drift) {

@@ -19,7 +19,7 @@ record NetworkSpec(
     @Arg(
             doc =
                 "The driver. With overlay or a plugin's driver, all hosts of the task share the"
-                    + " network through docker's cluster store. Default: bridge for a new network,"
+                    + " network through their swarm or docker's cluster store. Default: bridge for a new network,"
                     + " not checked for an existing one.",
             example = "overlay")
         Optional<String> driver,

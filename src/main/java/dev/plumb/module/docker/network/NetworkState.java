@@ -26,6 +26,19 @@ sealed interface NetworkState {
   record Missing(boolean hasStore) implements NetworkState {}
 
   /**
+   * The state on a node of a swarm, which shares networks without a cluster store.
+   *
+   * @param manager whether the node is a manager; a worker has only the networks that it uses
+   * @param network {@link Missing} or {@link Existing}
+   */
+  record InSwarm(boolean manager, NetworkState network) implements NetworkState {}
+
+  /** Returns the state of the network itself. */
+  default NetworkState network() {
+    return this;
+  }
+
+  /**
    * @param scope {@code local}, {@code global} or {@code swarm}
    * @param users the containers that use it, as known to this host
    */
@@ -89,12 +102,17 @@ sealed interface NetworkState {
     }
     List<JsonView> named =
         all.get().stream().filter(one -> one.text("Name").equals(name.value())).toList();
-    return Reading.of(
+    NetworkState network =
         switch (named.size()) {
           case 0 -> new Missing(!info.get().text("ClusterStore").isEmpty());
           case 1 -> found(named.getFirst(), parts[1]);
           default -> new Ambiguous(named.stream().map(one -> one.text("Id")).toList());
-        });
+        };
+    JsonView swarm = info.get().object("Swarm");
+    return Reading.of(
+        swarm.text("LocalNodeState").equals("active") && named.size() < 2
+            ? new InSwarm(swarm.isTrue("ControlAvailable"), network)
+            : network);
   }
 
   /**

@@ -51,6 +51,30 @@ class DockerNetworkModuleTest {
   }
 
   @Nested
+  class Swarm {
+
+    private static final NetworkState WORKER = new NetworkState.InSwarm(false, new Missing(false));
+
+    @Test
+    void isCreatedOnAManager() {
+      three("{name: n, driver: overlay}", WORKER, new NetworkState.InSwarm(true, new Missing(false)), WORKER)
+          .plan()
+          .needs("node1: network: absent -> present\n  run docker network create --driver overlay -- n");
+    }
+
+    @Test
+    void isNotExpectedOnWorkers() {
+      var manager = new NetworkState.InSwarm(true, found("swarm", "overlay", "192.0.2.0/24"));
+      three(CALICO + "}", WORKER, manager, WORKER).plan().isInSync();
+    }
+
+    @Test
+    void requiresAManager() {
+      three(CALICO + "}", WORKER, WORKER, WORKER).plan().isBlocked("No manager was reached");
+    }
+  }
+
+  @Nested
   class Shared {
 
     @Test

@@ -1,0 +1,29 @@
+# docker for the stack "swarm": any version from 20.10, without a cluster store. A docker of another vendor is used as it is.
+- import_tasks: vendor.yml
+
+# The swarm's modules send requests to dockerd with it.
+- name: install curl
+  apt:
+    name: curl
+    update_cache: true
+    install_recommends: false
+
+# From Debian 13 on, docker.io only recommends its client.
+- name: install docker
+  apt:
+    name: ${docker_packages + (docker_source.stdout == "split")?then(["docker-cli"], [])}
+    update_cache: true
+    install_recommends: false
+  when: docker_source.stdout != "other"
+
+- name: run dockerd
+  service:
+    name: docker
+    state: started
+    enabled: true
+
+- name: configure dockerd
+  docker_daemon:
+    settings: ${docker_settings}
+    config_file: ${docker_daemon_file}
+  when: docker_settings?has_content

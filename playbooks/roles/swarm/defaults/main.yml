@@ -1,0 +1,32 @@
+# Defaults for the stack "swarm". Override them in inventory/group_vars/all.yml or with -e.
+
+# The managers; the other hosts of the group docker are workers. Three managers survive the loss of one, five that of two.
+# Default: the group swarm_manager, else the docker hosts of mesos_master, else the first three docker hosts.
+swarm_managers: >-
+  ${[groups.swarm_manager![], groups.mesos_master![], groups.docker?sort[0..*3]]
+    ?map(hosts -> hosts?filter(host -> groups.docker?seq_contains(host))?sequence)?filter(hosts -> hosts?has_content)?first}
+
+# The address at which the other hosts reach this one.
+swarm_address: ${cluster_address!ansible_host}
+
+# absent takes a host out of the swarm; afterwards remove it from the inventory.
+swarm_state: present
+# Whether to remove nodes that are down and no longer in the group docker.
+swarm_prune: false
+# After the loss of the quorum, for one run: the manager whose data continues the swarm.
+swarm_recover_from: ''
+
+# The overlay network of the notebook.
+swarm_network: plumb
+swarm_subnet: ${container_cidr}
+
+# The hosts that may run the notebook; all if it is empty.
+swarm_jupyter_hosts: ${(groups.mesos_agent![])?has_content?then(jupyter_hosts![], [])}
+swarm_jupyter_limits: {memory: 512M}
+# How long an apply waits for the notebook's container.
+swarm_timeout: 3m
+
+# A host cannot reach an overlay network, so a container relays this port of 127.0.0.1 to the notebook for the proxy.
+swarm_relay_port: 8889
+swarm_relay_image: plumb-relay:latest
+swarm_relay_unit_file: /etc/systemd/system/jupyter-relay.service
