@@ -15,7 +15,7 @@ calico_name: ${inventory_hostname}
 calico_address: ${cluster_address!ansible_host}
 
 # Calico's datastore. Each host uses its own etcd member; with etcd_tls, the certificates that the role etcd puts on the host.
-calico_etcd_endpoints: ["${(etcd_tls!false)?then('https', 'http')}://${calico_address}:${etcd_client_port!2379}"]
+calico_etcd_endpoints: ["${bool(etcd_tls!false)?then('https', 'http')}://${calico_address}:${etcd_client_port!2379}"]
 
 # When to tunnel packets to other hosts: never, always, or cross-subnet. Without a tunnel, all hosts must be on one layer-2 network that
 # does not check source addresses; most clouds do check them. A tunnel needs the kernel module ipip and IP protocol 4 between the hosts.

@@ -30,7 +30,7 @@
 
 - name: forward packets between the hosts
   calico_routing:
-    neighbours: ${(calico_ipip == "never" && !calico_routed)?then(calico_other_addresses, [])}
+    neighbours: ${(calico_ipip == "never" && !bool(calico_routed))?then(calico_other_addresses, [])}
 
 # Felix writes legacy iptables. Docker writes nft and sets the policy of FORWARD to DROP there, and a packet must pass both.
 # What reaches a container is still decided by Felix's rules. Last, because docker inserts its rules at each start.
@@ -48,7 +48,7 @@
 - name: set Felix's usage reporting
   calico_felix_setting:
     name: UsageReportingEnabled
-    value: ${calico_usage_reporting?c}
+    value: ${bool(calico_usage_reporting)?c}
     calicoctl: ${calicoctl}
   environment: ${calico_environment}
 

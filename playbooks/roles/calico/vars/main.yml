@@ -1,6 +1,6 @@
 # How calicoctl reaches its datastore.
 calico_certificates: >-
-  ${(etcd_tls!false)?then({"ETCD_CA_CERT_FILE": "/etc/etcd/tls/ca.crt", "ETCD_CERT_FILE": "/etc/etcd/tls/client.crt",
+  ${bool(etcd_tls!false)?then({"ETCD_CA_CERT_FILE": "/etc/etcd/tls/ca.crt", "ETCD_CERT_FILE": "/etc/etcd/tls/client.crt",
   "ETCD_KEY_FILE": "/etc/etcd/tls/client.key"}, {})}
 calico_environment: '${{"ETCD_ENDPOINTS": calico_etcd_endpoints?join(",")} + calico_certificates}'
 
