@@ -17,14 +17,24 @@
         - mysql_db: {name: shop, login_user: admin, login_password: secret}
         - mysql_user: {name: wide, password: '', priv: 'shop.*:SELECT'}
         - {postgresql_privs: {db: postgres, roles: wide, type: default_privs, objs: TABLES, privs: SELECT}, become: true, become_user: postgres}
+        - mysql_db: {name: café}
+        - mysql_user: {name: josé, password: pässword, priv: 'café.*:SELECT'}
+        - {postgresql_db: {name: café}, become: true, become_user: postgres}
+        - {postgresql_user: {name: josé}, become: true, become_user: postgres}
     - tags: created
       shell: |
         set -ex
         mysql -uwide -pold shop -e 'SHOW GRANTS' | grep 'GRANT SELECT ON'
         mysql -Ne "SELECT group_concat(table_name) FROM information_schema.tables WHERE table_name IN ('own', 'foreign_table')" | grep -x own
         runuser -u postgres -- psql -Atc '\ddp' | grep '|public|table|wide=r/'
+        mysql --default-character-set=utf8mb4 -ujosé -ppässword café -Ne 'SELECT hex(database())' | grep -x 636166C3A9
+        runuser -u postgres -- psql -Atc "SELECT length(datname) FROM pg_database WHERE datname LIKE 'caf%'" | grep -x 4
     - tags: remove
       block:
+        - mysql_db: {name: café, state: absent}
+        - mysql_user: {name: josé, state: absent}
+        - {postgresql_db: {name: café, state: absent}, become: true, become_user: postgres}
+        - {postgresql_user: {name: josé, state: absent}, become: true, become_user: postgres}
         - mysql_db: {name: shop, state: absent}
         - mysql_user: {name: wide, state: absent}
         - {postgresql_privs: {db: postgres, roles: wide, type: default_privs, objs: ALL_DEFAULT, privs: ALL, state: absent}, become: true, become_user: postgres}

@@ -118,6 +118,15 @@ public final class Cli {
   }
 
   private int parseAndRun(String... args) {
+    for (int i = 0; i < args.length; i++) {
+      // The JVM has replaced the bytes that it could not decode.
+      if (args[i].indexOf('\uFFFD') >= 0) {
+        throw new BadInputException(
+            "Not a text",
+            "Argument %d of the command line has bytes that are no text in the locale. Use UTF-8."
+                .formatted(i + 1));
+      }
+    }
     CommandLine plumb = commandLine(args.length == 0 ? "" : args[0]);
     ParseResult given = plumb.parseArgs(args);
     ParseResult innermost = given.hasSubcommand() ? given.subcommand() : given;

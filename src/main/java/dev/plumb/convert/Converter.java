@@ -4,14 +4,16 @@ import dev.plumb.convert.Code.ValueKind;
 import dev.plumb.convert.Finding.Subject;
 import dev.plumb.convert.Finding.Verdict;
 import dev.plumb.convert.jinja.JinjaSyntaxException;
+import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Ciphertext;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.playbook.yaml.YamlOutline;
 import dev.plumb.playbook.yaml.YamlOutline.Kind;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,8 +29,6 @@ import java.util.TreeMap;
 
 /** Converts a file or a directory of playbooks, roles, variables and templates in memory. */
 public final class Converter {
-
-  private static final String VAULT = "$ANSIBLE_VAULT";
 
   /** Modules and the variables that they set in Ansible, but not in plumb. */
   private static final Map<String, String> FACTS =
@@ -109,11 +109,11 @@ public final class Converter {
     try {
       String text = InputFile.text(file);
       return Optional.of(text)
-          .filter(_ -> !text.startsWith(VAULT))
+          .filter(_ -> !Ciphertext.isVault(text))
           .filter(_ -> known || text.matches("(?s).*\\{[{%#].*") || hasFreeMarker(text));
-    } catch (CharacterCodingException e) {
+    } catch (TextDecoder.NotTextException e) {
       if (known) {
-        throw e;
+        throw new BadInputException("Not a text", "The file \"" + file + "\" " + e.getMessage());
       }
       return Optional.empty();
     }

@@ -2,7 +2,6 @@ package dev.plumb.diagnostic;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +9,9 @@ import java.nio.file.Path;
 /** Reads whole files that the user names, but nothing without end. */
 public final class InputFile {
 
-  private static final int MAX_BYTES = 32 * 1024 * 1024;
+  /** The limit for the size of a file. Vault files have their own. */
+  public static final int MAX_BYTES = 32 << 20;
+
   private static final int FILE_TYPE = 0170000;
   private static final int PIPE = 0010000;
 
@@ -23,37 +24,76 @@ public final class InputFile {
    * @throws BadInputException if it is too large or a named pipe
    */
   public static byte[] bytes(Path file) throws IOException {
-    if (Files.isRegularFile(file)) {
-      if (Files.size(file) > MAX_BYTES) {
-        throw tooLarge(file);
-      }
-      return Files.readAllBytes(file);
-    }
+    return bytes(file, MAX_BYTES);
+  }
+
+  /** Reads a file with another limit for its size. */
+  public static byte[] bytes(Path file, int limit) throws IOException {
+    boolean regular = Files.isRegularFile(file);
     boolean pipe =
-        Files.exists(file) && ((int) Files.getAttribute(file, "unix:mode") & FILE_TYPE) == PIPE;
+        !regular
+            && Files.exists(file)
+            && ((int) Files.getAttribute(file, "unix:mode") & FILE_TYPE) == PIPE;
     if (pipe && !file.startsWith("/dev") && !file.startsWith("/proc")) {
       throw unsuitable(
           "Not a file", file, "%s is a named pipe. Reading it could take forever.".formatted(file));
     }
+    if (regular) {
+      long size = Files.size(file);
+      int allowed =
+          size > limit && Ciphertext.isVault(beginning(file)) ? Ciphertext.MAX_VAULT_FILE : limit;
+      if (size > allowed) {
+        throw tooLarge(file, allowed);
+      }
+      return Files.readAllBytes(file);
+    }
     try (InputStream in = Files.newInputStream(file)) {
-      byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-      if (bytes.length > MAX_BYTES) {
-        throw tooLarge(file);
+      byte[] bytes = in.readNBytes(limit + 1);
+      if (bytes.length > limit) {
+        throw tooLarge(file, limit);
       }
       return bytes;
     }
   }
 
-  /** Reads a UTF-8 text. */
-  public static String text(Path file) throws IOException {
-    return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes(file))).toString();
+  /** Reads as much of a regular file as shows its kind. */
+  public static byte[] beginning(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return in.readNBytes(Ciphertext.BEGINNING);
+    }
   }
 
-  private static BadInputException tooLarge(Path file) {
+  /**
+   * Reads a text in any encoding of {@link TextDecoder}.
+   *
+   * @throws TextDecoder.NotTextException if it is no text
+   */
+  public static String text(Path file) throws IOException {
+    return TextDecoder.decode(bytes(file));
+  }
+
+  /**
+   * Reads a file of OpenSSH, which has no defined encoding, with one character for each byte of its
+   * UTF-8 form.
+   */
+  public static String rawText(Path file) throws IOException {
+    return new String(TextDecoder.toPlain(Files.readAllBytes(file)), StandardCharsets.ISO_8859_1);
+  }
+
+  /** Returns why a file was not read, in sentences that continue "the file". */
+  public static String problem(Path file, IOException e) {
+    if (e instanceof TextDecoder.NotTextException notText) {
+      return notText.getMessage();
+    }
+    if (Files.isDirectory(file)) {
+      return "is a directory.";
+    }
+    return Files.exists(file) ? "is not readable. Check its file mode." : "does not exist.";
+  }
+
+  private static BadInputException tooLarge(Path file, int limit) {
     return unsuitable(
-        "File too large",
-        file,
-        "%s has more than %d MiB. Split it.".formatted(file, MAX_BYTES >> 20));
+        "File too large", file, "%s has more than %d MiB. Split it.".formatted(file, limit >> 20));
   }
 
   private static BadInputException unsuitable(String summary, Path file, String detail) {

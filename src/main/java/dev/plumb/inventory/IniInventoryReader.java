@@ -2,8 +2,10 @@ package dev.plumb.inventory;
 
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.DidYouMean;
+import dev.plumb.diagnostic.PastedSpaces;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.playbook.yaml.Decryption;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -40,10 +42,16 @@ final class IniInventoryReader {
   private final YamlInventoryReader hosts;
   private final Diagnostics problems;
   private final SourceText source;
+  private final Decryption decryption;
   private final Map<String, ForwardReference> forwardReferences = new LinkedHashMap<>();
 
   IniInventoryReader(
-      GroupTree tree, YamlInventoryReader hosts, SourceText source, Diagnostics problems) {
+      GroupTree tree,
+      YamlInventoryReader hosts,
+      SourceText source,
+      Decryption decryption,
+      Diagnostics problems) {
+    this.decryption = decryption;
     this.tree = tree;
     this.hosts = hosts;
     this.source = source;
@@ -55,7 +63,7 @@ final class IniInventoryReader {
     String kind = "hosts";
     List<String> lines = source.lines();
     for (int i = 0; i < lines.size(); i++) {
-      String line = lines.get(i).strip();
+      String line = PastedSpaces.strip(lines.get(i));
       if (line.isEmpty() || line.startsWith("#") || line.startsWith(";")) {
         continue;
       }
@@ -182,11 +190,20 @@ final class IniInventoryReader {
                   group.name, line.contains(":") ? " INI uses \"=\" where YAML uses \":\"." : ""));
       return;
     }
-    String written = line.substring(equals + 1).strip();
+    String written = PastedSpaces.strip(line.substring(equals + 1));
     int column = place.column() + line.indexOf(written, equals + 1);
     group.vars.put(
-        line.substring(0, equals).strip(),
-        PythonLiteral.read(written, new Place(source, place.line(), column, written.length())));
+        PastedSpaces.strip(line.substring(0, equals)),
+        value(written, new Place(source, place.line(), column, written.length())));
+  }
+
+  /** In an encrypted file, every value is a secret. */
+  private Value value(String written, Place place) {
+    Value value = PythonLiteral.read(written, place);
+    if (source.isHidden()) {
+      decryption.registerSecrets(value);
+    }
+    return value;
   }
 
   private void hosts(GroupTree.Group group, String line, Place place) {
@@ -211,9 +228,7 @@ final class IniInventoryReader {
             "After the host name, a line contains variables as \"name=value\", but this is \"%s\". Write no spaces around \"=\", and quote values that contain spaces:\n    name='two words'"
                 .formatted(word.text()));
       } else {
-        vars.put(
-            word.text().substring(0, equals),
-            PythonLiteral.read(word.text().substring(equals + 1), at));
+        vars.put(word.text().substring(0, equals), value(word.text().substring(equals + 1), at));
       }
     }
     ShellWords.Word name = words.getFirst();

@@ -1,11 +1,14 @@
 package dev.plumb.inventory;
 
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.SourceText;
+import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.json.JsonReader;
+import dev.plumb.playbook.yaml.Decryption;
 import dev.plumb.value.Value;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,10 +29,17 @@ public final class InventoryScript {
   private final Path file;
   private final GroupTree tree;
   private final YamlInventoryReader hosts;
+  private final Decryption decryption;
   private final Diagnostics problems;
   private boolean hangs;
 
-  InventoryScript(Path file, GroupTree tree, YamlInventoryReader hosts, Diagnostics problems) {
+  InventoryScript(
+      Path file,
+      GroupTree tree,
+      YamlInventoryReader hosts,
+      Decryption decryption,
+      Diagnostics problems) {
+    this.decryption = decryption;
     this.file = file;
     this.tree = tree;
     this.hosts = hosts;
@@ -41,10 +51,9 @@ public final class InventoryScript {
     if (!Files.isRegularFile(file) || !Files.isExecutable(file)) {
       return false;
     }
-    try (InputStream in = Files.newInputStream(file)) {
-      byte[] begin = in.readNBytes(4);
-      return (begin.length > 1 && begin[0] == '#' && begin[1] == '!')
-          || (begin.length == 4 && begin[0] == 0x7f && begin[1] == 'E' && begin[2] == 'L');
+    try {
+      String beginning = TextDecoder.decodeLeniently(InputFile.beginning(file));
+      return beginning.startsWith("#!") || beginning.startsWith("\177EL");
     } catch (IOException _) {
       return false;
     }
@@ -151,7 +160,7 @@ public final class InventoryScript {
       if (result.out().isBlank() && words.length > 1) {
         return Optional.empty();
       }
-      Optional<Value> value = JsonReader.read(result.out());
+      Optional<Value> value = JsonReader.read(result.out()).map(this::decrypted);
       if (value.isEmpty()) {
         error("with " + said + " it did not return JSON");
       }
@@ -161,6 +170,20 @@ public final class InventoryScript {
       error("with " + said + " " + e.getMessage());
       return Optional.empty();
     }
+  }
+
+  /** Decrypts values in the form that ansible-inventory gives them. */
+  private Value decrypted(Value value) {
+    return switch (value) {
+      case Value.Entries entries -> {
+        Map<String, Value> plain = new LinkedHashMap<>();
+        entries.map().forEach((name, inner) -> plain.put(name, decrypted(inner)));
+        Place place = new Place(new SourceText(file.toString(), ""), 0, 0, 0);
+        yield decryption.decryptJson(plain, place, problems).orElseGet(() -> Value.map(plain));
+      }
+      case Value.Items items -> Value.list(items.list().stream().map(this::decrypted).toList());
+      default -> value;
+    };
   }
 
   private void error(String what) {

@@ -1,10 +1,10 @@
 package dev.plumb.inventory;
 
 import dev.plumb.diagnostic.Diagnostics;
-import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.playbook.yaml.Decryption;
+import dev.plumb.playbook.yaml.SourceFile;
 import dev.plumb.playbook.yaml.YamlReader;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -85,59 +86,46 @@ final class InventorySourceReader {
     String name = String.valueOf(path.getFileName());
     boolean yaml = YAML.stream().anyMatch(name::endsWith);
     if (!yaml && InventoryScript.isScript(path)) {
-      new InventoryScript(path, tree, reader, problems).read();
-    } else if (yaml
-        || (name.indexOf('.') < 0 && looksLikeYaml(path))
+      new InventoryScript(path, tree, reader, decryption, problems).read();
+      return;
+    }
+    Optional<SourceText> source =
+        SourceFile.read(path, path.toString(), Place.NONE, problems, decryption);
+    if (source.isEmpty()) {
+      return;
+    }
+    if (yaml
+        || (name.indexOf('.') < 0 && looksLikeYaml(source.get()))
         || !Files.isRegularFile(path)) {
-      YamlReader.readFile(path, path.toString(), Place.NONE, problems, decryption)
-          .ifPresent(reader::read);
+      YamlReader.read(source.get(), problems, decryption).ifPresent(reader::read);
     } else {
-      readIni(path);
+      readIni(source.get());
     }
   }
 
-  private void readIni(Path path) {
-    try {
-      SourceText source = new SourceText(path.toString(), text(path));
-      if (source.text().startsWith("#!")) {
-        problems.addError(
-            "Inventory script not executable",
-            Place.of(source, 1, 1),
-            "The file starts with \"#!\" but is not executable. Make it executable:\n"
-                + "    chmod +x "
-                + path);
-        return;
-      }
-      new IniInventoryReader(tree, reader, source, problems).read();
-    } catch (IOException _) {
+  private void readIni(SourceText source) {
+    if (source.text().startsWith("#!")) {
       problems.addError(
-          "File not readable",
-          "The file \""
-              + path
-              + "\" cannot be read as text. Check its permissions, and that it is UTF-8.");
+          "Inventory script not executable",
+          Place.of(source, 1, 1),
+          "The file starts with \"#!\" but is not executable. Make it executable:\n"
+              + "    chmod +x "
+              + source.name());
+      return;
     }
-  }
-
-  /** Reads a text without the byte order mark that editors on Windows add. */
-  private static String text(Path file) throws IOException {
-    String text = InputFile.text(file);
-    return text.startsWith("\uFEFF") ? text.substring(1) : text;
+    new IniInventoryReader(tree, reader, source, decryption, problems).read();
   }
 
   /** Detects YAML in files without a suffix, by the first line that is not a comment. */
-  private static boolean looksLikeYaml(Path file) {
-    try {
-      return text(file)
-          .lines()
-          .map(String::strip)
-          .filter(line -> !line.isEmpty() && !line.startsWith("#") && !line.startsWith(";"))
-          .findFirst()
-          .filter(line -> YAML_LINE.matcher(line).matches())
-          .isPresent();
-    } catch (IOException _) {
-      // The reader of the file reports the problem.
-      return false;
-    }
+  private static boolean looksLikeYaml(SourceText source) {
+    return source
+        .text()
+        .lines()
+        .map(String::strip)
+        .filter(line -> !line.isEmpty() && !line.startsWith("#") && !line.startsWith(";"))
+        .findFirst()
+        .filter(line -> YAML_LINE.matcher(line).matches())
+        .isPresent();
   }
 
   private static List<Path> entries(Path folder) {

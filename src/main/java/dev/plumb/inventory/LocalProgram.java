@@ -1,13 +1,18 @@
 package dev.plumb.inventory;
 
+import dev.plumb.diagnostic.InputFile;
+import dev.plumb.diagnostic.TextDecoder;
+import dev.plumb.value.Bytes;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -34,12 +39,40 @@ public final class LocalProgram {
    */
   public static Result run(List<String> command, Duration limit, boolean showsErrors)
       throws IOException {
-    return run(
-        new ProcessBuilder(command)
-            .redirectInput(Redirect.from(new File("/dev/null")))
-            .redirectError(showsErrors ? Redirect.INHERIT : Redirect.PIPE)
-            .start(),
-        limit);
+    Optional<String> defect = defect(Path.of(command.getFirst()));
+    try {
+      Result result =
+          run(
+              new ProcessBuilder(command)
+                  .redirectInput(Redirect.from(new File("/dev/null")))
+                  .redirectError(showsErrors ? Redirect.INHERIT : Redirect.PIPE)
+                  .start(),
+              limit);
+      if (result.status() == 0 || defect.isEmpty()) {
+        return result;
+      }
+    } catch (IOException e) {
+      if (defect.isEmpty()) {
+        throw e;
+      }
+    }
+    throw new IOException(defect.get());
+  }
+
+  /** Returns the probable cause if a script fails. Some interpreters accept CRLF. */
+  private static Optional<String> defect(Path program) throws IOException {
+    byte[] bytes =
+        Files.isRegularFile(program) && Files.isReadable(program)
+            ? InputFile.beginning(program)
+            : new byte[0];
+    String text = TextDecoder.decodeLeniently(bytes);
+    if (text.startsWith("#!") && !TextDecoder.isPlain(bytes)) {
+      throw new IOException(
+          "it has a byte order mark or is UTF-16. Save it as UTF-8 without a byte order mark");
+    }
+    return text.matches("(?s)#![^\n]*\r.*")
+        ? Optional.of("it has CRLF line ends. Save it with LF line ends")
+        : Optional.empty();
   }
 
   /**
@@ -54,7 +87,7 @@ public final class LocalProgram {
                 "sh", "-c", "line=$(cat)\ncd -- \"$0\" && eval \"$line\" </dev/null", directory)
             .start();
     try (OutputStream input = shell.getOutputStream()) {
-      input.write(line.getBytes(StandardCharsets.UTF_8));
+      input.write(Bytes.utf8(line).toArray());
     }
     return run(shell, limit);
   }
@@ -99,6 +132,6 @@ public final class LocalProgram {
   }
 
   private static String utf8(byte[] bytes) {
-    return new String(bytes, StandardCharsets.UTF_8);
+    return Bytes.of(TextDecoder.toPlain(bytes)).text();
   }
 }

@@ -1,5 +1,6 @@
 package dev.plumb.inventory;
 
+import dev.plumb.diagnostic.PastedSpaces;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,7 +22,7 @@ final class ShellWords {
     List<Word> words = new ArrayList<>();
     int i = 0;
     while (i < line.length() && line.charAt(i) != '#') {
-      if (Character.isWhitespace(line.charAt(i))) {
+      if (Character.isWhitespace(line.charAt(i)) || PastedSpaces.is(line.charAt(i))) {
         i++;
         continue;
       }
@@ -29,7 +30,8 @@ final class ShellWords {
       StringBuilder word = new StringBuilder();
       while (i < line.length()
           && line.charAt(i) != '#'
-          && !Character.isWhitespace(line.charAt(i))) {
+          && !Character.isWhitespace(line.charAt(i))
+          && !PastedSpaces.separatesPairs(line, i)) {
         i = readPiece(line, i, word);
       }
       words.add(new Word(word.toString(), start, i - start));

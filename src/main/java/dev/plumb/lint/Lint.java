@@ -3,8 +3,11 @@ package dev.plumb.lint;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.module.Arg;
 import dev.plumb.module.KeyValueArgs;
+import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.playbook.Loop;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.playbook.Role;
@@ -12,6 +15,7 @@ import dev.plumb.playbook.Task;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +35,10 @@ public final class Lint {
   private static final Pattern NONDETERMINISTIC =
       Pattern.compile("\\.now\\b|\\brandom\\b|\\buuid\\b");
 
+  private static final Pattern TYPOGRAPHIC =
+      Pattern.compile("[\u201C\u201D\u201E].*[\u201C\u201D]|[\u2018\u2019\u201A].*[\u2018\u2019]");
+
+  private final ModuleRegistry modules;
   private final Function<String, Optional<String>> replacement;
   private final Predicate<String> wasEncrypted;
   private final Set<Diagnostic> found = new LinkedHashSet<>();
@@ -41,7 +49,11 @@ public final class Lint {
    * @param replacement returns the module that does what a command line does
    * @param wasEncrypted whether a value was encrypted
    */
-  public Lint(Function<String, Optional<String>> replacement, Predicate<String> wasEncrypted) {
+  public Lint(
+      ModuleRegistry modules,
+      Function<String, Optional<String>> replacement,
+      Predicate<String> wasEncrypted) {
+    this.modules = modules;
     this.replacement = replacement;
     this.wasEncrypted = wasEncrypted;
   }
@@ -49,9 +61,18 @@ public final class Lint {
   /** Returns the findings, each once, even if several plays share a role. */
   public List<Diagnostic> check(List<Playbook> playbooks) {
     found.addAll(SkippedRules.unknownNames(playbooks));
-    VariableUsage usage = new VariableUsage();
+    VariableUsage usage = new VariableUsage(this::templateNames);
     playbooks.forEach(usage::read);
     usage.nondeterministic().forEach(this::warnNondeterministic);
+    usage
+        .crlf()
+        .forEach(
+            (place, file) ->
+                warn(
+                    LintRule.CRLF_TEMPLATE,
+                    place,
+                    "The template %s has CRLF line ends, and the file on the host gets them too. Save it with LF, or state the line end:\n    newline_sequence: \"\\n\""
+                        .formatted(file)));
     List<Play> plays = playbooks.stream().flatMap(each -> each.plays().stream()).toList();
     usage
         .jinja()
@@ -66,6 +87,13 @@ public final class Lint {
     return List.copyOf(found);
   }
 
+  private List<Value> templateNames(Task task) {
+    return modules
+        .find(task.module())
+        .map(module -> module.reader().localNames(task.args(), Arg.Source.TEMPLATE))
+        .orElse(List.of());
+  }
+
   private static boolean isSet(String name, List<Play> plays) {
     return plays.stream()
         .flatMap(play -> Stream.of(play.vars(), play.roleVars(), play.roleDefaults()))
@@ -75,6 +103,8 @@ public final class Lint {
   private void check(Play play, VariableUsage usage) {
     unused(play.vars(), usage);
     secrets(play.vars());
+    quotes(play.vars());
+    quotes(play.hosts());
     unusedHandlers(play);
     Set<String> registered =
         play.tasks().stream().flatMap(task -> task.register().stream()).collect(Collectors.toSet());
@@ -87,6 +117,7 @@ public final class Lint {
     unused(role.vars(), usage);
     secrets(role.defaults());
     secrets(role.vars());
+    Stream.of(role.defaults(), role.vars(), role.params()).forEach(this::quotes);
     for (String name : role.vars().map().keySet()) {
       if (play.vars().get(name).isPresent()) {
         warn(
@@ -113,6 +144,10 @@ public final class Lint {
     secrets(task.inherited().vars());
     Value.Entries args = args(task);
     secrets(args);
+    quotes(args);
+    quotes(task.inherited().vars());
+    task.inherited().environment().forEach(this::quotes);
+    task.loop().map(Loop::over).ifPresent(this::quotes);
     checkDeterminism(args);
     if (task.has(ModuleTrait.TAKES_COMMAND_LINE)) {
       new CommandRules(replacement, (rule, text) -> warn(rule, task.location().module(), text))
@@ -181,6 +216,39 @@ public final class Lint {
         secrets(inner);
       }
     }
+  }
+
+  /** Returns the findings in variables that are not in playbooks, such as those of an inventory. */
+  public List<Diagnostic> checkVariables(Collection<Value> values) {
+    values.forEach(this::quotes);
+    return List.copyOf(found);
+  }
+
+  private void quotes(Value value) {
+    value.forEachScalar(
+        part -> {
+          if (part instanceof Value.Text text
+              && TYPOGRAPHIC.matcher(text.text()).matches()
+              && isUnquoted(text)) {
+            warn(
+                LintRule.TYPOGRAPHIC_QUOTES,
+                text.place(),
+                "Typographic quotes do not quote: they are part of the value. Replace them with \""
+                    + " or '. To keep them, put the whole value in such quotes.");
+          }
+        });
+  }
+
+  private static boolean isUnquoted(Value.Text text) {
+    Place place = text.place();
+    List<String> lines = place.source().lines();
+    if (!place.known() || place.line() > lines.size()) {
+      return false;
+    }
+    // A block scalar has its line for itself.
+    String line = lines.get(place.line() - 1);
+    int at = line.indexOf(text.text().charAt(0), place.column() - 1);
+    return at > 0 && "\"'".indexOf(line.charAt(at - 1)) < 0 && !line.substring(0, at).isBlank();
   }
 
   private void checkDeterminism(Value value) {

@@ -13,6 +13,7 @@ import java.util.Optional;
  */
 public enum LintRule {
   COMMAND_INSTEAD_OF_MODULE("Command instead of module"),
+  CRLF_TEMPLATE("Template with CRLF line ends"),
   JINJA("Jinja2 expression"),
   LITERAL_SECRET("Secret in plain text"),
   MISSING_MODE("Missing mode"),
@@ -20,6 +21,7 @@ public enum LintRule {
   PACKAGE_LATEST("Version not fixed"),
   RISKY_SHELL_PIPE("Failure hidden by a pipe"),
   SHADOWED_VARIABLE("Shadowed variable"),
+  TYPOGRAPHIC_QUOTES("Typographic quotes"),
   UNSTABLE_TEMPLATE("Template changes on every run"),
   UNUSED("Unused definition");
 

@@ -1,5 +1,6 @@
 package dev.plumb.lint;
 
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -53,6 +55,21 @@ final class VariableUsage {
   private final Set<Path> taskFolders = new HashSet<>();
   private final List<Place> nondeterministic = new ArrayList<>();
   private final Map<Place, JinjaExpression> jinja = new LinkedHashMap<>();
+
+  private final Map<Place, Path> crlf = new LinkedHashMap<>();
+  private final Function<Task, List<Value>> templateNames;
+
+  /**
+   * @param templateNames returns the names of the template files that a task renders
+   */
+  VariableUsage(Function<Task, List<Value>> templateNames) {
+    this.templateNames = templateNames;
+  }
+
+  /** Returns the templates with CRLF line ends, by the places of their names. */
+  Map<Place, Path> crlf() {
+    return crlf;
+  }
 
   boolean uses(String name) {
     return words.contains(name);
@@ -109,7 +126,27 @@ final class VariableUsage {
     }
     if (task.args() instanceof Value.Entries args) {
       args.get("src").ifPresent(src -> file(src.toString(), task, playbook));
+      if (args.get("newline_sequence").isEmpty()) {
+        templateNames.apply(task).forEach(name -> findCrlf(name, task, playbook));
+      }
     }
+  }
+
+  private void findCrlf(Value name, Task task, String playbook) {
+    paths(name.toString(), task, playbook).stream()
+        .filter(Files::isRegularFile)
+        .limit(1)
+        .filter(
+            file ->
+                text(file).filter(it -> it.contains("\r\n") && !it.startsWith("#!")).isPresent())
+        .forEach(file -> crlf.put(name.place(), file));
+  }
+
+  private static List<Path> paths(String name, Task task, String playbook) {
+    List<Path> paths = new ArrayList<>(SearchPath.of(task, playbook).templates(name));
+    // As in the engine, the templates may be beside the directory of the playbooks.
+    paths.add(Path.of(playbook).resolveSibling("../templates").resolve(name).normalize());
+    return paths;
   }
 
   private void read(Role role) {
@@ -126,10 +163,7 @@ final class VariableUsage {
     if (sought.contains("${")) {
       return;
     }
-    List<Path> paths = new ArrayList<>(SearchPath.of(task, playbook).templates(sought));
-    // As in the engine, the templates may be beside the directory of the playbooks.
-    paths.add(Path.of(playbook).resolveSibling("../templates").resolve(sought).normalize());
-    for (Path path : paths) {
+    for (Path path : paths(sought, task, playbook)) {
       if (computed) {
         folder(path);
       } else if (Files.isRegularFile(path)) {
@@ -198,7 +232,7 @@ final class VariableUsage {
   private static Optional<String> text(Path file) {
     try {
       return Optional.of(InputFile.text(file));
-    } catch (IOException _) {
+    } catch (IOException | BadInputException _) {
       return Optional.empty();
     }
   }

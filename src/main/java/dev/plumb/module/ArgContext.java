@@ -29,7 +29,12 @@ public interface ArgContext {
   /** The named file on this machine. */
   Content file(String name, Place place);
 
-  /** The same, but encrypted files keep their text. */
+  /** The named script on this machine, in a form that a host can run. */
+  default Content program(String name, Place place) {
+    return file(name, place);
+  }
+
+  /** This context, but encrypted files keep their text. */
   default ArgContext withoutDecryption() {
     return this;
   }

@@ -243,7 +243,7 @@ public final class Argument {
     if (unwrapped() == FileSource.class) {
       String named = text(value);
       if (arg.from() == Arg.Source.PROGRAM) {
-        Content program = content(program(named), raw, context);
+        Content program = context.program(program(named), raw.place());
         return asDeclared(List.of(new FileSource.Upload(named, program, new FileMode(0755))));
       }
       return asDeclared(
@@ -280,6 +280,7 @@ public final class Argument {
   private Value withoutFoldedEnd(Value value) {
     return value instanceof Value.Text text
             && text.text().endsWith("\n")
+            && !text.text().equals("\r\n")
             && text.text().indexOf('\n') == text.text().length() - 1
             && unwrapped() != Value.class
             && (unwrapped() != Content.class || arg.from() != Arg.Source.TEXT)

@@ -1,6 +1,7 @@
 package dev.plumb.module;
 
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.PastedSpaces;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
@@ -15,7 +16,7 @@ public final class KeyValueArgs {
       Pattern.compile(
           "\\s*((?:[A-Za-z_]|\\$\\{[^}]*\\})(?:\\$\\{[^}]*\\}|[\\w-])*)="
               + "(\"(?:\\$\\{[^}]*\\}|\\\\.|[^\"])*\"|'(?:\\$\\{[^}]*\\}|\\\\.|[^'])*'"
-              + "|(?:\\$\\{[^}]*\\}|\\S)*)",
+              + "|(?:\\$\\{[^}]*\\}|\\S)*+)",
           Pattern.DOTALL);
 
   private static final Pattern ESCAPE = Pattern.compile("\\\\[\\\\'\"bfnrt]");
@@ -34,6 +35,11 @@ public final class KeyValueArgs {
           value.length() > 1
               && (value.startsWith("\"") || value.startsWith("'"))
               && value.charAt(0) == value.charAt(value.length() - 1);
+      for (int i = 0; !quoted && i < value.length(); i++) {
+        if (PastedSpaces.separatesPairs(value, i)) {
+          problems.add(PastedSpaces.problem(value.charAt(i), text.place()));
+        }
+      }
       pairs.put(
           matcher.group(1),
           new Value.Text(
@@ -43,7 +49,9 @@ public final class KeyValueArgs {
       places.put(matcher.group(1), text.place());
       end = matcher.end();
     }
-    if (!text.text().substring(Math.min(end, text.text().length())).isBlank()) {
+    if (end < text.text().length() && PastedSpaces.is(text.text().charAt(end))) {
+      problems.add(PastedSpaces.problem(text.text().charAt(end), text.place()));
+    } else if (!text.text().substring(Math.min(end, text.text().length())).isBlank()) {
       problems.addError(
           "Invalid arguments",
           text.place(),

@@ -2,6 +2,7 @@ package dev.plumb.report;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -61,6 +62,12 @@ public final class OutputFile {
       }
       try (OutputStream out = Files.newOutputStream(unfinished)) {
         writer.write(out);
+      }
+      if (secret) {
+        // After a power failure the name could otherwise lead to an empty file.
+        try (FileChannel written = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
+          written.force(true);
+        }
       }
       if (Files.exists(target)) {
         copyAccess(target, unfinished);

@@ -1,11 +1,11 @@
 package dev.plumb.report;
 
+import dev.plumb.value.Bytes;
 import dev.plumb.value.Redaction;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.function.UnaryOperator;
 
 /**
@@ -67,8 +67,8 @@ public final class RedactedStream extends FilterOutputStream {
   }
 
   private void writeMasked() throws IOException {
-    String text = unfinished.toString(StandardCharsets.UTF_8);
-    out.write(mask.apply(text).getBytes(StandardCharsets.UTF_8));
+    // Without loss, because plumb vault prints binary files.
+    out.write(Bytes.utf8(mask.apply(Bytes.of(unfinished.toByteArray()).text())).toArray());
     unfinished.reset();
   }
 }

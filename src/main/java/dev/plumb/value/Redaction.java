@@ -16,6 +16,12 @@ import java.util.regex.Pattern;
  */
 public final class Redaction {
 
+  /**
+   * The lines in this many characters of an encrypted file are registered. Each line slows down all
+   * output, so reports must not show larger files with secrets at all.
+   */
+  public static final int MAX_FILE = 256 * 1024;
+
   /** Masking shorter ones would garble every output and protect nothing. */
   private static final int MIN_LENGTH = 4;
 
@@ -123,7 +129,12 @@ public final class Redaction {
 
   /** Returns whether the text contains a secret. */
   public boolean hasSecret(String text) {
-    return !mask(text).equals(text);
+    for (int i = 0; !off && !lines.isEmpty() && i < text.length(); i++) {
+      if (endOfSecret(text, i) > 0) {
+        return true;
+      }
+    }
+    return !off && !withoutUrlPasswords(text).equals(text);
   }
 
   /** Returns whether the text consists of secrets. */
@@ -153,10 +164,13 @@ public final class Redaction {
     if (off) {
       return text;
     }
-    String masked = lines.isEmpty() ? text : withoutSecrets(text);
-    return masked.contains("://")
-        ? URL_PASSWORD.matcher(masked).replaceAll("$1" + Secret.MASK + "@")
-        : masked;
+    return withoutUrlPasswords(lines.isEmpty() ? text : withoutSecrets(text));
+  }
+
+  private static String withoutUrlPasswords(String text) {
+    return text.contains("://")
+        ? URL_PASSWORD.matcher(text).replaceAll("$1" + Secret.MASK + "@")
+        : text;
   }
 
   private String withoutSecrets(String text) {

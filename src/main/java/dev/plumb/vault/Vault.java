@@ -1,22 +1,23 @@
 package dev.plumb.vault;
 
+import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Ciphertext;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
-import java.nio.charset.StandardCharsets;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.Secret;
 import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Decrypts and encrypts texts like Ansible Vault. Tries every password, whatever ID a text names,
+ * Decrypts and encrypts bytes like Ansible Vault. Tries every password, whatever ID a text names,
  * starting with those of that ID. Thread-safe.
  */
 public final class Vault {
 
   private static final int SALT = 32;
-  private static final HexFormat HEX = HexFormat.of();
 
   private final List<VaultPassword> passwords;
 
@@ -28,22 +29,21 @@ public final class Vault {
     return passwords;
   }
 
-  /** Whether a text is encrypted. */
-  public static boolean isEncrypted(String text) {
-    return text.stripLeading().startsWith("$ANSIBLE_VAULT;");
-  }
-
-  /** Decrypts a text at a place; returns nothing if it reported a problem. */
+  /**
+   * Decrypts a text at a place; returns nothing if it reported a problem.
+   *
+   * @return the content as {@link Bytes#text()}, which keeps binary data
+   */
   public Optional<String> decrypt(String encrypted, Place place, Diagnostics problems) {
-    return decryptForEditing(encrypted, place, problems).map(Decrypted::text);
+    return decryptForEditing(encrypted, place, problems).map(it -> it.content().text());
   }
 
   /**
-   * A decrypted text.
+   * Decrypted content.
    *
    * @param password the password to encrypt it with again
    */
-  public record Decrypted(String text, VaultPassword password) {}
+  public record Decrypted(Bytes content, VaultPassword password) {}
 
   /** Decrypts a text and returns the password as well. */
   public Optional<Decrypted> decryptForEditing(
@@ -53,18 +53,19 @@ public final class Vault {
       envelope = VaultEnvelope.parse(encrypted);
     } catch (IllegalArgumentException e) {
       problems.addError(
-          "Invalid vault text",
-          place,
-          "The encrypted text %s. Restore it from an intact copy.".formatted(e.getMessage()));
+          "Invalid vault text", place, "The encrypted text %s.".formatted(e.getMessage()));
       return Optional.empty();
     }
-    List<VaultPassword> tried = candidates(envelope.id().orElse(VaultPassword.DEFAULT));
-    for (VaultPassword password : tried) {
-      Optional<String> text =
-          new VaultCipher(password.secret(), HEX.parseHex(envelope.salt())).decrypt(envelope);
-      if (text.isPresent()) {
-        String id = envelope.id().orElse(VaultPassword.DEFAULT);
-        return Optional.of(new Decrypted(text.get(), new VaultPassword(id, password.secret())));
+    String id = envelope.id().orElse(VaultPassword.DEFAULT);
+    List<VaultPassword> tried = candidates(id);
+    // Ansible and plumb 0.1 take the byte order mark of a password file for a part of the password.
+    for (String mark : List.of("", "\uFEFF")) {
+      for (VaultPassword password : tried) {
+        Secret secret = Secret.of(mark + password.secret().reveal());
+        Optional<Bytes> content = new VaultCipher(secret, envelope.salt()).decrypt(envelope);
+        if (content.isPresent()) {
+          return Optional.of(new Decrypted(content.get(), new VaultPassword(id, secret)));
+        }
       }
     }
     problems.addError("Wrong vault password", place, wrongPasswordDetail(envelope, tried));
@@ -101,22 +102,46 @@ public final class Vault {
                     .formatted(envelope.id().orElseThrow()));
   }
 
-  /** Encrypts a text: in format 1.2 if the password has an ID, else in format 1.1. */
+  /** Encrypts a text. */
   public static String encrypt(String text, VaultPassword password) {
+    return encrypt(Bytes.utf8(text), password);
+  }
+
+  /**
+   * Encrypts content: in format 1.2 if the password has an ID, else in format 1.1.
+   *
+   * @return a text that has been decrypted once, so that it can replace the content
+   * @throws BadInputException if plumb could not read the result
+   */
+  public static String encrypt(Bytes content, VaultPassword password) {
+    if (content.size() > Ciphertext.MAX_VAULT_CONTENT) {
+      throw new BadInputException(
+          "File too large",
+          "A vault file holds at most %d MiB. Split the content."
+              .formatted(Ciphertext.MAX_VAULT_CONTENT >> 20));
+    }
+    if (!password.id().matches("[^;\\p{Cntrl}]+")) {
+      throw new BadInputException(
+          "Invalid vault ID", "The ID of a password must not contain \";\" or a line break.");
+    }
     byte[] salt = new byte[SALT];
     new SecureRandom().nextBytes(salt);
     VaultCipher cipher = new VaultCipher(password.secret(), salt);
-    byte[] data = cipher.encrypt(text.getBytes(StandardCharsets.UTF_8));
+    byte[] data = cipher.encrypt(content.toArray());
     Optional<String> id =
         password.id().equals(VaultPassword.DEFAULT) ? Optional.empty() : Optional.of(password.id());
-    return new VaultEnvelope(
-            id, HEX.formatHex(salt), HEX.formatHex(cipher.hmac(data)), HEX.formatHex(data))
-        .format();
+    String text = new VaultEnvelope(id, salt, cipher.hmac(data), data).format();
+    if (!cipher.decrypt(VaultEnvelope.parse(text)).equals(Optional.of(content))) {
+      throw new IllegalStateException("The encrypted text is wrong. This is a bug in plumb.");
+    }
+    return text;
   }
 
   /** Formats an encrypted text as a YAML value, with a key if there is a name. */
   public static String toYaml(String encrypted, Optional<String> name) {
-    String key = name.map(n -> n + ": ").orElse("");
+    String key =
+        name.map(n -> (n.matches("\\w[\\w.-]*") ? n : "'" + n.replace("'", "''") + "'") + ": ")
+            .orElse("");
     return key + "!vault |\n" + encrypted.stripTrailing().indent(10);
   }
 }

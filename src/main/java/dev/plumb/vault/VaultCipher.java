@@ -1,11 +1,10 @@
 package dev.plumb.vault;
 
+import dev.plumb.value.Bytes;
 import dev.plumb.value.Secret;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.Optional;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
@@ -23,7 +22,6 @@ final class VaultCipher {
   private static final int ROUNDS = 10_000;
   private static final int KEY = 32;
   private static final int BLOCK = 16;
-  private static final HexFormat HEX = HexFormat.of();
 
   private final SecretKeySpec cipherKey;
   private final SecretKeySpec macKey;
@@ -66,9 +64,9 @@ final class VaultCipher {
   }
 
   /** Decrypts a text; returns nothing if the password is wrong or the data was changed. */
-  Optional<String> decrypt(VaultEnvelope envelope) {
-    byte[] data = HEX.parseHex(envelope.data());
-    if (!MessageDigest.isEqual(hmac(data), HEX.parseHex(envelope.hmac()))) {
+  Optional<Bytes> decrypt(VaultEnvelope envelope) {
+    byte[] data = envelope.data();
+    if (!MessageDigest.isEqual(hmac(data), envelope.hmac())) {
       return Optional.empty();
     }
     byte[] padded = crypt(Cipher.DECRYPT_MODE, data);
@@ -76,7 +74,7 @@ final class VaultCipher {
     if (padding < 1 || padding > BLOCK || padding > padded.length) {
       return Optional.empty();
     }
-    return Optional.of(new String(padded, 0, padded.length - padding, StandardCharsets.UTF_8));
+    return Optional.of(Bytes.of(padded, 0, padded.length - padding));
   }
 
   private byte[] crypt(int mode, byte[] data) {

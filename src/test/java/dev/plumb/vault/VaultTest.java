@@ -116,6 +116,6 @@ class VaultTest {
     assertThat(problem())
         .isEqualTo(
             "Invalid vault text: The encrypted text has the format \"1.0\", but plumb supports"
-                + " 1.1 and 1.2. Restore it from an intact copy.");
+                + " 1.1 and 1.2. Decrypt it with the program that wrote it.");
   }
 }

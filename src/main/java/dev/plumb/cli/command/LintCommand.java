@@ -33,7 +33,9 @@ import dev.plumb.value.Redaction;
 import dev.plumb.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -123,11 +125,13 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
         collectProblems(() -> engine.staticProblems(playbooks), List.of(), found);
     found.addAll(known);
     Redaction redaction = environment.redaction();
-    found.addAll(new Lint(ReplacedCommands::module, redaction::hasSecret).check(playbooks));
+    Lint lint = new Lint(modules, ReplacedCommands::module, redaction::hasSecret);
+    found.addAll(lint.check(playbooks));
+    found.addAll(lint.checkVariables(options.extraVars().values()));
     if (!options.inventory().isEmpty()) {
       found.addAll(
           collectProblems(
-              () -> checkHosts(playbooks, known, engine, options, environment),
+              () -> checkHosts(playbooks, known, engine, lint, options, environment),
               List.<Diagnostic>of(),
               found));
     }
@@ -167,6 +171,7 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
       List<Playbook> playbooks,
       List<Diagnostic> known,
       Engine engine,
+      Lint lint,
       Options options,
       ProcessEnvironment environment) {
     LiveInventory inventory =
@@ -174,6 +179,10 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
             options.inventory(), "", options.playbooks(), options.vault(), environment);
     List<Diagnostic> found = new ArrayList<>();
     inventory.current().vars().values().forEach(vars -> found.addAll(ConnectionRules.check(vars)));
+    // Hosts share the values of their groups.
+    Set<Value> values = Collections.newSetFromMap(new IdentityHashMap<>());
+    inventory.current().vars().values().forEach(vars -> values.addAll(vars.values()));
+    found.addAll(lint.checkVariables(values));
     found.addAll(
         engine.problems(
             VarsPrompts.unanswered(playbooks),

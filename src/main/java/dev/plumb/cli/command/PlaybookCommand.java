@@ -338,7 +338,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
             modules,
             hosts.vault(),
             hosts.run().extraVars(),
-            new LocalControllerAccess(environment));
+            new LocalControllerAccess(environment, hosts.vault()));
     return options.startAt().map(name -> StartAtTask.dropTasksBefore(name, all)).orElse(all);
   }
 }

@@ -7,14 +7,23 @@ import dev.plumb.cli.process.ExitStatus;
 import dev.plumb.cli.process.PrivateFiles;
 import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Ciphertext;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.diagnostic.TextDecoder;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.Secret;
 import dev.plumb.vault.Vault;
 import dev.plumb.vault.VaultPassword;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -25,6 +34,11 @@ public final class VaultCommand implements Subcommand<VaultCommand.Options> {
 
   private static final List<String> VERBS =
       List.of("create", "encrypt", "decrypt", "view", "edit", "rekey", "encrypt-string");
+
+  /** Encrypted and indented, it must fit into a variables file. */
+  private static final int MAX_VALUE = 6 << 20;
+
+  private static final int PIECE = 1 << 20;
 
   /**
    * The options of the command.
@@ -80,11 +94,16 @@ public final class VaultCommand implements Subcommand<VaultCommand.Options> {
     if (Flags.has(given, "--output") && rest.size() > 1) {
       throw badUsage(given, "--output allows only one FILE");
     }
-    List<VaultPassword> passwords = VaultPasswords.read(given, environment);
+    List<VaultPassword> passwords = new ArrayList<>(VaultPasswords.read(given, environment));
+    if (passwords.isEmpty()) {
+      boolean encrypts = verb.equals("create") || verb.startsWith("encrypt");
+      passwords.add(
+          encrypts ? typedTwice(environment) : VaultPasswords.read("prompt", environment));
+    }
     return new Options(
         verb,
         rest,
-        passwords.isEmpty() ? List.of(VaultPasswords.read("prompt", environment)) : passwords,
+        passwords,
         Flags.text(given, "--encrypt-vault-id"),
         verb.equals("rekey") ? Optional.of(newPassword(given, environment)) : Optional.empty(),
         Flags.text(given, "--output"),
@@ -98,7 +117,16 @@ public final class VaultCommand implements Subcommand<VaultCommand.Options> {
             () ->
                 Flags.text(given, "--new-vault-password-file")
                     .map(file -> VaultPasswords.fromFile(VaultPassword.DEFAULT, file, environment)))
-        .orElseGet(() -> VaultPasswords.read("prompt", environment));
+        .orElseGet(() -> typedTwice(environment));
+  }
+
+  /** Nobody could open a file again whose password has a typing error. */
+  private static VaultPassword typedTwice(ProcessEnvironment environment) {
+    Secret typed = environment.promptPassword("New vault password: ");
+    if (!typed.equals(environment.promptPassword("Confirm the new vault password: "))) {
+      throw new BadInputException("No vault password", "The two passwords differ.");
+    }
+    return new VaultPassword(VaultPassword.DEFAULT, typed);
   }
 
   private static ParameterException badUsage(ParseResult given, String message) {
@@ -109,46 +137,81 @@ public final class VaultCommand implements Subcommand<VaultCommand.Options> {
   public int run(Options options, ProcessEnvironment environment) {
     environment.redaction().turnOff();
     if (options.verb().equals("encrypt-string")) {
-      String text =
+      Bytes content =
           options.words().isEmpty()
-              ? environment.standardInput()
-              : String.join(" ", options.words());
-      environment
-          .out()
-          .print(Vault.toYaml(Vault.encrypt(text, encryptionPassword(options)), options.name()));
+              ? environment.standardInput(MAX_VALUE + 1)
+              : Bytes.utf8(String.join(" ", options.words()));
+      if (content.size() > MAX_VALUE) {
+        throw new BadInputException(
+            "Value too large",
+            "An encrypted value holds at most %d MiB. Encrypt a file instead."
+                .formatted(MAX_VALUE >> 20));
+      }
+      String encrypted = Vault.encrypt(content, encryptionPassword(options));
+      print(utf8(Vault.toYaml(encrypted, options.name())), environment);
       return ExitStatus.DONE.number();
     }
     Vault vault = new Vault(options.passwords());
-    for (String name : options.words()) {
+    List<String> names = distinct(options.words(), environment);
+    if (names.size() > 1 && List.of("encrypt", "decrypt", "rekey").contains(options.verb())) {
+      // A failure must not leave some files with the old password and some with the new one.
+      names.forEach(name -> converted(name, vault, options, environment));
+    }
+    for (String name : names) {
       Path file = environment.workingDirectory().resolve(name);
-      if (options.verb().equals("create")) {
-        create(file, name, options, environment);
-        continue;
-      }
-      String text = PrivateFiles.read(file, name);
       switch (options.verb()) {
-        case "view" -> environment.out().print(decrypt(vault, text, name).text());
-        case "decrypt" -> write(decrypt(vault, text, name).text(), file, options, environment);
-        case "encrypt" -> {
-          if (Vault.isEncrypted(text)) {
-            throw new BadInputException(
-                "Already encrypted", "The file \"" + name + "\" is already encrypted.");
-          }
-          write(Vault.encrypt(text, encryptionPassword(options)), file, options, environment);
-        }
-        case "rekey" -> {
-          VaultPassword password = options.newPassword().orElseThrow();
-          String decrypted = decrypt(vault, text, name).text();
-          write(Vault.encrypt(decrypted, password), file, options, environment);
-        }
-        default -> {
-          Vault.Decrypted decrypted = decrypt(vault, text, name);
-          PrivateFiles.edit(decrypted.text(), file, environment.variables())
+        case "create" -> create(file, name, options, environment);
+        case "view" -> print(decrypt(vault, file, name).content().toArray(), environment);
+        case "edit" -> {
+          Vault.Decrypted decrypted = decrypt(vault, file, name);
+          PrivateFiles.edit(decrypted.content(), file, environment.variables())
               .ifPresent(it -> PrivateFiles.write(file, Vault.encrypt(it, decrypted.password())));
         }
+        default -> write(converted(name, vault, options, environment), file, options, environment);
       }
     }
     return ExitStatus.DONE.number();
+  }
+
+  /** Returns one name for each file: patterns and links may lead to a file twice. */
+  private static List<String> distinct(List<String> names, ProcessEnvironment environment) {
+    Map<Path, String> byFile = new LinkedHashMap<>();
+    for (String name : names) {
+      Path file = environment.workingDirectory().resolve(name);
+      try {
+        byFile.putIfAbsent(file.toRealPath(), name);
+      } catch (IOException _) {
+        byFile.putIfAbsent(file, name);
+      }
+    }
+    return List.copyOf(byFile.values());
+  }
+
+  /** Returns what encrypt, decrypt or rekey makes of a file. */
+  private static byte[] converted(
+      String name, Vault vault, Options options, ProcessEnvironment environment) {
+    Path file = environment.workingDirectory().resolve(name);
+    if (options.verb().equals("encrypt")) {
+      return utf8(Vault.encrypt(unencrypted(file, name), encryptionPassword(options)));
+    }
+    Bytes content = decrypt(vault, file, name).content();
+    return options
+        .newPassword()
+        .map(it -> utf8(Vault.encrypt(content, it)))
+        .orElseGet(content::toArray);
+  }
+
+  private static byte[] utf8(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static Bytes unencrypted(Path file, String name) {
+    byte[] content = PrivateFiles.readBytes(file, name);
+    if (Ciphertext.isVault(content)) {
+      throw new BadInputException(
+          "Already encrypted", "The file \"" + name + "\" is already encrypted.");
+    }
+    return Bytes.of(content);
   }
 
   private static void create(
@@ -158,29 +221,46 @@ public final class VaultCommand implements Subcommand<VaultCommand.Options> {
           "File exists",
           "The file \"" + name + "\" exists already. To change it:\n    plumb vault edit " + name);
     }
-    PrivateFiles.edit("", file, environment.variables())
-        .ifPresent(
-            text -> PrivateFiles.write(file, Vault.encrypt(text, encryptionPassword(options))));
+    // Before the editor, so that a failure does not discard what the user typed.
+    VaultPassword password = encryptionPassword(options);
+    if (!Files.isWritable(file.toAbsolutePath().resolveSibling(""))) {
+      throw new BadInputException(
+          "File not written", "The directory of \"" + name + "\" is missing or not writable.");
+    }
+    PrivateFiles.edit(Bytes.EMPTY, file, environment.variables())
+        .ifPresent(content -> PrivateFiles.write(file, Vault.encrypt(content, password)));
   }
 
-  private static Vault.Decrypted decrypt(Vault vault, String text, String name) {
-    if (!Vault.isEncrypted(text)) {
+  private static Vault.Decrypted decrypt(Vault vault, Path file, String name) {
+    String text = TextDecoder.decodeLeniently(PrivateFiles.readBytes(file, name));
+    if (!Ciphertext.isVault(text)) {
       throw new BadInputException("Not encrypted", "The file \"" + name + "\" is not encrypted.");
     }
     Diagnostics problems = new Diagnostics();
-    Place place = Place.of(new SourceText(name, text), 1, 1);
+    Place place = Place.of(new SourceText(name, text.lines().findFirst().orElse("")), 1, 1);
     Optional<Vault.Decrypted> decrypted = vault.decryptForEditing(text, place, problems);
     problems.throwIfErrors();
     return decrypted.orElseThrow();
   }
 
   private static void write(
-      String text, Path file, Options options, ProcessEnvironment environment) {
+      byte[] content, Path file, Options options, ProcessEnvironment environment) {
     if (options.output().equals(Optional.of("-"))) {
-      environment.out().print(text);
+      print(content, environment);
     } else {
       PrivateFiles.write(
-          options.output().map(environment.workingDirectory()::resolve).orElse(file), text);
+          options.output().map(environment.workingDirectory()::resolve).orElse(file), content);
+    }
+  }
+
+  private static void print(byte[] content, ProcessEnvironment environment) {
+    // In pieces, because the stream copies what it gets.
+    for (int from = 0; from < content.length; from += PIECE) {
+      environment.out().write(content, from, Math.min(PIECE, content.length - from));
+      if (environment.out().checkError()) {
+        throw new BadInputException(
+            "Output not written", "Standard output is closed, or its file system is full.");
+      }
     }
   }
 

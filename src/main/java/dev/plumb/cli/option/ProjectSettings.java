@@ -25,6 +25,8 @@ import picocli.CommandLine.ParseResult;
 public final class ProjectSettings {
 
   static final String FILE = "plumb.yml";
+  private static final String OTHER_FILE = "plumb.yaml";
+  private static final String UNSAFE = "Unsafe settings ignored";
 
   private static final Map<String, String> OPTIONS = new LinkedHashMap<>();
 
@@ -91,14 +93,34 @@ public final class ProjectSettings {
     return found;
   }
 
+  /** Returns whether the working directory has a file of settings. */
+  public static boolean exist(ProcessEnvironment environment) {
+    return Files.exists(environment.workingDirectory().resolve(fileName(environment)));
+  }
+
+  private static String fileName(ProcessEnvironment environment) {
+    Path folder = environment.workingDirectory();
+    return !Files.exists(folder.resolve(FILE)) && Files.exists(folder.resolve(OTHER_FILE))
+        ? OTHER_FILE
+        : FILE;
+  }
+
   /** Reads the settings, without those that other users could have written. */
   private static Optional<Value.Entries> read(
       ProcessEnvironment environment, List<Diagnostic> warnings) {
-    Path file = environment.workingDirectory().resolve(FILE);
-    if (!Files.exists(file) || !isSafe(file, FILE, Place.NONE, environment, warnings)) {
+    String name = fileName(environment);
+    Path file = environment.workingDirectory().resolve(name);
+    if (name.equals(FILE) && Files.exists(file.resolveSibling(OTHER_FILE))) {
+      warnings.add(
+          Diagnostic.warning(
+              "Two files of settings",
+              Place.NONE,
+              "%s is ignored, because there is a %s. Merge them.".formatted(OTHER_FILE, FILE)));
+    }
+    if (!Files.exists(file) || !isSafe(file, name, Place.NONE, environment, warnings)) {
       return Optional.empty();
     }
-    Value.Entries all = YamlMapping.read(file, FILE, Decryption.NONE);
+    Value.Entries all = YamlMapping.read(file, name, Decryption.NONE);
     Map<String, Value> safe = new LinkedHashMap<>(all.map());
     safe.entrySet()
         .removeIf(
@@ -131,7 +153,7 @@ public final class ProjectSettings {
         why ->
             warnings.add(
                 Diagnostic.warning(
-                    "Unsafe settings ignored",
+                    UNSAFE,
                     place,
                     "\"%s\" is ignored, because it could make plumb run programs of other users. %s"
                         .formatted(setting, why))));
@@ -161,7 +183,7 @@ public final class ProjectSettings {
     Value.Entries settings = read(environment, warnings).orElse(Value.map(Map.of()));
     environment.printProblems(warnings);
     Diagnostics problems = new Diagnostics();
-    if (!warnings.isEmpty()
+    if (warnings.stream().anyMatch(warning -> warning.summary().equals(UNSAFE))
         && settings.get("inventory").isEmpty()
         && given.commandSpec().findOption("--inventory") != null
         && !given.hasMatchedOption("--inventory")) {

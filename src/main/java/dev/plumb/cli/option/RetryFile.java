@@ -3,6 +3,8 @@ package dev.plumb.cli.option;
 import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.InputFile;
+import dev.plumb.diagnostic.PastedSpaces;
+import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.engine.event.Event;
 import dev.plumb.value.HostName;
 import java.io.IOException;
@@ -59,17 +61,22 @@ public final class RetryFile {
       List<String> names =
           InputFile.text(file)
               .lines()
-              .map(String::strip)
+              .map(PastedSpaces::strip)
               .filter(line -> !line.isEmpty() && !line.startsWith("#"))
               .toList();
       if (!names.isEmpty()) {
         return String.join(",", names);
       }
       throw Flags.invalid("--limit", "must name a file with host names, but " + file + " has none");
-    } catch (IOException _) {
+    } catch (IOException e) {
       throw new BadInputException(
           "Limit file not readable",
-          "The option --limit names the file " + file + ", which is missing or not readable.");
+          "The option --limit names the file "
+              + file
+              + ", which "
+              + (e instanceof TextDecoder.NotTextException
+                  ? e.getMessage()
+                  : "is missing or not readable."));
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.inventory.LocalProgram;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.Secret;
 import dev.plumb.vault.VaultPassword;
 import java.io.IOException;
@@ -72,12 +73,8 @@ public final class VaultPasswords {
           Files.isExecutable(file) && Files.isRegularFile(file)
               ? runProgram(file, id)
               : InputFile.text(file);
-    } catch (IOException _) {
-      throw error(
-          Files.exists(file)
-              ? "The vault password file \"%s\" is not readable. Check its file mode."
-                  .formatted(name)
-              : "The vault password file \"%s\" does not exist.".formatted(name));
+    } catch (IOException e) {
+      throw error("The vault password file \"%s\" %s".formatted(name, InputFile.problem(file, e)));
     }
     if (text.isBlank()) {
       throw error("The vault password from \"%s\" is empty.".formatted(name));
@@ -106,7 +103,8 @@ public final class VaultPasswords {
           "The program \"%s\", which must print the vault password, ended with status %d. If the file only contains a password, it must not be executable."
               .formatted(program, result.status()));
     }
-    return result.out();
+    // Files that were encrypted with such a password have U+FFFD for its invalid bytes.
+    return Bytes.utf8(result.out()).utf8();
   }
 
   private static BadInputException error(String detail) {

@@ -8,6 +8,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.json.JsonReader;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.value.Bytes;
@@ -37,6 +38,7 @@ record PlanFile(
     List<String> events) {
 
   private static final int FORMAT = 1;
+  private static final int MAX_BYTES = 256 << 20;
 
   /** Writes the plan for its owner only, and returns the digest of the file. */
   String write(Path file, PlanKey key) {
@@ -49,6 +51,12 @@ record PlanFile(
             "digests", digests);
     String content = JsonWriter.write(header) + "\n" + String.join("\n", events) + "\n";
     String signed = content + signature(content, key) + "\n";
+    if (Bytes.utf8(signed).size() > MAX_BYTES) {
+      throw new BadInputException(
+          "File too large",
+          "The plan has more than %d MiB. Plan fewer hosts at once, with --limit."
+              .formatted(MAX_BYTES >> 20));
+    }
     PrivateFiles.write(file, signed);
     return Bytes.utf8(signed).sha256().hex();
   }
@@ -109,7 +117,7 @@ record PlanFile(
   private static PlanFile parse(Path file, Optional<PlanKey> key, Optional<String> approved) {
     String text;
     try {
-      text = InputFile.text(file);
+      text = TextDecoder.decode(InputFile.bytes(file, MAX_BYTES));
     } catch (IOException _) {
       throw new BadInputException(
           "Plan not readable", "The plan %s is missing or not readable.".formatted(file));

@@ -1,8 +1,10 @@
 package dev.plumb.cli.process;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Ciphertext;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.report.OutputFile;
+import dev.plumb.value.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,21 +32,37 @@ public final class PrivateFiles {
     try {
       return InputFile.text(file);
     } catch (IOException e) {
-      throw Files.exists(file)
-          ? new BadInputException(
-              "File not readable",
-              "The file \"" + name + "\" is not readable as text. Check its file mode.")
-          : new BadInputException("File not found", "The file \"" + name + "\" does not exist.");
+      throw notRead(file, name, e);
     }
+  }
+
+  /** Reads a file that is, or is to become, a vault file. */
+  public static byte[] readBytes(Path file, String name) {
+    try {
+      return InputFile.bytes(file, Ciphertext.MAX_VAULT_CONTENT);
+    } catch (IOException e) {
+      throw notRead(file, name, e);
+    }
+  }
+
+  private static BadInputException notRead(Path file, String name, IOException e) {
+    return new BadInputException(
+        Files.exists(file) ? "File not readable" : "File not found",
+        "The file \"" + name + "\" " + InputFile.problem(file, e));
   }
 
   /** Replaces a file. Encrypted text keeps the file mode, other text is for the owner only. */
   public static void write(Path file, String text) {
+    write(file, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Replaces a file with bytes. */
+  public static void write(Path file, byte[] content) {
     try {
-      if (!text.startsWith("$ANSIBLE_VAULT;") && Files.isRegularFile(file)) {
+      if (!Ciphertext.isVault(content) && Files.isRegularFile(file)) {
         Files.setPosixFilePermissions(file, PRIVATE);
       }
-      OutputFile.write(file, true, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+      OutputFile.write(file, true, out -> out.write(content));
     } catch (IOException e) {
       throw notDone("File not written", file, "written", e);
     }
@@ -56,7 +74,7 @@ public final class PrivateFiles {
    * @param file whose name the copy gets
    * @return the edited text, or nothing if it is unchanged
    */
-  public static Optional<String> edit(String text, Path file, Map<String, String> variables) {
+  public static Optional<Bytes> edit(Bytes text, Path file, Map<String, String> variables) {
     String editor = variables.getOrDefault("VISUAL", variables.getOrDefault("EDITOR", "vi"));
     List<String> command = new ArrayList<>(List.of(editor.split(" ")));
     try {
@@ -64,7 +82,7 @@ public final class PrivateFiles {
       Path directory = Files.createTempDirectory("plumb-vault");
       try {
         Path copy = directory.resolve(String.valueOf(file.getFileName()));
-        write(copy, text);
+        write(copy, text.toArray());
         command.add(copy.toString());
         int status = new ProcessBuilder(command).inheritIO().start().waitFor();
         if (status != 0) {
@@ -73,7 +91,7 @@ public final class PrivateFiles {
               "The editor \"%s\" ended with status %d. The file is unchanged."
                   .formatted(command.getFirst(), status));
         }
-        String edited = Files.readString(copy);
+        Bytes edited = Bytes.of(Files.readAllBytes(copy));
         return edited.equals(text) ? Optional.empty() : Optional.of(edited);
       } finally {
         delete(directory);

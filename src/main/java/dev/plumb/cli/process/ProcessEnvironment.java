@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.report.DiagnosticPrinter;
 import dev.plumb.report.RedactedStream;
 import dev.plumb.report.TextStyle;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
 import java.io.Console;
@@ -229,10 +230,10 @@ public record ProcessEnvironment(
                         + " an encrypted file."));
   }
 
-  /** Reads standard input to its end. */
-  public String standardInput() {
+  /** Reads standard input to its end, but at most a number of bytes. */
+  public Bytes standardInput(int limit) {
     try {
-      return new String(System.in.readAllBytes(), StandardCharsets.UTF_8);
+      return Bytes.of(System.in.readNBytes(limit));
     } catch (IOException e) {
       throw new UncheckedIOException("Standard input is not readable", e);
     }

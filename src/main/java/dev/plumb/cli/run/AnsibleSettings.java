@@ -1,12 +1,13 @@
 package dev.plumb.cli.run;
 
+import dev.plumb.cli.option.ProjectSettings;
 import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.diagnostic.TextDecoder;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +32,7 @@ final class AnsibleSettings {
    */
   static void refuseJumpHosts(ProcessEnvironment environment) {
     Path folder = environment.workingDirectory();
-    if (Files.exists(folder.resolve("plumb.yml"))) {
+    if (ProjectSettings.exist(environment)) {
       return;
     }
     for (String name :
@@ -64,9 +65,7 @@ final class AnsibleSettings {
 
   private static String read(Path file) {
     try {
-      return Files.isRegularFile(file)
-          ? new String(InputFile.bytes(file), StandardCharsets.UTF_8)
-          : "";
+      return Files.isRegularFile(file) ? TextDecoder.decodeLeniently(InputFile.bytes(file)) : "";
     } catch (IOException e) {
       throw new BadInputException(
           "File cannot be read", file + " cannot be read: " + e.getMessage() + ".");

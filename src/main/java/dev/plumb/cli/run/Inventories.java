@@ -119,9 +119,10 @@ public final class Inventories {
     if (!variable.isEmpty()) {
       return List.of(variable.split(","));
     }
-    return Files.exists(environment.workingDirectory().resolve(DEFAULT))
-        ? List.of(DEFAULT)
-        : List.of();
+    return Stream.of(DEFAULT, DEFAULT.replace(".yml", ".yaml"))
+        .filter(name -> Files.exists(environment.workingDirectory().resolve(name)))
+        .limit(1)
+        .toList();
   }
 
   private static BadInputException noInventory() {

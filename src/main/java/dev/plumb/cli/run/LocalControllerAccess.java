@@ -2,9 +2,15 @@ package dev.plumb.cli.run;
 
 import dev.plumb.cli.process.PrivateFiles;
 import dev.plumb.cli.process.ProcessEnvironment;
+import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Ciphertext;
 import dev.plumb.diagnostic.InputFile;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.inventory.LocalProgram;
+import dev.plumb.playbook.yaml.Decryption;
 import dev.plumb.template.function.ControllerAccess;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
 import java.io.IOException;
@@ -18,8 +24,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /** Gives expressions access to the control machine. */
@@ -34,8 +42,18 @@ public final class LocalControllerAccess implements ControllerAccess {
 
   private final ProcessEnvironment environment;
 
+  private final Decryption decryption;
+
+  /** Decrypted contents by their encrypted text: deriving a key for each host would be slow. */
+  private final Map<String, String> decrypted = new ConcurrentHashMap<>();
+
   public LocalControllerAccess(ProcessEnvironment environment) {
+    this(environment, Decryption.NONE);
+  }
+
+  public LocalControllerAccess(ProcessEnvironment environment, Decryption decryption) {
     this.environment = environment;
+    this.decryption = decryption;
   }
 
   @Override
@@ -45,19 +63,40 @@ public final class LocalControllerAccess implements ControllerAccess {
 
   @Override
   public Optional<String> env(String name) {
-    return Optional.ofNullable(environment.variables().get(name));
+    String value = environment.variables().get(name);
+    if (value != null && value.indexOf('\uFFFD') >= 0) {
+      throw new IllegalArgumentException(
+          "The environment variable \"%s\" has bytes that are no text in the locale. Set it in UTF-8."
+              .formatted(name));
+    }
+    return Optional.ofNullable(value);
   }
 
   @Override
   public String file(String path, String folder) {
     Path file = Path.of(folder).resolve(path);
     try {
-      return InputFile.text(file);
+      String text = InputFile.text(file);
+      Optional<String> problem = Ciphertext.ofOtherProgram(text);
+      if (problem.isPresent()) {
+        throw new IllegalArgumentException("The file \"%s\" %s".formatted(file, problem.get()));
+      }
+      return Ciphertext.isVault(text)
+          ? TextDecoder.decode(Bytes.utf8(decrypt(text, file)).toArray())
+          : text;
     } catch (IOException e) {
       throw new IllegalArgumentException(
-          Files.exists(file)
-              ? "The file \"%s\" is not readable as text.".formatted(file)
-              : "The file \"%s\" does not exist.".formatted(file),
+          "The file \"%s\" %s".formatted(file, InputFile.problem(file, e)), e);
+    }
+  }
+
+  private String decrypt(String text, Path file) {
+    try {
+      return decrypted.computeIfAbsent(text, _ -> Wiring.decrypt(text, Place.NONE, decryption));
+    } catch (BadInputException e) {
+      throw new IllegalArgumentException(
+          "The file \"%s\" cannot be decrypted. %s"
+              .formatted(file, e.diagnostics().getFirst().detail()),
           e);
     }
   }

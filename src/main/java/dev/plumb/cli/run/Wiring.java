@@ -7,6 +7,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.engine.Engine;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.host.Connector;
@@ -27,6 +28,8 @@ import dev.plumb.transport.OutputMemory;
 import dev.plumb.transport.ShellHost;
 import dev.plumb.transport.local.LocalHost;
 import dev.plumb.transport.sshj.SshHosts;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
 import java.nio.file.Files;
@@ -58,7 +61,7 @@ public final class Wiring {
         events,
         environment,
         decryption,
-        new LocalControllerAccess(environment),
+        new LocalControllerAccess(environment, decryption),
         connector(environment));
   }
 
@@ -100,7 +103,7 @@ public final class Wiring {
         events,
         environment,
         decryption,
-        new LocalControllerAccess(environment),
+        new LocalControllerAccess(environment, decryption),
         connector);
   }
 
@@ -129,17 +132,20 @@ public final class Wiring {
         events,
         environment,
         decryption,
-        new ProjectAccess(new LocalControllerAccess(environment), folder),
+        new ProjectAccess(new LocalControllerAccess(environment, decryption), folder),
         target -> connector.to(ProjectAccess.requireRemote(target)));
   }
 
-  /** Decrypts a file that a task copies. Each line of it is secret. */
-  private static String decrypt(String text, Place place, Decryption decryption) {
+  /** Decrypts a file that a task uses. Each line of it is secret. */
+  static String decrypt(String text, Place place, Decryption decryption) {
     Diagnostics problems = new Diagnostics();
     Optional<String> plain = decryption.decrypt(text, place, problems);
     problems.throwIfErrors();
-    plain.orElseThrow().lines().map(Secret::of).forEach(decryption::registerSecret);
-    return plain.orElseThrow();
+    String content = plain.orElseThrow();
+    byte[] masked =
+        Bytes.utf8(content.substring(0, Math.min(content.length(), Redaction.MAX_FILE))).toArray();
+    TextDecoder.decodeLeniently(masked).lines().map(Secret::of).forEach(decryption::registerSecret);
+    return content;
   }
 
   /** Returns a clock that is set once: durations do not depend on corrections of the time. */
@@ -228,7 +234,8 @@ public final class Wiring {
         modules,
         decryption,
         extraVars,
-        new ProjectAccess(new LocalControllerAccess(environment), environment.workingDirectory()));
+        new ProjectAccess(
+            new LocalControllerAccess(environment, decryption), environment.workingDirectory()));
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.plumb.engine.files;
 
+import dev.plumb.diagnostic.Ciphertext;
+import dev.plumb.diagnostic.InputFile;
 import dev.plumb.remote.FileFingerprint;
 import dev.plumb.remote.PlacementFunctions;
 import dev.plumb.value.Bytes;
@@ -12,7 +14,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -32,9 +33,6 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Reads a local directory and computes the digests of its files. */
 final class FolderReader extends SimpleFileVisitor<Path> {
-
-  /** How an encrypted file begins. */
-  static final String ENCRYPTED = "$ANSIBLE_VAULT;";
 
   /** Larger files are streamed, not kept in memory; a Dockerfile is never that long. */
   private static final long MAX_INLINE_SIZE = 64 * 1024;
@@ -77,7 +75,7 @@ final class FolderReader extends SimpleFileVisitor<Path> {
     Path rules = folder.resolve(ignoreFile);
     IgnoreRules ignored =
         !ignoreFile.isEmpty() && Files.isRegularFile(rules)
-            ? IgnoreRules.parse(Files.readString(rules))
+            ? IgnoreRules.parse(InputFile.text(rules))
             : IgnoreRules.NONE;
     FolderReader reader = new FolderReader(folder, ignored);
     Files.walkFileTree(folder, options, Integer.MAX_VALUE, reader);
@@ -124,10 +122,10 @@ final class FolderReader extends SimpleFileVisitor<Path> {
     Path name = folder.relativize(path);
     // Files.newInputStream needs much longer to open a file.
     try (PushbackInputStream in =
-        new PushbackInputStream(new FileInputStream(path.toFile()), ENCRYPTED.length())) {
-      byte[] beginning = in.readNBytes(ENCRYPTED.length());
+        new PushbackInputStream(new FileInputStream(path.toFile()), Ciphertext.BEGINNING)) {
+      byte[] beginning = in.readNBytes(Ciphertext.BEGINNING);
       in.unread(beginning);
-      if (new String(beginning, StandardCharsets.US_ASCII).equals(ENCRYPTED)) {
+      if (Ciphertext.isVault(beginning) || Ciphertext.isGitCrypt(beginning)) {
         encrypted.add(name.toString());
       }
       Content content =

@@ -1,12 +1,12 @@
 package dev.plumb.engine.files;
 
-import static dev.plumb.engine.files.FolderReader.ENCRYPTED;
-
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Ciphertext;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.SearchPath;
 import dev.plumb.playbook.Task;
@@ -19,10 +19,9 @@ import dev.plumb.value.FileTree;
 import dev.plumb.value.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,10 +40,13 @@ import java.util.stream.Collectors;
  */
 public final class LocalFiles {
 
+  private static final int END = 64 * 1024;
+
   private final BiFunction<String, Place, String> decryption;
   private final Map<Path, Content> files = new ConcurrentHashMap<>();
   private final BiConsumer<String, Sha256> observer;
   private final Map<Path, Content> storedFiles = new ConcurrentHashMap<>();
+  private final Map<Path, Content> programs = new ConcurrentHashMap<>();
   private final Map<Path, Trees> trees = new ConcurrentHashMap<>();
   private final Map<Path, Trees> storedTrees = new ConcurrentHashMap<>();
   private final Map<Path, FileTree> folders = new ConcurrentHashMap<>();
@@ -71,7 +73,7 @@ public final class LocalFiles {
     trees.clear();
     storedTrees.clear();
     folders.clear();
-    for (Map<Path, ?> cache : List.of(files, storedFiles, templates)) {
+    for (Map<Path, ?> cache : List.of(files, storedFiles, programs, templates)) {
       cache.keySet().removeIf(path -> !FileFingerprint.state(path).equals(states.get(path)));
     }
   }
@@ -154,9 +156,8 @@ public final class LocalFiles {
             .map(
                 entry ->
                     contents.encrypted().contains(entry.path())
-                            && entry instanceof FileTree.Entry.File(var path, var content, var mode)
-                        ? new FileTree.Entry.File(
-                            path, decrypted(folder.resolve(path), place).orElse(content), mode)
+                            && entry instanceof FileTree.Entry.File(var path, var _, var mode)
+                        ? new FileTree.Entry.File(path, content(folder.resolve(path), place), mode)
                         : entry)
             .toList());
   }
@@ -174,6 +175,37 @@ public final class LocalFiles {
         });
   }
 
+  /**
+   * A script, searched for like a file. One that was saved on Windows gets the encoding and the
+   * line ends without which it cannot start.
+   */
+  public Content program(String name, Task task, Play play, Place place) {
+    Content stored = file(name, task, play, place);
+    Path path = find(name, "files", task, play, place, Files::isRegularFile);
+    if (stored.size() > InputFile.MAX_BYTES) {
+      return stored;
+    }
+    return read(
+        programs,
+        path,
+        found -> {
+          try {
+            byte[] bytes =
+                stored instanceof Content.Inline(Bytes decrypted)
+                    ? decrypted.toArray()
+                    : InputFile.bytes(found);
+            String text = Bytes.of(TextDecoder.toPlain(bytes)).text();
+            int end = text.indexOf('\n');
+            boolean crlf = end > 0 && text.charAt(end - 1) == '\r';
+            return text.indexOf(0) >= 0 || (!crlf && TextDecoder.isPlain(bytes))
+                ? stored
+                : Content.utf8(crlf ? text.replace("\r\n", "\n") : text);
+          } catch (IOException e) {
+            throw unreadable(found, e, place);
+          }
+        });
+  }
+
   /** A template: in the role's or the playbook's {@code templates}, or beside the task. */
   public SourceText template(String name, Task task, Play play, Place place) {
     Path path = find(name, "templates", task, play, place, Files::isRegularFile);
@@ -182,10 +214,10 @@ public final class LocalFiles {
         path,
         found -> {
           try {
-            String text = InputFile.text(found);
-            observer.accept(found.toString(), Bytes.utf8(text).sha256());
-            return new SourceText(
-                found.toString(), text.startsWith(ENCRYPTED) ? decrypt(found, place) : text);
+            Bytes stored = Bytes.of(InputFile.bytes(found));
+            observer.accept(found.toString(), stored.sha256());
+            Bytes content = decrypted(found, place).map(Content.Inline::bytes).orElse(stored);
+            return new SourceText(found.toString(), TextDecoder.decode(content.toArray()));
           } catch (IOException e) {
             throw unreadable(found, e, place);
           }
@@ -214,7 +246,18 @@ public final class LocalFiles {
         path,
         found -> {
           try {
-            FileTree tree = FolderReader.read(found, ignoreFile).tree();
+            FolderReader.Contents contents = FolderReader.read(found, ignoreFile);
+            if (!contents.encrypted().isEmpty()) {
+              // Decrypted, it could get into an image that others can read.
+              throw new BadInputException(
+                  "Encrypted file",
+                  place,
+                  "%s is encrypted. Exclude it%s, or copy the directory to the host with the module \"copy\", which decrypts it."
+                      .formatted(
+                          found.resolve(Collections.min(contents.encrypted())),
+                          ignoreFile.isEmpty() ? "" : " in " + ignoreFile));
+            }
+            FileTree tree = contents.tree();
             observer.accept(found.toString(), tree.sha256());
             return tree;
           } catch (IOException e) {
@@ -285,7 +328,7 @@ public final class LocalFiles {
   }
 
   private Content content(Path path, Place place) {
-    Optional<Content> decrypted = decrypted(path, place);
+    Optional<Content.Inline> decrypted = decrypted(path, place);
     try {
       return decrypted.isPresent() ? decrypted.get() : FolderReader.digest(path);
     } catch (IOException e) {
@@ -294,34 +337,55 @@ public final class LocalFiles {
   }
 
   /** Returns what an encrypted file contains; empty if the file is not encrypted. */
-  private Optional<Content> decrypted(Path path, Place place) {
-    try (InputStream file = Files.newInputStream(path)) {
-      return new String(file.readNBytes(ENCRYPTED.length()), StandardCharsets.US_ASCII)
-              .equals(ENCRYPTED)
-          ? Optional.of(Content.utf8(decrypt(path, place)))
-          : Optional.empty();
+  private Optional<Content.Inline> decrypted(Path path, Place place) {
+    try {
+      byte[] beginning = InputFile.beginning(path);
+      if (Ciphertext.isVault(beginning)) {
+        String text = TextDecoder.decodeLeniently(InputFile.bytes(path));
+        return Optional.of(new Content.Inline(Bytes.utf8(decrypt(text, path, place))));
+      }
+      Optional<String> problem =
+          Ciphertext.ofOtherProgram(TextDecoder.decodeLeniently(beginning) + end(path));
+      if (problem.isPresent()) {
+        throw new BadInputException(
+            "Encrypted file",
+            place,
+            path
+                + " "
+                + problem.get()
+                + " The module \"copy\" delivers it encrypted with \"decrypt: false\".");
+      }
+      return Optional.empty();
     } catch (IOException e) {
       throw unreadable(path, e, place);
     }
   }
 
-  private String decrypt(Path path, Place place) throws IOException {
-    String text = decryption.apply(Files.readString(path), place);
-    if (text.indexOf('\uFFFD') >= 0) {
-      throw new BadInputException(
-          "File cannot be decrypted",
-          place,
-          path + " contains encrypted bytes that are not UTF-8. Copy it without encryption.");
+  /** Returns the part of a file in which sops has its metadata. */
+  private static String end(Path path) throws IOException {
+    try (InputStream in = Files.newInputStream(path)) {
+      in.skipNBytes(Math.max(0, Files.size(path) - END));
+      return TextDecoder.decodeLeniently(in.readNBytes(END));
     }
-    return text;
+  }
+
+  private String decrypt(String text, Path path, Place place) {
+    try {
+      return decryption.apply(text, place);
+    } catch (BadInputException e) {
+      throw new BadInputException(
+          e.diagnostics().stream()
+              .map(it -> it.withDetail("The file " + path + " cannot be decrypted. " + it.detail()))
+              .toList());
+    }
   }
 
   private static BadInputException unreadable(Path path, IOException e, Place place) {
     return new BadInputException(
         "File cannot be read",
         place,
-        e instanceof CharacterCodingException
-            ? path + " is not UTF-8. Convert it, or copy it as it is with the module \"copy\"."
+        e instanceof TextDecoder.NotTextException
+            ? path + " " + e.getMessage() + " The module \"copy\" delivers a file as it is."
             : path + " cannot be read: " + e.getMessage() + ".");
   }
 }

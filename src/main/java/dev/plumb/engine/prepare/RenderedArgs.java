@@ -46,6 +46,11 @@ record RenderedArgs(
   }
 
   @Override
+  public Content program(String name, Place place) {
+    return files.program(local(name), instance.task(), instance.play(), place);
+  }
+
+  @Override
   public FileSource source(String name, Place place) {
     return files.source(local(name), instance.task(), instance.play(), place, decrypts);
   }

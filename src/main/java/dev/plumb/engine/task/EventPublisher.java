@@ -16,6 +16,7 @@ import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
@@ -211,8 +212,14 @@ public final class EventPublisher {
     private List<String> lines(FileText file) {
       return file.after() instanceof Content.Inline(var after)
               && file.before().orElse(Content.utf8("")) instanceof Content.Inline(var before)
+              && !isLargeSecret(before)
+              && !isLargeSecret(after)
           ? masked(TextDiff.unified(file.path().value(), before.utf8(), after.utf8()))
           : List.of();
+    }
+
+    private boolean isLargeSecret(Bytes content) {
+      return content.size() > Redaction.MAX_FILE && redaction.hasSecret(content.utf8());
     }
 
     /** Lines that a secret replaces probably contain the old one, which plumb does not know. */

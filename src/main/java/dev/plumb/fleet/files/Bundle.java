@@ -1,6 +1,7 @@
 package dev.plumb.fleet.files;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.InputFile;
 import dev.plumb.engine.files.IgnoreRules;
 import dev.plumb.engine.files.TarWriter;
 import dev.plumb.value.Bytes;
@@ -73,7 +74,7 @@ public record Bundle(Map<String, String> texts, Bytes archive) {
       this.folder = folder;
       Path rules = folder.resolve(IGNORED);
       try {
-        this.ignored = IgnoreRules.parse(Files.exists(rules) ? Files.readString(rules) : "");
+        this.ignored = IgnoreRules.parse(Files.exists(rules) ? InputFile.text(rules) : "");
       } catch (IOException e) {
         throw new BadInputException(
             "Project not readable", "%s cannot be read: %s.".formatted(rules, e));

@@ -1,12 +1,12 @@
 package dev.plumb.fleet.key;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.InputFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -69,7 +69,7 @@ public final class Certificates {
    */
   public static SSLContext read(Path file) {
     try {
-      String text = Files.readString(file);
+      String text = InputFile.text(file);
       Matcher key = PRIVATE_KEY.matcher(text);
       boolean hasKey = key.find();
       List<Certificate> certificates =

@@ -1,6 +1,7 @@
 package dev.plumb.fleet.key;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.InputFile;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
 import java.util.List;
+import java.util.NoSuchElementException;
 
 /**
  * The key of a user: submitters sign with theirs, workers decrypt with theirs. The public key is
@@ -38,12 +40,15 @@ public record FleetKey(PrivateKey privateKey, String publicKey) {
       if (!Files.exists(file)) {
         create(file, algorithm, owner);
       }
-      List<String> lines = Files.readAllLines(file);
+      List<String> lines = InputFile.text(file).strip().lines().toList();
       byte[] key = Base64.getDecoder().decode(lines.getFirst());
       return new FleetKey(
           KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(key)),
           publicKey(lines.getLast()));
-    } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+    } catch (IOException
+        | GeneralSecurityException
+        | IllegalArgumentException
+        | NoSuchElementException e) {
       throw new BadInputException(
           "Key not usable", "The key %s cannot be read or created: %s.".formatted(file, e));
     }
@@ -83,7 +88,8 @@ public record FleetKey(PrivateKey privateKey, String publicKey) {
   /** Returns the public keys of a file with one on each line; none if it does not exist. */
   public static List<String> listed(Path file) {
     try {
-      return Files.readAllLines(file).stream()
+      return InputFile.text(file)
+          .lines()
           .map(FleetKey::publicKey)
           .filter(key -> !key.isEmpty())
           .toList();

@@ -43,6 +43,8 @@ record MysqlLogin(
   /** Returns the options that the client and its siblings, such as mysqldump, have in common. */
   List<String> options() {
     List<String> options = new ArrayList<>();
+    // Otherwise the client takes latin1 from the locale C.
+    options.add("--default-character-set=utf8mb4");
     loginUser.ifPresent(user -> options.add("--user=" + user));
     // As in Ansible, the socket takes precedence.
     loginHost

@@ -7,6 +7,7 @@ import dev.plumb.value.Bytes;
 import dev.plumb.value.Secret;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The arguments that define how psql connects to the server. */
 public record PostgresLogin(
@@ -42,10 +43,11 @@ public record PostgresLogin(
                     .filter(host -> loginUnixSocket.isEmpty() || !host.equals("localhost"))
                     .or(() -> loginUnixSocket))
             .option("-p", loginPort);
-    Command command = psql.build().withInput(Bytes.utf8(statements + ";\n"));
-    return loginPassword.isPresent()
-        ? command.withEnvironment(Map.of("PGPASSWORD", loginPassword.get().reveal()))
-        : command;
+    Map<String, String> environment = new TreeMap<>();
+    // Without a terminal, psql assumes the encoding of the database.
+    environment.put("PGCLIENTENCODING", "UTF8");
+    loginPassword.ifPresent(password -> environment.put("PGPASSWORD", password.reveal()));
+    return psql.build().withInput(Bytes.utf8(statements + ";\n")).withEnvironment(environment);
   }
 
   /** A name as SQL writes it. */

@@ -38,7 +38,7 @@ record TemplateSpec(
         boolean follow,
     @Arg(
             doc =
-                "The line end of the file: \\n, \\r\\n or \\r. By default, those of the template stay.",
+                "The line end of the file: \\n, \\r\\n or \\r. By default, those of the template stay; a script that begins with #! gets \\n.",
             example = "'\\r\\n'")
         Optional<String> newlineSequence,
     @Arg(
@@ -53,22 +53,37 @@ record TemplateSpec(
 
   private static final Pattern ENDING = Pattern.compile("\\.ftlh?$");
 
+  private static final Pattern CRLF_SCRIPT = Pattern.compile("#![^\r\n]*+\r\n");
+
   TemplateSpec {
+    // The reader of arguments removes a single line end, which folded texts of YAML have.
+    newlineSequence = newlineSequence.map(end -> end.isEmpty() ? "\n" : end);
     newlineSequence = newlineSequence.map(end -> end.replace("\\r", "\r").replace("\\n", "\n"));
     if (newlineSequence.filter(end -> !end.matches("\r?\n|\r")).isPresent()) {
       throw new IllegalArgumentException("must have \\n, \\r\\n or \\r in \"newline_sequence\"");
+    }
+    if (newlineSequence.isEmpty() && isScriptWithCrlf(src)) {
+      newlineSequence = Optional.of("\n");
     }
     Charset charset = charset(outputEncoding);
     if ((newlineSequence.isPresent() || !charset.equals(StandardCharsets.UTF_8))
         && src
             instanceof FileSource.Upload(String name, Content.Inline(Bytes rendered), var mode)) {
-      String text = rendered.utf8().replaceAll("\r?\n", newlineSequence.orElse("$0"));
-      if (!charset.newEncoder().canEncode(text)) {
+      String text = rendered.text().replaceAll("\r?\n", newlineSequence.orElse("$0"));
+      boolean utf8 = charset.equals(StandardCharsets.UTF_8);
+      if (!utf8 && !charset.newEncoder().canEncode(text)) {
         throw new IllegalArgumentException(
             "must have an \"output_encoding\" with all characters of the text, but has " + charset);
       }
-      src = FileSource.upload(name, new Content.Inline(Bytes.of(text.getBytes(charset))), mode);
+      Bytes bytes = utf8 ? Bytes.utf8(text) : Bytes.of(text.getBytes(charset));
+      src = FileSource.upload(name, new Content.Inline(bytes), mode);
     }
+  }
+
+  /** No host can start such a script. */
+  private static boolean isScriptWithCrlf(FileSource src) {
+    return src instanceof FileSource.Upload(var _, Content.Inline(Bytes rendered), var _)
+        && CRLF_SCRIPT.matcher(rendered.utf8()).lookingAt();
   }
 
   private static Charset charset(String name) {

@@ -176,7 +176,7 @@ final class RoleReader {
   }
 
   static Optional<Path> file(Path folder, String name) {
-    for (String ending : List.of(".yml", ".yaml", "")) {
+    for (String ending : List.of(".yml", ".yaml", "", ".json")) {
       Path file = folder.resolve(name + ending);
       if (Files.isRegularFile(file)) {
         return Optional.of(file);

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.error.Mark;
@@ -35,12 +36,17 @@ final class Composer {
   private final SourceText source;
   private final ParserImpl parser;
   private final Diagnostics problems;
+  private final Decryption decryption;
+  private final boolean typed;
   private final ScalarResolver scalars;
   private final Map<String, Anchored> anchors = new HashMap<>();
   private final Set<String> unfinishedAnchors = new HashSet<>();
   private @Nullable List<String> lines;
   private long values;
   private int depth;
+
+  /** The key before the next value. */
+  private @Nullable ScalarEvent lastKey;
 
   private record Anchored(Value value, long values) {}
 
@@ -59,11 +65,21 @@ final class Composer {
     }
   }
 
-  Composer(SourceText source, ParserImpl parser, Diagnostics problems, Decryption decryption) {
+  /**
+   * @param typed whether a person wrote the text
+   */
+  Composer(
+      SourceText source,
+      ParserImpl parser,
+      Diagnostics problems,
+      Decryption decryption,
+      boolean typed) {
+    this.decryption = decryption;
+    this.typed = typed;
     this.source = source;
     this.parser = parser;
     this.problems = problems;
-    this.scalars = new ScalarResolver(problems, decryption);
+    this.scalars = new ScalarResolver(problems, decryption, source.name().endsWith(".json"));
   }
 
   /** Composes the next value. */
@@ -85,7 +101,7 @@ final class Composer {
     }
     Value value =
         switch (node) {
-          case ScalarEvent scalar -> scalars.resolve(scalar, place(scalar));
+          case ScalarEvent scalar -> scalar(scalar);
           case SequenceStartEvent start -> items(start);
           case MappingStartEvent start -> entries(start);
           default ->
@@ -97,6 +113,20 @@ final class Composer {
       anchors.put(anchor, new Anchored(value, values - before));
     }
     return value;
+  }
+
+  private Value scalar(ScalarEvent scalar) {
+    Place place = place(scalar);
+    if (!typed || scalar.getTag() != null) {
+      return scalars.resolve(scalar, scalar.getValue(), place);
+    }
+    boolean afterKey =
+        lastKey != null && lastKey.getEndMark().getLine() == scalar.getStartMark().getLine();
+    if (lastKey == null || !lastKey.getValue().equals(Decryption.JSON_KEY)) {
+      TypingMistakes.checkCiphertext(scalar.getValue(), place, problems);
+    }
+    return scalars.resolve(
+        scalar, TypingMistakes.checkSpaces(scalar, afterKey, place, problems), place);
   }
 
   private Value resolveAlias(AliasEvent alias) {
@@ -122,6 +152,7 @@ final class Composer {
 
   private Value.Items items(SequenceStartEvent start) {
     checkTag(start.getTag(), ScalarResolver.TAG + "seq", start);
+    lastKey = null;
     List<Value> list = new ArrayList<>();
     while (!parser.checkEvent(Event.ID.SequenceEnd)) {
       list.add(composeValue());
@@ -130,7 +161,7 @@ final class Composer {
     return new Value.Items(list, place(start));
   }
 
-  private Value.Entries entries(MappingStartEvent start) {
+  private Value entries(MappingStartEvent start) {
     checkTag(start.getTag(), ScalarResolver.TAG + "map", start);
     Map<String, Value> own = new LinkedHashMap<>();
     Map<String, Place> places = new HashMap<>();
@@ -158,6 +189,12 @@ final class Composer {
       }
     }
     parser.getEvent();
+    lastKey = null;
+    Optional<Value> secret =
+        typed ? decryption.decryptJson(own, place(start), problems) : Optional.empty();
+    if (secret.isPresent()) {
+      return secret.get();
+    }
     return merged.isEmpty()
         ? new Value.Entries(own, places, false, place(start))
         : merge(merged, own, places, place(start));
@@ -198,9 +235,14 @@ final class Composer {
       count(1, scalar);
       scalars.checkKeyTag(scalar, place(scalar));
       if (scalar.getAnchor() != null) {
-        anchors.put(scalar.getAnchor(), new Anchored(scalars.resolve(scalar, place(scalar)), 1));
+        anchors.put(
+            scalar.getAnchor(),
+            new Anchored(scalars.resolve(scalar, scalar.getValue(), place(scalar)), 1));
       }
-      return scalar.getValue();
+      lastKey = scalar;
+      return typed
+          ? TypingMistakes.checkSpaces(scalar, false, place(scalar), problems)
+          : scalar.getValue();
     }
     Value value = composeValue();
     if (value instanceof Value.Text text) {

@@ -3,7 +3,6 @@ package dev.plumb.playbook.yaml;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
-import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -24,28 +23,41 @@ final class ScalarResolver {
       Pattern.compile(
           "[-+]?(?:0b[01_]+|0x[0-9a-fA-F_]+|0[0-7_]*|[1-9][0-9_]*)", Pattern.CASE_INSENSITIVE);
   private static final Pattern FRACTION =
-      Pattern.compile("[-+]?(?:[0-9][0-9_]*\\.[0-9_]*|\\.[0-9][0-9_]*)(?:[eE][-+][0-9]+)?");
+      Pattern.compile("[-+]?(?:[0-9][0-9_]*\\.[0-9_]*|\\.[0-9][0-9_]*)(?:[eE][-+][0-9]{1,4})?");
+
+  private static final Pattern EXPONENT =
+      Pattern.compile("-?\\d{1,99}(?:\\.\\d{1,99})?[eE][-+]?\\d{1,3}");
+
+  /** Arithmetic on longer numbers takes quadratic time. */
+  private static final int MAX_NUMBER_LENGTH = 4300;
 
   /** This many digits of any radix up to 16 fit in a long. */
   private static final int LONG_DIGITS = 15;
 
   private final Diagnostics problems;
   private final Decryption decryption;
+  private final boolean json;
 
-  ScalarResolver(Diagnostics problems, Decryption decryption) {
+  /**
+   * @param json whether numbers are those of JSON, in which {@code 1e3} is one
+   */
+  ScalarResolver(Diagnostics problems, Decryption decryption, boolean json) {
+    this.json = json;
     this.problems = problems;
     this.decryption = decryption;
   }
 
-  Value resolve(ScalarEvent scalar, Place place) {
+  Value resolve(ScalarEvent scalar, String text, Place place) {
     String tag = scalar.getTag();
-    String text = scalar.getValue();
     if (tag == null) {
+      if (json && scalar.isPlain() && EXPONENT.matcher(text).matches()) {
+        return new Value.Num(new BigDecimal(text), place);
+      }
       return scalar.isPlain() ? plain(text, place) : text(text, place);
     }
     return switch (tag) {
       case "!", TAG + "str" -> text(text, place);
-      case "!vault", "!vault-encrypted" -> decrypt(text, place);
+      case "!vault", "!vault-encrypted" -> decryption.decryptValue(text, place, problems);
       case "!unsafe" -> new Value.Text(text, false, place);
       case TAG + "int", TAG + "float" ->
           number(text, place).orElseGet(() -> reportTagMismatch(tag, place));
@@ -56,18 +68,6 @@ final class ScalarResolver {
         yield new Value.Null(place);
       }
     };
-  }
-
-  /** Never a template: a password may contain "${" by accident. */
-  private Value decrypt(String text, Place place) {
-    return decryption
-        .decrypt(text, place, problems)
-        .<Value>map(
-            secret -> {
-              decryption.registerSecret(Secret.of(secret));
-              return new Value.Text(secret, false, place);
-            })
-        .orElseGet(() -> new Value.Null(place));
   }
 
   /** Keys are always text; only unknown tags are errors. */
@@ -127,6 +127,9 @@ final class ScalarResolver {
     // Most scalars are words; checking the first character avoids the patterns.
     char first = text.isEmpty() ? ' ' : text.charAt(0);
     if (first != '-' && first != '+' && first != '.' && (first < '0' || first > '9')) {
+      return Optional.empty();
+    }
+    if (text.length() > MAX_NUMBER_LENGTH) {
       return Optional.empty();
     }
     if (WHOLE.matcher(text).matches()) {

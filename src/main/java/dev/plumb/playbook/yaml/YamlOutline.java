@@ -1,13 +1,10 @@
 package dev.plumb.playbook.yaml;
 
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntUnaryOperator;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -15,6 +12,8 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
  * The structure of a YAML document with the offsets of its parts, for changes that keep the rest of
@@ -55,15 +54,13 @@ public record YamlOutline(
    */
   public static List<YamlOutline> of(String text) {
     LoaderOptions options = new LoaderOptions();
-    options.setCodePointLimit(Integer.MAX_VALUE);
-    options.setProcessComments(false);
-    // SnakeYAML counts code points.
-    boolean sameOffsets = text.codePointCount(0, text.length()) == text.length();
-    IntUnaryOperator offset = sameOffsets ? i -> i : i -> text.offsetByCodePoints(0, i);
     List<YamlOutline> documents = new ArrayList<>();
     try {
-      for (Node node : new Yaml(options).composeAll(new StringReader(text))) {
-        documents.add(of(node, offset));
+      org.yaml.snakeyaml.composer.Composer composer =
+          new org.yaml.snakeyaml.composer.Composer(
+              new ParserImpl(new YamlScanner(text)), new Resolver(), options);
+      while (composer.checkNode()) {
+        documents.add(of(composer.getNode()));
       }
     } catch (YAMLException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
@@ -71,10 +68,10 @@ public record YamlOutline(
     return documents;
   }
 
-  private static YamlOutline of(Node node, IntUnaryOperator offset) {
+  private static YamlOutline of(Node node) {
     boolean local = node.getTag().getValue().startsWith("!") && !node.getTag().equals(Tag.MERGE);
-    int start = offset.applyAsInt(node.getStartMark().getIndex());
-    int end = offset.applyAsInt(node.getEndMark().getIndex());
+    int start = node.getStartMark().getIndex();
+    int end = node.getEndMark().getIndex();
     return switch (node) {
       case ScalarNode scalar ->
           new YamlOutline(
@@ -96,7 +93,7 @@ public record YamlOutline(
               end,
               list.getFlowStyle() == FlowStyle.FLOW,
               local,
-              list.getValue().stream().map(item -> of(item, offset)).toList(),
+              list.getValue().stream().map(item -> of(item)).toList(),
               List.of());
       case MappingNode mapping ->
           new YamlOutline(
@@ -108,13 +105,13 @@ public record YamlOutline(
               mapping.getFlowStyle() == FlowStyle.FLOW,
               local,
               List.of(),
-              mapping.getValue().stream().map(entry -> entry(entry, offset)).toList());
+              mapping.getValue().stream().map(entry -> entry(entry)).toList());
       default -> throw new IllegalArgumentException("There is an unknown kind of node.");
     };
   }
 
-  private static Entry entry(NodeTuple entry, IntUnaryOperator offset) {
-    return new Entry(of(entry.getKeyNode(), offset), of(entry.getValueNode(), offset));
+  private static Entry entry(NodeTuple entry) {
+    return new Entry(of(entry.getKeyNode()), of(entry.getValueNode()));
   }
 
   /** Returns the value of a key. */

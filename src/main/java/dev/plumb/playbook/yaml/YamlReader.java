@@ -1,25 +1,15 @@
 package dev.plumb.playbook.yaml;
 
-import dev.plumb.diagnostic.BadInputException;
-import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
-import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
-import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.yaml.snakeyaml.LoaderOptions;
+import java.util.regex.Pattern;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.parser.ParserImpl;
-import org.yaml.snakeyaml.reader.StreamReader;
 
 /**
  * Reads YAML 1.1 as Ansible does, into values with their places.
@@ -29,8 +19,8 @@ import org.yaml.snakeyaml.reader.StreamReader;
  */
 public final class YamlReader {
 
-  /** Sufficient for inventories of thousands of hosts, but limits malicious files. */
-  private static final int MAX_CODE_POINTS = 64 * 1024 * 1024;
+  /** Editors leave tabs on empty lines and before comments, where they indent nothing. */
+  private static final Pattern IDLE_TABS = Pattern.compile("(?md)^\t[ \t]*+(?=[#\r\n]|\\z)");
 
   private YamlReader() {}
 
@@ -52,60 +42,8 @@ public final class YamlReader {
    */
   public static Optional<Value> readFile(
       Path file, String name, Place asked, Diagnostics problems, Decryption decryption) {
-    byte[] bytes;
-    try {
-      bytes = InputFile.bytes(file);
-    } catch (BadInputException e) {
-      problems.addAll(e.diagnostics());
-      return Optional.empty();
-    } catch (IOException e) {
-      problems.add(
-          Files.isDirectory(file)
-              ? Diagnostic.error(
-                  "Not a file", asked, "\"" + name + "\" is a directory, not a file.")
-              : Files.exists(file)
-                  ? Diagnostic.error(
-                      "File not readable",
-                      asked,
-                      "The file \"" + name + "\" cannot be read. Check its permissions.")
-                  : Diagnostic.error(
-                      "File not found", asked, "There is no file \"" + name + "\"."));
-      return Optional.empty();
-    }
-    try {
-      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-      SourceText source = new SourceText(name, text);
-      return text.startsWith(Decryption.HEADER)
-          ? readEncrypted(source, problems, decryption)
-          : read(source, problems, decryption);
-    } catch (CharacterCodingException e) {
-      problems.addError(
-          "Not a text",
-          new Place(new SourceText(name, ""), 0, 0, 0),
-          "The file \"" + name + "\" is not UTF-8 text. Save it as UTF-8.");
-      return Optional.empty();
-    }
-  }
-
-  private static Optional<Value> readEncrypted(
-      SourceText source, Diagnostics problems, Decryption decryption) {
-    Optional<Value> read =
-        decryption
-            .decrypt(source.text(), new Place(source, 1, 1, 0), problems)
-            .flatMap(text -> read(SourceText.hidden(source.name(), text), problems, decryption));
-    if (read.orElse(null) instanceof Value.Entries vars) {
-      registerSecrets(vars, decryption);
-    }
-    return read;
-  }
-
-  private static void registerSecrets(Value value, Decryption decryption) {
-    value.forEachScalar(
-        part -> {
-          if (part instanceof Value.Text || part instanceof Value.Num) {
-            decryption.registerSecret(Secret.of(part.toString()));
-          }
-        });
+    return SourceFile.read(file, name, asked, problems, decryption)
+        .flatMap(source -> read(source, problems, decryption));
   }
 
   /** Reads the single document of a text; empty after a reported problem. */
@@ -113,16 +51,29 @@ public final class YamlReader {
     return read(source, problems, Decryption.NONE);
   }
 
-  private static Optional<Value> read(
+  /** Reads a text that may contain encrypted values. In a hidden one, every value is a secret. */
+  public static Optional<Value> read(
       SourceText source, Diagnostics problems, Decryption decryption) {
-    String text = source.text();
-    // Windows editors write a byte order mark, which the parser would treat as a character.
-    String clean = text.startsWith("\uFEFF") ? text.substring(1) : text;
-    LoaderOptions options = new LoaderOptions();
-    options.setCodePointLimit(MAX_CODE_POINTS);
+    Optional<Value> read = parse(source, problems, decryption, true);
+    if (source.isHidden() && read.orElse(null) instanceof Value.Entries vars) {
+      decryption.registerSecrets(vars);
+    }
+    return read;
+  }
+
+  /** Reads a text that a program wrote, and so does not search for the mistakes of people. */
+  public static Optional<Value> readData(SourceText source, Diagnostics problems) {
+    return parse(source, problems, Decryption.NONE, false);
+  }
+
+  private static Optional<Value> parse(
+      SourceText source, Diagnostics problems, Decryption decryption, boolean typed) {
+    // The output of a command may begin with a byte order mark.
+    String text = source.text().substring(source.text().startsWith("\uFEFF") ? 1 : 0);
     try {
-      ParserImpl parser = new ParserImpl(new StreamReader(clean), options);
-      Composer composer = new Composer(source, parser, problems, decryption);
+      String clean = text.indexOf('\t') < 0 ? text : IDLE_TABS.matcher(text).replaceAll("");
+      ParserImpl parser = new ParserImpl(new YamlScanner(clean));
+      Composer composer = new Composer(source, parser, problems, decryption, typed);
       return Optional.of(document(source, parser, composer, problems));
     } catch (YAMLException e) {
       problems.add(YamlSyntaxErrors.explain(e, source));

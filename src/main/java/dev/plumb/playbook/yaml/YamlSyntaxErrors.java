@@ -19,7 +19,14 @@ final class YamlSyntaxErrors {
 
   static Diagnostic explain(YAMLException e, SourceText source) {
     if (e instanceof MarkedYAMLException marked) {
-      return explainMarked(marked, source);
+      // The parser often fails in the line after the cause.
+      int line = line(marked.getProblemMark());
+      return TypingMistakes.pastedSpace(source, line - 1, line)
+          .or(
+              () ->
+                  TypingMistakes.pastedSpace(
+                      source, line(marked.getContextMark()), line(marked.getContextMark())))
+          .orElseGet(() -> explainMarked(marked, source));
     }
     if (e instanceof ReaderException reader) {
       return Diagnostic.error(

@@ -3,6 +3,7 @@ package dev.plumb.playbook.yaml;
 import dev.plumb.value.Value;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.yaml.snakeyaml.reader.StreamReader;
 
 /** Writes a value as YAML in block style. Quotes texts that would be read as another type. */
 public final class YamlWriter {
@@ -72,7 +73,7 @@ public final class YamlWriter {
       return text;
     }
     StringBuilder quoted = new StringBuilder("\"");
-    text.chars()
+    text.codePoints()
         .forEach(
             c -> {
               switch (c) {
@@ -81,10 +82,12 @@ public final class YamlWriter {
                 case '\t' -> quoted.append("\\t");
                 case '\r' -> quoted.append("\\r");
                 default -> {
-                  if (c < ' ' || c == 0x7f) {
+                  if (c < ' ' || (c >= 0x7f && c < 0xa0)) {
                     quoted.append("\\x%02x".formatted(c));
+                  } else if (c == 0x2028 || c == 0x2029 || !StreamReader.isPrintable(c)) {
+                    quoted.append("\\u%04x".formatted(c));
                   } else {
-                    quoted.append((char) c);
+                    quoted.appendCodePoint(c);
                   }
                 }
               }

@@ -1,11 +1,11 @@
 package dev.plumb.remote.ssh;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.value.FileTrust;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,8 +42,7 @@ record SshConfigFile(List<Line> lines) {
       if (!owners.isEmpty()) {
         requireTrust(file, owners);
       }
-      SourceText source =
-          new SourceText(file.toString(), Files.readString(file, StandardCharsets.ISO_8859_1));
+      SourceText source = new SourceText(file.toString(), InputFile.rawText(file));
       int number = 0;
       for (String line : source.lines()) {
         number++;

@@ -98,7 +98,7 @@ public final class DataFunctions {
   private static Value fromYaml(String text) {
     Diagnostics problems = new Diagnostics();
     Value value =
-        YamlReader.read(new SourceText("the text", text), problems).orElse(Value.nothing());
+        YamlReader.readData(new SourceText("the text", text), problems).orElse(Value.nothing());
     if (problems.hasErrors()) {
       throw new IllegalArgumentException(
           "The text is not YAML: " + problems.all().getFirst().detail());

@@ -3,6 +3,7 @@ package dev.plumb.transport.sshj;
 import com.hierynomus.sshj.common.KeyDecryptionFailedException;
 import com.hierynomus.sshj.signature.SignatureEdDSA;
 import com.hierynomus.sshj.userauth.keyprovider.OpenSSHKeyV1KeyFile;
+import dev.plumb.diagnostic.InputFile;
 import dev.plumb.transport.sshj.algorithm.EcdsaKeys;
 import dev.plumb.value.Secret;
 import java.io.IOException;
@@ -67,7 +68,7 @@ final class KeyFile implements Identity {
    */
   KeyFile(Path file) throws IOException {
     this.file = file;
-    this.text = Files.readString(file, StandardCharsets.ISO_8859_1);
+    this.text = InputFile.rawText(file);
     this.isPublic = PUBLIC_KEY.matcher(text).lookingAt();
     if (isPublic) {
       this.isProtected = false;
@@ -91,7 +92,7 @@ final class KeyFile implements Identity {
 
   /** Reads the public key or the certificate of a file in OpenSSH's format. */
   static byte[] readPublicKey(Path file) throws IOException {
-    String[] words = Files.readString(file, StandardCharsets.ISO_8859_1).strip().split("\\s+", 3);
+    String[] words = InputFile.rawText(file).strip().split("\\s+", 3);
     try {
       return Base64.getDecoder().decode(words[Math.min(1, words.length - 1)]);
     } catch (IllegalArgumentException _) {

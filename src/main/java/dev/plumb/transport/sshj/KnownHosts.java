@@ -1,5 +1,6 @@
 package dev.plumb.transport.sshj;
 
+import dev.plumb.diagnostic.InputFile;
 import dev.plumb.remote.ssh.SshPatterns;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -64,7 +65,7 @@ final class KnownHosts {
     List<Entry> entries = new ArrayList<>();
     try {
       int number = 0;
-      for (String line : Files.readString(file, StandardCharsets.ISO_8859_1).split("\n", -1)) {
+      for (String line : InputFile.rawText(file).split("\n", -1)) {
         number++;
         read(line.strip(), file, number, name, entries);
       }

@@ -37,6 +37,7 @@ class LintPageTest {
   }
 
   private List<String> findings(String playbook) throws IOException {
+    Files.writeString(folder.resolve("windows.ftl"), "port=80\r\n");
     Path file = Files.writeString(folder.resolve("site.yml"), playbook);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     PrintStream stream = new PrintStream(out, true, StandardCharsets.UTF_8);

@@ -112,7 +112,7 @@ class DatabaseModulesTest {
     assertThat(database.read(login.formatted("db.example.org")).login().psql("a", "").words())
         .containsSequence("-h", "db.example.org");
     assertThat(mysql.read(login.formatted("localhost")).login().options())
-        .containsExactly("--socket=/run/x");
+        .containsExactly("--default-character-set=utf8mb4", "--socket=/run/x");
   }
 
   @Test
@@ -130,7 +130,7 @@ class DatabaseModulesTest {
             Plan.CheckVerdict.CHANGES,
             """
             dump: as it is -> written
-              run dump database to /b/app.sql.gz --user=root -- app
+              run dump database to /b/app.sql.gz --default-character-set=utf8mb4 --user=root -- app
             """);
     mysql.plan("{name: app, state: dump, target: /b/app.sql}", false).isBlocked("No such database");
     mysql
@@ -139,9 +139,9 @@ class DatabaseModulesTest {
             Plan.CheckVerdict.CHANGES,
             """
             database exists: no -> yes
-              run mysql --batch --skip-column-names --raw
+              run mysql --batch --skip-column-names --raw --default-character-set=utf8mb4
             content: as it is -> imported
-              run import database from /b/app.sql --one-database -- app
+              run import database from /b/app.sql --default-character-set=utf8mb4 --one-database -- app
             """);
     mysql.rejects(
         "{name: app, state: dump}",

@@ -264,7 +264,8 @@ class YamlReaderTest {
       Path latin1 = folder.resolve("latin1.yml");
       Files.write(latin1, "a: \u00e9".getBytes(StandardCharsets.ISO_8859_1));
       assertThat(problem(latin1))
-          .isEqualTo("Not a text: The file \"x.yml\" is not UTF-8 text. Save it as UTF-8.");
+          .isEqualTo(
+              "Not a text: The file \"x.yml\" is not UTF-8 text: line 1 has the byte 0xE9. Save it as UTF-8.");
     }
 
     @Test
