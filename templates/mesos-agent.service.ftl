@@ -16,6 +16,15 @@ RuntimeDirectoryMode=0700
 ExecStartPre=/usr/bin/install --mode=0600 ${mesos_agent_secrets_dir}/login /run/mesos-agent/login
 </#if>
 ExecStart=${mesos_agent_program}
+<#if mesos_from_package!false>
+# The executors must outlive a restart of the agent, as with ClusterD's own unit.
+KillMode=process
+Delegate=true
+<#if (mesos_hybrid_cgroups.stat.exists)!false>
+# ClusterD exits if it sees cgroup v2 beside v1.
+InaccessiblePaths=/sys/fs/cgroup/unified
+</#if>
+</#if>
 Restart=always
 RestartSec=2s
 LimitNOFILE=16384

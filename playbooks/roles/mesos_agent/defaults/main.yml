@@ -27,9 +27,12 @@ mesos_agent_attributes: {}
 mesos_agent_resources: ''
 # Whether the program starts on cgroup v2, so that preflight does not require v1. ClusterD does, Apache Mesos does not.
 mesos_agent_on_cgroup_v2: ${mesos_from_package}
-mesos_agent_containerizers: docker,mesos
+# The services need only docker. ClusterD's own containerizer aborts on cgroup v1.
+mesos_agent_containerizers: ${mesos_from_package?then("docker", "docker,mesos")}
 # More flags by name. The timeout leaves docker time to pull an image.
 mesos_agent_flags: {executor_registration_timeout: 5mins}
+# ClusterD's support for systemd requires /sys/fs/cgroup/systemd, which cgroup v2 does not have. The unit keeps the executors instead.
+mesos_agent_package_flags: {systemd_enable_support: 'false'}
 
 # For mesos_authentication; see roles/mesos_master/defaults/main.yml.
 mesos_agent_secrets_dir: /etc/mesos/agent-secrets

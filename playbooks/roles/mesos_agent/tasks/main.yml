@@ -43,6 +43,13 @@
   no_log: true
   when: bool(mesos_authentication!false)
 
+- name: check for hybrid cgroups
+  stat:
+    path: /sys/fs/cgroup/unified/cgroup.procs
+    get_checksum: false
+  register: mesos_hybrid_cgroups
+  when: mesos_from_package
+
 - name: write the unit
   template:
     src: mesos-agent.service.ftl
@@ -59,7 +66,9 @@
     attributes: ${mesos_agent_attributes}
     resources: ${mesos_agent_resources}
     work_dir: ${mesos_agent_work_dir}
-    flags: ${combine(bool(mesos_authentication!false)?then(mesos_agent_authentication_flags, {}), mesos_agent_flags)}
+    flags: >-
+      ${combine(mesos_from_package?then(mesos_agent_package_flags, {}),
+      bool(mesos_authentication!false)?then(mesos_agent_authentication_flags, {}), mesos_agent_flags)}
     login_file: /run/mesos-agent/login
     settings_file: ${mesos_agent_settings_file}
     # The files of a package keep the time of its build; dpkg's list has that of the installation.

@@ -105,7 +105,7 @@ class MesosLabTest {
     String metrics =
         output(
             "node0",
-            "for a in %s %s %s; do curl -s http://$a:5050/metrics/snapshot; echo; done"
+            "for a in %s %s %s; do curl -sK /run/mesos-master/login http://$a:5050/metrics/snapshot; echo; done"
                 .formatted(address("node0"), address("node1"), address("node2")));
     assertThat(metrics.split("elected\":1.0", -1)).hasSize(2);
     assertThat(metrics).contains("slaves_active\":3.0");
@@ -170,7 +170,7 @@ class MesosLabTest {
 
     assertThat(output("node2", "readlink /var/lib/mesos/agent/meta/slaves/latest"))
         .isNotEqualTo(before);
-    assertThat(output("node2", "curl -s http://" + address("node2") + ":5051/state"))
+    assertThat(output("node2", "curl -sK /run/mesos-agent/login http://" + address("node2") + ":5051/state"))
         .contains("\"attributes\":{\"rack\":2.0}");
     pageIsShown();
     mesos("apply", "\"mesos_allow_agent_id_change\": true").endedWith(0);
