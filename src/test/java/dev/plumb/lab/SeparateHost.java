@@ -3,7 +3,7 @@ package dev.plumb.lab;
 import dev.plumb.lab.LabHosts.Ran;
 import java.nio.file.Path;
 
-/** A new node0 of a Debian release, in a lab of its own, for a test that leaves much behind. */
+/** A new node0 of a Debian release, in a separate lab, for a test that leaves much behind. */
 final class SeparateHost implements AutoCloseable {
 
   private static final String NAME = LabHosts.NAME + "-one";
