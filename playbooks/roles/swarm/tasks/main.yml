@@ -46,7 +46,7 @@
     networks: ["${swarm_network}"]
     # One task needs no load balancer, and so no IPVS.
     endpoint_mode: dnsrr
-    mounts: ${(jupyter_authentication!false)?then([swarm_token_mount], [])}
+    mounts: ${bool(jupyter_authentication!false)?then([swarm_token_mount], [])}
     placement:
       constraints: >-
         ${groups.docker?sort?filter(host -> swarm_jupyter_hosts?has_content && !swarm_jupyter_hosts?seq_contains(host))

@@ -102,6 +102,7 @@ final class NodePlanner {
     List<SwarmNode> staying =
         nodes.stream()
             .filter(node -> node.role() == Role.MANAGER && !going.contains(node) && !isOld(node))
+            .filter(node -> node.vote() != Vote.NONE || current.containsValue(node))
             .toList();
     long reachable = coming + staying.stream().filter(n -> n.vote() != Vote.UNREACHABLE).count();
     long all = coming + staying.size();

@@ -97,10 +97,13 @@ final class SwarmSteps {
             node.id()));
   }
 
-  /** A demoted manager must have left the quorum before it can be removed. */
+  /**
+   * A manager must have left the quorum before it can be removed. After a recovery, the lost ones
+   * are outside it but keep their role, and docker refuses to demote them.
+   */
   static List<Step> remove(SwarmNode node) {
     Step remove = Step.run("docker", "node", "rm", node.id());
-    return node.role() == Role.WORKER && node.vote() == SwarmNode.Vote.NONE
+    return node.vote() == SwarmNode.Vote.NONE
         ? List.of(remove)
         : List.of(setRole(node, Role.WORKER), await(node, "(down|unknown)/none"), remove);
   }

@@ -238,6 +238,13 @@ class DockerSwarmModuleTest {
     }
 
     @Test
+    void removesTheManagersThatARecoveryLeftWithoutDemotingThem() {
+      all(MANAGER, on(0, manager(0), node(1, Role.MANAGER, "down", Vote.NONE)), OUTSIDE)
+          .plan()
+          .needs("node0: old node of node1: down -> removed\n  run docker node rm id1");
+    }
+
+    @Test
     void doesNotRecoverBesideUnreachableHosts() {
       String yaml = "{recover_from: node0}";
       all(yaml, leaderless(0, "id0", "id1", "id2"), OUTSIDE)
@@ -316,6 +323,13 @@ class DockerSwarmModuleTest {
       assertThat(member.nodes()).allMatch(SwarmNode::isSettled);
       assertThat(member.nodes().stream().map(SwarmNode::owner))
           .containsExactlyInAnyOrder("node0", "node1", "node2");
+    }
+
+    @Test
+    void readsTheLossOfTheQuorum() {
+      all(MANAGER, read("swarm-no-quorum-26"), OUTSIDE, OUTSIDE)
+          .plan()
+          .isRefused("Swarm has no quorum");
     }
 
     @Test
