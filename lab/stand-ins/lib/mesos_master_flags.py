@@ -1,8 +1,8 @@
 """The flags of the stand-in for mesos-master."""
 import mesos_common as common
 
-FLAGS = dict.fromkeys("zk quorum work_dir ip hostname advertise_ip advertise_port cluster log_dir max_agents roles weights whitelist"
-                      " credentials http_framework_authenticators".split()) | {
+FLAGS = dict.fromkeys(["zk", "quorum", "work_dir", "ip", "hostname", "advertise_ip", "advertise_port", "cluster", "log_dir", "max_agents",
+                       "roles", "weights", "whitelist", "credentials", "http_framework_authenticators"]) | {
     "port": "5050", "hostname_lookup": "true", "registry": "replicated_log", "zk_session_timeout": "10secs",
     "agent_ping_timeout": "15secs", "max_agent_ping_timeouts": "5", "agent_reregister_timeout": "10mins",
     "logging_level": "INFO", "quiet": "false", "authenticate_frameworks": "false", "authenticate_agents": "false",

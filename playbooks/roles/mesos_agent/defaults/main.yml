@@ -31,8 +31,12 @@ mesos_agent_on_cgroup_v2: ${mesos_from_package}
 mesos_agent_containerizers: ${mesos_from_package?then("docker", "docker,mesos")}
 # More flags by name. The timeout leaves docker time to pull an image.
 mesos_agent_flags: {executor_registration_timeout: 5mins}
-# ClusterD's support for systemd requires /sys/fs/cgroup/systemd, which cgroup v2 does not have. The unit keeps the executors instead.
-mesos_agent_package_flags: {systemd_enable_support: 'false'}
+mesos_agent_package_flags:
+  # ClusterD's support for systemd requires /sys/fs/cgroup/systemd, which cgroup v2 does not have. The unit keeps the executors instead.
+  systemd_enable_support: 'false'
+  # Its executor for docker crashes without these two. The directory is empty.
+  network_cni_config_dir: /var/lib/mesos/cni
+  network_cni_plugins_dir: /var/lib/mesos/cni
 
 # For mesos_authentication; see roles/mesos_master/defaults/main.yml.
 mesos_agent_secrets_dir: /etc/mesos/agent-secrets

@@ -23,9 +23,7 @@
     path: ${item}
     state: directory
     mode: '0755'
-  loop:
-    - /etc/mesos
-    - ${mesos_agent_work_dir}
+  loop: ${["/etc/mesos", mesos_agent_work_dir] + mesos_from_package?then(["/var/lib/mesos/cni"], [])}
 
 - import_tasks: ../../mesos_program/tasks/secrets.yml
   vars:
