@@ -94,7 +94,8 @@ final class QuorumRecovery {
     Optional<HostName> next =
         running.stream()
             .filter(view.wanted()::contains)
-            .filter(host -> RollingUpdate.isHalfMoved(view, host)).findFirst();
+            .filter(host -> RollingUpdate.isHalfMoved(view, host))
+            .findFirst();
     if (next.isEmpty() || !isQuorum(view, running.size())) {
       return Optional.empty();
     }

@@ -78,11 +78,13 @@ class DockerDaemonModuleTest {
       String file = "{\"cluster-store-opts\": {\"kv.certfile\": \"/tls/%s.crt\"},";
       plan(
               settings("cluster-store-opts: {kv.certfile: /tls/client.crt}"),
-              DaemonFixture.running().file(DaemonFixture.STORE.replace("{", file.formatted("client"))))
+              DaemonFixture.running()
+                  .file(DaemonFixture.STORE.replace("{", file.formatted("client"))))
           .isInSync();
       plan(
               settings("cluster-store-opts: {kv.certfile: /tls/renewed.crt}"),
-              DaemonFixture.running().file(DaemonFixture.STORE.replace("{", file.formatted("renewed"))))
+              DaemonFixture.running()
+                  .file(DaemonFixture.STORE.replace("{", file.formatted("renewed"))))
           .needs(
               """
               node0: certificate: has not read /tls/renewed.crt since it changed -> read
