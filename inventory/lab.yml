@@ -61,9 +61,9 @@ cluster:
     weave_images: [plumb-lab/weave:stand-in]
     weave_archive: /opt/lab/images/weave.tar
     mesos_master_url: file:///opt/lab/stand-ins/mesos-master
-    mesos_master_checksum: sha256:0640b4fa0b949dcb684fdded3d932db10350c4ad18663d8f722e2c1e05e655c9
+    mesos_master_checksum: sha256:414b7e777330805cacf48dc9090404a1d69cae43b9d54e2c382e5e304ff9b148
     mesos_agent_url: file:///opt/lab/stand-ins/mesos-agent
-    mesos_agent_checksum: sha256:5704595cf041da83b39d8ce088d4dc128f1c91d9492c814c07841e9b7bb9e1a8
+    mesos_agent_checksum: sha256:3838ea5086ecb03ec3c75bac458de2f2d6500a54d861ee7e75aef691382c486f
     mesos_agent_on_cgroup_v2: true
     jupyter_authentication: true
     cluster_firewall: true

@@ -157,7 +157,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
                 self.rfile.read(int(self.headers.get("Content-Length") or 0))
                 self.reply(401, "401 Unauthorized.", WWW_Authenticate='Basic realm="%s"' % self.realms[path])
             else:
-                route(self) if route else self.reply(404, "")
+                route(self) if route else self.reply(404, "404 Not Found.")
         except (BrokenPipeError, ConnectionError):
             self.close_connection = True
 

@@ -44,6 +44,11 @@ class MesosStandInTest {
   }
 
   @Test
+  void answersAsTheRecordedClusterd() throws Exception {
+    assertThat(mesos.run("lab/accept-mesos")).isEqualTo("0: 46 answers, 0 differences\n");
+  }
+
+  @Test
   void readsFlagsAsMesosDoes() throws Exception {
     assertThat(mesos.run(MASTER, "--work_dir=/x", "--work_dir=/y"))
         .startsWith("1: Flag 'work_dir' is already loaded via name 'work_dir'");
