@@ -37,7 +37,7 @@ public final class EtcdMemberModule implements ClusterModule<EtcdSpec, HostState
   public int rounds(int hosts) {
     // The worst case is a wiped host that must also move: repair, reset, remove, add, start,
     // promote, and the final rewrite on all hosts. Each host may also leave a member to prune,
-    // and restart once more when TLS is turned on or off.
+    // and restart again when TLS is turned on or off.
     return 10 + 10 * hosts;
   }
 

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Finds the CA of the cluster, or decides that there is none yet, and plans all hosts from it. */
+/** Finds the CA of the cluster, or creates the first one, and plans all hosts from it. */
 final class CertificatesPlanner {
 
   /** The fingerprint of a CA that is yet to be created. */
