@@ -22,7 +22,13 @@
         install -D bin/docker-compose /root/.docker/cli-plugins/docker-compose
         systemctl start docker
         tar -cC /bin busybox | docker import - composed
-        echo 'services: {app: {image: composed, pull_policy: never, command: /busybox sleep 999, stop_signal: KILL}}' >compose.yml
+        echo "PRICE='5\$'" >app.env
+        cat >compose.yml <<EOF
+        x-common: &common {image: composed, pull_policy: never, command: /busybox sleep 999, stop_signal: KILL}
+        services:
+          app: {<<: *common, env_file: app.env, volumes: [./app.env:/app.env]}
+          beside: {<<: *common, network_mode: 'service:app', pid: 'service:app', volumes_from: ['app:ro']}
+        EOF
     - tags: create
       docker_compose_v2: {project_src: /srv/compose}
     - tags: created

@@ -33,6 +33,8 @@ final class ReadOnlyCommands {
           Map.entry("tr", ANY_ARGUMENTS),
           Map.entry("sort", without("-o", "--output")),
           Map.entry("grep", ANY_ARGUMENTS),
+          Map.entry("awk", without("-i")),
+          Map.entry("apt-config", first("shell")),
           Map.entry("sed", without("-i", "--in-place")),
           Map.entry("ls", ANY_ARGUMENTS),
           Map.entry("find", without("-exec", "-execdir", "-ok", "-okdir", "-delete", "-fprint")),

@@ -87,7 +87,13 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
       each_keyring() {
         [ -z "$1" ] || { [ ! -s "$1" ] || "$2" "$1"; return; }
         ls /etc/apt/trusted.gpg.d >/dev/null || return
-        for f in /etc/apt/trusted.gpg /etc/apt/trusted.gpg.d/*.gpg /etc/apt/trusted.gpg.d/*.asc; do
+        # apt 3 no longer reads this keyring, and has no setting for it.
+        legacy=/etc/apt/trusted.gpg
+        if [ -s $legacy ] && command -v apt-config >/dev/null; then
+          x=$(apt-config shell x Dir::Etc::trusted) || return
+          [ "$x" ] || legacy=
+        fi
+        for f in $legacy /etc/apt/trusted.gpg.d/*.gpg /etc/apt/trusted.gpg.d/*.asc; do
           [ ! -s "$f" ] || "$2" "$f" || return
         done
       }

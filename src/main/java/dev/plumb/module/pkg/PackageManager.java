@@ -60,18 +60,19 @@ enum PackageManager {
         esac
       }
       has_all() {
-        [ "$m" != dnf ] || [ "$state" = absent ] || ! query --qf '%{name}\\n' -- "$1" || rpm -q -- $found >/dev/null
+        [ "$m" != dnf ] || [ "$state" = absent ] || ! query --qf '%{name}\\n' "$1" || rpm -q -- $found >/dev/null
       }
       newer() {
         [ "$m:$downgrade" = dnf:false ] && [ "$state" != absent ] || return 1
         case $1 in
           *.rpm) found=$(rpm -qp --qf '%{NAME} > %{EVR}' -- "$1") ;;
           *[*?]*) return 1 ;;
-          *-[0-9]*) query --latest-limit 1 --qf '%{name} > %{evr}\\n' -- "$1" || return 1 ;;
+          *-[0-9]*) query --latest-limit 1 --qf '%{name} > %{evr}\\n' "$1" || return 1 ;;
           *) return 1 ;;
         esac
         set -- $found
-        query --installed --whatprovides "$1" -- "${1%% *}"
+        case $1 in -*) return 1 ;; esac
+        query --installed --whatprovides "$1" "${1%% *}"
       }
       outdated() {
         [ "$1" != '*' ] || set --
@@ -215,8 +216,10 @@ enum PackageManager {
     return Optional.of(false);
   }
 
-  private static Step run(CommandBuilder command, List<String> names) {
-    return run(names.isEmpty() ? command : command.add("--").add(names.toArray(String[]::new)));
+  /** dnf5 before 5.4.3 refuses "--". The spec accepts no name that begins with a dash. */
+  private Step run(CommandBuilder command, List<String> names) {
+    boolean separated = !names.isEmpty() && this != DNF;
+    return run(command.addIf(separated, "--").add(names.toArray(String[]::new)));
   }
 
   private static Step run(CommandBuilder command) {

@@ -28,7 +28,8 @@ public final class RpmKeyModule implements TaskModule<RpmKeyModule.Spec, Boolean
     }
   }
 
-  // rpm names a key after the last eight digits of its fingerprint.
+  // Sets "$found" to the names that rpm has for the key: the last eight digits of its fingerprint
+  // or, since rpm 6, all of them. The id of a key of version 6 is the start of its fingerprint.
   private static final String ID =
       """
       k=$1
@@ -41,19 +42,32 @@ public final class RpmKeyModule implements TaskModule<RpmKeyModule.Spec, Boolean
           k=$(prints "$d/key" | head -n 1)
           [ "$k" ] || { echo "no key could be read from $1" >&2; exit 2; } ;;
       esac
-      k=$(printf '%s' "$k" | tr A-F a-f | tail -c 8)
+      k=$(printf '%s' "${k#0[xX]}" | tr -d ' ' | tr A-F a-f)
+      a=$(rpm -qa 'gpg-pubkey*') || exit 2
+      found=
+      for p in $a; do
+        v=${p#gpg-pubkey-}
+        v=${v%%-*}
+        case ${#v}:${#k} in
+          *:[0-7]) continue ;;
+          8:*) case $k in *"$v") ;; *) continue ;; esac ;;
+          64:*) case $v in "$k"*) ;; *) continue ;; esac ;;
+          *) case $v in *"$k") ;; *) continue ;; esac ;;
+        esac
+        case " $found " in *" $v "*) ;; *) found="$found $v" ;; esac
+      done
       """;
 
-  private static final String QUERY =
-      "# key of rpm\n"
-          + ID
-          + """
-          a=$(rpm -qa 'gpg-pubkey*') || exit 2
-          case $a in *"gpg-pubkey-$k-"*) exit 0 ;; *) exit 1 ;; esac
-          """;
+  private static final String QUERY = "# key of rpm\n" + ID + "[ \"$found\" ]\n";
 
   private static final String REMOVE =
-      "# remove key\n" + ID + "rpm --erase --allmatches \"gpg-pubkey-$k\"\n";
+      "# remove key\n"
+          + ID
+          + """
+          for v in $found; do
+            if [ ${#v} = 8 ]; then rpm --erase --allmatches "gpg-pubkey-$v"; else rpmkeys --delete "$v"; fi || exit
+          done
+          """;
 
   @Override
   public ModuleInfo<Spec> info() {

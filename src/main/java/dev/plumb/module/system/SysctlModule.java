@@ -3,7 +3,9 @@ package dev.plumb.module.system;
 import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
 import dev.plumb.change.Plan;
+import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.FileErrors;
+import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
@@ -43,7 +45,8 @@ public final class SysctlModule
               defaultValue = "present")
           Presence state,
       @Arg(
-              doc = "The file that sets the parameter when the host boots.",
+              doc =
+                  "The file that sets the parameter when the host boots. If systemd does not read /etc/sysctl.conf, as on Debian 13, or a later file sets another value, plumb repeats the line in /etc/sysctl.d/zz-plumb-NAME, where NAME is the name of this file.",
               example = "/etc/sysctl.d/99-plumb.conf",
               defaultValue = "/etc/sysctl.conf")
           RemotePath sysctlFile,
@@ -78,9 +81,16 @@ public final class SysctlModule
     boolean setsRunningValue() {
       return state == Presence.PRESENT && (reload || sysctlSet);
     }
+
+    /** Without reload, a task may well write one of several files that override each other. */
+    boolean decidesBootValue() {
+      return sysctlFile.value().equals("/etc/sysctl.conf")
+          || (sysctlFile.value().matches("/(etc|usr/lib|usr/local/lib|lib)/sysctl\\.d/[^/]+\\.conf")
+              && (reload || sysctlSet || state == Presence.ABSENT));
+    }
   }
 
-  record State(RunningValue running, TextFile file) {}
+  record State(RunningValue running, TextFile file, SysctlAtBoot boot) {}
 
   /** The value in the running kernel. */
   sealed interface RunningValue {
@@ -110,6 +120,9 @@ public final class SysctlModule
                 SysctlModule::parse)
             : Probe.<RunningValue>constant(new RunningValue.NotRequested()),
         TextFile.probe(spec.sysctlFile()),
+        spec.decidesBootValue()
+            ? SysctlAtBoot.probe(spec.sysctlFile())
+            : Probe.constant(SysctlAtBoot.IRRELEVANT),
         State::new);
   }
 
@@ -149,30 +162,85 @@ public final class SysctlModule
           Change.of("value", now, value, Step.run("sysctl", "-w", spec.name() + "=" + value)));
       running = new RunningValue.Present(value);
     }
-    List<String> persisted =
-        found.file().content().lines().stream()
-            .flatMap(line -> spec.name().valueIn(line).stream())
-            .toList();
-    List<String> wanted =
-        spec.state() == Presence.PRESENT ? spec.value().stream().toList() : List.of();
+    TextFile file = found.file();
+    SysctlAtBoot boot = found.boot();
+    List<String> persisted = values(spec, file);
     // When the host boots the last line wins, but a second one is one too many.
-    if (persisted.equals(wanted)) {
-      return Plan.of(changes, new State(running, found.file()));
+    if (!persisted.equals(wanted(spec))) {
+      String before = persisted.isEmpty() ? "absent" : String.join(", then ", persisted);
+      changes.add(write(spec, "persisted", before, spec.sysctlFile(), file, List.of()));
+      file = new TextFile.Present(edit(spec, file.content()));
+      boot = boot.with(spec.sysctlFile(), true, file.content());
     }
-    Bytes after = edit(spec, found.file().content());
-    Content content = new Content.Inline(after);
+    return planBoot(spec, changes, new State(running, file, boot));
+  }
+
+  /** Adds what is needed for the host to boot with the value, once the task's file has it. */
+  private static Plan<State> planBoot(Spec spec, List<Change> changes, State state) {
+    SysctlAtBoot boot = state.boot();
+    if (!boot.applies()) {
+      return Plan.of(changes, state);
+    }
+    RemotePath path = SysctlAtBoot.dropIn(spec.sysctlFile());
+    TextFile dropIn = boot.text(path);
+    List<String> repeated = values(spec, dropIn);
+    if ((repeated.isEmpty() || repeated.equals(wanted(spec)))
+        && !bootsWithAnotherValue(spec, boot)) {
+      return Plan.of(changes, state);
+    }
+    SysctlAtBoot after = boot.with(path, false, edit(spec, dropIn.content()));
+    if (bootsWithAnotherValue(spec, after)) {
+      return Plan.blocked(
+          "Kernel parameter is overridden",
+          "When the host boots, %s is %s. Remove that line, or name that file as sysctl_file."
+              .formatted(spec.name(), atBoot(spec, after)));
+    }
+    List<Step> first =
+        boot.files().stream().anyMatch(file -> file.path().parent().equals(path.parent()))
+            ? List.of()
+            : List.of(FileCommands.makeFolder(path.parent(), Permissions.NONE, Optional.empty()));
+    changes.add(write(spec, "at boot", atBoot(spec, boot), path, dropIn, first));
+    return Plan.of(changes, new State(state.running(), state.file(), after));
+  }
+
+  private static boolean bootsWithAnotherValue(Spec spec, SysctlAtBoot boot) {
+    return spec.state() == Presence.PRESENT
+        && !boot.setting(spec.name())
+            .map(setting -> SysctlKey.decimal(setting.value()))
+            .equals(spec.value().map(SysctlKey::decimal));
+  }
+
+  private static String atBoot(Spec spec, SysctlAtBoot boot) {
+    return boot.setting(spec.name())
+        .map(setting -> setting.value() + " from " + setting.file())
+        .orElse("not set");
+  }
+
+  private static List<String> values(Spec spec, TextFile file) {
+    return file.content().lines().stream()
+        .flatMap(line -> spec.name().valueIn(line).stream())
+        .toList();
+  }
+
+  private static List<String> wanted(Spec spec) {
+    return spec.state() == Presence.PRESENT ? spec.value().stream().toList() : List.of();
+  }
+
+  private static Change write(
+      Spec spec, String property, String now, RemotePath path, TextFile file, List<Step> first) {
+    Content content = new Content.Inline(edit(spec, file.content()));
     Optional<Content> before =
-        found.file() instanceof TextFile.Present(Bytes bytes)
+        file instanceof TextFile.Present(Bytes bytes)
             ? Optional.of(new Content.Inline(bytes))
             : Optional.empty();
-    changes.add(
-        Change.of(
-                "persisted",
-                persisted.isEmpty() ? "absent" : String.join(", then ", persisted),
-                wanted.isEmpty() ? "absent" : wanted.getFirst(),
-                Step.Write.edited(spec.sysctlFile(), before, content))
-            .withFileText(new FileText(spec.sysctlFile(), before, content)));
-    return Plan.of(changes, new State(running, new TextFile.Present(after)));
+    List<Step> steps = new ArrayList<>(first);
+    steps.add(Step.Write.edited(path, before, content));
+    return Change.of(
+            property,
+            now,
+            wanted(spec).stream().findFirst().orElse("absent"),
+            steps.toArray(Step[]::new))
+        .withFileText(new FileText(path, before, content));
   }
 
   /** The file with one line for the parameter, in place of the first one, or without any. */

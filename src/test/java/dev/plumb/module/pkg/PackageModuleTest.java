@@ -2,6 +2,7 @@ package dev.plumb.module.pkg;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.plumb.change.Plan;
 import dev.plumb.change.Plan.CheckVerdict;
@@ -38,13 +39,13 @@ class PackageModuleTest {
       delimiter = '|',
       textBlock =
           """
-          DNF    | present | dnf -y install -- curl
+          DNF    | present | dnf -y install curl
           YUM    | latest  | yum -y install -- curl; yum -y upgrade -- vim
-          DNF    | latest  | dnf -y install -- curl; dnf -y upgrade -- vim
+          DNF    | latest  | dnf -y install curl; dnf -y upgrade vim
           ZYPPER | latest  | zypper --non-interactive install --auto-agree-with-licenses -- curl; zypper --non-interactive update --auto-agree-with-licenses -- vim
           APK    | latest  | apk add -- curl; apk add --upgrade -- vim
           PACMAN | latest  | pacman -S --noconfirm --needed -- curl; pacman -S --noconfirm -- vim
-          DNF    | absent  | dnf -y remove --setopt=clean_requirements_on_remove=False -- vim
+          DNF    | absent  | dnf -y remove --setopt=clean_requirements_on_remove=False vim
           YUM    | removed | yum -y remove -- vim
           ZYPPER | absent  | zypper --non-interactive remove -- vim
           APK    | absent  | apk del -- vim
@@ -73,7 +74,7 @@ class PackageModuleTest {
             """
             curl: absent -> installed
               run dnf -y makecache --enablerepo=epel
-              run dnf -y install --enablerepo=epel --nogpgcheck -- curl vim
+              run dnf -y install --enablerepo=epel --nogpgcheck curl vim
             vim: absent -> installed
             """);
     packages
@@ -167,6 +168,35 @@ class PackageModuleTest {
     program(folder, "rpm", "echo 'error: cannot open Packages database' >&2; exit 1");
     assertThat(PackageManager.parse(names, run(question, folder)).toString())
         .contains("cannot open Packages database");
+  }
+
+  @Test
+  void queriesDnf5WithoutASeparator(@TempDir Path folder) throws IOException, InterruptedException {
+    program(
+        folder,
+        "rpm",
+        "case \"$*\" in *' rpm') exit 0 ;; -qa*|*' vim') echo vim; exit 0 ;; esac; exit 1");
+    program(
+        folder,
+        "dnf",
+        """
+        for a; do [ "$a" != -- ] || { echo 'Unknown argument "--" for command' >&2; exit 2; }; done
+        echo vim""");
+    Command question =
+        packages.module().probe(packages.read("name: ['vi*', vim-9.0]")).questions().getFirst();
+
+    assertThat(PackageManager.parse(List.of("vi*", "vim-9.0"), run(question, folder)))
+        .isEqualTo(
+            Reading.of(
+                new Found.Other(
+                    PackageManager.DNF,
+                    Map.of("vi*", Installation.INSTALLED, "vim-9.0", Installation.INSTALLED))));
+  }
+
+  @Test
+  void rejectsANameThatWouldBeAnOption() {
+    assertThatThrownBy(() -> packages.read("name: [curl, --nogpgcheck]"))
+        .hasMessageContaining("must have names of packages");
   }
 
   private static void program(Path folder, String name, String script) throws IOException {

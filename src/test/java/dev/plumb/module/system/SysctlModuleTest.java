@@ -10,9 +10,11 @@ import dev.plumb.module.ModuleHarness;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.RemotePath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +30,9 @@ class SysctlModuleTest {
 
   private static SysctlModule.State found(String running, String file) {
     return new SysctlModule.State(
-        new SysctlModule.RunningValue.Present(running), new TextFile.Present(Bytes.utf8(file)));
+        new SysctlModule.RunningValue.Present(running),
+        new TextFile.Present(Bytes.utf8(file)),
+        SysctlAtBoot.IRRELEVANT);
   }
 
   @Nested
@@ -92,7 +96,9 @@ class SysctlModuleTest {
       Bytes file = Bytes.of("# caf\u00e9\r\nvm.swappiness=1\nx".getBytes(ISO_8859_1));
       SysctlModule.State found =
           new SysctlModule.State(
-              new SysctlModule.RunningValue.Present("2"), new TextFile.Present(file));
+              new SysctlModule.RunningValue.Present("2"),
+              new TextFile.Present(file),
+              SysctlAtBoot.IRRELEVANT);
 
       Plan.Needed<?> plan =
           (Plan.Needed<?>) sysctl.plan("{name: vm.swappiness, value: 2}", found).plan();
@@ -106,7 +112,8 @@ class SysctlModuleTest {
       var held =
           new SysctlModule.State(
               new SysctlModule.RunningValue.NotRequested(),
-              new TextFile.Present(Bytes.utf8("vm.swappiness=1\n")));
+              new TextFile.Present(Bytes.utf8("vm.swappiness=1\n")),
+              SysctlAtBoot.IRRELEVANT);
       sysctl
           .plan("{name: vm.swappiness, state: absent}", held)
           .needs(
@@ -120,7 +127,9 @@ class SysctlModuleTest {
     void isBlockedByUnknownSettingUnlessErrorsAreIgnored() {
       var unknown =
           new SysctlModule.State(
-              new SysctlModule.RunningValue.NoSuchSetting(), new TextFile.Missing());
+              new SysctlModule.RunningValue.NoSuchSetting(),
+              new TextFile.Missing(),
+              SysctlAtBoot.IRRELEVANT);
       sysctl.plan(FORWARD, unknown).isBlocked("No such kernel parameter").fixableByEarlierTask();
       sysctl
           .plan("{name: net.bridge.x, value: yes, ignoreerrors: true}", unknown)
@@ -129,6 +138,94 @@ class SysctlModuleTest {
               persisted: absent -> 1
                 write /etc/sysctl.conf
                   |net.bridge.x=1
+              """);
+    }
+  }
+
+  @Nested
+  class Booting {
+
+    private static final String LINE = "net.ipv4.ip_forward=1\n";
+    private static final String OTHER = "net.ipv4.ip_forward = 0\n";
+    private static final String DROP_IN = "/etc/sysctl.d/zz-plumb-sysctl.conf";
+
+    private static SysctlAtBoot.File file(String path, String text) {
+      return new SysctlAtBoot.File(
+          RemotePath.of(path), path.endsWith("/99-sysctl.conf"), Bytes.utf8(text));
+    }
+
+    private static SysctlModule.State host(String text, SysctlAtBoot.File... files) {
+      return new SysctlModule.State(
+          new SysctlModule.RunningValue.Present("1"),
+          new TextFile.Present(Bytes.utf8(text)),
+          new SysctlAtBoot(true, List.of(files)));
+    }
+
+    @Test
+    void repeatsTheLineWhereSysctlConfIsNotRead() {
+      sysctl
+          .plan(FORWARD, host(LINE, file("/etc/sysctl.d/a.conf", "")))
+          .needs(
+              """
+              at boot: not set -> 1
+                write /etc/sysctl.d/zz-plumb-sysctl.conf
+                  |net.ipv4.ip_forward=1
+              """);
+    }
+
+    @Test
+    void leavesAHostAloneThatBootsWithTheValue() {
+      SysctlAtBoot.File link = file("/etc/sysctl.d/99-sysctl.conf", LINE);
+
+      sysctl.plan(FORWARD, host(LINE, link, file("/usr/lib/sysctl.d/50-a.conf", OTHER))).isInSync();
+      sysctl.plan(FORWARD, host(LINE, file("/etc/sysctl.d/local.conf", LINE))).isInSync();
+      sysctl
+          .plan(
+              FORWARD,
+              host(
+                  LINE,
+                  link,
+                  file("/etc/sysctl.d/masked.conf", ""),
+                  file("/usr/lib/sysctl.d/masked.conf", OTHER)))
+          .isInSync();
+      sysctl
+          .plan(FORWARD, host("", file("/etc/sysctl.d/99-sysctl.conf", "")))
+          .needs(
+              """
+              persisted: absent -> 1
+                write /etc/sysctl.conf
+                  |net.ipv4.ip_forward=1
+              """);
+    }
+
+    @Test
+    void overridesALaterFileWithoutEditingIt() {
+      SysctlAtBoot.File link = file("/etc/sysctl.d/99-sysctl.conf", LINE);
+
+      sysctl
+          .plan(FORWARD, host(LINE, link, file("/etc/sysctl.d/local.conf", OTHER)))
+          .needs(
+              """
+              at boot: 0 from /etc/sysctl.d/local.conf -> 1
+                write /etc/sysctl.d/zz-plumb-sysctl.conf
+                  |net.ipv4.ip_forward=1
+              """);
+      sysctl
+          .plan(FORWARD, host(LINE, link, file("/etc/sysctl.d/zzz.conf", OTHER)))
+          .isBlocked("Kernel parameter is overridden");
+    }
+
+    @Test
+    void removesTheRepeatedLineAndNoOther() {
+      sysctl
+          .plan(
+              "{name: net.ipv4.ip_forward, value: 1, state: absent}",
+              host("", file(DROP_IN, LINE + "a.b=1\n"), file("/etc/sysctl.d/local.conf", OTHER)))
+          .needs(
+              """
+              at boot: 1 from /etc/sysctl.d/zz-plumb-sysctl.conf -> absent
+                write /etc/sysctl.d/zz-plumb-sysctl.conf
+                  |a.b=1
               """);
     }
   }
