@@ -8,9 +8,7 @@ vars:
   # The containers come first, so that none that starts in between counts as unknown.
   list: |
     names=$(docker ps --filter name=^mesos- --format '{{.Names}}' 2>/dev/null) && [ -n "$names" ] || exit 0
-    login=/run/mesos-agent/login
-    [ -e $login ] || login=/dev/null
-    known=$(curl -qgfsS --config $login --max-time 10 "http://$1/containers" 2>/dev/null) || exit 0
+    known=$(cat /run/mesos-agent/login 2>/dev/null | curl -qgfsS --config - --max-time 10 "http://$1/containers" 2>/dev/null) || exit 0
     for name in $names; do
       id=$(echo "$name" | sed 's/[.]executor$//; s/^mesos-//; s/.*[.]//')
       case $known in *"$id"*) ;; *) echo "$name" ;; esac

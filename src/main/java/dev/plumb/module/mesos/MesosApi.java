@@ -23,21 +23,21 @@ import java.util.TreeMap;
  */
 record MesosApi(String address, Optional<RemotePath> loginFile) {
 
-  // $1: URL, $2: login file. A daemon that runs without authentication has no such file.
+  // $1: URL, $2: login file. A daemon without authentication has no such file, and that of one that
+  // keeps exiting can vanish at any moment.
   private static final String GET =
       """
       # ask Mesos:
-      [ -e "$2" ] || set -- "$1" /dev/null
-      exec curl -qgfsS --config "$2" --max-time 5 "$1"
+      cat -- "$2" 2>/dev/null | curl -qgfsS --config - --max-time 5 "$1"
       """;
 
   // $1: address, $2: pattern, $3: login file, if any. Slashes in JSON may be escaped.
   private static final String IS_SERVING =
       """
       # Mesos is healthy and its metric is 1:
-      [ -e "${3-}" ] || set -- "$1" "$2" /dev/null
       curl -qgfsS --max-time 5 "http://$1/health" >/dev/null &&
-        curl -qgfsS --config "$3" --max-time 5 "http://$1/metrics/snapshot" | tr -d '\\\\ ' | grep -Eq "$2"
+        cat -- "${3-}" 2>/dev/null | curl -qgfsS --config - --max-time 5 "http://$1/metrics/snapshot" |
+        tr -d '\\\\ ' | grep -Eq "$2"
       """;
 
   /**
