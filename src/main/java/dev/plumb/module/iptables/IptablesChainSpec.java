@@ -19,7 +19,7 @@ record IptablesChainSpec(
     @Arg(
             doc =
                 "For a built-in chain: names the separate chain plumb-NAME, so that several tasks"
-                    + " can each have rules in it. The order among such chains is not defined.",
+                    + " can each have rules in it. A name must be unique in its table. The order among such chains is not defined.",
             example = "ports")
         Optional<String> name,
     @Arg(

@@ -20,10 +20,7 @@ public final class PreflightModule implements ClusterModule<PreflightSpec, Obser
         "preflight",
         PreflightSpec.class,
         "Checks that hosts are ready for their roles, and fails with all problems of"
-            + " all hosts. Changes nothing. A wrong system, architecture, kernel setting, packet"
-            + " filter, a conflict or a public address is a refusal (status 6). On a host where a"
-            + " unit of the argument ports runs already, system, architecture and packet filter are"
-            + " only warnings.");
+            + " all hosts. Changes nothing. An unsuitable system is a refusal (status 6).");
   }
 
   @Override

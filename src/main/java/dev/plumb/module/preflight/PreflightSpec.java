@@ -54,7 +54,8 @@ record PreflightSpec(
             doc =
                 "Systems that the host can have: the ID of /etc/os-release, optionally with its"
                     + " VERSION_ID (default: any). Only a release that is named here can lack"
-                    + " package lists for the argument packages.",
+                    + " package lists for the argument packages. Like architectures and packet_filter, it"
+ + " is only a warning on a host where a unit of the argument ports runs.",
             example = "[debian 12, ubuntu]")
         List<String> systems,
     @Arg(
