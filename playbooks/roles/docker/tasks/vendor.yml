@@ -1,4 +1,4 @@
-# Prints "other" for a dockerd that is not from the package docker.io, and "split" where its client is a package of its own.
+# Prints "other" for a dockerd that is not from the package docker.io, and "split" where its client is a separate package.
 - name: find the source of docker # noqa: risky-shell-pipe -- no output means that the package is not installed
   shell: |
     . /etc/os-release

@@ -105,7 +105,7 @@ final class SwarmPlanner {
         """
         Only a manager can change the swarm, and plumb does not found a second swarm beside it:
         %s
-        Run again with a manager among the hosts. If all managers are lost, so are the services. To begin anew, take the remaining hosts out with "state: absent", or run on each:
+        Run again with a manager among the hosts. If all managers are lost, so are the services. To begin again, take the remaining hosts out with "state: absent", or run on each:
             docker swarm leave"""
             .formatted(view.describe()));
   }
@@ -171,7 +171,7 @@ final class SwarmPlanner {
                 "restored from " + source,
                 SwarmSteps.recover(view.spec(source)),
                 SwarmSteps.awaitLeader())));
-    // The other managers have the log of the old quorum, and must join anew.
+    // The other managers have the log of the old quorum, and must join again.
     Map<HostName, String> moved = new TreeMap<>();
     List<SwarmNode> nodes = new ArrayList<>();
     view.members()

@@ -57,9 +57,14 @@ class DockerNetworkModuleTest {
 
     @Test
     void isCreatedOnAManager() {
-      three("{name: n, driver: overlay}", WORKER, new NetworkState.InSwarm(true, new Missing(false)), WORKER)
+      three(
+              "{name: n, driver: overlay}",
+              WORKER,
+              new NetworkState.InSwarm(true, new Missing(false)),
+              WORKER)
           .plan()
-          .needs("node1: network: absent -> present\n  run docker network create --driver overlay -- n");
+          .needs(
+              "node1: network: absent -> present\n  run docker network create --driver overlay -- n");
     }
 
     @Test

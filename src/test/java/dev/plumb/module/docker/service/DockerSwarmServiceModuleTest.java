@@ -1,15 +1,15 @@
 package dev.plumb.module.docker.service;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.module.ClusterHarness;
+import dev.plumb.module.docker.Recordings;
 import dev.plumb.module.docker.service.ServiceState.Managed;
 import dev.plumb.remote.Step;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.plumb.module.docker.Recordings;
 
 class DockerSwarmServiceModuleTest {
 
@@ -66,7 +66,10 @@ class DockerSwarmServiceModuleTest {
   /** Returns the body of the first request. */
   private static String body(ClusterHarness.Planned<ServiceState> planned) {
     var needed = (ClusterPlan.Needed<ServiceState>) planned.rounds().getFirst();
-    return ((Step.Run) needed.changes().getFirst().change().steps().getFirst()).command().input().utf8();
+    return ((Step.Run) needed.changes().getFirst().change().steps().getFirst())
+        .command()
+        .input()
+        .utf8();
   }
 
   @Test
@@ -115,7 +118,8 @@ class DockerSwarmServiceModuleTest {
         node1: publish: [{"Protocol":"tcp","PublishMode":"host","PublishedPort":9000,"TargetPort":80}] -> none
         node1: replicas: 1 -> 0
         """);
-    assertThat(body(planned)).contains("\"Env\":[\"A=hidden\"]", "\"User\":\"nobody\"", "\"Replicas\":0");
+    assertThat(body(planned))
+        .contains("\"Env\":[\"A=hidden\"]", "\"User\":\"nobody\"", "\"Replicas\":0");
   }
 
   @Test
