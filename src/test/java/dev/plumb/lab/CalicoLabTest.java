@@ -28,6 +28,12 @@ class CalicoLabTest {
     shows("accept-calicoctl");
   }
 
+  /** Needs none of the lab's hosts, but root. */
+  @Test
+  void filtersAsTheRecordedFelix() {
+    shows("accept-felix");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"calico", "stand_ins"})
   void holds(String part) {
