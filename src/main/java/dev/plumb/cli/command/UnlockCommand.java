@@ -9,16 +9,22 @@ import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.cli.run.Inventories;
 import dev.plumb.cli.run.PlaybookRunner;
 import dev.plumb.cli.run.SingleTask;
+import dev.plumb.diagnostic.SourceText;
 import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.facts.SetupModule;
+import dev.plumb.playbook.Task;
+import dev.plumb.playbook.read.PlaybookLoader;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.batch.ShellLoop;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Value;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -48,12 +54,38 @@ public final class UnlockCommand implements Subcommand<UnlockCommand.Options> {
         ReportOptions.read(given, environment));
   }
 
+  /*
+   * Each user has a lock, and a playbook may have become any. Variables of the task override those
+   * of the inventory.
+   */
+  private static final String TASKS =
+      """
+      - hosts: all
+        gather_facts: false
+        tasks:
+          - name: unlock
+            unlock:
+            register: plumb_lock
+          - name: unlock as each other user that has a shell of plumb on the host
+            unlock:
+            loop: ${plumb_lock.others}
+            vars:
+              ansible_become: true
+              ansible_become_user: ${item}
+      """;
+
   @Override
   public int run(Options options, ProcessEnvironment environment) {
     ModuleRegistry modules = new ModuleRegistry(List.of(new SetupModule(), new HostLockModule()));
+    List<Task> tasks =
+        new PlaybookLoader(modules, List.of())
+            .load(new SourceText("plumb unlock", TASKS))
+            .plays()
+            .getFirst()
+            .tasks();
     return new PlaybookRunner(options.hosts(), options.reporting(), false, modules, environment)
         .run(
-            List.of(SingleTask.playbook(options.pattern(), "unlock", "", modules, "")),
+            List.of(SingleTask.playbook(options.pattern(), "unlock", tasks)),
             Inventories.load(options.hosts(), options.pattern(), environment));
   }
 
@@ -67,8 +99,20 @@ public final class UnlockCommand implements Subcommand<UnlockCommand.Options> {
      * What is known of the lock.
      *
      * @param holder the run that has it; empty for none
+     * @param others the other users who may have a lock
      */
-    record State(String holder) {}
+    record State(String holder, List<String> others) {}
+
+    /** Each shell has a directory. Processes of other users may be hidden. */
+    private static final String OTHERS =
+        """
+        for d in /dev/shm/plumb.[0-9]*.*-* /tmp/plumb.[0-9]*.*-* /var/tmp/plumb.[0-9]*.*-*; do
+          p=${d##*/plumb.}
+          [ -d "$d" ] && [ ! -L "$d" ] && [ ! -O "$d" ] || continue
+          if [ -d "/proc/${p%%.*}" ] || [ ! -d /proc/1 ]; then stat -c %U -- "$d" 2>/dev/null; fi
+        done
+        :
+        """;
 
     @Override
     public ModuleInfo<Spec> info() {
@@ -78,7 +122,12 @@ public final class UnlockCommand implements Subcommand<UnlockCommand.Options> {
     @Override
     public Probe<State> probe(Spec spec) {
       return Probe.output("/bin/sh", "-c", ShellLoop.LOCK_HOLDER)
-          .map(text -> new State(text.strip()));
+          .and(
+              Probe.output(Command.shell(OTHERS)),
+              (holder, others) ->
+                  new State(
+                      holder.strip(),
+                      others.lines().filter(name -> !name.equals("UNKNOWN")).distinct().toList()));
     }
 
     @Override
@@ -88,7 +137,12 @@ public final class UnlockCommand implements Subcommand<UnlockCommand.Options> {
           ? new Plan.InSync<>()
           : new Plan.Needed<>(
               List.of(Change.of("lock", state.holder(), "removed", new Step.Run(remove))),
-              new State(""));
+              new State("", state.others()));
+    }
+
+    @Override
+    public Map<String, Value> result(Spec spec, State state, List<Exec> ran) {
+      return Map.of("others", Value.texts(state.others()));
     }
   }
 }

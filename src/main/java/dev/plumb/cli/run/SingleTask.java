@@ -37,9 +37,19 @@ public final class SingleTask {
                 Set.of(),
                 folder)
             .with(ModuleTrait.PRINTS_RESULT);
+    return playbook(hosts, module, List.of(task));
+  }
+
+  /** Builds a playbook of one play for a pattern of the command line. */
+  public static Playbook playbook(String pattern, String name, List<Task> tasks) {
+    return playbook(
+        written(pattern, new SourceText(SourceText.COMMAND_LINE, pattern), 0), name, tasks);
+  }
+
+  private static Playbook playbook(Value hosts, String name, List<Task> tasks) {
     Play play =
         new Play(
-            module,
+            name,
             hosts.place(),
             hosts,
             Value.map(Map.of()),
@@ -48,7 +58,7 @@ public final class SingleTask {
             Rollout.DEFAULT,
             Value.Entries.EMPTY,
             Value.Entries.EMPTY,
-            List.of(task),
+            tasks,
             List.of());
     return new Playbook("command line", List.of(play));
   }

@@ -3,12 +3,14 @@ package dev.plumb.playbook.read;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.SourceText;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.playbook.PlaybookKeywords;
 import dev.plumb.playbook.SearchPath;
 import dev.plumb.playbook.yaml.Decryption;
+import dev.plumb.playbook.yaml.YamlReader;
 import dev.plumb.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,6 +67,19 @@ public final class PlaybookLoader {
    */
   public Playbook load(Path file) {
     return load(List.of(file), _ -> List.of()).getFirst();
+  }
+
+  /** Reads a playbook that is part of plumb, and so has no errors. */
+  public Playbook load(SourceText text) {
+    LoadContext loading = new LoadContext(modules, roleFolders, decryption, templates);
+    Value value = YamlReader.read(text, loading.problems()).orElseThrow();
+    Path file = Path.of(text.name());
+    List<Play> plays =
+        plays(loading, file, value, InheritedKeywords.empty(SearchPath.parentFolder(file)));
+    if (loading.problems().hasErrors()) {
+      throw new BadInputException(loading.problems().all());
+    }
+    return new Playbook(text.name(), plays);
   }
 
   /**
