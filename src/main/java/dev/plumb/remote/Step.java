@@ -154,12 +154,17 @@ public sealed interface Step {
 
   /**
    * Runs a program over a new connection and drops the old one, which shows whether the host is
-   * still reachable. Later steps use the new connection.
+   * still reachable. Later steps use the new connection. The program is repeated if that connection
+   * is lost.
    *
    * @param delay the time to wait before connecting
    * @param timeout how long to retry connecting
    */
   record Reconnect(Command command, Duration delay, Duration timeout) implements Step {
+
+    /** The exit status with which the program asks to be run again, over yet another connection. */
+    public static final int AGAIN = 75;
+
     @Override
     public String toString() {
       return "over a new connection, run " + command;

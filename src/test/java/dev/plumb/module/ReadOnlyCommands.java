@@ -56,6 +56,7 @@ final class ReadOnlyCommands {
           Map.entry("openssl", first("dgst", "x509", "pkey", "verify").and(without("-out"))),
           Map.entry("test", ANY_ARGUMENTS),
           Map.entry("[", ANY_ARGUMENTS),
+          Map.entry("sleep", ANY_ARGUMENTS),
           Map.entry("true", ANY_ARGUMENTS),
           Map.entry("false", ANY_ARGUMENTS),
           Map.entry("id", ANY_ARGUMENTS),

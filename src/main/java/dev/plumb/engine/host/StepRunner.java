@@ -27,6 +27,9 @@ final class StepRunner {
 
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
+  /** The rule "limit" of ufw refuses the sixth connection within 30 seconds. */
+  private static final int MAX_PAUSE_SECONDS = 7;
+
   private static final int MAX_IDLE_CONNECTIONS = 2000;
 
   private final IdleConnections connections = new IdleConnections(MAX_IDLE_CONNECTIONS);
@@ -86,14 +89,13 @@ final class StepRunner {
   Reply run(RemoteHost remote, Request request) {
     List<Exec> done = new ArrayList<>();
     List<Step> batch = new ArrayList<>();
-    Optional<Step.Reconnect> reconnect = Optional.empty();
-    for (Step step : request.steps()) {
+    for (int i = 0; i < request.steps().size(); i++) {
+      Step step = request.steps().get(i);
       if (!step.splitsRequest()) {
         batch.add(step);
         continue;
       }
-      Request first = new Request(request.runAs(), batch, List.of());
-      done.addAll(sendBatch(remote, first, reconnect).steps());
+      done.addAll(sendBatch(remote, new Request(request.runAs(), batch, List.of())).steps());
       if (!failed(done) && step instanceof Step.Pipe pipe) {
         done.add(pipe(remote, request.runAs(), pipe));
       }
@@ -104,18 +106,26 @@ final class StepRunner {
         executor.beforeBlocking();
         done.add(Exec.Exited.of(0, connector.ask(text, hidden), ""));
       }
+      if (!failed(done) && step instanceof Step.Reconnect reconnect) {
+        // Without further steps, which must not be repeated with it.
+        boolean isLast = i == request.steps().size() - 1;
+        Request alone =
+            new Request(
+                request.runAs(),
+                List.of(new Step.Run(reconnect.command())),
+                isLast ? request.questions() : List.of());
+        Reply reply = sendOverNewConnection(remote, alone, reconnect);
+        done.addAll(reply.steps());
+        if (isLast) {
+          return new Reply(done, reply.answers());
+        }
+      }
       if (failed(done)) {
         return new Reply(done, List.of());
       }
       batch.clear();
-      reconnect = Optional.empty();
-      if (step instanceof Step.Reconnect next) {
-        reconnect = Optional.of(next);
-        batch.add(new Step.Run(next.command()));
-      }
     }
-    Reply last =
-        sendBatch(remote, new Request(request.runAs(), batch, request.questions()), reconnect);
+    Reply last = sendBatch(remote, new Request(request.runAs(), batch, request.questions()));
     done.addAll(last.steps());
     return new Reply(done, last.answers());
   }
@@ -124,10 +134,7 @@ final class StepRunner {
     return !done.isEmpty() && !done.getLast().exitedWithZero();
   }
 
-  private Reply sendBatch(RemoteHost remote, Request request, Optional<Step.Reconnect> reconnect) {
-    if (reconnect.isPresent()) {
-      return sendOverNewConnection(remote, request, reconnect.get());
-    }
+  private Reply sendBatch(RemoteHost remote, Request request) {
     return request.steps().isEmpty() && request.questions().isEmpty()
         ? new Reply(List.of(), List.of())
         : send(remote, List.of(request)).getFirst();
@@ -137,16 +144,27 @@ final class StepRunner {
       RemoteHost remote, Request request, Step.Reconnect reconnect) {
     executor.pause(reconnect.delay());
     long deadline = System.nanoTime() + reconnect.timeout().toNanos();
+    int repetitions = 0;
     while (true) {
       // Closing the old connection properly would wait for a host that may be unreachable.
       remote.abort();
+      Reply reply;
       try {
-        return send(remote, List.of(request)).getFirst();
+        reply = send(remote, List.of(request)).getFirst();
       } catch (UnreachableException e) {
-        if (System.nanoTime() > deadline || interruption.isRequested()) {
-          return new Reply(List.of(new Exec.Lost(e.reason().summary())), List.of());
-        }
+        reply = new Reply(List.of(new Exec.Lost(e.reason().summary())), List.of());
+      }
+      Exec ending = reply.steps().getFirst();
+      if (interruption.isRequested()) {
+        return reply;
+      }
+      if (ending instanceof Exec.Exited exited && exited.status() == Step.Reconnect.AGAIN) {
+        executor.pause(Duration.ofSeconds(Math.min(2L * ++repetitions, MAX_PAUSE_SECONDS)));
+        deadline = System.nanoTime() + reconnect.timeout().toNanos();
+      } else if (ending instanceof Exec.Lost && System.nanoTime() <= deadline) {
         executor.pause(RETRY_INTERVAL);
+      } else {
+        return reply;
       }
     }
   }

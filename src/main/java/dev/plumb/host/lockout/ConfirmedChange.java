@@ -2,6 +2,7 @@ package dev.plumb.host.lockout;
 
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,33 +21,52 @@ public final class ConfirmedChange {
 
   private static final String FOLDER = "/run/plumb-trial";
 
-  private static final String SAVE =
+  /** How long a probe waits for the end of another run's trial. */
+  private static final Duration MAX_WAIT = Duration.ofMinutes(2);
+
+  /*
+   * The directory of a trial holds: before and change, the inputs; pid, of the watcher; made or failed, when
+   * the change has ended; seen, when every connection from now on is newer than the change; and decided.
+   * The first to create the directory "decided" decides, so that the last second cannot go both ways.
+   * A confirmation then creates "confirmed".
+   */
+  private static final String FUNCTIONS =
       """
-      # note for the way back
-      umask 077
       d=$1
+      if [ ! -w /run ]; then
+        read -r x </proc/sys/kernel/hostname
+        d=${XDG_STATE_HOME:-$HOME/.local/state}/plumb/${1##*/}.$x
+      fi
+      watched() { read -r p 2>/dev/null <"$d/pid" && grep -qsF plumb-trial "/proc/$p/cmdline"; }
+      """;
+
+  private static final String SAVE =
+      "# note for the way back\n"
+          + FUNCTIONS
+          + """
+      umask 077
       shift
       # The trial of the task before may not have noticed its confirmation yet.
-      for i in 1 2 3 4 5 6 7 8 9; do
-        [ -d "$d/decided" ] && read -r p <"$d/pid" && kill -0 "$p" || break
-        sleep 1
-      done 2>/dev/null
-      if [ -d "$d" ] && ! { read -r p <"$d/pid" && kill -0 "$p"; } 2>/dev/null; then rm -rf "$d"; fi
-      mkdir "$d" || { echo "another trial is under way on this host" >&2; exit 1; }
+      i=0
+      while [ -d "$d/decided" ] && watched && [ $i -lt 60 ]; do sleep 1; i=$((i + 1)); done
+      if watched; then echo "another trial is under way on this host" >&2; exit 1; fi
+      rm -rf "$d" && mkdir -p "$d" || exit
       exec "$@" >"$d/before"
       """;
 
   /*
    * Its three words are followed by those of the change, as many as the third states, and those of the
-   * undo. The first to create the directory "decided" decides, so that the last second cannot go both
-   * ways.
+   * undo. "$began" is the uptime, in hundredths of a second, before the client began to wait. A change that
+   * ends within that wait is older than the first connection. A slower one needs a further connection, and
+   * gets more time for it.
+   *
+   * A shutdown takes the change back: it may be stored in a file.
    */
   private static final String WATCH =
       """
-      d=$1 t=$2 n=$3
+      d=$1 t=$2 n=$3 began=$PLUMB_BEGAN
       shift 3
-      echo $$ >"$d/pid"
-      undo() { ( shift "$n"; exec "$@" ) <"$d/before"; }
+      undo() { ( shift "$n"; exec "$@" ) <"$d/before"; rm -f "$d/before" "$d/change"; }
       change() {
         m=$(($# - n)) i=0
         while [ $i -lt "$n" ]; do set -- "$@" "$1"; shift; i=$((i + 1)); done
@@ -54,39 +74,93 @@ public final class ConfirmedChange {
         "$@" <"$d/change" >"$d/output" 2>&1
       }
       sleep 1
-      if change "$@"; then
-        : >"$d/made"
-      else
+      ending=
+      trap ending=yes HUP INT TERM
+      if ! change "$@"; then
         undo "$@"
         : >"$d/failed"
         exit
       fi
+      read -r now x </proc/uptime
+      if [ $((${now%.*}${now#*.} - began)) -lt QUICK ]; then : >"$d/seen"; else t=$((t + 15)); fi
+      : >"$d/made"
       i=0
-      while [ $i -lt "$t" ] && [ ! -d "$d/decided" ]; do sleep 1; i=$((i + 1)); done
-      if mkdir "$d/decided" 2>/dev/null; then undo "$@"; else rm -rf "$d"; fi
-      """;
+      while [ $i -lt "$t" ] && [ ! -d "$d/decided" ] && [ -z "$ending" ]; do sleep 1; i=$((i + 1)); done
+      trap "" HUP INT TERM
+      if mkdir "$d/decided" 2>/dev/null; then undo "$@"; else mv "$d" "$d.$$" && rm -rf "$d.$$"; fi
+      """
+          .replace("QUICK", String.valueOf(RECONNECT_DELAY.toMillis() / 10 - 10));
 
-  // It holds no single quote.
+  // The watcher's text holds no single quote.
   private static final String START =
-      """
-      # try
+      "# try\n"
+          + FUNCTIONS
+          + """
       umask 077
-      cat >"$1/change" || exit
-      setsid /bin/sh -c '%s' sh "$@" </dev/null >/dev/null 2>&1 &
+      shift
+      cat >"$d/change" && read -r now x </proc/uptime || exit
+      echo "${now%.*}" >"$d/began"
+      PLUMB_BEGAN=${now%.*}${now#*.} setsid /bin/sh -c 'WATCH' plumb-trial "$d" "$@" </dev/null >/dev/null 2>&1 &
+      echo $! >"$d/pid"
       """
-          .formatted(WATCH);
+              .replace("WATCH", WATCH);
 
+  // It may be repeated. Only a confirmed trial removes its directory.
   private static final String CONFIRM =
-      """
-      # confirm
-      d=$1
+      "# confirm\n"
+          + FUNCTIONS
+          + """
+      if [ ! -d "$d/decided" ] && watched; then
+        if [ -e "$d/seen" ]; then
+          if mkdir "$d/decided" 2>/dev/null; then true >"$d/confirmed"; exit 0; fi
+        elif [ -e "$d/made" ]; then
+          : >"$d/seen"
+          exit AGAIN
+        else
+          read -r began <"$d/began" && read -r now x </proc/uptime || exit
+          [ $((${now%.*} - began)) -gt 600 ] || exit AGAIN
+          echo "The change has not ended within 10 minutes. The host takes it back when it ends." >&2
+          exit 1
+        fi
+      fi
+      if [ -e "$d/confirmed" ] || [ ! -d "$d" ]; then exit 0; fi
       if [ -e "$d/failed" ]; then cat "$d/output" >&2; rm -rf "$d"; exit 1; fi
-      if [ -e "$d/made" ] && mkdir "$d/decided" 2>/dev/null; then exit 0; fi
-      echo "The host has taken the change back, or is about to: no new connection came through in time." >&2
+      if [ -d "$d/decided" ]; then
+        echo "The host has taken the change back, or is about to: no new connection came through in time." >&2
+      else
+        echo "The process that makes the change on the host was killed. Run plumb again." >&2
+      fi
       exit 1
+      """
+              .replace("AGAIN", String.valueOf(Step.Reconnect.AGAIN));
+
+  private static final String SETTLED =
+      "# end of a change on trial\n"
+          + FUNCTIONS
+          + """
+      i=0
+      while watched && [ ! -e "$d/confirmed" ]; do
+        if [ $i -ge "$2" ]; then
+          echo "An unconfirmed change of an earlier run is on trial, and the host will take it back. Run plumb again then." >&2
+          exit 1
+        fi
+        sleep 1
+        i=$((i + 1))
+      done
       """;
 
   private ConfirmedChange() {}
+
+  /**
+   * Returns a probe that first waits for the end of a trial, such as that of a run that has failed:
+   * a change that the host will take back must not count as its state.
+   */
+  public static <T> Probe<T> afterTrial(Probe<T> probe) {
+    Command settled =
+        Command.shell(SETTLED, FOLDER, String.valueOf(MAX_WAIT.toSeconds()))
+            .withTimeout(MAX_WAIT.multipliedBy(2));
+    return Probe.output(settled).and(probe, (_, state) -> state);
+  }
 
   /**
    * The steps of a trial. The commands have no secrets in their environment: it becomes arguments.

@@ -84,10 +84,11 @@ public final class FirewalldModule
 
   @Override
   public Probe<State> probe(Spec spec) {
-    return Probe.combine(
-        spec.immediate() ? query(spec, false) : Probe.constant(spec.enabled()),
-        spec.permanent() ? query(spec, true) : Probe.constant(spec.enabled()),
-        State::new);
+    return ConfirmedChange.afterTrial(
+        Probe.combine(
+            spec.immediate() ? query(spec, false) : Probe.constant(spec.enabled()),
+            spec.permanent() ? query(spec, true) : Probe.constant(spec.enabled()),
+            State::new));
   }
 
   /** firewall-cmd answers "yes" with status 0 and "no" with status 1. */

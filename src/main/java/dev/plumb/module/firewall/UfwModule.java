@@ -175,7 +175,8 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
 
   @Override
   public Probe<State> probe(Spec spec) {
-    Probe<State> status = Probe.of(Command.shell(QUERY).inEnglish(), UfwModule::parse);
+    Probe<State> status =
+        ConfirmedChange.afterTrial(Probe.of(Command.shell(QUERY).inEnglish(), UfwModule::parse));
     if (spec.rule().isEmpty()) {
       return status;
     }

@@ -47,12 +47,13 @@ public final class IptablesChainModule
         spec.persist()
             ? ChainPersistence.probe(spec).map(Optional::of)
             : Probe.constant(Optional.<ChainPersistence>empty());
-    return Probe.combine(
-        spec.table().probe(),
-        ManagementConnection.probeWithRoute(),
-        persisted,
-        RuleSpelling.probe(spec.table(), spec.ownChain(), spec.wantedRules()),
-        ObservedChain::new);
+    return ConfirmedChange.afterTrial(
+        Probe.combine(
+            spec.table().probe(),
+            ManagementConnection.probeWithRoute(),
+            persisted,
+            RuleSpelling.probe(spec.table(), spec.ownChain(), spec.wantedRules()),
+            ObservedChain::new));
   }
 
   @Override

@@ -36,16 +36,17 @@ public final class IptablesModule implements TaskModule<IptablesSpec, ObservedTa
 
   @Override
   public Probe<ObservedTable> probe(IptablesSpec spec) {
-    return Probe.combine(
-        spec.table().probe(),
-        connectionProbe(spec),
-        spec.rule().isEmpty()
-            ? Probe.constant(RuleSpelling.CERTAIN)
-            : RuleSpelling.probe(
-                spec.table(),
-                spec.chain().orElseThrow(),
-                spec.rule().toRule(spec.table().ipVersion())),
-        ObservedTable::new);
+    return ConfirmedChange.afterTrial(
+        Probe.combine(
+            spec.table().probe(),
+            connectionProbe(spec),
+            spec.rule().isEmpty()
+                ? Probe.constant(RuleSpelling.CERTAIN)
+                : RuleSpelling.probe(
+                    spec.table(),
+                    spec.chain().orElseThrow(),
+                    spec.rule().toRule(spec.table().ipVersion())),
+            ObservedTable::new));
   }
 
   /** Probes only as much of the connection as the rule could cut, to save time. */

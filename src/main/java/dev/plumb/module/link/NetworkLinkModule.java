@@ -37,12 +37,13 @@ public final class NetworkLinkModule implements TaskModule<NetworkLinkSpec, Obse
 
   @Override
   public Probe<ObservedLinks> probe(NetworkLinkSpec spec) {
-    return Probe.combine(
-        NamespaceState.probe(spec.namespace()),
-        NamespaceState.probe(spec.effectivePeerNamespace()),
-        ManagementConnection.probeWithRoute(),
-        LinkPersistence.probe(spec.persist()),
-        ObservedLinks::new);
+    return ConfirmedChange.afterTrial(
+        Probe.combine(
+            NamespaceState.probe(spec.namespace()),
+            NamespaceState.probe(spec.effectivePeerNamespace()),
+            ManagementConnection.probeWithRoute(),
+            LinkPersistence.probe(spec.persist()),
+            ObservedLinks::new));
   }
 
   @Override

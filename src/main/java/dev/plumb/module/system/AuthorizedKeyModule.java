@@ -134,7 +134,8 @@ public final class AuthorizedKeyModule
   @Override
   public Probe<Found> probe(Spec spec) {
     String path = spec.path().map(RemotePath::value).orElse("");
-    return Probe.of(Command.shell(QUERY, spec.user().value(), path), AuthorizedKeyModule::parse);
+    return ConfirmedChange.afterTrial(
+        Probe.of(Command.shell(QUERY, spec.user().value(), path), AuthorizedKeyModule::parse));
   }
 
   static Reading<Found> parse(Exec.Exited answer) {
