@@ -43,7 +43,7 @@ final class CallerFiles {
     for (int i = 0; i < words.length; i++) {
       try {
         Path file = directory.resolve(words[i]);
-        // Such a program may ask on the terminal. A label may stand between it and the option.
+        // Such a program may ask on the terminal. A label may follow the option first.
         if (leadsToOwnFile(file)
             || (i - option <= 2 && Files.isRegularFile(file) && Files.isExecutable(file))) {
           return true;

@@ -9,7 +9,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 
 /**
- * What a process inherits besides its variables and descriptors, and cannot take over from another
+ * What a process inherits beyond its variables and descriptors, and cannot take over from another
  * one. The client uses this class, so it needs few others.
  */
 final class ProcessContext {
