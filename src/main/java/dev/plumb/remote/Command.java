@@ -37,6 +37,9 @@ public record Command(
   /** A line for scripts that start a user's program, which gets {@code PATH=$task_path}. */
   public static final String EXTEND_PATH = "task_path=$PATH PATH=$PATH:" + SYSTEM_PATH + "\n";
 
+  /** The variable that marks a command as {@link #uninterrupted}. */
+  private static final String UNINTERRUPTED = "PLUMB_UNINTERRUPTED";
+
   public Command {
     words = List.copyOf(words);
     if (words.isEmpty()) {
@@ -90,6 +93,18 @@ public record Command(
    */
   public Command inEnglish() {
     return withEnvironment(Map.of("LC_ALL", "C", "LANG", "C", "LANGUAGE", ""));
+  }
+
+  /**
+   * Returns a command that ignores the signals of a shutdown, which then waits for it. For short
+   * programs that change several files and start no daemon.
+   */
+  public Command uninterrupted() {
+    return withEnvironment(Map.of(UNINTERRUPTED, "yes"));
+  }
+
+  public boolean isUninterrupted() {
+    return environment.containsKey(UNINTERRUPTED);
   }
 
   public Command inFolder(String newFolder) {

@@ -35,4 +35,9 @@ public final class CommandBuilder {
   public Step.Run step() {
     return new Step.Run(build());
   }
+
+  /** Returns a step that is {@link Command#uninterrupted}. */
+  public Step uninterruptedStep() {
+    return new Step.Run(build().uninterrupted());
+  }
 }

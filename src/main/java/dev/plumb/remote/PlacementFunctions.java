@@ -154,30 +154,32 @@ public final class PlacementFunctions {
    * is. Validators check names, so they see the file under its own. An old file is kept by a hard link
    * with a name that cannot be guessed.
    *
-   * Root notes each temporary file and directory in a journal before it creates them.
+   * Each temporary file and directory is noted in a journal before it is created.
    * prune removes those that a process left, because the power failed or the file system became read-only. Another user may
    * have given that name to another directory of root, so prune recognizes its own by the mode 1700, which has no other use.
    * Not by the inode: on some file systems, such as overlays, its number changes with a reboot.
    */
   public static final String PLACE =
-      """
-      journal=/var/lib/plumb/temporary
+      Cleanup.FUNCTIONS
+          + Cleanup.JOURNAL
+          + "\n"
+          + """
       note() {
-        [ -O / ] || return 0
         case $h$2 in *[[:cntrl:]]*) return 0 ;; esac
-        [ -e $journal ] || ( umask 022; mkdir -p ${journal%/*}; umask 077; true >>$journal )
-        read -r boot </proc/sys/kernel/random/boot_id &&
-          printf '%s\\n' "$boot $$ $1 ${h%/}/$2" >>$journal || true
+        # The directory of another user exists since it has locked the host.
+        [ -e "$_journal" ] || ( umask 022; [ ! -O / ] || mkdir -p "${_journal%/*}"; umask 077; true >>"$_journal" )
+        [ -O "$_journal" ] && read -r boot </proc/sys/kernel/random/boot_id &&
+          printf '%s\\n' "$boot $$ $1 ${h%/}/$2" >>"$_journal" || true
       } 2>/dev/null
       prune() {
-        [ -O $journal ] && read -r boot </proc/sys/kernel/random/boot_id || return 0
+        [ -O "$_journal" ] && read -r boot </proc/sys/kernel/random/boot_id || return 0
         set --
         while IFS=' ' read -r b i k f; do
           [ -e "$f" ] || continue
           { [ "$b" = "$boot" ] && [ -d "/proc/$i" ]; } || discard "$k" "$f" || true
           [ ! -e "$f" ] || set -- "$@" "$b $i $k $f"
-        done <$journal
-        for k; do printf '%s\\n' "$k"; done >$journal || true
+        done <"$_journal"
+        for k; do printf '%s\\n' "$k"; done >"$_journal" || true
       } 2>/dev/null
       discard() (
         enter "$2"
@@ -193,7 +195,6 @@ public final class PlacementFunctions {
       tidy() {
         [ -z "$t" ] || rm -f -- "$t"
         [ -z "$s" ] || { cd .. && rmdir -- "$s"; } 2>/dev/null
-        [ -z "$y" ] || rm -rf -- "$y"
         prune
       }
       vacant() { for x in ./* ./.[!.]* ./..?*; do [ ! -e "$x" ] && [ ! -L "$x" ] || return 1; done; }
@@ -212,7 +213,7 @@ public final class PlacementFunctions {
       }
       scratch() {
         s=
-        trap '[ -z "$s" ] || unstage; prune' EXIT
+        at_exit '[ -z "$s" ] || unstage; prune'
         stage
         exec 8<.
       }
@@ -235,8 +236,8 @@ public final class PlacementFunctions {
         [ "$v$*" ] || return 0
         if [ -z "$s" ] && secure; then x=${h%/}/${t#./}
         else
-          y=$(umask 077; mktemp -d /tmp/plumb-XXXXXXXXXX) && cp -p -- "$t" "$y/$a" || exit 1
-          x=$y/$a
+          temporary /tmp && cp -p -- "$t" "$_tmp/$a" || exit 1
+          x=$_tmp/$a
         fi
         check "$x" "$@" || { x=$?; no "the file was not replaced: its validation exited with status $x"; }
       }
@@ -248,9 +249,8 @@ public final class PlacementFunctions {
         [ ! -e "$x" ] || printf '%s\\n' "${h%/}/${x##*/}"
       }
       place() {
-        m=$2 u=$3 g=$4 b=$5 w=$6 i=$7 t= s= y=
-        trap tidy EXIT
-        trap 'exit 1' HUP INT TERM PIPE
+        m=$2 u=$3 g=$4 b=$5 w=$6 i=$7 t= s=
+        at_exit tidy
         enter "$1" "$w"
         shift 7
         p=${h%/}/$a
@@ -271,7 +271,7 @@ public final class PlacementFunctions {
           stage
           o=../$a t=./$a
         fi
-        ( umask 077; set -C; fill >"$t" ) || exit
+        ( _exit=; umask 077; set -C; fill >"$t" ) || exit
         received
         if [ "$q" ]; then inherit $(stat -L -c '%u %g %a %f' -- "$t" /proc/self/fd/3 3<&3)
         elif [ ! -L "$o" ] && [ -e "$o" ]; then inherit $(stat -c '%u %g %a %f' -- "$t" "$o"); fi

@@ -1,9 +1,11 @@
 package dev.plumb.transport;
 
+import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Reply;
 import dev.plumb.remote.batch.ReplyParser;
 import dev.plumb.remote.batch.Script;
+import dev.plumb.remote.batch.ShellLoop;
 import dev.plumb.remote.batch.StreamedScript;
 import dev.plumb.remote.batch.Timeouts;
 import dev.plumb.value.Secret;
@@ -82,6 +84,8 @@ final class Shell implements AutoCloseable {
   private boolean greeted;
   private boolean passwordGiven;
   private boolean closed;
+  private boolean untidy;
+  private volatile boolean mayHaveLock;
   private String before = "";
   private String processId = "";
   private String folder = "";
@@ -119,6 +123,25 @@ final class Shell implements AutoCloseable {
   /** Returns the loop's directory on the host. */
   String folder() {
     return folder;
+  }
+
+  /** Returns once that temporary files may have been left on the host. */
+  boolean takeUntidy() {
+    boolean was = untidy;
+    untidy = false;
+    return was;
+  }
+
+  /** Notes that the loop is asked to take the host's lock. */
+  void expectLock() {
+    mayHaveLock = true;
+  }
+
+  /** Returns the command that ends the loop from another one, if it may have the lock. */
+  Optional<Command> releaseCommand() {
+    return mayHaveLock && greeted
+        ? Optional.of(ShellLoop.endCommand(processId, entry.greeting()))
+        : Optional.empty();
   }
 
   /** Waits for the greeting, and sends the password only when prompted. */
@@ -173,11 +196,12 @@ final class Shell implements AutoCloseable {
     int end = at < 0 ? -1 : before.indexOf('\n', at);
     if (end >= 0) {
       String[] words = before.substring(at, end).split(" ");
-      if (words.length != 3) {
+      if (words.length != 3 && words.length != 4) {
         throw notThere(outputBeforeGreeting(), false);
       }
       processId = words[1];
       folder = words[2];
+      untidy = words.length == 4;
       before = before.substring(end + 1);
       greeted = true;
     }

@@ -6,6 +6,7 @@ import dev.plumb.remote.RemoteHost;
 import dev.plumb.remote.Reply;
 import dev.plumb.remote.Request;
 import dev.plumb.remote.RunAs;
+import dev.plumb.remote.Step;
 import dev.plumb.remote.StreamedProcess;
 import dev.plumb.remote.Target;
 import dev.plumb.remote.UnreachableException;
@@ -43,6 +44,10 @@ public class ShellHost implements RemoteHost {
   private final Map<RunAs, Shell> shells = new ConcurrentHashMap<>();
   private final Set<ShellProcess> streams = ConcurrentHashMap.newKeySet();
   private final AtomicInteger roundTrips = new AtomicInteger();
+  private final Set<Release> abandoned = ConcurrentHashMap.newKeySet();
+
+  /** Ends a shell of an earlier connection. */
+  private record Release(RunAs user, Command command) {}
 
   public ShellHost(Target target, HostConnection link, Timeouts limits, OutputMemory memory) {
     this.target = target;
@@ -67,8 +72,56 @@ public class ShellHost implements RemoteHost {
       Map<RunAs, Shell> used = open(List.copyOf(byUser.keySet()), first(requests, byUser));
       roundTrips.incrementAndGet();
       exchange(requests, byUser, used, replies);
+      tidyUp();
     }
     return List.of(replies);
+  }
+
+  /**
+   * Removes what interruptions left. A shell of an earlier connection keeps the lock if the host
+   * never learns that the connection has ended: a new packet filter may drop the last packet.
+   */
+  private void tidyUp() {
+    shells.forEach(
+        (user, shell) -> {
+          if (shell.isUsable() && shell.takeUntidy()) {
+            runUnreported(shell, ShellLoop.TIDY);
+          }
+        });
+    if (abandoned.isEmpty() || shells.values().stream().noneMatch(Shell::isUsable)) {
+      return;
+    }
+    for (Release release : List.copyOf(abandoned)) {
+      abandoned.remove(release);
+      Shell shell = shells.get(release.user());
+      if (shell != null && shell.isUsable()) {
+        runUnreported(shell, release.command());
+        continue;
+      }
+      try (Shell other = starter.startGreeted(release.user())) {
+        runUnreported(other, release.command());
+      } catch (IOException | Shell.StartException _) {
+        // The next run reports the lock, if it remains.
+      }
+    }
+  }
+
+  /** Runs a command whose failure must not fail the task that happens to precede it. */
+  private void runUnreported(Shell shell, Command command) {
+    Script script = Script.of(Request.ask(RunAs.LOGIN, List.of(command)), starter.nonce(), limits);
+    try {
+      Shell.Exchange _ = shell.exchange(() -> script, limits, memory, (_, _, _) -> {});
+    } catch (Shell.StartException _) {
+      // The next request starts another shell.
+    }
+  }
+
+  private void abandonShells() {
+    shells.forEach(
+        (user, shell) -> {
+          shell.releaseCommand().ifPresent(command -> abandoned.add(new Release(user, command)));
+          shell.close();
+        });
   }
 
   /** Returns the first request of a single user: of several, none may start work before others. */
@@ -139,7 +192,7 @@ public class ShellHost implements RemoteHost {
 
   private void discardShellsIf(boolean newConnection) {
     if (newConnection) {
-      shells.values().forEach(Shell::close);
+      abandonShells();
       shells.clear();
     }
   }
@@ -206,6 +259,9 @@ public class ShellHost implements RemoteHost {
       try {
         if (!shell.isUsable()) {
           shell = starter.startGreeted(user);
+        }
+        if (request.steps().stream().anyMatch(Step.Lock.class::isInstance)) {
+          shell.expectLock();
         }
         Shell.Exchange exchange =
             exchange(user, shell, () -> Script.of(request, starter.nonce(), limits));
@@ -281,8 +337,7 @@ public class ShellHost implements RemoteHost {
       Command kill =
           Command.of(ShellLoop.killCommand(shell.processId(), shell.folder(), job, onlyIfVerbose))
               .withTimeout(limits.grace());
-      Script script = Script.of(Request.ask(RunAs.LOGIN, List.of(kill)), starter.nonce(), limits);
-      Shell.Exchange _ = second.exchange(() -> script, limits, memory, (_, _, _) -> {});
+      runUnreported(second, kill);
     } catch (IOException | Shell.StartException _) {
       // The first shell gets more time, and is closed when nothing is received.
     }
@@ -296,7 +351,7 @@ public class ShellHost implements RemoteHost {
   @Override
   public void abort() {
     streams.forEach(ShellProcess::close);
-    shells.values().forEach(Shell::close);
+    abandonShells();
     link.abort();
   }
 

@@ -64,6 +64,41 @@ class InterruptedAptLabTest {
   }
 
   @Test
+  void removesAFileThatIsUnpackedInPart() throws IOException {
+    interrupt("demo-other preinst file");
+    String task = "- apt: {name: demo-other, state: absent}";
+
+    LabHosts.apply(folder, "node1", task).endedWith(0);
+
+    LabHosts.check(folder, "node1", task).endedWith(0);
+  }
+
+  @Test
+  void ignoresADpkgWithAnotherDatabase() throws IOException {
+    interrupt("demo-app postinst install");
+    output(
+        "node1",
+        """
+        cp /bin/sleep /srv/demo/dpkg
+        setsid unshare -m sh -c 'mount -t tmpfs none /var/lib/dpkg && exec /srv/demo/dpkg 600' </dev/null >/dev/null 2>&1 &
+        timeout 60 sh -c 'until pgrep -x dpkg; do sleep 0.1; done'
+        """);
+    try {
+      LabHosts.check(folder, "node1", "- apt: {name: demo-lib}").endedWith(2);
+    } finally {
+      output("node1", "kill $(pgrep -x dpkg)");
+    }
+  }
+
+  @Test
+  void failsInTheCheckOfAnUpgradeThatWouldFail() throws IOException {
+    interrupt("demo-app postinst install");
+    output("node1", "dpkg --configure -a && dpkg --purge --force-depends demo-lib");
+
+    LabHosts.check(folder, "node1", "- apt: {upgrade: dist}").endedWith(3);
+  }
+
+  @Test
   void updatesTheListsWithoutWritingToTmp() {
     output("node1", "rm -f /etc/apt/apt.conf.d/99demo; dpkg --configure -a");
     output("node1", "mount --bind -o ro /tmp /tmp");

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.plumb.host.files.DigestAlgorithm;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.remote.BecomeOptions;
+import dev.plumb.remote.Cleanup;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.LoginOptions;
@@ -214,6 +215,30 @@ class EveryShellTest {
     }
   }
 
+  @ParameterizedTest
+  @FieldSource("dev.plumb.transport.EveryShellTest#SHELLS")
+  void removesTheTemporaryDirectoryOfAScriptHoweverItEnds(String shell, @TempDir Path folder) {
+    for (String end : List.of("exit 3", "kill -s TERM $$; sleep 1", "kill -s KILL $$")) {
+      List<String> words = new ArrayList<>(List.of(shell.split(" ")));
+      words.addAll(
+          List.of(
+              "-c",
+              Cleanup.FUNCTIONS + "temporary; echo \"$_tmp\" >\"$0\"; " + end,
+              folder + "/name"));
+      try (ShellHost host = host(shell)) {
+        Request run = new Request(RunAs.LOGIN, List.of(new Step.Run(Command.of(words))), List.of());
+        assertThat(host.send(run).steps().getFirst().exitedWithZero()).isFalse();
+        Command gone =
+            Command.shell("read -r d <\"$1\" && [ \"$d\" ] && [ ! -e \"$d\" ]", folder + "/name");
+        try (ShellHost next = host(shell)) {
+          Reply reply =
+              (end.contains("KILL") ? next : host).send(Request.ask(RunAs.LOGIN, List.of(gone)));
+          assertThat(reply.answers().getFirst().exitedWithZero()).as(end).isTrue();
+        }
+      }
+    }
+  }
+
   /** Another container may share /tmp; there, the ids of living processes mean nothing here. */
   @ParameterizedTest
   @FieldSource("dev.plumb.transport.EveryShellTest#SHELLS")
@@ -221,8 +246,10 @@ class EveryShellTest {
     String init = Files.readString(Path.of("/proc/1/stat")).replaceAll(".*\\) ", "").split(" ")[19];
     Path killed = Files.createDirectories(Path.of("/tmp/plumb.99999999." + init + "-test"));
     Path elsewhere = Files.createDirectories(Path.of("/tmp/plumb.99999999.1" + init + "-test"));
+    Path beforeBoot = Files.createDirectories(Path.of("/var/tmp/plumb.1.1-00000000-0123456789"));
     try (ShellHost host = host(shell)) {
       host.send(Request.ask(RunAs.LOGIN, List.of(Command.of("true"))));
+      assertThat(beforeBoot).doesNotExist();
       assertThat(killed).doesNotExist();
       assertThat(elsewhere).exists();
     } finally {

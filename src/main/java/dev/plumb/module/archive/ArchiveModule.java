@@ -118,6 +118,10 @@ public final class ArchiveModule
     DIFFERENT,
     /** A directory that would be removed contains the archive, or a file that is not packed. */
     CONTAINS_MORE,
+    /** The archive is complete, but the removal of its files was interrupted. */
+    REMOVED_IN_PART,
+    /** As before, and there is a file that the archive does not have. */
+    NEW_SINCE_REMOVAL,
     LINK_TO_DIRECTORY,
     LINE_BREAK
   }
@@ -175,6 +179,12 @@ public final class ArchiveModule
           "Removal would lose files",
           "A directory in \"path\" contains the archive or an excluded file, which \"remove\" would delete too: %s. Name the files in it, as in DIRECTORY/*, or leave \"remove\" out."
               .formatted(found.obstacle()));
+    }
+    if (found.content() == Comparison.NEW_SINCE_REMOVAL) {
+      return Plan.refused(
+          "Archive has the only copy of files",
+          "An earlier run packed %s and was interrupted while it removed the files. %s is newer, and packing it would replace that archive. Rename the archive, and run plumb again."
+              .formatted(spec.dest(), found.obstacle()));
     }
     if (found.content() == Comparison.LINK_TO_DIRECTORY) {
       return Plan.failed(

@@ -1,5 +1,6 @@
 package dev.plumb.module.archive;
 
+import dev.plumb.remote.Cleanup;
 import dev.plumb.remote.PlacementFunctions;
 
 /** The shell scripts of {@link ArchiveModule}. They read its arguments from the environment. */
@@ -75,27 +76,45 @@ final class ArchiveScripts {
           printf '%s\\n' "${x#"$root"}"
         done | LC_ALL=C sort -u | {
           # The pipe hides a failure, and the archive would lack files. Status 1 means that one changed meanwhile.
-          tar -cf - --sort=name --anchored "$@" --verbatim-files-from -T - || [ "$?$PLUMB_REMOVE" = 1 ] || kill $$
+          tar -cf - --sort=name --anchored "$@" --verbatim-files-from -T - || [ "$?$PLUMB_REMOVE" = 1 ] || kill -s USR1 $$
         } | if [ "$PLUMB_FORMAT" = zip ]; then
-          d=$(mktemp -d /var/tmp/plumb-XXXXXXXXXX) && tar -xf - -C "$d" && cd -- "$d" || exit 1
+          _exit=
+          temporary /var/tmp && mkdir "$_tmp/files" && cd -- "$_tmp/files" && tar -xf - || exit 1
           x=$(find . -name "$(printf '*[\\n\\r]*')" -o ! -type f ! -type d ! -type l)
           [ -z "$x" ] || printf 'plumb: zip cannot pack special files and names with line breaks; use another format for %s\\n' "$x" >&2
           find . -name . -o -print | LC_ALL=C sort | {
-            { [ -z "$x" ] && zip -qXy -nw -MM - -@; } || { rm -rf -- "$d"; kill $$; }
+            { [ -z "$x" ] && zip -qXy -nw -MM - -@; } || kill -s USR1 $$
           } | cat
-          rm -rf -- "$d"
         else squeeze; fi
       }
+      """;
+
+  /*
+   * During a removal, a note lists the files that the archive has. After an interruption, the rest must
+   * not be packed: that archive would replace the complete one.
+   */
+  private static final String NOTE =
+      """
+      if [ "$(id -u)" = 0 ]; then note=/var/lib/plumb; else note=${XDG_STATE_HOME:-$HOME/.local/state}/plumb; fi
+      k=$(stat -L -c '%n %s %y' -- "$PLUMB_ARCHIVE" 2>/dev/null | sha256sum)
+      note=$note/archives/${k%% *}.unfinished
       """;
 
   static final String QUERY =
       "# files of archive\n"
           + PlacementFunctions.ENTER
+          + Cleanup.FUNCTIONS
           + "refuse() { printf '%s\\n' \"$@\"; exit 0; }\n"
           + PACK
+          + NOTE
           + """
+          if [ -e "$note" ]; then
+            more=$([ -z "$files" ] || { find "$@" ! -type d -newer "$note" -cnewer "$note"; find "$@" | grep -vxFf "$note"; })
+            [ -z "$more" ] || refuse NEW_SINCE_REMOVAL "${more%%"$IFS"*}"
+            refuse REMOVED_IN_PART
+          fi
           [ "$files" ] || { echo NO_FILES; exit 0; }
-          trap 'exit 2' TERM
+          trap 'exit 2' USR1
           for x in $PLUMB_PATHS; do
             [ -L "$x" ] && [ -d "$x" ] || continue
             for y; do [ "$x" != "$y" ] || refuse LINK_TO_DIRECTORY "$x"; done
@@ -119,6 +138,7 @@ final class ArchiveScripts {
 
   static final String HOOKS =
       REFUSE
+          + "trap 'exit 1' USR1\n"
           + "fill() {\n"
           + PACK
           + """
@@ -145,8 +165,14 @@ final class ArchiveScripts {
           + PlacementFunctions.ENTER
           + REFUSE
           + PACK
+          + NOTE
           + """
+          if [ "$files" ] && [ ! -e "$note" ]; then
+            ( umask 077; mkdir -p -- "${note%/*}" && find "$@" >"$note.new" && mv -f -- "$note.new" "$note" ) || exit
+            sync -- "$note" 2>/dev/null
+          fi
           for x; do ( IFS=$space; enter "$x" && rm -rf --one-file-system -- "./$a" ) || exit; done
+          rm -f -- "$note"
           """;
 
   private ArchiveScripts() {}

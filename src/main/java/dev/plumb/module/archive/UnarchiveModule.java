@@ -112,12 +112,15 @@ public final class UnarchiveModule
   /*
    * After unpacking, a list of all files with their digests stays in the state directory, under the
    * digest of what was asked for. The task is in sync while that list holds.
+   *
+   * While files are moved, a note states that "creates" and the list prove nothing.
    */
   private static final String FUNCTIONS =
       FileErrors.EXISTS
           + """
           if [ "$(id -u)" = 0 ]; then st=/var/lib/plumb/archives; else st=${XDG_STATE_HOME:-$HOME/.local/state}/plumb/archives; fi
           list() { k=$(printf '%s\\n' "$@" | sha256sum) && l=$st/${k%% *}; }
+          unfinished() { list "$1" "${2:-$3}" && moving=$l.unfinished; }
           """;
 
   // Arguments: destination, "creates", digest of the archive or its path, options, whether to list.
@@ -125,7 +128,8 @@ public final class UnarchiveModule
       "# unpacked archive\n"
           + FUNCTIONS
           + """
-          if [ "$2" ] && exists "$2"; then echo CREATED; exit 0; fi
+          unfinished "$1" "$2" "$4" || exit 2
+          if [ "$2" ] && [ ! -e "$moving" ] && exists "$2"; then echo CREATED; exit 0; fi
           exists "$1" && [ -d "$1" ] || { echo NO_DIRECTORY; exit 0; }
           d=$3
           case $d in /*)
@@ -138,7 +142,7 @@ public final class UnarchiveModule
             [ ! -s "$l" ] || sha256sum -c --status -- "$l" || return
             [ ! -s "$l.others" ] || xargs -0 stat -c %i -- <"$l.others"
           } >/dev/null 2>&1
-          if exists "$l" && cd -- "$1" && intact && { [ -z "$5" ] || exists "$l.names"; }; then
+          if [ ! -e "$moving" ] && exists "$l" && cd -- "$1" && intact && { [ -z "$5" ] || exists "$l.names"; }; then
             echo SAME
             [ -z "$5" ] || cat -- "$l.names"
           elif [ "$d" = "$3" ] || tar -tf "$3" >/dev/null 2>&1 || unzip -Z1 "$3" >/dev/null 2>&1; then
@@ -178,6 +182,7 @@ public final class UnarchiveModule
           if [ -z "$archive" ]; then tar -xf - || exit; archive=../archive; fi
           mkdir files && cd files || exit
           d=$(sha256sum -- "$archive") || exit
+          unfinished "$dest" "$PLUMB_CREATES" "$options" || exit
           list "$dest" "${d%% *}" "$options" || exit
           set -f
           space=$IFS
@@ -220,13 +225,16 @@ public final class UnarchiveModule
           IFS=$space
           exec 4<.
           cd -P /proc/self/fd/6 || exit
+          ( umask 077; mkdir -p -- "$st" && true >"$moving" ) || exit
+          sync -- "$moving" 2>/dev/null
           merge /proc/self/fd/4/
           LC_ALL=C sort -r -k 2 </proc/self/fd/4/../locked | while IFS= read -r f; do
             ( visit "$dest/${f#* }" && chmod -- "${f%% *}" . ) || exit
           done || exit
           umask 077
-          mkdir -p -- "$st" && cat </proc/self/fd/4/../others >"$l.others" || exit
-          cat </proc/self/fd/4/../members >"$l.names" && cat </proc/self/fd/4/../list >"$l.new" && mv -f -- "$l.new" "$l"
+          cat </proc/self/fd/4/../others >"$l.others" || exit
+          cat </proc/self/fd/4/../members >"$l.names" && cat </proc/self/fd/4/../list >"$l.new" && mv -f -- "$l.new" "$l" || exit
+          rm -f -- "$moving"
           """;
 
   @Override
@@ -305,7 +313,10 @@ public final class UnarchiveModule
     words.add(spec.keepNewer() ? "yes" : "");
     words.addAll(spec.extraOpts());
     Command unpack =
-        Command.shell(UNPACK, words.toArray(String[]::new)).withTimeout(Duration.ofMinutes(30));
+        Command.shell(UNPACK, words.toArray(String[]::new))
+            .withEnvironment(
+                Map.of("PLUMB_CREATES", spec.creates().map(RemotePath::value).orElse("")))
+            .withTimeout(Duration.ofMinutes(30));
     return sent
         ? new Step.Pipe(
             unpack,

@@ -6,6 +6,7 @@ import dev.plumb.host.text.QuotedWords;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.remote.Cleanup;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.StreamSource;
@@ -53,13 +54,13 @@ public final class ScriptModule implements InvocationModule<ScriptModule.Spec> {
   private static final String RUN =
       "# script\n"
           + Command.EXTEND_PATH
+          + Cleanup.FUNCTIONS
           + """
-      d=$(mktemp -d) || exit
-      trap 'rm -rf "$d"' EXIT
-      tar -xf - -C "$d" || exit
+      temporary || exit
+      tar -xf - -C "$_tmp" || exit
       e=$1
       shift
-      PATH=$task_path $e "$d/script" "$@" </dev/null
+      PATH=$task_path $e "$_tmp/script" "$@" </dev/null
       """;
 
   @Override

@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Creates an SSH key on the host. */
 public final class OpensshKeypairModule
@@ -98,12 +97,15 @@ public final class OpensshKeypairModule
   private static final String CREATE =
       "# create SSH key\n"
           + PlacementFunctions.ENTER
+          + PlacementFunctions.PLACE
           + """
           enter "$1"
           mine || no "other users can write to ${1%/*}; run the task as its owner (become_user)"
           shift
-          rm -f -- "./$a" "./$a.pub"
-          exec ssh-keygen -q -N '' -f "./$a" "$@" </dev/null
+          scratch
+          ssh-keygen -q -N '' -f ./key "$@" </dev/null || exit
+          # A missing public key is restored; that of the old key would stay.
+          rm -f -- "../$a.pub" && mv -fT -- key "../$a" && mv -fT -- key.pub "../$a.pub"
           """;
 
   private static final String RESTORE =
@@ -117,7 +119,7 @@ public final class OpensshKeypairModule
           + PlacementFunctions.ENTER
           + """
           enter "$1"
-          rm -f -- "./$a" "./$a.pub"
+          rm -f -- "./$a.pub" "./$a"
           """;
 
   @Override
@@ -206,6 +208,12 @@ public final class OpensshKeypairModule
 
   private static Plan<Found> keep(Spec spec, FileEntry.Present file, Key key) {
     List<Change> changes = new ArrayList<>(spec.access().changes(spec.path(), file));
+    if (!changes.isEmpty() && !key.publicKey().isEmpty()) {
+      List<Step> steps = new ArrayList<>();
+      publicOwnership(spec, file).forEach(change -> steps.addAll(change.steps()));
+      steps.addAll(changes.getFirst().steps());
+      changes = new ArrayList<>(Change.withSteps(changes, steps));
+    }
     Key after = key;
     if (key.publicKey().isEmpty()) {
       FileOptions target =
@@ -229,6 +237,12 @@ public final class OpensshKeypairModule
     return Plan.of(changes, new Found(spec.access().appliedTo(file), Optional.of(after)));
   }
 
+  /** It comes before the changes of the private key, because only that one is probed. */
+  private static List<Change> publicOwnership(Spec spec, FileEntry.Present privateKey) {
+    return new Permissions(Optional.empty(), spec.access().owner(), spec.access().group())
+        .changes(RemotePath.of(spec.path() + ".pub"), privateKey);
+  }
+
   private static String describe(Key key) {
     return key.type() + ", " + key.size() + " bits";
   }
@@ -242,14 +256,10 @@ public final class OpensshKeypairModule
             .option("-C", spec.comment())
             .build();
     FileEntry.Regular made = new FileEntry.Regular(FileAttributes.ofNewFile(new FileMode(0600)));
-    Permissions ownership =
-        new Permissions(Optional.empty(), spec.access().owner(), spec.access().group());
     List<Change> changes = new ArrayList<>();
     changes.add(Change.of("key", before, type, new Step.Run(create)));
-    Stream.of(
-            spec.access().changes(spec.path(), made),
-            ownership.changes(RemotePath.of(spec.path() + ".pub"), made))
-        .forEach(changes::addAll);
+    changes.addAll(publicOwnership(spec, made));
+    changes.addAll(spec.access().changes(spec.path(), made));
     return changes;
   }
 

@@ -80,12 +80,15 @@ public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Boole
   private static final String DUMP =
       "# dump database to\n"
           + PlacementFunctions.ENTER
+          + PlacementFunctions.PLACE
           + """
           enter "$1"
           mine || no "other users can write to ${1%/*}; choose another directory for the dump"
           shift
           t=./.plumb-$$
-          trap 'rm -f -- "$t" "$t.z"' EXIT
+          at_exit 'rm -f -- "$t" "$t.z"; prune'
+          note file "${t#./}"
+          note file "${t#./}.z"
           umask 077
           mysqldump "$@" >"$t" || exit
           case $a in

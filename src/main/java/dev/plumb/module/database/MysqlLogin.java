@@ -1,6 +1,7 @@
 package dev.plumb.module.database;
 
 import dev.plumb.module.Arg;
+import dev.plumb.remote.Cleanup;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.value.Bytes;
@@ -23,12 +24,12 @@ record MysqlLogin(
 
   // A password in ~/.my.cnf would override that of the environment; its other settings apply.
   private static final String WITH_PASSWORD =
-      """
-      # with login_password:
+      "# with login_password:\n"
+          + Cleanup.FUNCTIONS
+          + """
       [ -f ~/.my.cnf ] || exec "$@"
-      h=$(mktemp -d) || exit
-      trap 'rm -rf "$h"' EXIT
-      sed '/^[[:space:]]*pass/d' ~/.my.cnf >"$h/.my.cnf" && HOME=$h "$@"
+      temporary || exit
+      sed '/^[[:space:]]*pass/d' ~/.my.cnf >"$_tmp/.my.cnf" && HOME=$_tmp "$@"
       """;
 
   /** Returns the client with statements as its input: arguments would show passwords to others. */

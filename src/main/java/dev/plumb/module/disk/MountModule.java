@@ -128,12 +128,13 @@ public final class MountModule
             if [ "$PLUMB_FSTAB" = /etc/fstab ]; then exec mount "$1"; else exec mount -T "$PLUMB_FSTAB" "$1"; fi
           fi
           into "$a"
-          t=$(mktemp -d /run/plumb-XXXXXXXXXX) || exit
+          # No temporary directory: removing one would remove the files that are mounted there.
+          t=/run/plumb-mount
+          release() { umount "$t"; rmdir "$t"; } 2>/dev/null
+          release
+          at_exit release
+          ( umask 077; mkdir "$t" ) || exit
           mount -t "$PLUMB_TYPE" -o "$PLUMB_OPTIONS" -- "$PLUMB_SOURCE" "$t" && mount --no-canonicalize --bind "$t" .
-          x=$?
-          umount "$t"
-          rmdir "$t"
-          exit $x
           """;
 
   private static final String UNMOUNT =

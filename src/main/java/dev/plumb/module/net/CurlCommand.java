@@ -4,6 +4,7 @@ import dev.plumb.json.JsonWriter;
 import dev.plumb.module.net.UriModule.Spec.Format;
 import dev.plumb.module.net.UriModule.Spec.Method;
 import dev.plumb.module.net.UriModule.Spec.Redirects;
+import dev.plumb.remote.Cleanup;
 import dev.plumb.remote.Command;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
@@ -25,11 +26,12 @@ final class CurlCommand {
   // $1 the accepted statuses; the rest is curl's. The output goes to a file first, since the status
   // comes last.
   private static final String CHECKED =
-      """
-      # one request
+      "# one request\n"
+          + Cleanup.FUNCTIONS
+          + """
       fine=$1; shift
-      t=$(mktemp) || exit 1
-      trap 'rm -f "$t"' EXIT
+      temporary || exit 1
+      t=$_tmp/response
       "$@" >"$t"; s=$?
       cat "$t"
       if [ "$s" != 0 ]; then

@@ -107,10 +107,10 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
       fill() { case $a in *.asc) gpg --armor --export ;; *) gpg --export ;; esac; }
       received() { :; }
       save() (
-        q= v= n=
+        q= v= n= _exit=
         umask 022
         visit "${1%/*}" :
-        place "$1" 644 '' '' '' yes "${d##*.}"
+        place "$1" 644 '' '' '' yes $$
       )
       """;
 
@@ -127,8 +127,8 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
 
   private static final String ADD =
       "# add key\n"
-          + KEY
           + SAVE
+          + KEY
           + """
           if [ "$1" = keyserver ]; then gpg --keyserver "$2" --recv-keys "$4"; else key "$1" "$2" | gpg --no-autostart --import; fi || exit
           gpg --list-keys "$4" >/dev/null || no "the $1 does not have the key $4"
@@ -138,8 +138,8 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
 
   private static final String REMOVE =
       "# remove key\n"
-          + KEY
           + SAVE
+          + KEY
           + """
       id=$1
       remove() {

@@ -2,12 +2,14 @@ package dev.plumb.module.pkg;
 
 import static java.util.regex.Matcher.quoteReplacement;
 
+import dev.plumb.remote.Cleanup;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The steps that change packages; none of them prompts. */
 final class AptSteps {
@@ -53,27 +55,38 @@ final class AptSteps {
         apt-get -q -y -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold \\
           --fix-broken --no-remove --no-install-recommends --reinstall install -- "$@"
       }
+      # A package that is unpacked in part can only be removed by force, and its file may be gone.
+      discard() {
+        case " $* " in *' remove -- '* | *' purge -- '*) ;; *) return ;; esac
+        for x in $(states 's/^..R//p'); do
+          case " $* " in *" ${x%%=*} "* | *" ${x%%[:=]*} "*) dpkg --remove --force-remove-reinstreq -- "${x%%=*}" ;; esac
+        done
+      }
       resume() {
+        discard "$@"
         dpkg --configure -a --force-confdef --force-confold
         for x in $(states 's/^[rp]H.//p'); do dpkg --remove -- "${x%%=*}"; done
         x=$(states 's/^iH.//p; s/^i.R//p')
         # During an upgrade, dpkg still has the old version on record.
         fix $x || fix $(echo "$x" | sed 's/=.*//')
-        x=/usr/sbin/policy-rc.d
-        [ "$POLICY_RC_D" ] || ! grep -qsx '# plumb' $x || { rm -f $x; [ ! -e $x.plumb ] || mv $x.plumb $x; }
       }
+      x=/usr/sbin/policy-rc.d
+      if [ -z "$POLICY_RC_D" ]; then
+        ! grep -qsx '# plumb' $x || rm -f $x
+        [ -e $x ] || [ ! -e $x.plumb ] || mv $x.plumb $x
+      fi
       exec 3>&1
       end=$(( $(date +%s) + LOCK_TIMEOUT )) resumed=
       while err=$(apt-get "$@" 2>&1 >&3); s=$?; [ "$s" != 0 ]; do
         case $resumed$err in
           *'Could not get lock'* | *'lock was locked by'*) [ "$(date +%s)" -lt "$end" ] || break; sleep 1; continue ;;
           resumed*) break ;;
-          *'dpkg was interrupted'*) ;;
-          *'Unmet dependencies. Try'* | *'dpkg returned an error'*) [ "$(states '/^.[HU]/p')" ] || break ;;
+          *'dpkg was interrupted'* | *'needs to be reinstalled'*) ;;
+          *'Unmet dependencies. Try'* | *'dpkg returned an error'*) [ "$(states '/^.[HU]/p; /^..R/p')" ] || break ;;
           *) break ;;
         esac
         resumed=resumed
-        resume 2>&1
+        resume "$@" 2>&1
       done
       [ -z "$err" ] || printf '%s\\n' "$err" >&2
       exit "$s"\
@@ -87,12 +100,9 @@ final class AptSteps {
       """
       p=/usr/sbin/policy-rc.d
       restore() {
-        rm -f $p
-        [ ! -e $p.plumb ] || mv -f $p.plumb $p
-        [ -z "$d" ] || rm -rf -- "$d"
+        if [ -e $p.plumb ]; then mv -f $p.plumb $p; elif grep -qsx '# plumb' $p; then rm -f $p; fi
       }
-      trap restore EXIT
-      trap 'exit 1' HUP INT TERM
+      at_exit restore
       [ ! -e $p ] || [ -e $p.plumb ] || grep -qx '# plumb' $p || mv $p $p.plumb || exit
       printf '#!/bin/sh\\n# plumb\\nexit %s\\n' "$POLICY_RC_D" >$p && chmod 755 $p || exit
       """;
@@ -169,8 +179,8 @@ final class AptSteps {
       f=$1
       shift
       case $f in *://*)
-        d=$(mktemp -d) || exit
-        [ "$POLICY_RC_D" ] || trap 'rm -rf -- "$d"' EXIT
+        temporary || exit
+        d=$_tmp
         chmod 755 "$d"
         if command -v curl >/dev/null; then curl -fsSL -o "$d/package.deb" -- "$f"; else wget -qO "$d/package.deb" -- "$f"; fi || exit
         f=$d/package.deb ;;
@@ -216,13 +226,10 @@ final class AptSteps {
 
   private static Command withPolicy(AptSpec spec, String script, List<String> words) {
     String[] args = words.toArray(String[]::new);
-    return spec.overrides()
-        .policyRcD()
-        .map(
-            status ->
-                // The first line is the name of the script.
-                Command.shell(script.replaceFirst("\n", "\n" + quoteReplacement(POLICY)), args)
-                    .withEnvironment(Map.of("POLICY_RC_D", status.toString())))
-        .orElseGet(() -> Command.shell(script, args));
+    Optional<String> status = spec.overrides().policyRcD().map(Object::toString);
+    String prelude = Cleanup.FUNCTIONS + (status.isPresent() ? POLICY : "");
+    // The first line is the name of the script.
+    return Command.shell(script.replaceFirst("\n", "\n" + quoteReplacement(prelude)), args)
+        .withEnvironment(status.map(code -> Map.of("POLICY_RC_D", code)).orElse(Map.of()));
   }
 }

@@ -24,6 +24,17 @@ final class AptUpgrade {
   /** How apt-get reports what it would do. */
   private static final Pattern MOVE = Pattern.compile("(?:Inst|Remv|Purg|Del) (\\S+) .*");
 
+  // As the step, it installs missing dependencies only if an interrupted dpkg left them missing.
+  private static final String SIMULATE =
+      """
+      # apt-get -s
+      for x in /var/lib/dpkg/updates/[0-9]*; do :; done
+      if [ "$1" != autoclean ] && { [ -e "$x" ] || grep -qs -e '^Status: .* half-installed$' -e '^Status: .* unpacked$' /var/lib/dpkg/status; }; then
+        set -- --fix-broken "$@"
+      fi
+      exec apt-get -s -q "$@"
+      """;
+
   private AptUpgrade() {}
 
   /** The tasks of apt-get for all packages; empty if the task names packages. */
@@ -47,16 +58,13 @@ final class AptUpgrade {
   static Probe<AptState> probe(AptSpec spec) {
     List<Probe<Optional<List<String>>>> simulations = new ArrayList<>();
     for (List<String> verb : verbs(spec)) {
-      List<String> words = new ArrayList<>(List.of("apt-get", "-s", "-q"));
-      if (!verb.equals(AUTOCLEAN)) {
-        // The step, too, installs the dependencies that an interrupted dpkg left missing.
-        words.add("--fix-broken");
-      }
+      List<String> words = new ArrayList<>();
       if (spec.autoremove() && verb.getFirst().endsWith("upgrade")) {
         words.add("--auto-remove");
       }
       words.addAll(verb);
-      simulations.add(Probe.of(Command.of(words), AptUpgrade::parse));
+      simulations.add(
+          Probe.of(Command.shell(SIMULATE, words.toArray(String[]::new)), AptUpgrade::parse));
     }
     return Probe.all(simulations)
         .and(

@@ -167,16 +167,14 @@ public final class Deb822RepositoryModule
   private static final String HOOKS =
       """
       fill() {
-        k=$(mktemp) || exit 1
-        if command -v curl >/dev/null; then curl -fsSL -o "$k" -- "$source"; else wget -qO "$k" -- "$source"; fi || { rm -f -- "$k"; exit 1; }
+        temporary || exit 1
+        k=$_tmp/key
+        if command -v curl >/dev/null; then curl -fsSL -o "$k" -- "$source"; else wget -qO "$k" -- "$source"; fi || exit 1
         if grep -q '^-----BEGIN PGP' "$k"; then
           tr -d '\\r' <"$k" | sed -n '/^$/,/^[=-]/{/^[^=-]/p}' | base64 -d
         else
           cat -- "$k"
         fi
-        x=$?
-        rm -f -- "$k"
-        return $x
       }
       received() { [ -s "$t" ] || no "there is no key at $source"; }
       """;

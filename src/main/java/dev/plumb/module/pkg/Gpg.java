@@ -1,5 +1,7 @@
 package dev.plumb.module.pkg;
 
+import dev.plumb.remote.Cleanup;
+
 /** Reads OpenPGP keys on a host. */
 final class Gpg {
 
@@ -9,10 +11,11 @@ final class Gpg {
    * keys and subkeys.
    */
   static final String FUNCTIONS =
-      """
+      Cleanup.FUNCTIONS
+          + """
       command -v gpg >/dev/null || { echo 'there is no program gpg on the host; install it first' >&2; exit 2; }
-      d=$(mktemp -d) || exit 2
-      trap 'rm -rf "$d"' EXIT
+      temporary || exit 2
+      d=$_tmp
       gpg() { command gpg --batch --quiet --no-options --homedir "$d" "$@"; }
       prints() {
         gpg --with-colons --with-fingerprint --with-fingerprint "$@" >"$d/list" && sed -n 's/^fpr:*\\([0-9A-F]*\\):*$/\\1/p' "$d/list"

@@ -123,7 +123,12 @@ public final class GroupModule implements TaskModule<GroupModule.Spec, GroupModu
           Plan.of(List.of(Change.of("group", "absent", "present", add(spec))), wanted);
       case State.Present _ when spec.state() == Presence.ABSENT ->
           Plan.of(
-              List.of(Change.of("group", "present", "absent", Step.run("groupdel", "--", name))),
+              List.of(
+                  Change.of(
+                      "group",
+                      "present",
+                      "absent",
+                      new CommandBuilder("groupdel", "--", name).uninterruptedStep())),
               wanted);
       case State.Present(Optional<Integer> gid) ->
           Plan.converge(
@@ -134,7 +139,7 @@ public final class GroupModule implements TaskModule<GroupModule.Spec, GroupModu
                       .option("-g", spec.gid())
                       .addIf(spec.nonUnique(), "-o")
                       .add("--", name)
-                      .step())
+                      .uninterruptedStep())
               .map(State.Present::new);
     };
   }
@@ -145,7 +150,7 @@ public final class GroupModule implements TaskModule<GroupModule.Spec, GroupModu
         .option("-g", spec.gid())
         .addIf(spec.nonUnique(), "-o")
         .add("--", spec.name().value())
-        .step();
+        .uninterruptedStep();
   }
 
   @Override

@@ -40,6 +40,7 @@ record SshKeyOptions(
       su -s /bin/sh "$1" -c '
       cd 2>/dev/null || exit 0
       [ -e "$KEY" ] || [ -e "$KEY.pub" ] || exit 0
+      [ -e "$KEY.pub" ] || [ ! -e "$KEY.plumb-new.pub" ] || exit 0
       case $KEY in /*) echo "$KEY" ;; *) echo "$HOME/$KEY" ;; esac
       if [ -e "$KEY.pub" ]; then head -n 1 -- "$KEY.pub"; else echo; fi
       ssh-keygen -l -f "$KEY" </dev/null'
@@ -51,10 +52,14 @@ record SshKeyOptions(
       su -s /bin/sh "$1" -c '
       umask 077
       cd && mkdir -p -- "$(dirname -- "$KEY")" || exit
-      set -- -q -t "$TYPE" -N "" -f "$KEY"
+      new=$KEY.plumb-new
+      # An interrupted run may have moved only the first file.
+      if [ -e "$KEY" ]; then [ ! -e "$KEY.pub" ] && exec mv -- "$new.pub" "$KEY.pub"; exit; fi
+      rm -f -- "$new" "$new.pub"
+      set -- -q -t "$TYPE" -N "" -f "$new"
       [ -z "$BITS" ] || set -- "$@" -b "$BITS"
       [ -z "$COMMENT" ] || set -- "$@" -C "$COMMENT"
-      ssh-keygen "$@" </dev/null'
+      ssh-keygen "$@" </dev/null && mv -- "$new" "$KEY" && mv -- "$new.pub" "$KEY.pub"'
       """;
 
   private String file() {

@@ -38,12 +38,15 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
   private static final String CREATE_HOME =
       "# create home directory of\n"
           + PlacementFunctions.ENTER
+          + UnfinishedUser.FUNCTIONS
           + """
       IFS=: read -r _ _ uid gid _ home _ <<E
       $(getent passwd "$1")
       E
       [ "$home" ] || no "the user $1 has no home directory"
       [ ! -e "$home" ] || exit 0
+      mode=$(mode_for "$(setting UMASK)") noted=
+      [ -e "$note" ] || { noted=yes && begin - "$mode"; }
       visit "$(dirname -- "$home")" :
       a=$(basename -- "$home")
       ( umask 077; mkdir -- "./$a" ) || exit
@@ -51,9 +54,9 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
       [ -O . ] && [ -z "$(ls -A)" ] || swapped "$home"
       set -e
       [ ! -d "$2" ] || cp -R -- "$2/." .
-      umask=$(sed -n 's/^UMASK[[:space:]]*//p' /etc/login.defs 2>/dev/null || true)
-      chmod "$(printf %o $((0777 & ~0${umask:-022})))" .
+      chmod "$mode" .
       chown -R "$uid:$gid" .
+      [ -z "$noted" ] || rm -f "$note"
       """;
 
   @Override
@@ -85,8 +88,36 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
           Plan.of(
               List.of(Change.of("user", "present", "absent", delete(spec))),
               new UserState.Absent(false));
-      case Present found -> converge(spec, found);
+      case Present found -> converge(spec, found, spec.updatePassword() == UpdatePassword.ALWAYS);
+      case UserState.Unfinished _ when absent ->
+          Plan.of(
+              List.of(
+                  Change.of("user", "present", "absent", delete(spec), UnfinishedUser.end(spec))),
+              new UserState.Absent(false));
+      case UserState.Unfinished(Present found) -> finish(spec, found);
     };
+  }
+
+  private static Plan<UserState> finish(UserSpec spec, Present seen) {
+    // The entry in /etc/shadow may be missing.
+    Present found =
+        seen.password() instanceof Password.Hidden ? seen.withPassword(NO_PASSWORD) : seen;
+    boolean setsPassword =
+        spec.updatePassword() == UpdatePassword.ALWAYS
+            || found.password().hash().reveal().isEmpty();
+    List<Change> changes = new ArrayList<>();
+    List<Step> steps = new ArrayList<>(List.of(UnfinishedUser.finish(spec)));
+    changes.add(Change.of("user", "incomplete", "present"));
+    UserState expected = found;
+    if (converge(spec, found, setsPassword)
+        instanceof Plan.Needed<UserState>(List<Change> more, UserState wanted)) {
+      more.forEach(change -> steps.addAll(change.steps()));
+      more.forEach(
+          change -> changes.add(Change.of(change.property(), change.before(), change.after())));
+      expected = wanted;
+    }
+    steps.add(UnfinishedUser.end(spec));
+    return Plan.of(Change.withSteps(changes, steps), expected);
   }
 
   private static UserState expected(UserSpec spec) {
@@ -109,7 +140,7 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
         NEW_KEY);
   }
 
-  private static Plan<UserState> converge(UserSpec spec, Present found) {
+  private static Plan<UserState> converge(UserSpec spec, Present found, boolean setsPassword) {
     boolean asksForLogin =
         spec.passwordLock().isPresent()
             || spec.expires().isPresent()
@@ -130,8 +161,7 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
     groups.remove(group);
     String home = spec.home().map(RemotePath::value).orElse(found.home());
     boolean movesHome = spec.moveHome() && !home.equals(found.home());
-    Password password =
-        password(spec, found.password(), spec.updatePassword() == UpdatePassword.ALWAYS);
+    Password password = password(spec, found.password(), setsPassword);
     Present wanted =
         new Present(
             spec.uid().or(found::uid),
@@ -157,7 +187,7 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
                     .option("-u", spec.uid())
                     .addIf(spec.nonUnique(), "-o")
                     .add("--", spec.name().value())
-                    .step()),
+                    .uninterruptedStep()),
             Property.of("group", Present::primaryGroup, modify(spec, "-g", group)),
             Property.of("groups", Present::groups, modify(spec, "-G", String.join(",", groups))),
             Property.of("comment", Present::comment, modify(spec, "-c", wanted.comment())),
@@ -197,7 +227,7 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
   }
 
   private static Step[] add(UserSpec spec, UserState.Absent found) {
-    List<Step> steps = new ArrayList<>();
+    List<Step> steps = new ArrayList<>(List.of(UnfinishedUser.begin(spec)));
     String expiry = spec.expiry(Optional.empty()).map(LocalDate::toString).orElse("");
     steps.add(
         new CommandBuilder("useradd")
@@ -220,7 +250,7 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
                 spec.skeleton().value())
             .addIf(spec.umask().isPresent(), "-K", "UMASK=" + spec.umask().orElse(""))
             .add("--", spec.name().value())
-            .step());
+            .uninterruptedStep());
     if (spec.system() && !expiry.isEmpty()) {
       // useradd ignores it for system users.
       steps.add(modify(spec, "-e", expiry));
@@ -234,11 +264,15 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
     if (spec.sshKey().generateSshKey()) {
       steps.add(spec.sshKey().create(spec.name()));
     }
+    steps.add(UnfinishedUser.end(spec));
     return steps.toArray(Step[]::new);
   }
 
   private static Step modify(UserSpec spec, String... options) {
-    return new CommandBuilder("usermod").add(options).add("--", spec.name().value()).step();
+    return new CommandBuilder("usermod")
+        .add(options)
+        .add("--", spec.name().value())
+        .uninterruptedStep();
   }
 
   private static Step[] home(UserSpec spec, String home) {
@@ -258,7 +292,7 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
   private static Step setPassword(UserSpec spec, Password password) {
     String lock = password.locked() ? "!" : "";
     String line = spec.name() + ":" + lock + password.hash().reveal() + "\n";
-    return new Step.Run(Command.of("chpasswd", "-e").withInput(Bytes.utf8(line)));
+    return new Step.Run(Command.of("chpasswd", "-e").withInput(Bytes.utf8(line)).uninterrupted());
   }
 
   private static Step delete(UserSpec spec) {
@@ -266,11 +300,14 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
         .addIf(spec.force(), "-f")
         .addIf(spec.remove(), "-r")
         .add("--", spec.name().value())
-        .step();
+        .uninterruptedStep();
   }
 
   @Override
   public Map<String, Value> result(UserSpec spec, UserState state, List<Exec> ran) {
+    if (state instanceof UserState.Unfinished(Present user)) {
+      return result(spec, user, ran);
+    }
     Map<String, Value> result = new LinkedHashMap<>();
     result.put("name", Value.text(spec.name().value()));
     result.put("state", Value.text(state instanceof Present ? "present" : "absent"));

@@ -66,6 +66,16 @@ final class UserProbe {
   private record Files(boolean hasHome, Optional<SshKeyOptions.Key> key) {}
 
   static Probe<UserState> of(UserSpec spec) {
+    return account(spec)
+        .and(
+            UnfinishedUser.probe(spec),
+            (state, unfinished) ->
+                unfinished && state instanceof UserState.Present user
+                    ? new UserState.Unfinished(user)
+                    : state);
+  }
+
+  private static Probe<UserState> account(UserSpec spec) {
     String name = spec.name().value();
     boolean asksForLogin =
         spec.password().isPresent()
@@ -126,9 +136,10 @@ final class UserProbe {
   }
 
   private static Reading<List<String>> membership(Exec.Exited id) {
-    // getent reports the missing user.
-    return id.succeeded() || id.err().contains("no such user") || id.err().contains("unknown user")
-        ? Reading.of(id.succeeded() ? List.of(id.out().strip().split("\\s+")) : List.<String>of())
+    // getent reports the missing user. id prints the number of a group that does not exist.
+    boolean listed = id.succeeded() || id.err().contains("cannot find name for group");
+    return listed || id.err().contains("no such user") || id.err().contains("unknown user")
+        ? Reading.of(listed ? List.of(id.out().strip().split("\\s+")) : List.<String>of())
         : unreadable("the groups of the user", id);
   }
 

@@ -42,7 +42,28 @@ sealed interface UserState {
       boolean hasHome,
       PasswordAgeing ageing,
       Optional<SshKeyOptions.Key> key)
-      implements UserState {}
+      implements UserState {
+
+    Present withPassword(Password other) {
+      return new Present(
+          uid,
+          gid,
+          primaryGroup,
+          isInGroup,
+          groups,
+          comment,
+          home,
+          shell,
+          other,
+          expiry,
+          hasHome,
+          ageing,
+          key);
+    }
+  }
+
+  /** The creation of the user or of its home directory was interrupted. */
+  record Unfinished(Present user) implements UserState {}
 
   /** Another user has the requested ID. */
   record TakenId(String owner) implements UserState {}

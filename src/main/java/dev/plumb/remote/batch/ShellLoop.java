@@ -1,5 +1,8 @@
 package dev.plumb.remote.batch;
 
+import dev.plumb.remote.Cleanup;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.PlacementFunctions;
 import dev.plumb.remote.Target;
 import java.util.List;
 
@@ -8,10 +11,11 @@ import java.util.List;
  *
  * <p>The loop comes by {@code -c}, as a shell that reads its program from standard input reads
  * ahead, and would eat the scripts and files that follow. It greets with {@code GREETING PID
- * FOLDER}, where the folder is its own, for outputs, and goes with it. Then it reads, again and
- * again, a line {@code NONCE SIZE} and a script of so many bytes; what the script takes from
- * standard input (file contents, inputs of commands) follows behind. {@link Script} writes such
- * scripts, {@link ReplyParser} reads what they print.
+ * FOLDER}, where the folder is its own, for outputs, and goes with it; a further word means that
+ * {@link #TIDY} has work to do. Then it reads, again and again, a line {@code NONCE SIZE} and a
+ * script of so many bytes; what the script takes from standard input (file contents, inputs of
+ * commands) follows behind. {@link Script} writes such scripts, {@link ReplyParser} reads what they
+ * print.
  *
  * <p>The texts pass through the login shell of a user, which may be anything. So they hold no
  * single quote, backslash, exclamation mark or newline.
@@ -35,6 +39,10 @@ public final class ShellLoop {
           + " exec 2>/dev/null; read -r _pid _run _before _holder <\"$_lock\" && { kill -s 0 \"$_pid\""
           + " || { command -v flock >/dev/null && ! flock -n \"$_lock\" true; }; }"
           + " && echo \"$_holder\"; :";
+
+  /** Removes the temporary files that killed processes left beside their destinations. */
+  public static final Command TIDY =
+      Command.shell(PlacementFunctions.ENTER + PlacementFunctions.PLACE + "prune");
 
   /** How the greeting begins of a shell that starts after others have answered questions. */
   public static final String LATE = "late";
@@ -71,8 +79,7 @@ public final class ShellLoop {
    * protocol. $2 is SSH_CONNECTION, which sudo removes. "$_seen" is the run that has the lock, with "+" if it
    * still runs: see LockScript. A script that is not complete, because the connection broke, is not run.
    *
-   * Directories of loops that were killed are removed. Their names have the start time of process 1, because in
-   * another container, which may share /dev/shm or /tmp, process ids mean something else. Outputs may vanish at
+   * Directories of loops and scripts that were killed are removed: see Cleanup. Outputs may vanish at
    * any time: logind empties /dev/shm when the last session of an ordinary user ends. So whether they hold
    * something is asked before whether they exist.
    *
@@ -82,8 +89,8 @@ public final class ShellLoop {
   static final String LOOP =
       """
       exec 2>/dev/null; set +aCefuvx; umask o-w;
-      unset CDPATH ENV _N _a _b _c _d _e _k _l _n _o _s _t _w _x
-       _before _held _holder _late _lock _mine _name _pid _run _seen;
+      unset CDPATH ENV _N _a _b _c _d _e _k _l _n _o _s _t _u _w _x
+       _before _held _holder _journal _late _lock _mine _name _own _pid _run _seen;
       LC_ALL=C; export LC_ALL;
       if [ "$2" ]; then SSH_CONNECTION=$2; export SSH_CONNECTION; fi;
       PATH=${PATH:-/usr/bin:/bin}:/usr/local/sbin:/usr/sbin:/sbin; export PATH;
@@ -91,17 +98,15 @@ public final class ShellLoop {
       _seen=-; case $1 in late*) _late=yes; esac;
       LOCK_FILE
       read -r _pid _seen _x <"$_lock" && kill -s 0 "$_pid" && _seen=$_seen+;
-      init() { _b=${20}; }; read -r _x </proc/1/stat && init ${_x##*\\) };
-      for _o in /dev/shm/plumb.*.$_b-* /tmp/plumb.*.$_b-* /var/tmp/plumb.*.$_b-*; do
-       _x=${_o#*plumb.};
-       if [ -O "$_o" ]; then kill -s 0 "${_x%.*}" || rm -rf "$_o"; fi;
-      done;
+      SWEEP
+      for _w in /dev/shm /tmp /var/tmp ${TMPDIR:+"$TMPDIR"}; do sweep "$_w"; done;
+      JOURNAL
       _w="/tmp /var/tmp /dev/shm"; if [ -O / ]; then _w="/dev/shm /tmp /var/tmp"; fi;
       space() { printf %65536s x >"$_d/c" && echo >"$_d/c"; };
       renew() {
        [ -z "$_d" ] || rm -rf "$_d";
        for _o in $_w; do
-        if _d=$(mktemp -d $_o/plumb.$$.$_b-XXXXXXXXXX) && space; then return 0; fi;
+        if _d=$(mktemp -d $_o/$_own-XXXXXXXXXX) && space; then return 0; fi;
         rm -rf "$_d";
        done;
        return 1;
@@ -156,13 +161,16 @@ public final class ShellLoop {
        echo "$_N $_x $1"; rm -f "$_d"/*;
       };
       run() { eval "$_t"; };
-      echo; echo "$1 $$ $_d";
+      _x=; if [ -s "$_journal" ]; then _x=" untidy"; fi;
+      echo; echo "$1 $$ $_d$_x";
       while read -r _N _n; do
        _l=; _t=$(take "$_n"; echo .); _t=${_t%.};
        [ ${#_t} = "$_n" ] || exit 1;
        ready; run;
       done"""
           .replace("LOCK_FILE", LOCK_FILE)
+          .replace("SWEEP", Cleanup.SWEEP)
+          .replace("JOURNAL", Cleanup.JOURNAL)
           .replace("\n", " ");
 
   /** The loop for the user that logged in. */
@@ -184,6 +192,25 @@ public final class ShellLoop {
     String maxBlocks = onlyIfVerbose ? String.valueOf(MAX_OUTPUT_ON_HOST / 512) : "";
     return List.of("/bin/sh", "-c", KILL, "sh", process, folder, "" + job, maxBlocks);
   }
+
+  /**
+   * Returns a command that ends a loop of an earlier connection after its current work.
+   *
+   * @param greeting distinguishes the loop from a later process with the same id
+   */
+  public static Command endCommand(String process, String greeting) {
+    return Command.shell(END, process, greeting);
+  }
+
+  private static final String END =
+      """
+      runs() { grep -qsF -e "$2" "/proc/$1/cmdline"; }
+      runs "$@" && kill -s TERM "$1" || exit 0
+      for i in 1 2 3 4 5 6 7 8 9 10; do
+        runs "$@" || exit 0
+        sleep 0.1 2>/dev/null || sleep 1
+      done
+      """;
 
   private static final int MAX_OUTPUT_ON_HOST = 256 << 20;
 

@@ -41,7 +41,8 @@ final class Subshell {
       return "( echo 'plumb: the command contains a NUL character, which cannot be passed to a"
           + " program' >&2; exit 126 )";
     }
-    StringBuilder text = new StringBuilder("( ");
+    StringBuilder text =
+        new StringBuilder(command.isUninterrupted() ? "( trap '' HUP INT TERM; " : "( ");
     command
         .folder()
         .ifPresent(

@@ -3,6 +3,7 @@ package dev.plumb.module.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.change.Plan;
+import dev.plumb.module.Interrupted;
 import dev.plumb.module.LocalModuleRunner;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.remote.Command;
@@ -152,5 +153,23 @@ class ArchiveModuleTest {
     apply("{path: DIR/app/cache, exclude_path: 'DIR/*/cache/c', dest: DIR/out}");
 
     assertThat(output("tar", "-tf", folder + "/out")).isEqualTo("cache/\n");
+  }
+
+  @Test
+  void keepsTheArchiveAfterAnInterruptedRemoval() throws IOException {
+    String task = task("{path: [DIR/app, DIR/x.conf], dest: DIR/out, format: tar, remove: true}");
+    LocalModuleRunner local = LocalModuleRunner.in(folder);
+    Interrupted.run(
+        local.check(archive, task), folder, "rm", "real \"$@\"; [ \"$1\" != -rf ] || stop");
+    assertThat(folder.resolve("app")).doesNotExist();
+
+    Files.createDirectory(folder.resolve("app"));
+    Files.writeString(folder.resolve("app/new"), "4");
+    assertThat(local.check(archive, task)).isInstanceOf(Plan.Refused.class);
+    Files.delete(folder.resolve("app/new"));
+    local.apply(archive, task);
+
+    assertThat(output("tar", "-tf", folder + "/out")).contains("app/a b", "x.conf");
+    assertThat(folder.resolve("x.conf")).doesNotExist();
   }
 }

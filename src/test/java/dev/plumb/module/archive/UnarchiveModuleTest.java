@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.plumb.change.Plan;
+import dev.plumb.module.Interrupted;
 import dev.plumb.module.LocalModuleRunner;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.module.archive.UnarchiveModule.Comparison;
@@ -174,5 +175,23 @@ class UnarchiveModuleTest {
 
     assertThat(shell(folder, "find to -mindepth 1 -printf '%m %P\\n'"))
         .isEqualTo("555 app\n555 app/sub\n555 app/sub/x\n");
+  }
+
+  @Test
+  void finishesAnInterruptedMoveAlthoughCreatesExists(@TempDir Path folder) throws IOException {
+    LocalModuleRunner.run(
+        Command.shell("mkdir from to && touch from/a from/b && tar -C from -cf x.tar a b")
+            .inFolder(folder.toString()));
+    String task =
+        "{src: DIR/x.tar, remote_src: true, dest: DIR/to, creates: DIR/to/a}"
+            .replace("DIR", folder.toString());
+    LocalModuleRunner local = LocalModuleRunner.in(folder);
+    Interrupted.run(local.check(unarchive, task), folder, "mv", "real \"$3\" .; stop");
+    assertThat(folder.resolve("to/a")).exists();
+    assertThat(folder.resolve("to/b")).doesNotExist();
+
+    local.apply(unarchive, task);
+
+    assertThat(folder.resolve("to").toFile().list()).containsExactlyInAnyOrder("a", "b");
   }
 }

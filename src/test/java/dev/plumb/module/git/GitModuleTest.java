@@ -3,6 +3,7 @@ package dev.plumb.module.git;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.module.Interrupted;
 import dev.plumb.module.LocalModuleRunner;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.remote.Exec;
@@ -207,6 +208,60 @@ class GitModuleTest {
     apply(", version: origin/next");
     assertThat(file()).hasContent("two");
     apply(", version: refs/heads/v1");
+    assertThat(file()).hasContent("three");
+  }
+
+  /** Kills git when it has written the file "added", and is about to write "file". */
+  private void interruptCheckout() throws IOException, InterruptedException {
+    Files.writeString(folder.resolve("repo/added"), "whole content");
+    repo("add", "added");
+    commit("four");
+    Files.writeString(folder.resolve("attributes"), "file filter=stop\n");
+    Interrupted.run(
+        LocalModuleRunner.in(folder).check(git, yaml("")),
+        folder,
+        "git",
+        """
+        [ "$1" = checkout ] || { real "$@"; exit; }
+        real -c core.attributesFile=%s/attributes -c 'filter.stop.smudge=kill -s KILL $PPID' "$@"
+        stop
+        """
+            .formatted(folder));
+    assertThat(folder.resolve("a/b/.git/index.lock")).exists();
+  }
+
+  @Test
+  void finishesTheFirstCheckout() throws IOException, InterruptedException {
+    interruptCheckout();
+    Files.writeString(folder.resolve("a/b/added"), "whole");
+
+    apply(", update: false");
+
+    assertThat(file()).hasContent("four");
+    assertThat(folder.resolve("a/b/added")).hasContent("whole content");
+  }
+
+  @Test
+  void finishesAnUpdateButKeepsLaterWork() throws IOException, InterruptedException {
+    apply("");
+    interruptCheckout();
+    Files.writeString(folder.resolve("a/b/added"), "my work");
+    LocalModuleRunner local = LocalModuleRunner.in(folder);
+
+    assertThat(local.run(local.check(git, yaml(""))).getLast().exitedWithZero()).isFalse();
+    assertThat(folder.resolve("a/b/added")).hasContent("my work");
+
+    Files.delete(folder.resolve("a/b/added"));
+    apply("");
+    assertThat(file()).hasContent("four");
+  }
+
+  @Test
+  void finishesAnInterruptedInit() throws IOException {
+    Interrupted.run(LocalModuleRunner.in(folder).check(git, yaml("")), folder, "git", "stop");
+
+    apply("");
+
     assertThat(file()).hasContent("three");
   }
 }

@@ -87,7 +87,9 @@ class UserModulesTest {
           .needs(
               """
               user: absent -> present
+                run note the creation of etcd
                 run useradd -g etcd -G adm,etcd -d /var/lib/etcd -s /usr/sbin/nologin -r -M -- etcd
+                run remove the note about etcd
               """);
     }
 
@@ -97,7 +99,9 @@ class UserModulesTest {
           .needs(
               """
               user: absent -> present
+                run note the creation of etcd
                 run useradd -N -m -- etcd
+                run remove the note about etcd
               """);
     }
 
@@ -304,8 +308,10 @@ class UserModulesTest {
           .needs(
               """
               user: absent -> present
+                run note the creation of etcd
                 run useradd -m -K UMASK=077 -- etcd
                 run chage -M 90 -- etcd
+                run remove the note about etcd
               """);
       user.plan("{name: etcd, password_expire_max: 90}", with(new Password.Hidden()))
           .isBlocked("Password is unreadable");
@@ -324,7 +330,8 @@ class UserModulesTest {
               "id -nG -- deploy",
               "getent shadow deploy",
               "getent group deploy deploy sudo",
-              "home directory of deploy ");
+              "home directory of deploy ",
+              "test -e /var/lib/plumb/unfinished/user.deploy");
       assertThat(
               probe.read(
                   List.of(
@@ -332,7 +339,8 @@ class UserModulesTest {
                       Exec.Exited.of(0, "deploy sudo users\n", ""),
                       Exec.Exited.of(0, "deploy:!:19000:0:99999:7::1:\n", ""),
                       Exec.Exited.of(0, "deploy:x:1001:\nsudo:x:27:admin\n", ""),
-                      Exec.Exited.of(0, "", ""))))
+                      Exec.Exited.of(0, "", ""),
+                      Exec.Exited.of(1, "", ""))))
           .isEqualTo(
               Reading.of(
                   new UserState.Present(
@@ -353,6 +361,32 @@ class UserModulesTest {
     }
 
     @Test
+    void finishesAUserWhoIsOnlyInPasswd() {
+      String task = "{name: etcd, groups: [adm], password: '$1$a$b', update_password: on_create}";
+      Reading<UserState> found =
+          new UserModule()
+              .probe(user.read(task))
+              .read(
+                  List.of(
+                      Exec.Exited.of(0, "etcd:x:1001:1001::/home/etcd:/bin/sh\n", ""),
+                      Exec.Exited.of(1, "1001\n", "id: cannot find name for group ID 1001\n"),
+                      Exec.Exited.of(2, "", ""),
+                      Exec.Exited.of(2, "adm:x:4:\n", ""),
+                      Exec.Exited.of(0, "", ""),
+                      Exec.Exited.of(0, "", "")));
+
+      Plan<UserState> plan = user.plan(task, ((Reading.Observed<UserState>) found).state()).plan();
+
+      assertThat(((Plan.Needed<UserState>) plan).changes().getFirst().steps())
+          .map(Object::toString)
+          .startsWith(
+              "run finish the creation of etcd /etc/skel",
+              "run usermod -G adm -- etcd",
+              "run chpasswd -e")
+          .endsWith("run remove the note about etcd");
+    }
+
+    @Test
     void recognizesGroupsByTheirIds() {
       Reading<UserState> found =
           new UserModule()
@@ -362,7 +396,8 @@ class UserModulesTest {
                       Exec.Exited.of(0, "deploy:x:1001:1001::/home/deploy:/bin/bash\n", ""),
                       Exec.Exited.of(0, "deploy adm sudo\n", ""),
                       Exec.Exited.of(0, "deploy:x:1001:\nsudo:x:27:deploy\nadm:x:4:deploy\n", ""),
-                      Exec.Exited.of(0, "", "")));
+                      Exec.Exited.of(0, "", ""),
+                      Exec.Exited.of(1, "", "")));
 
       user.plan("{name: deploy, groups: [27, adm]}", ((Reading.Observed<UserState>) found).state())
           .isInSync();
@@ -378,7 +413,8 @@ class UserModulesTest {
                       Exec.Exited.of(0, "deploy:x:1001:4::/home/deploy:/bin/bash\n", ""),
                       Exec.Exited.of(0, "adm\n", ""),
                       Exec.Exited.of(0, "adm:x:4:\nadm:x:4:\n", ""),
-                      Exec.Exited.of(0, "", "")));
+                      Exec.Exited.of(0, "", ""),
+                      Exec.Exited.of(1, "", "")));
 
       user.plan(
               "{name: deploy, group: adm, groups: [4]}",
@@ -397,7 +433,8 @@ class UserModulesTest {
                   List.of(
                       Exec.Exited.of(2, "ping:x:900:900::/:/bin/sh\n", ""),
                       Exec.Exited.of(2, "", ""),
-                      Exec.Exited.of(0, "", "")));
+                      Exec.Exited.of(0, "", ""),
+                      Exec.Exited.of(1, "", "")));
 
       assertThat(found).isEqualTo(Reading.of(new UserState.TakenId("ping")));
       user.plan(spec, new UserState.TakenId("ping"))
@@ -413,8 +450,10 @@ class UserModulesTest {
           .needs(
               """
               user: absent -> present
+                run note the creation of etcd
                 run useradd -e 1970-01-02 -r -m -- etcd
                 run usermod -e 1970-01-02 -- etcd
+                run remove the note about etcd
               """);
     }
 
@@ -445,7 +484,8 @@ class UserModulesTest {
                       List.of(
                           Exec.Exited.of(127, "", "sh: getent: not found"),
                           Exec.Exited.of(127, "", "sh: getent: not found"),
-                          Exec.Exited.of(0, "", ""))))
+                          Exec.Exited.of(0, "", ""),
+                          Exec.Exited.of(1, "", ""))))
           .isInstanceOf(Reading.Unreadable.class);
     }
   }

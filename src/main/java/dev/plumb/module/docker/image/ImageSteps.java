@@ -1,5 +1,6 @@
 package dev.plumb.module.docker.image;
 
+import dev.plumb.remote.Cleanup;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.StreamSource;
@@ -72,8 +73,9 @@ final class ImageSteps {
    * gzip saves more time in transfer and encryption than it costs. Its status would hide docker's.
    */
   private static final String SAVE =
-      """
-      # docker save
+      "# docker save\n"
+          + Cleanup.FUNCTIONS
+          + """
       image=$1 common=0 folder=
       shift
       layers() {
@@ -99,10 +101,8 @@ final class ImageSteps {
         mv manifest.json .. && tar -cf - * -C .. manifest.json
       }
       if [ "$common" != 0 ]; then
-        work=$(mktemp -d "${TMPDIR:-/var/tmp}/plumb.XXXXXXXXXX") || exit
-        folder=$work/image
-        trap 'rm -rf "$work"' EXIT
-        trap 'exit 1' HUP INT TERM PIPE
+        temporary "${TMPDIR:-/var/tmp}" || exit
+        folder=$_tmp/image
         mkdir "$folder" || exit
       fi
       exec 4>&1

@@ -23,14 +23,13 @@ enum Downloader {
   WGET(
       """
       IFS= read -r url
-      config=$(mktemp)
-      trap 'rm -f -- "$config"' EXIT
+      temporary || exit
+      config=$_tmp/config
       cat >|"$config"
       wget -nv --config="$config" ${PLUMB_INSECURE:+--no-check-certificate} \
       --timeout="$PLUMB_TIMEOUT" --tries=1 -O - -i - <<end || failed=$?
       $url
       end
-      rm -f -- "$config"
       """),
   NONE("");
 

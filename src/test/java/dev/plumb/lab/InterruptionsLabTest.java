@@ -1,0 +1,169 @@
+package dev.plumb.lab;
+
+import static dev.plumb.lab.LabHosts.output;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.plumb.cli.InProcess;
+import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.SourceText;
+import dev.plumb.playbook.yaml.YamlReader;
+import dev.plumb.value.Value;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Interrupts each task of {@code interruptions.yml} at seeded moments. The next apply must leave
+ * the host as an undisturbed one does.
+ *
+ * <p>Properties: {@code plumb.cases}, a regular expression; {@code plumb.seed}; {@code
+ * plumb.moments}; {@code plumb.signal}.
+ */
+@OnTheLab
+@Tag("long")
+class InterruptionsLabTest {
+
+  private static final String HOST = "node1";
+  private static final Path FILES = Path.of("src/test/resources/generated");
+  private static final int MOMENTS = Integer.getInteger("plumb.moments", 10);
+  private static final String SIGNAL = System.getProperty("plumb.signal", "TERM");
+  private static final String FUNCTIONS = ". /root/interruptions.sh; ";
+
+  @TempDir static Path folder;
+
+  @BeforeAll
+  static void prepare() throws Exception {
+    for (String name : List.of("interruptions.sh", "cut.pl")) {
+      output(
+          HOST,
+          "cat >/root/" + name + " <<'END'\n" + Files.readString(FILES.resolve(name)) + "END");
+    }
+    output(HOST, FUNCTIONS + "set -e; [ -x /srv/given/cgi-bin/post ] || prepare");
+    Files.createDirectories(folder.resolve("tree/a"));
+    for (int i = 0; i < 200; i++) {
+      Files.writeString(folder.resolve("tree/" + (i % 2 == 0 ? "a/f" : "f") + i), "" + i);
+    }
+    Files.writeString(folder.resolve("job.sh"), "#!/bin/sh\nsleep 0.1; touch /srv/cut/ran\n");
+    ProcessBuilder tar = new ProcessBuilder("tar", "-cf", "tree.tar", "tree");
+    assertThat(tar.directory(folder.toFile()).start().waitFor()).isZero();
+  }
+
+  @AfterAll
+  static void reset() {
+    if (!Boolean.getBoolean("plumb.keep")) {
+      LabHosts.lab("reset", HOST).endedWith(0);
+    }
+  }
+
+  @TestFactory
+  Stream<DynamicTest> finishesWhatWasCutOff() throws IOException {
+    SourceText text = new SourceText("cases", Files.readString(FILES.resolve("interruptions.yml")));
+    Value.Entries cases = (Value.Entries) YamlReader.read(text, new Diagnostics()).orElseThrow();
+    Path inventory = LabHosts.inventory();
+    return cases.map().entrySet().stream()
+        .filter(entry -> entry.getKey().matches(System.getProperty("plumb.cases", ".*")))
+        .map(entry -> new Case(entry.getKey(), (Value.Entries) entry.getValue(), inventory))
+        .map(one -> DynamicTest.dynamicTest(one.name(), one::interrupt));
+  }
+
+  private record Case(String name, Value.Entries fields, Path inventory) {
+
+    void interrupt() throws IOException {
+      Files.writeString(
+          folder.resolve("play.yml"),
+          "- hosts: %s\n  gather_facts: false\n  tasks:\n    - %s\n"
+              .formatted(HOST, field("task", "")));
+      output(HOST, begin(0));
+      apply().endedWith(0);
+      List<String> expected = state();
+      int length = Integer.parseInt(expected.removeFirst());
+      Random random = new Random(Long.getLong("plumb.seed", 1) + name.hashCode());
+      int failed = 0;
+      for (int i = 0, attempts = 0; i < MOMENTS; attempts++) {
+        assertThat(attempts).as("attempts to interrupt %s", name).isLessThan(4 * MOMENTS + 4);
+        // One moment in each equal part of the task.
+        int moment = 1 + (int) ((i + random.nextDouble()) * length / MOMENTS);
+        output(HOST, begin(moment));
+        LabHosts.Ran first = apply();
+        LabHosts.Ran second = apply("--lock-timeout", "120");
+        List<String> found = state();
+        String cut = found.removeFirst();
+        String story =
+            "%s, %s at %d of %d:%n%s%nThen:%n%s"
+                .formatted(name, SIGNAL, moment, length, first.out(), second.out());
+        assertThat(second.status()).as(story).isZero();
+        assertThat(differences(expected, found)).as(story).isEmpty();
+        if (cut.equals("cut")) {
+          i++;
+          failed += first.succeeded() ? 0 : 1;
+        } else {
+          // The task was faster this time.
+          length = Math.min(Integer.parseInt(cut), length * 3 / 4);
+        }
+      }
+      System.out.printf(
+          "%s: %d moments, %d of which failed the first apply%n", name, MOMENTS, failed);
+    }
+
+    private static List<String> differences(List<String> expected, List<String> found) {
+      return Stream.concat(
+              expected.stream()
+                  .filter(line -> !found.contains(line))
+                  .map(line -> "-" + line)
+                  .limit(8),
+              found.stream()
+                  .filter(line -> !expected.contains(line))
+                  .map(line -> "+" + line)
+                  .limit(8))
+          .toList();
+    }
+
+    private String begin(int moment) {
+      return """
+          rm -rf /srv/cut /run/plumb/lock; mkdir /srv/cut; cd /srv/cut
+          { %s; } >/dev/null 2>&1
+          cd /; setsid perl /root/cut.pl %s %d </dev/null >/run/cut 2>&1 &
+          """
+          .formatted(field("before", ":"), SIGNAL, moment);
+    }
+
+    /** Returns the output of cut.pl, and the state of the host. */
+    private List<String> state() {
+      String line =
+          """
+          timeout 60 sh -c 'until [ -s /run/cut ]; do sleep 0.1; done' || echo 'no change was made'
+          cat /run/cut; state '%s'; cd /srv/cut; { %s; } 2>&1; :
+          """
+              .formatted(field("random", "^$"), field("state", ":"));
+      return new ArrayList<>(output(HOST, FUNCTIONS + line).lines().toList());
+    }
+
+    private LabHosts.Ran apply(String... more) {
+      List<String> words =
+          new ArrayList<>(List.of("apply", folder + "/play.yml", "-i", inventory.toString()));
+      words.addAll(List.of(more));
+      ByteArrayOutputStream said = new ByteArrayOutputStream();
+      int status =
+          InProcess.run(
+              new PrintStream(said, true, StandardCharsets.UTF_8), words.toArray(String[]::new));
+      return new LabHosts.Ran(status, said.toString(StandardCharsets.UTF_8));
+    }
+
+    private String field(String key, String otherwise) {
+      return fields.get(key).map(Value::toString).orElse(otherwise);
+    }
+  }
+}

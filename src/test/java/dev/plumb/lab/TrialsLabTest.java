@@ -1,0 +1,136 @@
+package dev.plumb.lab;
+
+import static dev.plumb.lab.LabHosts.output;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Changes that a host takes back unless they are confirmed, and the locks of their runs. */
+@OnTheLab
+@Tag("long")
+class TrialsLabTest {
+
+  private static final String HOST = "node2";
+  private static final String KEY =
+      "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl";
+  private static final String END_OF_TRIAL =
+      "while pgrep -f '[p]lumb-trial' >/dev/null; do sleep 0.5; done";
+  private static final String COPY = "- copy: {dest: /srv/trial, content: x, mode: '0644'}";
+
+  @TempDir Path folder;
+
+  @BeforeAll
+  static void install() {
+    output(HOST, "apt-get update -qq && apt-get install -y -qq ufw && ufw allow 22/tcp");
+  }
+
+  @AfterEach
+  void undo() {
+    output(
+        HOST,
+        "cd /usr/local/sbin && rm -f ufw iptables-restore ip sync /srv/trial; ufw disable;"
+            + " iptables -P INPUT ACCEPT; iptables -F INPUT");
+  }
+
+  @AfterAll
+  static void reset() {
+    LabHosts.lab("reset", HOST).endedWith(0);
+  }
+
+  /** Delays a program when a trial runs it. */
+  private static void slowDown(String program) {
+    output(
+        HOST,
+        """
+        real=$(command -v NAME)
+        printf '#!/bin/sh\\n[ -z "$PLUMB_BEGAN" ] || sleep 5\\nexec %s "$@"\\n' "$real" >/usr/local/sbin/NAME
+        chmod +x /usr/local/sbin/NAME
+        """
+            .replace("NAME", program));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          ufw              | true                                               | ufw: {state: enabled}
+          iptables-restore | true                                               | iptables: {chain: INPUT, protocol: tcp, match: limit, limit: 1/hour, source: 192.168.0.0/16, destination_port: 22, jump: LOG, allow_lockout_risk: true}
+          sync             | echo KEY >>/root/.ssh/authorized_keys              | authorized_key: {user: root, key: KEY, state: absent}
+          """)
+  void confirmsAChangeOnASlowHost(String program, String before, String task) {
+    output(HOST, "rm -rf /run/plumb-trial; " + before.replace("KEY", KEY));
+    slowDown(program);
+
+    LabHosts.Ran run = LabHosts.apply(folder, HOST, "- " + task.replace("KEY", KEY)).endedWith(0);
+
+    assertThat(run.count("changed")).isOne();
+    output(HOST, END_OF_TRIAL);
+    LabHosts.check(folder, HOST, "- " + task.replace("KEY", KEY)).endedWith(0);
+  }
+
+  @Test
+  void takesBackASlowChangeThatLocksPlumbOut() {
+    slowDown("iptables-restore");
+
+    LabHosts.apply(
+            folder,
+            HOST,
+            "- iptables: {chain: INPUT, protocol: tcp, destination_port: 22, syn: match, jump: DROP,"
+                + " allow_lockout_risk: true, lockout_timer: 5}")
+        .endedWith(3);
+
+    assertThat(output(HOST, END_OF_TRIAL + "; iptables -S INPUT")).doesNotContain("--dport 22");
+  }
+
+  @Test
+  void reportsAChangeThatAwaitsItsRollbackAsPending() {
+    output(HOST, "echo " + KEY + " >>/root/.ssh/authorized_keys");
+    String task = "- authorized_key: {user: root, key: " + KEY + ", state: absent}";
+    // As if the first run had ended before its confirmation.
+    output(
+        HOST,
+        """
+        printf '#!/bin/sh\\ncase $* in *decided) [ "$PLUMB_BEGAN" ] || exit 1; esac\\nexec /bin/mkdir "$@"\\n' >/usr/local/sbin/mkdir
+        chmod +x /usr/local/sbin/mkdir
+        """);
+    LabHosts.apply(folder, HOST, task).endedWith(3);
+    output(HOST, "rm /usr/local/sbin/mkdir");
+
+    LabHosts.check(folder, HOST, task).endedWith(2);
+    LabHosts.apply(folder, HOST, task).endedWith(0);
+  }
+
+  @Test
+  void confirmsAChangeOfAnOrdinaryUser() {
+    output(HOST, "echo " + KEY + " >>~deploy/.ssh/authorized_keys");
+    String task = "- authorized_key: {user: deploy, key: " + KEY + ", state: absent}";
+
+    LabHosts.apply(folder, HOST, task, "-e", "ansible_user=deploy").endedWith(0);
+
+    assertThat(output(HOST, END_OF_TRIAL + "; cat ~deploy/.ssh/authorized_keys"))
+        .doesNotContain(KEY);
+  }
+
+  @Test
+  void releasesTheLockOfAConnectionWhoseEndIsFiltered() {
+    String[] login = {"-e", "ansible_user=deploy", "-b"};
+    output(
+        HOST,
+        "iptables -I INPUT -p tcp --dport 22 --tcp-flags FIN FIN -j DROP;"
+            + " iptables -I INPUT -p tcp --dport 22 --tcp-flags RST RST -j DROP");
+
+    LabHosts.apply(folder, HOST, "- ufw: {state: enabled, policy: deny}", login).endedWith(0);
+
+    LabHosts.apply(folder, HOST, COPY, login).endedWith(0);
+  }
+}
