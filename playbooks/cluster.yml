@@ -38,7 +38,7 @@
         port: ${jupyter_port}
         timeout: 60
         msg: >-
-          The notebook does not answer, although Mesos reports it as running. If it answers on its own host, the network between the
+          The notebook does not answer, although Mesos reports it as running. If it answers where it runs, the network between the
           hosts drops the containers' packets, as most clouds do: set calico_ipip: always. To see where it runs and why it does not
           answer, run on ${groups.mesos_framework?first}: journalctl -u mesos-scheduler -n 20
       when: (stack!"mesos") == "mesos"

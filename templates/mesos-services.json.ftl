@@ -6,7 +6,7 @@
 <#else>${value?c}<#t>
 </#if>
 </#macro>
-<#-- The notebook does not start without its token, whatever the inventory says of its volumes. -->
+<#-- The notebook does not start without its token, so it is mounted even if the inventory declares no volume. -->
 <#function with_token service>
 <#local volume = "/etc/plumb-cluster/jupyter-token:/run/secrets/jupyter-token:ro">
 <#if bool(jupyter_authentication!false) && (service.image!"") == (jupyter_image!"jupyter:latest")>

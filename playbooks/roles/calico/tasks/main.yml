@@ -33,7 +33,7 @@
     neighbours: ${(calico_ipip == "never" && !bool(calico_routed))?then(calico_other_addresses, [])}
 
 # Felix writes legacy iptables. Docker writes nft and sets the policy of FORWARD to DROP there, and a packet must pass both.
-# What reaches a container is still decided by Felix's rules. Last, because docker inserts its rules at each start.
+# Felix's rules still decide which packets reach a container. Last, because docker inserts its rules at each start.
 - name: pass the packets of containers through docker's filter
   iptables_chain:
     chain: FORWARD

@@ -32,7 +32,7 @@
     npm() { node package/bin/npm-cli.js "$@" --cache cache --no-audit --no-fund --no-update-notifier --registry ${http_proxy_registry}; }
     cat >package-lock.json
     echo '{"name": "http-proxy", "dependencies": {"configurable-http-proxy": "${http_proxy_version}"}}' >package.json
-    # npm keeps what the lock file says unless the version differs. With this strategy, the package contains its dependencies.
+    # npm keeps the versions of the lock file unless that of the proxy differs. With this strategy, the package contains its dependencies.
     npm install --install-strategy=shallow --ignore-scripts
     installed=/usr/local/lib/node_modules/configurable-http-proxy
     mkdir -p /usr/local/lib/node_modules

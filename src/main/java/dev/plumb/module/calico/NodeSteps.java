@@ -39,7 +39,7 @@ final class NodeSteps {
         wanted=
       done
       test -n "$wanted" || exit 0
-      # Each process logs to a file of its own.
+      # Each process logs to a separate file.
       case $wanted in calico | calico-ipam) wanted=libnetwork ;; calico-felix) wanted=felix ;; esac
       tail -n 5 "$LOG_DIR/$wanted"*/current 2>/dev/null
       exit 1
