@@ -17,7 +17,7 @@
   preflight:
     problems:
       - >-
-        <#if stack_found.stdout == stack_other>It runs the stack ${stack_other}, which the stack ${stack_wanted} would end. To keep
+        <#if ((stack_found.stdout)!"") == stack_other>It runs the stack ${stack_other}, which the stack ${stack_wanted} would end. To keep
         it, set "stack: ${stack_other}". To replace it and lose its data, first run: plumb apply playbooks/teardown.yml -e teardown=yes</#if>
   when: groups.docker?filter(host -> ((hostvars[host].stack_found.stdout)!"") == stack_other)?has_content
   vars:

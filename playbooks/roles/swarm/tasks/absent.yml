@@ -19,7 +19,7 @@
 - import_tasks: look.yml
 
 # Only a running dockerd removes the links and namespaces of overlay networks.
-- when: swarm_look.stdout == "node"
+- when: ((swarm_look.stdout)!"") == "node"
   block:
     - name: run dockerd on the nodes
       service:

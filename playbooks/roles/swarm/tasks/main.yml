@@ -41,7 +41,8 @@
   docker_swarm_service:
     name: jupyter
     # With a name, each node would ask Docker Hub first, and a rebuilt image would not replace the task.
-    image: ${images_jupyter.image.Id}
+    # The default is for an unreachable host, which has no result.
+    image: ${(images_jupyter.image.Id)!jupyter_image}
     replicas: 1
     networks: ["${swarm_network}"]
     # One task needs no load balancer, and so no IPVS.

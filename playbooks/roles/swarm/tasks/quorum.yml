@@ -2,7 +2,7 @@
 - import_tasks: look.yml
 
 - when:
-    - swarm_look.stdout == "node" && !swarm_recover_from?has_content
+    - ((swarm_look.stdout)!"") == "node" && !swarm_recover_from?has_content
     - groups.docker?filter(host -> ((hostvars[host].swarm_look.stdout)!"") != "node")?has_content
   block:
     - name: run dockerd on the nodes
