@@ -15,3 +15,5 @@
       docker_swarm:
         advertise_addr: ${swarm_address}
         members: ${groups.docker}
+      # The new hosts skip this task, but must stop too.
+      any_errors_fatal: true
