@@ -82,5 +82,5 @@
     state: absent
   loop:
     - ${mesos_agent_secrets_dir}
-    - /run/mesos-agent/login
+    - /run/mesos-agent
   when: '!bool(mesos_authentication!false)'

@@ -65,5 +65,5 @@
     state: absent
   loop:
     - ${mesos_master_secrets_dir}
-    - /run/mesos-master/login
+    - /run/mesos-master
   when: '!bool(mesos_authentication!false)'

@@ -13,6 +13,13 @@
     state: absent
   when: (mesos_package_repository!{})?has_content
 
+- name: remove the key of that repository
+  file:
+    path: /etc/apt/keyrings/clusterd.${item}
+    state: absent
+  loop: [asc, gpg]
+  when: (mesos_package_repository!{})?has_content
+
 - vars:
     archive: /var/lib/mesos/${mesos_program?keep_after_last("/")}.archive
     prefix: ${mesos_prefix!"/usr/local"}

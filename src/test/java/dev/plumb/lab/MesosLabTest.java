@@ -170,7 +170,10 @@ class MesosLabTest {
 
     assertThat(output("node2", "readlink /var/lib/mesos/agent/meta/slaves/latest"))
         .isNotEqualTo(before);
-    assertThat(output("node2", "curl -sK /run/mesos-agent/login http://" + address("node2") + ":5051/state"))
+    assertThat(
+            output(
+                "node2",
+                "curl -sK /run/mesos-agent/login http://" + address("node2") + ":5051/state"))
         .contains("\"attributes\":{\"rack\":2.0}");
     pageIsShown();
     mesos("apply", "\"mesos_allow_agent_id_change\": true").endedWith(0);
