@@ -50,7 +50,7 @@ state() {
     pgrep -f '[_]lock=/run/plumb/lock' >/dev/null || break
     sleep 0.1
   done
-  set -- "$1" /etc /home /opt /srv/cut /root/.ssh /tmp /var/tmp /dev/shm /var/spool/cron /usr/sbin/policy-rc.d* /run/plumb-mount
+  set -- "$1" /etc /home /opt/cut-* /srv/cut /root/.ssh /tmp /var/tmp /dev/shm /var/spool/cron /usr/sbin/policy-rc.d* /run/plumb-mount
   random=$1
   shift
   list() {

@@ -93,7 +93,7 @@ timezone:
   task: "timezone: {name: Europe/Berlin}"
   before: ln -sf /usr/share/zoneinfo/UTC /etc/localtime; echo UTC >/etc/timezone
 hostname:
-  task: "hostname: {name: node1}"
+  task: "hostname: {name: '${inventory_hostname}'}"
   before: hostname localhost; echo localhost >/etc/hostname
   state: hostname
 locale_gen:

@@ -30,13 +30,14 @@ import org.junit.jupiter.api.io.TempDir;
  * the host as an undisturbed one does.
  *
  * <p>Properties: {@code plumb.cases}, a regular expression; {@code plumb.seed}; {@code
- * plumb.moments}; {@code plumb.signal}.
+ * plumb.moments}; {@code plumb.signal}; {@code plumb.host}; and {@code plumb.keep}, which keeps the
+ * prepared host for the next run.
  */
 @OnTheLab
 @Tag("long")
 class InterruptionsLabTest {
 
-  private static final String HOST = "node1";
+  private static final String HOST = System.getProperty("plumb.host", "node1");
   private static final Path FILES = Path.of("src/test/resources/generated");
   private static final int MOMENTS = Integer.getInteger("plumb.moments", 10);
   private static final String SIGNAL = System.getProperty("plumb.signal", "TERM");
@@ -104,6 +105,10 @@ class InterruptionsLabTest {
         String story =
             "%s, %s at %d of %d:%n%s%nThen:%n%s"
                 .formatted(name, SIGNAL, moment, length, first.out(), second.out());
+        if (!second.succeeded() || !expected.equals(found)) {
+          // The summary comes only after all cases.
+          System.out.println(story + differences(expected, found));
+        }
         assertThat(second.status()).as(story).isZero();
         assertThat(differences(expected, found)).as(story).isEmpty();
         if (cut.equals("cut")) {
