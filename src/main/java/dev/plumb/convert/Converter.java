@@ -53,7 +53,7 @@ public final class Converter {
       return Optional.of(
               new ExpressionTranslator(Map.of(), new Conditions(), '\'').condition(jinja.strip()))
           .filter(translated -> !translated.equals(jinja.strip()));
-    } catch (JinjaSyntaxException | Untranslatable _) {
+    } catch (JinjaSyntaxException | Untranslatable | StackOverflowError _) {
       return Optional.empty();
     }
   }
@@ -204,14 +204,20 @@ public final class Converter {
         converted.put(path, yaml.translate());
         findings.addAll(yaml.findings());
       }
-    } catch (IllegalArgumentException | JinjaSyntaxException | Untranslatable e) {
+    } catch (IllegalArgumentException
+        | JinjaSyntaxException
+        | Untranslatable
+        | StackOverflowError e) {
       findings.add(
           new Finding(
               isTemplate(path.toString()) ? Subject.TEMPLATE : Subject.EXPRESSION,
               Verdict.NEEDS_YOU,
               Place.of(source, 1, 1),
               path.toString(),
-              Set.of(String.valueOf(e.getMessage()))));
+              Set.of(
+                  e instanceof StackOverflowError
+                      ? "It is nested too deeply."
+                      : String.valueOf(e.getMessage()))));
       copied.add(path);
     }
   }

@@ -22,6 +22,11 @@ import java.util.stream.Collectors;
  */
 final class ExpressionTranslator {
 
+  /** For the characters of one translation, and for the parts that are translated in one file. */
+  private static final int MAX_WORK = 1_000_000;
+
+  private static final String TOO_LARGE = "The translation is too large. Divide the expression.";
+
   static final String NOT_BOOLEAN =
       "the value is neither a boolean nor a number such as 2.0, which Python writes as True and"
           + " 2.0";
@@ -44,6 +49,8 @@ final class ExpressionTranslator {
 
   /** Names of each open block that stand for other code, such as the variables of a loop. */
   private final Deque<Map<String, Code>> scopes = new ArrayDeque<>(List.of(new HashMap<>()));
+
+  private int translated;
 
   private int lambdas;
 
@@ -166,6 +173,18 @@ final class ExpressionTranslator {
   }
 
   Code translate(Expr expression) {
+    // Some filters repeat their operand, so that a chain of them grows exponentially.
+    if (++translated > MAX_WORK) {
+      throw new Untranslatable(TOO_LARGE);
+    }
+    Code code = translateOnce(expression);
+    if (code.text().length() > MAX_WORK) {
+      throw new Untranslatable(TOO_LARGE);
+    }
+    return code;
+  }
+
+  private Code translateOnce(Expr expression) {
     return switch (expression) {
       case Expr.Name(String name) -> name(name);
       case Expr.Str(String text) -> text(text);

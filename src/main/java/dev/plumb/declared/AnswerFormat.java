@@ -2,6 +2,7 @@ package dev.plumb.declared;
 
 import dev.plumb.json.JsonReader;
 import dev.plumb.state.Reading;
+import dev.plumb.value.BoundedRegex;
 import dev.plumb.value.Value;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -36,7 +37,7 @@ sealed interface AnswerFormat {
         yield Reading.of(content.isEmpty() ? missing : Value.text(content));
       }
       case FirstMatch(Pattern pattern) -> {
-        Matcher match = pattern.matcher(text);
+        Matcher match = BoundedRegex.matcher(pattern, text);
         yield Reading.of(match.find() ? Value.text(group(match)) : missing);
       }
       case JsonText _ when text.isBlank() -> Reading.of(missing);

@@ -42,6 +42,7 @@ public final class DidYouMean {
     String wanted = given.toLowerCase(Locale.ROOT);
     int limit = Math.max(1, given.length() / 3);
     return known.stream()
+        .filter(name -> Math.abs(name.length() - wanted.length()) <= limit && name.length() <= 1000)
         .filter(name -> distance(wanted, name.toLowerCase(Locale.ROOT)) <= limit)
         .min(
             Comparator.comparingInt(

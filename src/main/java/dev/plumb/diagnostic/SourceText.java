@@ -16,6 +16,7 @@ public final class SourceText {
   private final String name;
   private final String text;
   private final boolean hidden;
+  private volatile @Nullable List<String> lines;
 
   public SourceText(String name, String text) {
     this(name, text, false);
@@ -45,9 +46,14 @@ public final class SourceText {
     return text;
   }
 
-  /** Splits the text into lines. Not cached, because only errors need it. */
+  /** Splits the text into lines on first use: only errors need them, but there may be many. */
   public List<String> lines() {
-    return text.lines().toList();
+    List<String> known = lines;
+    if (known == null) {
+      known = text.lines().toList();
+      lines = known;
+    }
+    return known;
   }
 
   @Override

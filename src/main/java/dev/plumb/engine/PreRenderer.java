@@ -91,6 +91,9 @@ final class PreRenderer {
     /** Whether a task may have ended the play before the next one. */
     private boolean mayHaveEnded;
 
+    /** Whether an include has reached a limit; further ones are left to their turn. */
+    private boolean includesWithoutEnd;
+
     private HostRendering(HostRun host) {
       this.host = host;
     }
@@ -168,10 +171,15 @@ final class PreRenderer {
     }
 
     private void include(ModuleCall<?, ?> call) {
+      if (includesWithoutEnd) {
+        return;
+      }
       try {
         call.instance().include(call, preparer).instances().forEach(this::render);
       } catch (BadInputException e) {
         report(call.instance(), e.diagnostics());
+        includesWithoutEnd |= e.diagnostics().stream().anyMatch(TaskInstance::isEndless);
+        hasUnknownVariables |= includesWithoutEnd;
       }
     }
 

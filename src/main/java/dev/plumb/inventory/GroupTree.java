@@ -1,9 +1,12 @@
 package dev.plumb.inventory;
 
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,6 +20,7 @@ final class GroupTree {
 
   static final String ALL = "all";
   static final String UNGROUPED = "ungrouped";
+  private static final int MAX_DEPTH = 1000;
   private static final String PRIORITY = "ansible_group_priority";
 
   /** A group, merged from all files. */
@@ -63,15 +67,12 @@ final class GroupTree {
 
   /** Returns whether {@code name} equals {@code ancestor} or is below it. */
   boolean isWithin(String name, String ancestor) {
-    return isWithin(name, ancestor, new HashSet<>());
-  }
-
-  private boolean isWithin(String name, String ancestor, Set<String> seen) {
-    if (name.equals(ancestor)) {
-      return true;
+    Set<String> seen = new HashSet<>(List.of(ancestor));
+    Deque<String> open = new ArrayDeque<>(seen);
+    while (!open.isEmpty() && !seen.contains(name)) {
+      group(open.pop()).children.stream().filter(seen::add).forEach(open::push);
     }
-    return seen.add(ancestor)
-        && group(ancestor).children.stream().anyMatch(child -> isWithin(name, child, seen));
+    return seen.contains(name);
   }
 
   /**
@@ -178,6 +179,12 @@ final class GroupTree {
 
   /** The longest path from {@code all} counts. There are no cycles: they were rejected. */
   private void computeDepths(String name, int depth, Map<String, Integer> depths) {
+    if (depth > MAX_DEPTH) {
+      throw new BadInputException(
+          "Nested too deeply",
+          "The group \"%s\" of the inventory is more than %d levels below \"all\"."
+              .formatted(name, MAX_DEPTH));
+    }
     if (depths.getOrDefault(name, -1) < depth) {
       depths.put(name, depth);
       group(name).children.forEach(child -> computeDepths(child, depth + 1, depths));

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.value.BoundedRegex;
 import dev.plumb.value.HostName;
 import dev.plumb.value.PythonPattern;
 import dev.plumb.value.Wildcards;
@@ -27,7 +28,7 @@ final class HostPattern {
   static final HostName LOCALHOST = new HostName("localhost");
 
   private static final Pattern SUBSCRIPT =
-      Pattern.compile("(.+)\\[(-?\\d+)(?:([:-])(-?\\d+)?)?\\]");
+      Pattern.compile("(.+)\\[(-?\\d{1,9})(?:([:-])(-?\\d{1,9})?)?\\]");
 
   private static final Pattern REGEX_TERM = Pattern.compile("\\s*[!&]?~");
 
@@ -54,6 +55,16 @@ final class HostPattern {
    * their order.
    */
   List<HostName> match(String pattern) {
+    try {
+      return matchTerms(pattern);
+    } catch (BadInputException e) {
+      throw new BadInputException(e.diagnostics().stream().map(it -> it.withPlace(place)).toList());
+    } catch (StackOverflowError _) {
+      throw new BadInputException("Invalid host pattern", place, "It is nested too deeply.");
+    }
+  }
+
+  private List<HostName> matchTerms(String pattern) {
     Set<HostName> in = new LinkedHashSet<>();
     List<Set<HostName>> also = new ArrayList<>();
     Set<HostName> out = new LinkedHashSet<>();
@@ -110,13 +121,14 @@ final class HostPattern {
   }
 
   private Set<HostName> matchTerm(String term, String pattern) {
-    Set<HostName> found = new LinkedHashSet<>();
     if (inventory.groups().containsKey(term)) {
       return new LinkedHashSet<>(inventory.groups().getOrDefault(term, List.of()));
     }
-    inventory.hosts().stream().filter(host -> host.value().equals(term)).forEach(found::add);
-    if (!found.isEmpty()) {
-      return found;
+    // A retry file is a pattern with thousands of names.
+    if (!term.equals(LOCALHOST.value())
+        && HostName.isValid(term)
+        && inventory.vars().containsKey(new HostName(term))) {
+      return Set.of(new HostName(term));
     }
     if (term.startsWith("~")) {
       return matchingNames(regex(term.substring(1)));
@@ -132,14 +144,23 @@ final class HostPattern {
       reportUnknown(term, pattern);
       return Set.of();
     }
-    return matchingNames(Wildcards.compile(term).asMatchPredicate());
+    try {
+      Pattern wildcards = Wildcards.compile(term);
+      return matchingNames(name -> BoundedRegex.matcher(wildcards, name).matches());
+    } catch (PatternSyntaxException e) {
+      throw new BadInputException(
+          "Invalid host pattern",
+          place,
+          "\"%s\" is not a valid pattern: %s."
+              .formatted(term, e.getDescription().toLowerCase(Locale.ROOT)));
+    }
   }
 
   /** As in Ansible, a regular expression must match only the beginning of a name. */
   private Predicate<String> regex(String regex) {
     try {
       Pattern compiled = PythonPattern.compile(regex);
-      return name -> compiled.matcher(name).lookingAt();
+      return name -> BoundedRegex.matcher(compiled, name).lookingAt();
     } catch (PatternSyntaxException e) {
       throw new BadInputException(
           "Invalid host pattern",

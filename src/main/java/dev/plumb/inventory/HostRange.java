@@ -14,6 +14,7 @@ final class HostRange {
   private static final Pattern RANGE =
       Pattern.compile("\\[(?:([0-9]*):([0-9]+)|([a-zA-Z]):([a-zA-Z]))(?::([0-9]+))?\\]");
   private static final int MAX_NAMES = 100_000;
+  private static final int MAX_LENGTH = 1000;
 
   private HostRange() {}
 
@@ -21,26 +22,31 @@ final class HostRange {
    * @throws IllegalArgumentException with a message that starts with "must"
    */
   static List<String> expand(String pattern) {
+    List<String> names = List.of("");
     Matcher range = RANGE.matcher(pattern);
-    if (!range.find()) {
-      if (pattern.contains("[") || pattern.contains("]")) {
+    int from = 0;
+    while (range.find()) {
+      String before = pattern.substring(from, range.start());
+      List<String> values = values(range, pattern);
+      if ((long) names.size() * values.size() > MAX_NAMES) {
+        throw new IllegalArgumentException("must expand to at most " + MAX_NAMES + " hosts");
+      }
+      if (pattern.length() > MAX_LENGTH) {
         throw new IllegalArgumentException(
-            "must contain ranges such as \"node[0:2]\", but was \"" + pattern + "\"");
+            "must have at most " + MAX_LENGTH + " characters if it has ranges");
       }
-      return List.of(pattern);
+      names =
+          names.stream()
+              .flatMap(name -> values.stream().map(value -> name + before + value))
+              .toList();
+      from = range.end();
     }
-    String before = pattern.substring(0, range.start());
-    List<String> endings = expand(pattern.substring(range.end()));
-    List<String> expanded = new ArrayList<>();
-    for (String middle : values(range, pattern)) {
-      for (String ending : endings) {
-        expanded.add(before + middle + ending);
-      }
+    String rest = pattern.substring(from);
+    if (rest.contains("[") || rest.contains("]")) {
+      throw new IllegalArgumentException(
+          "must contain ranges such as \"node[0:2]\", but was \"" + rest + "\"");
     }
-    if (expanded.size() > MAX_NAMES) {
-      throw new IllegalArgumentException("must expand to at most " + MAX_NAMES + " hosts");
-    }
-    return expanded;
+    return names.stream().map(name -> name + rest).toList();
   }
 
   private static List<String> values(Matcher range, String pattern) {
@@ -48,7 +54,7 @@ final class HostRange {
     // "[:5]" starts at 0
     String first = !digits ? range.group(3) : range.group(1).isEmpty() ? "0" : range.group(1);
     String last = digits ? range.group(2) : range.group(4);
-    if (first.length() > 9 || last.length() > 9) {
+    if (first.length() > 9 || last.length() > 9 || String.valueOf(range.group(5)).length() > 9) {
       throw new IllegalArgumentException("must have smaller numbers, but was \"" + pattern + "\"");
     }
     int from = digits ? Integer.parseInt(first) : first.charAt(0);

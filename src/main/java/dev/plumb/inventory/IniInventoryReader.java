@@ -7,7 +7,9 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.playbook.yaml.Decryption;
 import dev.plumb.value.Value;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,12 +118,14 @@ final class IniInventoryReader {
 
   /** Adds a newly declared group to the parents that referenced it. */
   private void resolve(String name) {
-    ForwardReference was = forwardReferences.remove(name);
-    if (was != null) {
-      for (GroupTree.Group parent : was.parents) {
-        addChild(parent, name, was.referencedAt);
-        if (forwardReferences.containsKey(parent.name)) {
-          resolve(parent.name);
+    Deque<String> declared = new ArrayDeque<>(List.of(name));
+    while (!declared.isEmpty()) {
+      String child = declared.pop();
+      ForwardReference was = forwardReferences.remove(child);
+      if (was != null) {
+        for (GroupTree.Group parent : was.parents) {
+          addChild(parent, child, was.referencedAt);
+          declared.push(parent.name);
         }
       }
     }

@@ -110,12 +110,13 @@ public final class InventoryLoader {
     List<VarsFolder> hostFiles = folders(inventoryFolders, "host_vars", problems);
     hostFiles.addAll(folders(playbooksOnly, "host_vars", problems));
 
+    // First, because it limits the depth of the groups.
+    List<GroupTree.Group> weakestFirst = tree.byPrecedence();
     SortedMap<String, List<HostName>> groups = new TreeMap<>();
     tree.names().forEach(name -> groups.put(name, tree.members(name)));
 
     Map<HostName, Map<String, Value>> vars = new LinkedHashMap<>();
     tree.hosts().forEach(host -> vars.put(host, new LinkedHashMap<>()));
-    List<GroupTree.Group> weakestFirst = tree.byPrecedence();
     List<GroupTree.Group> all = weakestFirst.subList(0, 1);
     List<GroupTree.Group> others = weakestFirst.subList(1, weakestFirst.size());
     setVars(vars, groups, weakestFirst, group -> group.vars);

@@ -5,6 +5,7 @@ import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,17 +55,26 @@ public final class LiveInventory {
   }
 
   /**
-   * Adds a host, or adds groups and variables to an existing one. Creates missing groups.
+   * A host to add, or groups and variables to add to an existing one.
+   *
+   * @param groups are created if they are missing
+   */
+  public record Addition(HostName host, List<String> groups, Map<String, Value> vars) {}
+
+  /**
+   * Adds hosts. The variables of all hosts are computed again, but only once.
    *
    * @throws BadInputException when variables files of the new groups are invalid
    */
-  public Inventory addHost(HostName host, List<String> groups, Map<String, Value> vars) {
-    boolean listed =
-        current.hosts().contains(host)
-            && addedHosts.stream().noneMatch(each -> each.host.equals(host) && !each.listed);
-    AddedHost added = new AddedHost(host, groups, vars, listed);
-    addedHosts.add(added);
-    apply(added);
+  public Inventory addHosts(List<Addition> additions) {
+    Set<HostName> listed = new HashSet<>(current.hosts());
+    addedHosts.stream().filter(each -> !each.listed).map(AddedHost::host).forEach(listed::remove);
+    for (Addition each : additions) {
+      AddedHost added =
+          new AddedHost(each.host, each.groups, each.vars, listed.contains(each.host));
+      addedHosts.add(added);
+      apply(added);
+    }
     current = loader.assemble(read, playbookFolders);
     return current;
   }

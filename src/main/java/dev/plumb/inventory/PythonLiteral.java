@@ -88,7 +88,7 @@ final class PythonLiteral {
       case '"', '\'' -> strings();
       case '-', '+' -> {
         at++;
-        if (value(depth) instanceof Value.Num number) {
+        if (value(depth + 1) instanceof Value.Num number) {
           yield new Value.Num(c == '-' ? number.number().negate() : number.number(), place);
         }
         throw new NoLiteral();
@@ -115,6 +115,11 @@ final class PythonLiteral {
       throw new NoLiteral();
     }
     String digits = found.group().replace("_", "");
+    // Arithmetic on such numbers would not end.
+    if (digits.length() > 4300
+        || (found.group("frac") != null && digits.matches(".*[eE][-+]?\\d{5,}"))) {
+      throw new NoLiteral();
+    }
     if (found.group("frac") != null) {
       return new Value.Num(new BigDecimal(digits), place);
     }

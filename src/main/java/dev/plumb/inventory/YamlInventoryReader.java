@@ -1,5 +1,6 @@
 package dev.plumb.inventory;
 
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Place;
@@ -20,6 +21,8 @@ import java.util.regex.Pattern;
  */
 final class YamlInventoryReader {
 
+  private static final int MAX_LISTED = 500_000;
+
   private static final Set<String> GROUP_KEYS = new TreeSet<>(Set.of("hosts", "children", "vars"));
 
   /** {@code name:22}; brackets contain a range. */
@@ -32,6 +35,7 @@ final class YamlInventoryReader {
 
   private final GroupTree tree;
   private final Diagnostics problems;
+  private int listed;
 
   YamlInventoryReader(GroupTree tree, Diagnostics problems) {
     this.tree = tree;
@@ -153,6 +157,15 @@ final class YamlInventoryReader {
     } catch (IllegalArgumentException e) {
       problems.addError("Invalid host name", place, "A host name " + e.getMessage() + ".");
       return;
+    }
+    listed += names.size();
+    if (listed > MAX_LISTED) {
+      // Reading on could fill the memory.
+      throw new BadInputException(
+          "Too many hosts",
+          place,
+          "With all ranges expanded, the inventory lists more than 500,000 hosts. A host counts"
+              + " once for each group that lists it.");
     }
     for (HostName name : names) {
       boolean isNew = !tree.hasHost(name);

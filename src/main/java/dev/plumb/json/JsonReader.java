@@ -46,14 +46,22 @@ public final class JsonReader {
       case START_OBJECT -> object(parser);
       case START_ARRAY -> array(parser);
       case VALUE_STRING -> Value.text(parser.getText());
-      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT ->
-          new Value.Num(parser.getDecimalValue(), Place.NONE);
+      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(parser);
       case VALUE_TRUE -> Value.bool(true);
       case VALUE_FALSE -> Value.bool(false);
       case VALUE_NULL -> Value.nothing();
       case END_OBJECT, END_ARRAY, FIELD_NAME, NOT_AVAILABLE, VALUE_EMBEDDED_OBJECT ->
           throw new IOException("unexpected " + token);
     };
+  }
+
+  /** A number with billions of digits is written in a few characters; it stays a text. */
+  private static Value number(JsonParser parser) throws IOException {
+    String text = parser.getText();
+    int exponent = Math.max(text.indexOf('e'), text.indexOf('E'));
+    return exponent >= 0 && !text.substring(exponent + 1).matches("[-+]?0*\\d{1,4}")
+        ? Value.text(text)
+        : new Value.Num(parser.getDecimalValue(), Place.NONE);
   }
 
   private static Value object(JsonParser parser) throws IOException {

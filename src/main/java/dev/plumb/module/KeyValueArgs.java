@@ -3,6 +3,7 @@ package dev.plumb.module;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.PastedSpaces;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.value.PythonPattern;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -29,7 +30,7 @@ public final class KeyValueArgs {
     Map<String, Place> places = new LinkedHashMap<>();
     Matcher matcher = WORD.matcher(text.text());
     int end = 0;
-    while (end < text.text().length() && matcher.find(end) && matcher.start() == end) {
+    while (end < text.text().length() && isAt(matcher.region(end, text.text().length()))) {
       String value = matcher.group(2);
       boolean quoted =
           value.length() > 1
@@ -59,6 +60,11 @@ public final class KeyValueArgs {
               .formatted(text.text()));
     }
     return new Value.Entries(pairs, places, false, text.place());
+  }
+
+  /** A quoted value needs the stack for each of its characters. */
+  private static boolean isAt(Matcher word) {
+    return PythonPattern.search(word::lookingAt);
   }
 
   /** Replaces Python's escapes for single characters, as Ansible does in this form only. */

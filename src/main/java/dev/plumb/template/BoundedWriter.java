@@ -6,7 +6,7 @@ import java.io.Writer;
 /** Takes the text of a template, which must not use up the memory of other hosts. */
 final class BoundedWriter extends Writer {
 
-  private static final int MAX_LENGTH = 16 * 1024 * 1024;
+  static final int MAX_LENGTH = 16 * 1024 * 1024;
 
   private final StringBuilder text;
 

@@ -81,6 +81,15 @@ public final class Functions {
 
     @Override
     public @Nullable Object exec(@SuppressWarnings("rawtypes") List arguments) {
+      long outer = rendering.meter().suspend();
+      try {
+        return call(arguments);
+      } finally {
+        rendering.meter().resume(outer);
+      }
+    }
+
+    private @Nullable Object call(List<?> arguments) {
       List<Value> args = new ArrayList<>();
       TemplateSource here = TemplateSource.text(Value.text(function.name()));
       for (Object argument : arguments) {
@@ -102,7 +111,7 @@ public final class Functions {
           registerTexts(result, redaction);
         }
         return rendering.model(result, "");
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException | ArithmeticException e) {
         throw wrong(String.valueOf(e.getMessage()));
       }
     }

@@ -6,6 +6,7 @@ import dev.plumb.template.function.ControllerAccess;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import freemarker.core.Environment;
+import freemarker.core.TemplateGuard;
 import freemarker.template.TemplateBooleanModel;
 import freemarker.template.TemplateException;
 import freemarker.template.TemplateHashModel;
@@ -38,7 +39,15 @@ final class Rendering implements TemplateHashModel {
   private final TemplateCompiler compiler;
   private final ControllerAccess controller;
   private final Scope scope;
-  private final Map<String, Value> rendered = new HashMap<>();
+  private final WorkMeter meter;
+  private final Map<String, Variable> rendered = new HashMap<>();
+
+  /**
+   * A rendered variable.
+   *
+   * @param size the number of values in it
+   */
+  private record Variable(Value value, long size) {}
 
   /** Variables whose rendering is in progress, outermost first. */
   private final Set<String> inProgress = new LinkedHashSet<>();
@@ -53,6 +62,12 @@ final class Rendering implements TemplateHashModel {
   private Optional<String> undefined = Optional.empty();
 
   Rendering(TemplateCompiler compiler, ControllerAccess outside, Scope scope) {
+    this(compiler, outside, scope, new WorkMeter());
+  }
+
+  private Rendering(
+      TemplateCompiler compiler, ControllerAccess outside, Scope scope, WorkMeter meter) {
+    this.meter = meter;
     this.compiler = compiler;
     this.controller = outside;
     this.scope = scope;
@@ -60,6 +75,10 @@ final class Rendering implements TemplateHashModel {
 
   ControllerAccess controller() {
     return controller;
+  }
+
+  WorkMeter meter() {
+    return meter;
   }
 
   boolean usedNull() {
@@ -109,7 +128,7 @@ final class Rendering implements TemplateHashModel {
     usedNull |= value instanceof Value.Null;
     undefined = Optional.empty();
     return switch (value) {
-      case Value.Text text when text.template() -> model(variable(text, path), path);
+      case Value.Text text when text.template() -> model(variable(text, path).value(), path);
       case Value.Text text -> new Models.OfText(noted(text, path));
       case Value.Num number -> new Models.OfNumber(number);
       case Value.Bool bool -> new Models.OfBoolean(bool);
@@ -127,27 +146,30 @@ final class Rendering implements TemplateHashModel {
   }
 
   /** Renders the text of a variable. */
-  private Value variable(Value.Text text, String path) {
-    Value known = rendered.get(path);
+  private Variable variable(Value.Text text, String path) {
+    Variable known = rendered.get(path);
     if (known != null) {
       return known;
     }
     if (!inProgress.add(path)) {
       throw RenderErrors.cycle(text, path, inProgress);
     }
+    long outer = meter.suspend();
     try {
       Rendering there = scope.scopeOf(path).map(this::in).orElse(this);
       Value value = there.isNullElsewhere(text) ? new Value.Null(text.place()) : there.text(text);
-      rendered.put(path, value);
-      return value;
+      Variable variable = new Variable(value, meter.suspend());
+      rendered.put(path, variable);
+      return variable;
     } finally {
+      meter.resume(outer);
       inProgress.remove(path);
     }
   }
 
   /** Returns the rendering for another scope; a cycle may lead through several. */
   private Rendering in(Scope other) {
-    Rendering there = new Rendering(compiler, controller, other);
+    Rendering there = new Rendering(compiler, controller, other, meter);
     inProgress.stream()
         .filter(path -> scope.scopeOf(path).isPresent())
         .forEach(there.inProgress::add);
@@ -156,10 +178,18 @@ final class Rendering implements TemplateHashModel {
 
   /** Renders all templates in a value. Reports all problems at once. */
   Value renderDeep(Value value, String path) {
+    meter.add(1);
     return switch (value) {
-      case Value.Text text when text.template() ->
-          path.isEmpty() ? text(text) : noted(variable(text, path), path);
-      case Value.Text text -> noted(text, path);
+      case Value.Text text when text.template() && path.isEmpty() -> text(text);
+      case Value.Text text when text.template() -> {
+        Variable variable = variable(text, path);
+        meter.add(Math.max(0, variable.size() - 1));
+        yield noted(variable.value(), path);
+      }
+      case Value.Text text -> {
+        meter.addText(text.text());
+        yield noted(text, path);
+      }
       case Value.Num _, Value.Bool _, Value.Null _ -> value;
       case Value.Items items -> {
         ErrorCollector attempt = new ErrorCollector();
@@ -213,7 +243,7 @@ final class Rendering implements TemplateHashModel {
     StringBuilder path = new StringBuilder(names.getFirst());
     for (int i = 1; i <= names.size(); i++) {
       if (value instanceof Value.Text text && text.template()) {
-        value = variable(text, path.toString());
+        value = variable(text, path.toString()).value();
       }
       if (i == names.size()) {
         break;
@@ -291,7 +321,9 @@ final class Rendering implements TemplateHashModel {
   private String plain(TemplateSource written, TemplateCompiler.Compiled compiled) {
     BoundedWriter out = new BoundedWriter(written.text().length() * 2);
     process(written, compiled, out);
-    return out.toString();
+    String text = out.toString();
+    meter.addText(text);
+    return text;
   }
 
   private <T> T typed(
@@ -310,9 +342,11 @@ final class Rendering implements TemplateHashModel {
 
   private Environment process(
       TemplateSource written, TemplateCompiler.Compiled compiled, Writer out) {
+    long outer = meter.suspend();
     try {
       Environment environment = compiled.template().createProcessingEnvironment(this, out);
       IncludedTemplates.allow(environment, this);
+      TemplateGuard.meter(environment, meter);
       environment.process();
       return environment;
     } catch (IOException e) {
@@ -324,6 +358,8 @@ final class Rendering implements TemplateHashModel {
     } catch (StackOverflowError _) {
       throw new BadInputException(
           written.summary(), written.place(), "A function or macro calls itself infinitely.");
+    } finally {
+      meter.resume(outer);
     }
   }
 

@@ -22,9 +22,12 @@ import org.jspecify.annotations.Nullable;
 /** Converts results of FreeMarker to values. */
 final class ResultConverter {
 
+  private static final int MAX_DIGITS = 10_000;
+
   private ResultConverter() {}
 
   static Value value(@Nullable TemplateModel model, TemplateSource written, Rendering rendering) {
+    rendering.meter().add(model instanceof Models.ValueModel ? 0 : 1);
     try {
       return switch (model) {
         case null -> new Value.Null(written.place());
@@ -32,8 +35,11 @@ final class ResultConverter {
         case Models.ValueModel held ->
             withPlace(rendering.renderDeep(held.value(), held.path()), written.place());
         // First, because "x!" yields a model of all kinds at once, which means a text.
-        case TemplateScalarModel text ->
-            new Value.Text(String.valueOf(text.getAsString()), false, written.place());
+        case TemplateScalarModel scalar -> {
+          String text = String.valueOf(scalar.getAsString());
+          rendering.meter().addText(text);
+          yield new Value.Text(text, false, written.place());
+        }
         case TemplateBooleanModel bool -> new Value.Bool(bool.getAsBoolean(), written.place());
         case TemplateNumberModel number ->
             new Value.Num(exact(number.getAsNumber()), written.place());
@@ -56,6 +62,7 @@ final class ResultConverter {
   private static Value items(
       TemplateSequenceModel sequence, TemplateSource written, Rendering rendering)
       throws TemplateModelException {
+    rendering.meter().range(sequence.size());
     List<Value> list = new ArrayList<>();
     for (int i = 0; i < sequence.size(); i++) {
       list.add(value(sequence.get(i), written, rendering));
@@ -89,6 +96,9 @@ final class ResultConverter {
       return number;
     }
     BigDecimal decimal = number instanceof BigDecimal big ? big : new BigDecimal(number.toString());
+    if (Math.abs((long) decimal.scale()) > MAX_DIGITS) {
+      throw new WorkMeter.ExceededException("It has a number with more than 10,000 digits.");
+    }
     BigDecimal plain = decimal.stripTrailingZeros();
     return plain.scale() <= 0 ? plain.setScale(0) : plain;
   }

@@ -15,8 +15,8 @@ public interface Scope {
   Optional<Value> lookup(String name);
 
   /**
-   * Returns a mapping with everything that it lacks so far. Called before a member is treated as
-   * missing, and before all members are listed.
+   * Returns a mapping with the wanted members that it lacks so far. Called before a member is
+   * treated as missing, and before all members are listed.
    *
    * @param path how a template refers to the mapping: {@code hostvars.node1}
    * @param member the name of the member; empty for all members

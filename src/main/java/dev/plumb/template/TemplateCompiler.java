@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import freemarker.cache.NullCacheStorage;
 import freemarker.core.ParseException;
 import freemarker.core.TemplateClassResolver;
+import freemarker.core.TemplateGuard;
 import freemarker.log.Logger;
 import freemarker.template.Configuration;
 import freemarker.template.Template;
@@ -140,7 +141,7 @@ final class TemplateCompiler {
 
   private Template template(String text) throws ParseException {
     try {
-      return new Template(null, new StringReader(text), freeMarker());
+      return TemplateGuard.instrument(new Template(null, new StringReader(text), freeMarker()));
     } catch (ParseException e) {
       throw e;
     } catch (IOException e) {
@@ -150,7 +151,23 @@ final class TemplateCompiler {
 
   private static Configuration configuration() {
     disableLogging();
-    Configuration c = new Configuration(Configuration.VERSION_2_3_34);
+    TemplateGuard.install();
+    Configuration c =
+        new Configuration(Configuration.VERSION_2_3_34) {
+          /** Loads an included template again for each use. */
+          @Override
+          public @Nullable Template getTemplate(
+              String name,
+              Locale locale,
+              Object condition,
+              String encoding,
+              boolean parse,
+              boolean optional)
+              throws IOException {
+            Template found = super.getTemplate(name, locale, condition, encoding, parse, optional);
+            return found == null ? null : TemplateGuard.instrument(found);
+          }
+        };
     c.setLocale(Locale.ROOT);
     c.setTimeZone(TimeZone.getTimeZone("UTC"));
     c.setDefaultEncoding("UTF-8");

@@ -145,6 +145,8 @@ public final class Templates {
     String excess;
     try {
       return work.get();
+    } catch (WorkMeter.ExceededException e) {
+      excess = String.valueOf(e.getMessage());
     } catch (StackOverflowError _) {
       excess = "It is nested too deeply. Divide it into several variables.";
     } catch (OutOfMemoryError _) {

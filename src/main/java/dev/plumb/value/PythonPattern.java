@@ -64,6 +64,9 @@ public final class PythonPattern {
                 search, work -> new Thread(null, work, "plumb-regex", DEEP_STACK).start())
             .join();
       } catch (CompletionException again) {
+        if (again.getCause() instanceof RuntimeException cause) {
+          throw cause;
+        }
         e.addSuppressed(again);
         throw e;
       }

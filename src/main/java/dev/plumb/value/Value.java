@@ -7,7 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -155,7 +157,7 @@ public sealed interface Value {
   record Entries(Map<String, Value> map, Map<String, Place> keyPlaces, boolean open, Place place)
       implements Value {
     public Entries {
-      map = Collections.unmodifiableMap(new LinkedHashMap<>(map));
+      map = map instanceof LazyMap ? map : Collections.unmodifiableMap(new LinkedHashMap<>(map));
       keyPlaces = Map.copyOf(keyPlaces);
     }
 
@@ -267,6 +269,15 @@ public sealed interface Value {
 
   static Entries map(Map<String, ? extends Value> map) {
     return new Entries(new LinkedHashMap<>(map), Map.of(), false, Place.NONE);
+  }
+
+  /**
+   * Returns a mapping whose values are made on first use.
+   *
+   * @param keys must not change; it is not copied
+   */
+  static Entries lazyMap(Set<String> keys, Function<String, Value> make) {
+    return new Entries(new LazyMap(keys, make), Map.of(), false, Place.NONE);
   }
 
   /** Returns a mapping in the order of its arguments: a name, its value as for {@link #of}, ... */

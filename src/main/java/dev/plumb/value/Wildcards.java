@@ -17,7 +17,7 @@ public final class Wildcards {
       return pattern.equals(name);
     }
     String regex = Pattern.quote(pattern).replace("*", "\\E.*\\Q").replace("?", "\\E.\\Q");
-    return Pattern.compile(regex, Pattern.DOTALL).matcher(name).matches();
+    return BoundedRegex.matcher(Pattern.compile(regex, Pattern.DOTALL), name).matches();
   }
 
   /** Returns whether a text has wildcards or sets for {@link #compile}. */

@@ -4,7 +4,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
 /** The ways in which editors and shells save a text. */
-enum SavedForm {
+public enum SavedForm {
   CLEAN(StandardCharsets.UTF_8, "", "\n"),
   CRLF(StandardCharsets.UTF_8, "", "\r\n"),
   BYTE_ORDER_MARK(StandardCharsets.UTF_8, "\uFEFF", "\n"),
@@ -26,7 +26,7 @@ enum SavedForm {
     this.lineEnd = lineEnd;
   }
 
-  byte[] of(String text) {
+  public byte[] of(String text) {
     return (mark + text.replace("\n", lineEnd)).getBytes(charset);
   }
 }

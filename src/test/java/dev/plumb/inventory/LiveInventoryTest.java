@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,9 +21,10 @@ class LiveInventoryTest {
     Path file = Files.writeString(folder.resolve("hosts.yml"), "all: {hosts: {a: , b: }}\n");
     LiveInventory inventory =
         new InventoryLoader().liveInventory(List.of(file.toString()), List.of());
-    inventory.addHost(new HostName("a"), List.of("old"), Map.of());
-    inventory.addHost(new HostName("b"), List.of("old"), Map.of());
-    inventory.addHost(new HostName("new"), List.of("old"), Map.of());
+    inventory.addHosts(
+        Stream.of("a", "b", "new")
+            .map(name -> new LiveInventory.Addition(new HostName(name), List.of("old"), Map.of()))
+            .toList());
 
     Files.writeString(file, "all: {hosts: {b: , c: }}\n");
 

@@ -46,7 +46,7 @@ final class ExpressionLexer {
     List<Token> tokens = new ArrayList<>();
     Matcher matcher = TOKEN.matcher(text);
     int at = 0;
-    while (!BLANK.matcher(text.substring(at)).matches()) {
+    while (!BLANK.matcher(text).region(at, text.length()).matches()) {
       if (!matcher.find(at) || matcher.start() != at) {
         throw new JinjaSyntaxException(
             "\"%s\" is not an expression of Jinja2.".formatted(text.substring(at).strip()));

@@ -15,6 +15,8 @@ import java.util.Set;
  */
 public final class ExpressionParser {
 
+  private static final int MAX_DEPTH = 200;
+
   private static final Set<String> COMPARISONS = Set.of("==", "!=", "<", ">", "<=", ">=");
 
   /** The operators of arithmetic, loosest first. */
@@ -23,6 +25,7 @@ public final class ExpressionParser {
 
   private final List<Token> tokens;
   private int at;
+  private int depth;
 
   private ExpressionParser(String text) {
     tokens = ExpressionLexer.tokens(text);
@@ -111,12 +114,16 @@ public final class ExpressionParser {
   }
 
   private Expr choice() {
+    if (++depth > MAX_DEPTH) {
+      throw new JinjaSyntaxException("The expression is nested more than " + MAX_DEPTH + " deep.");
+    }
     Expr value = or();
     while (accept("if")) {
       Expr condition = or();
       Optional<Expr> no = accept("else") ? Optional.of(choice()) : Optional.empty();
       value = new Expr.Choice(condition, value, no);
     }
+    depth--;
     return value;
   }
 

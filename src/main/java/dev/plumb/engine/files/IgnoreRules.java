@@ -1,5 +1,6 @@
 package dev.plumb.engine.files;
 
+import dev.plumb.value.BoundedRegex;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -40,7 +41,7 @@ public final class IgnoreRules {
    */
   public boolean excludes(String path) {
     for (IgnoreRule rule : rules.reversed()) {
-      if (rule.path().matcher(path).matches()) {
+      if (BoundedRegex.matcher(rule.path(), path).matches()) {
         return rule.excludes();
       }
     }

@@ -17,8 +17,6 @@ import java.util.regex.Pattern;
  */
 final class LoopSequence {
 
-  private static final int MAX_LENGTH = 100_000;
-
   private static final String NUMBER = "-?(?:0x[0-9a-fA-F]+|\\d+)";
   private static final Pattern SHORT_FORM =
       Pattern.compile(
@@ -67,9 +65,7 @@ final class LoopSequence {
     long start = number("start", 1);
     long stride = number("stride", 1);
     long count = given.containsKey("count") ? number("count", 0) : count(start, stride);
-    if (count > MAX_LENGTH) {
-      throw Loops.invalid(loop, "must have no more than " + MAX_LENGTH + " items");
-    }
+    Loops.requireFew(loop, (double) count);
     List<Value> all = new ArrayList<>();
     for (long i = 0; i < count; i++) {
       all.add(Value.text(formatted(start + i * stride)));
@@ -88,6 +84,9 @@ final class LoopSequence {
           "counts from %d to %d, so its stride must be %s"
               .formatted(start, end, end < start ? "negative" : "positive"));
     }
+    // The difference may not fit into a long.
+    double rough = ((double) end - start) / stride;
+    Loops.requireFew(loop, rough);
     return (end - start) / stride + 1;
   }
 
@@ -109,6 +108,9 @@ final class LoopSequence {
     String format = given.getOrDefault("format", "%d");
     if (format.replace("%%", "").indexOf('%') < 0) {
       throw Loops.invalid(loop, "has a format without a number, such as %02d: \"" + over + "\"");
+    }
+    if (format.matches("(?s).*%[-#+ 0,(]*+\\d{4}.*")) {
+      throw Loops.invalid(loop, "has a format that is wider than 999 digits: \"" + over + "\"");
     }
     try {
       return String.format(Locale.ROOT, format, number);

@@ -11,12 +11,27 @@ import java.util.Map;
 /** Computes the items of each form of a loop. */
 final class Loops {
 
+  static final int MAX_ITEMS = 100_000;
+
   private Loops() {}
 
   /**
    * @throws BadInputException if the form does not accept the value
    */
   static List<Value> items(Loop loop, Value over) {
+    List<Value> items = expand(loop, over);
+    requireFew(loop, items.size());
+    // Immutable, so that the position of each item can share it.
+    return List.copyOf(items);
+  }
+
+  static void requireFew(Loop loop, double count) {
+    if (count > MAX_ITEMS) {
+      throw invalid(loop, "must have no more than " + MAX_ITEMS + " items");
+    }
+  }
+
+  private static List<Value> expand(Loop loop, Value over) {
     return switch (loop.form()) {
       case LOOP, LIST -> list(loop, over);
       case ITEMS -> flatten(terms(loop, over), 1);
@@ -108,6 +123,15 @@ final class Loops {
   }
 
   private static List<Value> product(Loop loop, List<Value> lists) {
+    double count = 1;
+    for (Value one : lists) {
+      // What follows an empty list is not examined.
+      count *= count == 0 ? 0 : list(loop, one).size();
+    }
+    if (count == 0) {
+      return List.of();
+    }
+    requireFew(loop, count);
     List<List<Value>> rows = List.of(List.of());
     for (Value one : lists) {
       List<List<Value>> longer = new ArrayList<>();

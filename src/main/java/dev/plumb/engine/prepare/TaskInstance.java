@@ -1,6 +1,7 @@
 package dev.plumb.engine.prepare;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.Effect;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
@@ -28,10 +30,19 @@ public final class TaskInstance {
 
   private static final int MAX_DEPTH = 50;
 
+  /** Below one task of a play. Each level of includes multiplies those below it. */
+  private static final int MAX_NESTED = 50_000;
+
+  private static final String CYCLE = "Include cycle";
+  private static final String TOO_MANY = "Too many includes";
+
   private final Play play;
   private final Task task;
   private final Set<String> variablesSet;
   private final int depth;
+
+  /** Counts the includes within includes below the same task of the play. */
+  private final AtomicInteger nested;
 
   /** The variables of the loops of all includes around it. */
   private final Map<String, Value> outerVars;
@@ -43,10 +54,12 @@ public final class TaskInstance {
   public record Included(List<TaskInstance> instances, List<TaskInstance> handlers) {}
 
   TaskInstance(Play play, Task task) {
-    this(play, task, 0, Map.of());
+    this(play, task, 0, new AtomicInteger(), Map.of());
   }
 
-  private TaskInstance(Play play, Task task, int depth, Map<String, Value> outerVars) {
+  private TaskInstance(
+      Play play, Task task, int depth, AtomicInteger nested, Map<String, Value> outerVars) {
+    this.nested = nested;
     this.outerVars = outerVars;
     this.depth = depth;
     this.play = play;
@@ -113,7 +126,7 @@ public final class TaskInstance {
   private Included include(Map<String, String> what, ModuleCall<?, ?> call, Preparer preparer) {
     if (depth == MAX_DEPTH) {
       throw new BadInputException(
-          "Include cycle",
+          CYCLE,
           task.location().module(),
           "Includes are nested %d levels deep. Check whether this task includes itself."
               .formatted(MAX_DEPTH));
@@ -121,6 +134,13 @@ public final class TaskInstance {
     return included.computeIfAbsent(
         key(what, call),
         _ -> {
+          if (depth > 0 && nested.incrementAndGet() > MAX_NESTED) {
+            throw new BadInputException(
+                TOO_MANY,
+                task.location().module(),
+                "The includes below one task include more than 50,000 further files. Check their"
+                    + " loops, which multiply each other.");
+          }
           Map<String, Value> loopVars = new LinkedHashMap<>(outerVars);
           loopVars.putAll(call.loopVars());
           Include.IncludedTasks found = task.include().orElseThrow().read(what);
@@ -131,7 +151,7 @@ public final class TaskInstance {
                       .map(
                           each ->
                               new TaskInstance(
-                                  play, each.withOuterVars(loopVars), depth + 1, loopVars))
+                                  play, each.withOuterVars(loopVars), depth + 1, nested, loopVars))
                       .toList(),
                   TaskInstance.of(
                       play,
@@ -139,6 +159,11 @@ public final class TaskInstance {
           preparer.incorporate(read);
           return read;
         });
+  }
+
+  /** Returns whether a problem of {@link #include} would recur in all neighbouring includes. */
+  public static boolean isEndless(Diagnostic problem) {
+    return problem.summary().equals(CYCLE) || problem.summary().equals(TOO_MANY);
   }
 
   /** The parameters of a role may use the item. Without any, its handlers are the same for all. */

@@ -8,6 +8,7 @@ import dev.plumb.inventory.Inventory;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.module.Effect;
 import dev.plumb.value.HostName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -33,15 +34,19 @@ public final class InventoryUpdater {
 
   /** Adds the hosts and groups of tasks, host by host and item by item. */
   public void addHosts(List<HostTask> tasks) {
+    List<LiveInventory.Addition> additions = new ArrayList<>();
     for (HostTask task : tasks) {
       for (ModuleCall<?, ?> call : task.callsWithEffects()) {
         for (Effect effect : call.effects()) {
           if (effect instanceof Effect.AddHost(Optional<String> name, var groups, var vars)) {
             HostName host = name.map(HostName::new).orElse(task.host().name());
-            change(() -> inventory.addHost(host, groups, vars));
+            additions.add(new LiveInventory.Addition(host, groups, vars));
           }
         }
       }
+    }
+    if (!additions.isEmpty()) {
+      change(() -> inventory.addHosts(additions));
     }
   }
 

@@ -252,7 +252,7 @@ public final class HostScope implements Scope {
     if ((path + ".").equals(HOSTVARS) && member.equals(Optional.of(LOCALHOST))) {
       // As in Ansible, it has variables even if no inventory lists it.
       HostVars local = run.host(new HostName(LOCALHOST));
-      return known.overriddenBy(Value.map(Map.of(LOCALHOST, run.varsOf(local, notYetSet))));
+      return Value.map(Map.of(LOCALHOST, run.varsOf(local, notYetSet)));
     }
     if (!path.startsWith(HOSTVARS)) {
       return known;

@@ -12,7 +12,10 @@ import dev.plumb.remote.RunAs;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,10 +62,28 @@ public final class RunVars {
 
   private volatile Inventory inventory;
   private volatile Value groups;
+  private volatile Index index;
   private volatile List<HostName> playHosts = List.of();
   private volatile List<HostName> playBatch = List.of();
   private volatile Predicate<HostName> hasFailed = _ -> false;
   private volatile Optional<FactsSource> factsSource = Optional.empty();
+
+  /** What magic variables need of an inventory for each host. */
+  private record Index(Set<String> hostNames, Map<HostName, List<String>> groupsByHost) {
+    static Index of(Inventory inventory) {
+      Index index = new Index(new LinkedHashSet<>(), new HashMap<>());
+      inventory.hosts().forEach(host -> index.hostNames.add(host.value()));
+      inventory
+          .groups()
+          .forEach(
+              (group, members) -> {
+                for (HostName host : group.equals("all") ? List.<HostName>of() : members) {
+                  index.groupsByHost.computeIfAbsent(host, _ -> new ArrayList<>()).add(group);
+                }
+              });
+      return index;
+    }
+  }
 
   /** Asks hosts about themselves. */
   public interface FactsSource {
@@ -99,6 +120,7 @@ public final class RunVars {
     this.checkMode = check;
     this.facts = facts;
     this.groups = groups(inventory);
+    this.index = Index.of(inventory);
     for (Playbook playbook : playbooks) {
       for (Play play : playbook.plays()) {
         play.tasks().forEach(task -> addNames(variablesSetBy(task)));
@@ -162,6 +184,7 @@ public final class RunVars {
   public synchronized void setInventory(Inventory changed) {
     inventory = changed;
     groups = groups(changed);
+    index = Index.of(changed);
     hosts.forEach(
         (name, host) -> host.inventory(changed.vars().getOrDefault(name, implicitVars(name))));
   }
@@ -291,19 +314,12 @@ public final class RunVars {
   }
 
   private Value groupsOf(HostName host) {
-    return Value.texts(
-        inventory.groups().entrySet().stream()
-            .filter(group -> !group.getKey().equals("all") && group.getValue().contains(host))
-            .map(Map.Entry::getKey)
-            .toList());
+    return Value.texts(index.groupsByHost().getOrDefault(host, List.of()));
   }
 
+  /** Most uses need one host, so building all of them would make a loop over hosts quadratic. */
   private Value hostVars(Predicate<String> notYetSet) {
-    Map<String, Value> all = new LinkedHashMap<>();
-    for (HostName name : inventory.hosts()) {
-      all.put(name.value(), varsOf(host(name), notYetSet));
-    }
-    return Value.map(all);
+    return Value.lazyMap(index.hostNames(), name -> varsOf(host(new HostName(name)), notYetSet));
   }
 
   /** Returns the variables of a host that tasks of other hosts see. */

@@ -1,6 +1,7 @@
 package dev.plumb.module.file;
 
 import dev.plumb.host.text.QuotedWords;
+import dev.plumb.value.BoundedRegex;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -45,7 +46,7 @@ final class RsyncExcludes {
    * @param path relative to the root of the transfer; that of a directory ends with a slash
    */
   boolean matches(String path) {
-    return patterns.stream().anyMatch(pattern -> pattern.matcher(path).lookingAt());
+    return patterns.stream().anyMatch(pattern -> BoundedRegex.matcher(pattern, path).lookingAt());
   }
 
   private static Pattern compile(String written) {

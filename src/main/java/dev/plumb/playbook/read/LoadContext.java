@@ -1,5 +1,6 @@
 package dev.plumb.playbook.read;
 
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.module.ModuleRegistry;
@@ -21,6 +22,9 @@ import java.util.function.Supplier;
  */
 final class LoadContext {
 
+  static final int MAX_DEPTH = 100;
+  private static final int MAX_TASKS = 100_000;
+
   private final ModuleRegistry modules;
   private final List<Path> roleFolders;
   private final Decryption decryption;
@@ -29,6 +33,7 @@ final class LoadContext {
   private final Map<Path, Optional<Value>> files = new HashMap<>();
   private final Deque<Path> openFiles = new ArrayDeque<>();
   private Map<String, Value> playVars = Map.of();
+  private int tasks;
 
   /**
    * @param modules the modules that tasks may name
@@ -137,11 +142,36 @@ final class LoadContext {
               .formatted(path, displayPath(key)));
       return otherwise;
     }
+    if (openFiles.size() > MAX_DEPTH) {
+      throw tooDeep(asked);
+    }
     openFiles.push(key);
     try {
       return read.get();
     } finally {
       openFiles.pop();
+    }
+  }
+
+  static BadInputException tooDeep(Place asked) {
+    return new BadInputException(
+        "Nested too deeply",
+        asked,
+        "Imports or roles are nested more than " + MAX_DEPTH + " deep.");
+  }
+
+  /**
+   * Counts a task, a role or a play. A file that is imported twice counts twice.
+   *
+   * @throws BadInputException if there are too many: reading on could take forever
+   */
+  void count(Place place) {
+    if (++tasks > MAX_TASKS) {
+      throw new BadInputException(
+          "Too many tasks",
+          place,
+          "With all imports and roles, there are more than 100,000 tasks and plays. Check for files"
+              + " that import each other several times.");
     }
   }
 

@@ -133,6 +133,7 @@ public final class PlaybookLoader {
       return plays;
     }
     for (Value item : items.list()) {
+      loading.count(item.place());
       if (!(item instanceof Value.Entries entries)) {
         loading
             .problems()

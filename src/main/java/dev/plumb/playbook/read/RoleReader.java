@@ -292,6 +292,10 @@ final class RoleReader {
       reportCycle(folder.get(), asked);
       return List.of();
     }
+    loading.count(asked);
+    if (openRoles.size() > LoadContext.MAX_DEPTH) {
+      throw LoadContext.tooDeep(asked);
+    }
     boolean isNew =
         usedRoles.add(
             List.of(

@@ -49,6 +49,7 @@ final class TaskListReader {
     switch (list) {
       case Value.Items items -> {
         for (Value item : items.list()) {
+          loading.count(item.place());
           read.addAll(readOne(item, around, handlers));
         }
       }

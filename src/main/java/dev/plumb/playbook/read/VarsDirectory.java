@@ -1,6 +1,7 @@
 package dev.plumb.playbook.read;
 
 import dev.plumb.diagnostic.Place;
+import dev.plumb.value.BoundedRegex;
 import dev.plumb.value.PythonPattern;
 import dev.plumb.value.Value;
 import java.io.IOException;
@@ -10,7 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
@@ -37,10 +38,10 @@ final class VarsDirectory {
     Value.Entries vars = Value.Entries.EMPTY;
     List<Path> read = new ArrayList<>();
     try {
-      Predicate<String> wanted = PythonPattern.compile(matching).asPredicate();
+      Pattern wanted = PythonPattern.compile(matching);
       for (Path file : files(directory, args.getOrDefault("depth", "0"))) {
         String name = file.getFileName().toString();
-        if (!wanted.test(name) || ignored.contains(name)) {
+        if (!BoundedRegex.matcher(wanted, name).find() || ignored.contains(name)) {
           continue;
         }
         int dot = name.lastIndexOf('.');

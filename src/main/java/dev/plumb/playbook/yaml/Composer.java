@@ -41,7 +41,6 @@ final class Composer {
   private final ScalarResolver scalars;
   private final Map<String, Anchored> anchors = new HashMap<>();
   private final Set<String> unfinishedAnchors = new HashSet<>();
-  private @Nullable List<String> lines;
   private long values;
   private int depth;
 
@@ -299,7 +298,7 @@ final class Composer {
   }
 
   private Place blockPlace(Mark header) {
-    List<String> lines = lines();
+    List<String> lines = source.lines();
     int line = header.getLine() + 1;
     // The first line may be blank and then does not show the indentation of the block.
     for (int i = line; i < lines.size(); i++) {
@@ -314,13 +313,6 @@ final class Composer {
   }
 
   private int lineLength(int line) {
-    return line < lines().size() ? lines().get(line).stripTrailing().length() : 0;
-  }
-
-  private List<String> lines() {
-    if (lines == null) {
-      lines = source.lines();
-    }
-    return lines;
+    return line < source.lines().size() ? source.lines().get(line).stripTrailing().length() : 0;
   }
 }

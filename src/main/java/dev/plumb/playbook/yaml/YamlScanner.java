@@ -1,6 +1,7 @@
 package dev.plumb.playbook.yaml;
 
 import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.scanner.Scanner;
 import org.yaml.snakeyaml.scanner.ScannerException;
 import org.yaml.snakeyaml.scanner.ScannerImpl;
@@ -63,6 +64,11 @@ final class YamlScanner implements Scanner {
       try {
         scanner.checkToken();
         return;
+      } catch (IllegalArgumentException e) {
+        // SnakeYAML does not check the digits of an escape at the end of the text, or their value.
+        Mark mark = cursor.getMark();
+        throw new ScannerException(
+            "while scanning a double-quoted scalar", mark, "invalid escape", mark, e.getMessage());
       } catch (ScannerException e) {
         if (cursor.peek() != '\t' || !"while scanning for the next token".equals(e.getContext())) {
           throw e;

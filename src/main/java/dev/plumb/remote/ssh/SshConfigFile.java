@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.PatternSyntaxException;
 
 /**
  * A configuration file of OpenSSH, read once for all hosts.
@@ -84,6 +85,9 @@ record SshConfigFile(List<Line> lines) {
 
   /** Returns the files that match a pattern in the last part of a path, in order. */
   private static List<Path> matching(String pattern, Path folder, Path home) throws IOException {
+    if (pattern.indexOf(0) >= 0) {
+      return List.of();
+    }
     Path path =
         pattern.startsWith("~/") ? home.resolve(pattern.substring(2)) : folder.resolve(pattern);
     Path parent = path.getParent();
@@ -99,6 +103,9 @@ record SshConfigFile(List<Line> lines) {
               files.add(file);
             }
           });
+    } catch (PatternSyntaxException _) {
+      // As in glob(3), a bracket without its partner stands for itself.
+      return Files.isRegularFile(path) ? List.of(path) : List.of();
     }
     files.sort(null);
     return files;

@@ -8,6 +8,8 @@ import java.util.Optional;
 /** Reads the arguments of functions. Throws IllegalArgumentException with a full sentence. */
 final class Arguments {
 
+  private static final int MAX_WIDTH = 100_000;
+
   private Arguments() {}
 
   static int whole(Value value) {
@@ -60,5 +62,13 @@ final class Arguments {
       value = found;
     }
     return value;
+  }
+
+  /** Returns a number of characters, lines or digits that a function is asked to add. */
+  static int width(int given) {
+    if (given > MAX_WIDTH) {
+      throw new IllegalArgumentException("A width must be at most 100,000, but was " + given + ".");
+    }
+    return given;
   }
 }

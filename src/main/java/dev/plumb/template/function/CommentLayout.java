@@ -69,7 +69,7 @@ record CommentLayout(
 
   private static int count(Map<String, Value> parts, String name) {
     Value part = parts.get(name);
-    return part == null ? 1 : Arguments.whole(part);
+    return part == null ? 1 : Arguments.width(Arguments.whole(part));
   }
 
   String apply(String text) {

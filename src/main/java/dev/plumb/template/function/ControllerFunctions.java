@@ -1,5 +1,6 @@
 package dev.plumb.template.function;
 
+import dev.plumb.value.BoundedRegex;
 import dev.plumb.value.PythonPattern;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -140,6 +141,6 @@ public final class ControllerFunctions {
   }
 
   private static boolean finds(Value regex, String name) {
-    return PythonPattern.compile(regex.toString()).matcher(name).find();
+    return BoundedRegex.matcher(PythonPattern.compile(regex.toString()), name).find();
   }
 }

@@ -41,7 +41,9 @@ public final class FormatFunctions {
               "to_nice_json({'a': 1})",
               "\"{\\n    \\\"a\\\": 1\\n}\"",
               (args, _) ->
-                  Value.text(PythonJson.indented(args.getFirst(), Arguments.whole(args, 1, 4)))),
+                  Value.text(
+                      PythonJson.indented(
+                          args.getFirst(), Arguments.width(Arguments.whole(args, 1, 4))))),
           new ExpressionFunction(
               "to_nice_yaml(value, indent = 4, width = 80)",
               "Converts a value to YAML in the layout of Python, keys sorted.",
@@ -51,7 +53,7 @@ public final class FormatFunctions {
                   Value.text(
                       PythonYaml.write(
                           args.getFirst(),
-                          Arguments.whole(args, 1, 4),
+                          Arguments.width(Arguments.whole(args, 1, 4)),
                           Arguments.whole(args, 2, 80)))),
           new ExpressionFunction(
               "indent(text, width = 4, first = false)",
@@ -120,7 +122,7 @@ public final class FormatFunctions {
   private FormatFunctions() {}
 
   private static String indent(List<Value> args) {
-    String space = " ".repeat(Arguments.whole(args, 1, 4));
+    String space = " ".repeat(Arguments.width(Arguments.whole(args, 1, 4)));
     String text = args.getFirst().toString().replaceAll("\n(?=[^\n])", "\n" + space);
     return Arguments.isTrue(args, 2) ? space + text : text;
   }
@@ -146,6 +148,9 @@ public final class FormatFunctions {
   }
 
   private static String format(String flags, String conversion, Value value) {
+    for (String number : flags.split("\\D+")) {
+      Arguments.width(number.isEmpty() ? 0 : Integer.parseInt(number));
+    }
     if (conversion.equals("s")) {
       return ("%" + flags.replaceFirst("^([-+ ]*)0+", "$1").replaceAll("[+ ]", "") + "s")
           .formatted(value);

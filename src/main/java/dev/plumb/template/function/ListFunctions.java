@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 /** Functions that combine and rearrange lists. They keep the order of the first list. */
 public final class ListFunctions {
 
+  private static final int MAX_COMBINATIONS = 1_000_000;
+
   public static final List<ExpressionFunction> ALL =
       List.of(
           new ExpressionFunction(
@@ -174,6 +176,16 @@ public final class ListFunctions {
   }
 
   private static Value product(List<Value> args) {
+    double count = 1;
+    for (Value list : args) {
+      count *= Arguments.list(list).size();
+    }
+    if (count == 0) {
+      return Value.list(List.of());
+    }
+    if (count > MAX_COMBINATIONS) {
+      throw new IllegalArgumentException("The lists have more than 1,000,000 combinations.");
+    }
     List<List<Value>> rows = List.of(List.of());
     for (Value list : args) {
       rows =

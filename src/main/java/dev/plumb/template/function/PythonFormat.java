@@ -71,7 +71,8 @@ final class PythonFormat {
     String text =
         value instanceof Value.Num number ? digits(number.number(), options) : text(value, options);
     boolean zeros = !options.group(4).isEmpty() && options.group(2) == null;
-    int width = options.group(5).isEmpty() ? 0 : Integer.parseInt(options.group(5));
+    int width =
+        options.group(5).isEmpty() ? 0 : Arguments.width(Integer.parseInt(options.group(5)));
     String fill = Optional.ofNullable(options.group(1)).orElse(zeros ? "0" : " ");
     String align = Optional.ofNullable(options.group(2)).orElse(isNumber ? ">" : "<");
     int missing = Math.max(0, width - text.codePointCount(0, text.length()));
@@ -113,7 +114,7 @@ final class PythonFormat {
     if (precision != null && !type.matches("[f%]")) {
       throw new IllegalArgumentException("A precision requires the type f or %.");
     }
-    int places = precision == null ? 6 : Integer.parseInt(precision);
+    int places = precision == null ? 6 : Arguments.width(Integer.parseInt(precision));
     String digits =
         switch (type) {
           case "x" -> number.toBigInteger().toString(16);

@@ -50,6 +50,10 @@ final class ShaCrypt {
           "The salt must have 1 to 16 letters, digits, dots and slashes, but was \"%s\"."
               .formatted(salt));
     }
+    // The work grows with the square of the length.
+    if (args.getFirst().toString().length() > 4096) {
+      throw new IllegalArgumentException("The password must have at most 4096 characters.");
+    }
     int rounds = Arguments.whole(args, 3, 656_000);
     if (rounds < 1000 || rounds > 10_000_000) {
       throw new IllegalArgumentException(

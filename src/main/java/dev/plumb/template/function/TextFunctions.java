@@ -1,5 +1,6 @@
 package dev.plumb.template.function;
 
+import dev.plumb.value.BoundedRegex;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.PythonPattern;
 import dev.plumb.value.Value;
@@ -159,7 +160,8 @@ public final class TextFunctions {
 
   private static Matcher matcher(List<Value> args) {
     try {
-      return PythonPattern.compile(args.get(1).toString()).matcher(args.get(0).toString());
+      return BoundedRegex.matcher(
+          PythonPattern.compile(args.get(1).toString()), args.get(0).toString());
     } catch (PatternSyntaxException e) {
       throw new IllegalArgumentException(
           "\"%s\" is not a regular expression: %s."

@@ -111,7 +111,8 @@ public final class ValueFunctions {
       case Value.Bool bool -> Optional.of(bool.truth() ? BigDecimal.ONE : BigDecimal.ZERO);
       case Value.Text text
           when text.text().strip().matches("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d{1,3})?") ->
-          Optional.of(new BigDecimal(text.text().strip()));
+          Optional.of(new BigDecimal(text.text().strip()))
+              .filter(number -> Math.abs((long) number.scale()) <= 10_000);
       default -> Optional.empty();
     };
   }

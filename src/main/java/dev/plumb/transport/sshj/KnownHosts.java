@@ -1,6 +1,5 @@
 package dev.plumb.transport.sshj;
 
-import dev.plumb.diagnostic.InputFile;
 import dev.plumb.remote.ssh.SshPatterns;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,6 +28,9 @@ import javax.crypto.spec.SecretKeySpec;
  * own reader, a negated name ("*,!bad") excludes a host from a line and adds none.
  */
 final class KnownHosts {
+
+  /** A byte order mark, with one character for each byte. */
+  private static final String MARK = "^(\\xEF\\xBB\\xBF|\\xFF\\xFE|\\xFE\\xFF)";
 
   /** The meaning of a line. */
   enum Marker {
@@ -64,8 +66,10 @@ final class KnownHosts {
   static List<Entry> read(Path file, String name) throws IOException {
     List<Entry> entries = new ArrayList<>();
     try {
+      // Not decoded as a whole: ssh and plumb append ASCII, also to a file in UTF-16.
+      String raw = Files.readString(file, StandardCharsets.ISO_8859_1);
       int number = 0;
-      for (String line : InputFile.rawText(file).split("\n", -1)) {
+      for (String line : raw.replace("\0", "").replaceFirst(MARK, "").split("\n", -1)) {
         number++;
         read(line.strip(), file, number, name, entries);
       }

@@ -1,5 +1,6 @@
 package dev.plumb.module.docker.image;
 
+import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
 import dev.plumb.module.docker.ImageName;
@@ -110,7 +111,10 @@ record ImageSpec(
   List<String> baseImages() {
     return build
         .filter(_ -> state == Presence.PRESENT)
-        .map(how -> DockerfileParser.bases(how.dockerfileContent().utf8(), how.args()))
+        .map(
+            how ->
+                DockerfileParser.bases(
+                    TextDecoder.decodeLeniently(how.dockerfileContent().toArray()), how.args()))
         .orElse(List.of());
   }
 

@@ -153,7 +153,7 @@ public final class BlockInFileModule implements TextFileModule<BlockInFileModule
       return 0;
     }
     if (pattern.get().spansLines()) {
-      Matcher found = pattern.get().inText().matcher(text);
+      Matcher found = pattern.get().inText(text);
       if (!found.find()) {
         return lines.size();
       }

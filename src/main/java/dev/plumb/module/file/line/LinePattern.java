@@ -1,6 +1,8 @@
 package dev.plumb.module.file.line;
 
+import dev.plumb.value.BoundedRegex;
 import dev.plumb.value.PythonPattern;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
@@ -23,9 +25,9 @@ record LinePattern(String text, Pattern pattern) {
     }
   }
 
-  /** The pattern for a whole text, where {@code ^} and {@code $} match at each line. */
-  Pattern inText() {
-    return PythonPattern.compile("(?m)" + text);
+  /** Searches a whole text, where {@code ^} and {@code $} match at each line. */
+  Matcher inText(String whole) {
+    return BoundedRegex.matcher(PythonPattern.compile("(?m)" + text), whole);
   }
 
   /** Returns whether the expression asks for a search in the whole text, by its flag m. */
@@ -34,12 +36,12 @@ record LinePattern(String text, Pattern pattern) {
   }
 
   boolean matches(String line) {
-    return PythonPattern.search(() -> pattern.matcher(line).find());
+    return PythonPattern.search(() -> BoundedRegex.matcher(pattern, line).find());
   }
 
   /** The template with {@code \1} and {@code \g<name>} replaced by what was found in the line. */
   String expand(String template, String line) {
-    return PythonPattern.search(() -> pattern.matcher(line).results().findFirst())
+    return PythonPattern.search(() -> BoundedRegex.matcher(pattern, line).results().findFirst())
         .map(found -> PythonPattern.expand(template, found))
         .orElse(template);
   }

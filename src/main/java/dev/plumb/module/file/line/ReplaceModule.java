@@ -105,14 +105,14 @@ public final class ReplaceModule implements TextFileModule<ReplaceModule.Spec> {
   /** The part of a text that is changed. */
   private record Section(Spec spec, int from, int to) {
     Matcher in(String text) {
-      return spec.regexp().inText().matcher(text.substring(from, to));
+      return spec.regexp().inText(text.substring(from, to));
     }
   }
 
   private static Optional<Section> section(Spec spec, String text) {
     int from = 0;
     if (spec.after().isPresent()) {
-      Matcher after = spec.after().get().inText().matcher(text);
+      Matcher after = spec.after().get().inText(text);
       if (!after.find()) {
         return Optional.empty();
       }
@@ -120,7 +120,7 @@ public final class ReplaceModule implements TextFileModule<ReplaceModule.Spec> {
     }
     int to = text.length();
     if (spec.before().isPresent()) {
-      Matcher before = spec.before().get().inText().matcher(text);
+      Matcher before = spec.before().get().inText(text);
       if (!before.find(from)) {
         return Optional.empty();
       }

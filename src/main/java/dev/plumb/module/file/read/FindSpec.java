@@ -1,6 +1,7 @@
 package dev.plumb.module.file.read;
 
 import dev.plumb.module.Arg;
+import dev.plumb.value.BoundedRegex;
 import dev.plumb.value.PythonPattern;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Wildcards;
@@ -116,8 +117,8 @@ record FindSpec(
         .anyMatch(
             text ->
                 useRegex
-                    ? regex(text).matcher(name).find()
-                    : Wildcards.compile(text).matcher(name).matches());
+                    ? BoundedRegex.matcher(regex(text), name).find()
+                    : BoundedRegex.matcher(Wildcards.compile(text), name).matches());
   }
 
   /** Conditions for find that no wanted file violates, so that it does not read all others. */

@@ -16,7 +16,7 @@ import net.jqwik.api.Provide;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class QuestionMergerProperties {
+class QuestionMergerPropertiesTest {
 
   private static final List<String> STAT = List.of("stat", "--printf=%a %n\\0");
 

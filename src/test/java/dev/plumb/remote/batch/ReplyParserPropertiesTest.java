@@ -2,6 +2,7 @@ package dev.plumb.remote.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.Mutations;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Reply;
@@ -23,7 +24,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-class ReplyParserProperties {
+class ReplyParserPropertiesTest {
 
   private static final String NONCE = "0123456789abcdef0123456789abcdef";
   private static final Exec MISSING = new Exec.Lost("cut");
@@ -73,6 +74,23 @@ class ReplyParserProperties {
       assertThat(answers.get(i)).isIn(endings.get(i), MISSING);
     }
     assertThat(frame.isComplete()).isFalse();
+  }
+
+  @Provide
+  static Arbitrary<String> damagedStreams() {
+    // One character stands for the nonce, so that most damage leaves the frames recognizable.
+    return Mutations.of("N 0 0 oe\nN 1 137 \nN data\nout\nN\nerrN\nN done stay\n");
+  }
+
+  @Property(seed = "1")
+  void reportsADamagedStreamAsAnErrorOfTheProtocol(@ForAll("damagedStreams") String stream) {
+    ReplyParser frame = new ReplyParser(script(2), _ -> true);
+    try {
+      frame.accept(ByteBuffer.wrap(Bytes.utf8(stream.replace("N", NONCE)).toArray()));
+      assertThat(frame.reply(_ -> MISSING).answers()).hasSize(2);
+    } catch (ReplyParser.ProtocolException e) {
+      assertThat(e).message().isNotBlank();
+    }
   }
 
   private static Script script(int questions) {
