@@ -47,6 +47,7 @@ public final class Cleanup {
    * temporary [DIRECTORY]   sets "$_tmp" to a new private directory that ends with the shell; once per shell
    *
    * A signal runs the texts itself: it may arrive while the shell exits. Further signals are then ignored.
+   * mksh would exit with the status of the trap for EXIT.
    */
   public static final String FUNCTIONS =
       """
@@ -54,11 +55,11 @@ public final class Cleanup {
       leave() { trap '' HUP INT TERM PIPE; eval "$_exit"; _exit=; }
       at_exit() {
         _exit="$1; $_exit"
-        trap leave EXIT
-        trap 'leave; exit 129' HUP
-        trap 'leave; exit 130' INT
-        trap 'leave; exit 141' PIPE
-        trap 'leave; exit 143' TERM
+        trap '_status=$?; leave; exit $_status' EXIT
+        trap 'trap - EXIT; leave; exit 129' HUP
+        trap 'trap - EXIT; leave; exit 130' INT
+        trap 'trap - EXIT; leave; exit 141' PIPE
+        trap 'trap - EXIT; leave; exit 143' TERM
       }
       temporary() {
         _tmp=
