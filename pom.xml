@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.plumb</groupId>
   <artifactId>plumb</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <name>plumb</name>
   <description>Agentless, declarative provisioning that keeps hosts in their declared state</description>
   <licenses>
@@ -149,6 +149,25 @@
       <version>1.9.0</version>
       <scope>test</scope>
     </dependency>
+    <!-- Compares the published classes with those of the last release. As a library it needs only Javassist. -->
+    <dependency>
+      <groupId>com.github.siom79.japicmp</groupId>
+      <artifactId>japicmp</artifactId>
+      <version>0.27.0</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.javassist</groupId>
+      <artifactId>javassist</artifactId>
+      <version>3.30.2-GA</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>
@@ -238,6 +257,20 @@
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.6.2</version>
         <executions>
+          <execution>
+            <id>commit-of-the-build</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>${project.basedir}/src/build/commit</argument>
+                <argument>${project.build.outputDirectory}/dev/plumb/cli/commit</argument>
+              </arguments>
+            </configuration>
+          </execution>
           <execution>
             <id>startup-inline-bootstraps</id>
             <phase>process-classes</phase>

@@ -105,7 +105,8 @@ class WordsTest {
 
   private static void check(Path file, List<String> violations) throws IOException {
     String name = String.valueOf(file.getFileName());
-    if (name.equals("WordsTest.java")) {
+    // These quote the phrases.
+    if (name.equals("WordsTest.java") || name.equals("EarlierWording.java")) {
       return;
     }
     String source;

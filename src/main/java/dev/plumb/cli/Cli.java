@@ -25,7 +25,11 @@ import dev.plumb.cli.process.RefusedException;
 import dev.plumb.cli.startup.TrainCommand;
 import dev.plumb.cli.warm.WarmCommand;
 import dev.plumb.diagnostic.BadInputException;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -131,7 +135,7 @@ public final class Cli {
     ParseResult given = plumb.parseArgs(args);
     ParseResult innermost = given.hasSubcommand() ? given.subcommand() : given;
     if (innermost.isVersionHelpRequested()) {
-      environment.out().println("plumb " + ProcessEnvironment.version());
+      environment.out().println("plumb " + ProcessEnvironment.version() + commit());
       return ExitStatus.DONE.number();
     }
     CommandSpec spec = innermost.commandSpec();
@@ -152,6 +156,16 @@ public final class Cli {
       return status;
     }
     throw new ParameterException(plumb, "Missing command");
+  }
+
+  /** Returns what {@code src/build/commit} recorded, to follow the version. */
+  private static String commit() {
+    try (InputStream in = Cli.class.getResourceAsStream("commit")) {
+      String commit = in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
+      return commit.isEmpty() ? "" : " (commit " + commit + ")";
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private <O> int run(Subcommand<O> command, ParseResult given) {

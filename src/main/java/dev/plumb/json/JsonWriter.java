@@ -58,6 +58,11 @@ public final class JsonWriter {
     return write(value, new DefaultPrettyPrinter(), true);
   }
 
+  /** As {@link #readable}, with all texts, for a value without unknown parts. */
+  public static String indented(Value value) {
+    return write(value, new DefaultPrettyPrinter(), false);
+  }
+
   /** Writes texts and numbers as they are, and lists and mappings for people. */
   public static String text(Value value) {
     return value instanceof Value.Items || value instanceof Value.Entries

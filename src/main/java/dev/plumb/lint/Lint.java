@@ -104,6 +104,7 @@ public final class Lint {
     unused(play.vars(), usage);
     secrets(play.vars());
     quotes(play.vars());
+    changedMeanings(play.vars());
     quotes(play.hosts());
     unusedHandlers(play);
     Set<String> registered =
@@ -149,6 +150,8 @@ public final class Lint {
     task.inherited().environment().forEach(this::quotes);
     task.loop().map(Loop::over).ifPresent(this::quotes);
     checkDeterminism(args);
+    changedMeanings(args);
+    task.inherited().when().forEach(when -> changedMeanings(when.expression()));
     if (task.has(ModuleTrait.TAKES_COMMAND_LINE)) {
       new CommandRules(replacement, (rule, text) -> warn(rule, task.location().module(), text))
           .check(task, args, handler, registered);
@@ -222,6 +225,10 @@ public final class Lint {
   public List<Diagnostic> checkVariables(Collection<Value> values) {
     values.forEach(this::quotes);
     return List.copyOf(found);
+  }
+
+  private void changedMeanings(Value value) {
+    ChangedMeanings.find(value, (place, advice) -> warn(LintRule.CHANGED_MEANING, place, advice));
   }
 
   private void quotes(Value value) {

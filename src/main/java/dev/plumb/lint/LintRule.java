@@ -12,6 +12,7 @@ import java.util.Optional;
  * test lints its examples.
  */
 public enum LintRule {
+  CHANGED_MEANING("Meaning has changed"),
   COMMAND_INSTEAD_OF_MODULE("Command instead of module"),
   CRLF_TEMPLATE("Template with CRLF line ends"),
   JINJA("Jinja2 expression"),

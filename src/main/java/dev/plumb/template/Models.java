@@ -87,7 +87,10 @@ final class Models {
       if (value.open()) {
         throw new UnknownValueException("\"" + path + "." + key + "\" is known after apply");
       }
-      return null;
+      boolean isResult = value.map().containsKey("changed");
+      return isResult && key.equals("skipped") && rendering.assumesNotSkipped()
+          ? rendering.model(Value.bool(false), path + "." + key)
+          : null;
     }
 
     @Override

@@ -1,7 +1,12 @@
 package dev.plumb.value;
 
 import dev.plumb.diagnostic.Place;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
 import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +21,22 @@ import java.util.stream.Collectors;
  * places, and with sets and mappings in a fixed order. For digests only.
  */
 public final class Canonical {
+
+  /**
+   * Marks a component that a released plumb did not have. It is left out while it is empty, false
+   * or the first constant of its enum, so stored digests stay valid.
+   */
+  @Retention(RetentionPolicy.RUNTIME)
+  @Target(ElementType.RECORD_COMPONENT)
+  public @interface Added {}
+
+  /** Keeps the text of a record that was renamed, or made of components of another one. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @Target(ElementType.TYPE)
+  public @interface StoredAs {
+    /** The earlier name; empty if the components count as those of the record around it. */
+    String value();
+  }
 
   private Canonical() {}
 
@@ -45,12 +66,41 @@ public final class Canonical {
               + ",FileMode("
               + quoted(String.valueOf(bits))
               + "))";
-      case Record structure ->
-          structure.getClass().getSimpleName()
-              + List.of(structure.getClass().getRecordComponents()).stream()
-                  .map(component -> text(component(structure, component)))
-                  .collect(Collectors.joining(",", "(", ")"));
+      case Record structure -> record(structure);
       default -> quoted(value.toString());
+    };
+  }
+
+  private static String record(Record structure) {
+    List<String> texts = new ArrayList<>();
+    for (RecordComponent component : structure.getClass().getRecordComponents()) {
+      Object value = component(structure, component);
+      if (!isLeftOut(component, value)) {
+        // The name keeps added components apart, of which any may be left out.
+        String name = component.isAnnotationPresent(Added.class) ? component.getName() + "=" : "";
+        texts.add(name + text(value));
+      }
+    }
+    StoredAs stored = structure.getClass().getAnnotation(StoredAs.class);
+    String name = stored == null ? structure.getClass().getSimpleName() : stored.value();
+    return name.isEmpty() ? String.join(",", texts) : name + "(" + String.join(",", texts) + ")";
+  }
+
+  private static boolean isLeftOut(RecordComponent component, Object value) {
+    return component.isAnnotationPresent(Added.class) && isUnset(value);
+  }
+
+  private static boolean isUnset(Object value) {
+    return switch (value) {
+      case Optional<?> optional -> optional.isEmpty();
+      case Collection<?> list -> list.isEmpty();
+      case Map<?, ?> map -> map.isEmpty();
+      case Boolean truth -> !truth;
+      case Enum<?> choice -> choice.equals(choice.getDeclaringClass().getEnumConstants()[0]);
+      case Record group ->
+          List.of(group.getClass().getRecordComponents()).stream()
+              .allMatch(component -> isUnset(component(group, component)));
+      default -> false;
     };
   }
 
@@ -64,6 +114,9 @@ public final class Canonical {
   private static void addParts(Record structure, SortedMap<String, String> parts) {
     for (RecordComponent component : structure.getClass().getRecordComponents()) {
       Object value = component(structure, component);
+      if (isLeftOut(component, value)) {
+        continue;
+      }
       // The records of this package are single values.
       if (value instanceof Record inner
           && !inner.getClass().getPackageName().equals(Canonical.class.getPackageName())) {

@@ -167,6 +167,11 @@ public final class Redaction {
     return withoutUrlPasswords(lines.isEmpty() ? text : withoutSecrets(text));
   }
 
+  /** As {@link #apply}, but a password in a URL is masked only if it is a known secret. */
+  public String applyKnown(String text) {
+    return off ? text : withoutControls(withoutSecrets(text));
+  }
+
   private static String withoutUrlPasswords(String text) {
     return text.contains("://")
         ? URL_PASSWORD.matcher(text).replaceAll("$1" + Secret.MASK + "@")

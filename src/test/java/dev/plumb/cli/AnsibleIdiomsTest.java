@@ -523,10 +523,16 @@ class AnsibleIdiomsTest {
   @Test
   void refusesAJumpHostInTheSettingsOfAnsible() throws IOException {
     write("ansible.cfg", "[ssh_connection]\n#ssh_args = -J old\nssh_args = -C -J bastion\n");
+    assertThat(apply("- ping:")).endsWith("status 0");
+    assertThat(apply("- {ping: {}, vars: {ansible_connection: ssh, ansible_host: 127.0.0.1}}"))
+        .contains("would bypass this proxy")
+        .doesNotEndWith("status 0");
+
+    hosts = "far: {ansible_connection: ssh, ansible_host: 127.0.0.1}";
     assertThat(apply("- ping:")).contains("ansible.cfg:3").endsWith("status 5");
 
     write("ansible.cfg", "[ssh_connection]\nssh_args = -o ControlPersist=60s\n");
-    assertThat(apply("- ping:")).endsWith("status 0");
+    assertThat(apply("- debug:")).doesNotContain("not supported");
 
     environment.put("ANSIBLE_SSH_ARGS", "-o ProxyCommand=nc");
     assertThat(apply("- ping:")).contains("ANSIBLE_SSH_ARGS").endsWith("status 5");

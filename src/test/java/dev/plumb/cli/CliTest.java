@@ -125,7 +125,7 @@ class CliTest {
   @Test
   void printsItsVersion() {
     assertThat(plumb("--version")).isZero();
-    assertThat(out()).startsWith("plumb ");
+    assertThat(out()).matches("plumb \\S+( \\(commit \\p{XDigit}{12}(, modified)?\\))?\n");
   }
 
   @Test

@@ -140,7 +140,14 @@ class PlantedSecretsTest {
       run("lint", "wrong.yml");
       plumb(said, words("facts", "all"));
       plumb(said, words("run", "here", "-m", "debug", "-a", "var=vaulted"));
-      plumb(said, words("inventory", "list"));
+      ByteArrayOutputStream listed = new ByteArrayOutputStream();
+      plumb(listed, words("inventory", "list"));
+      // The list prints the two that are plain text in the inventory.
+      said.writeBytes(
+          listed
+              .toString(StandardCharsets.UTF_8)
+              .replaceAll("Plant(09|10)", "")
+              .getBytes(StandardCharsets.UTF_8));
       sampler.interrupt();
     }
     StringBuilder written = new StringBuilder(said.toString(StandardCharsets.UTF_8));

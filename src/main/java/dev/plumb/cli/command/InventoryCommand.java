@@ -72,15 +72,21 @@ public final class InventoryCommand implements Subcommand<InventoryCommand.Optio
 
   @Override
   public int run(Options options, ProcessEnvironment environment) {
-    InventoryListing listing =
-        Inventories.listing(options.inventory(), options.vault(), environment);
+    EncryptedValues encrypted = new EncryptedValues(options.vault());
+    InventoryListing listing = Inventories.listing(options.inventory(), encrypted, environment);
     switch (options.view()) {
-      case "list" -> environment.out().println(JsonWriter.readable(listing.list()));
+      case "list" -> print(encrypted.masked(listing.list()), environment);
       case "graph" -> listing.graph().forEach(environment.out()::println);
-      default ->
-          environment.out().println(JsonWriter.readable(variables(options.pattern(), listing)));
+      default -> print(encrypted.masked(variables(options.pattern(), listing)), environment);
     }
     return ExitStatus.DONE.number();
+  }
+
+  /** Programs read this output, so only values that were encrypted are masked. */
+  private static void print(Value value, ProcessEnvironment environment) {
+    String text = environment.redaction().applyKnown(JsonWriter.indented(value));
+    environment.redaction().turnOff();
+    environment.out().println(text);
   }
 
   /** The variables of a host; of several hosts, keyed by host. */

@@ -289,6 +289,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
     ParallelRead<List<Playbook>, LiveInventory> read =
         ParallelRead.read(() -> playbooks(options, modules, environment), inventory);
     Inventories.requireSources(read.second(), read.first());
+    Inventories.refuseJumpHosts(read.second(), hosts, environment);
     if (options.listHosts()) {
       PlaybookListing.hosts(read.first(), read.second().current(), hosts.run(), environment.out());
       return ExitStatus.DONE.number();

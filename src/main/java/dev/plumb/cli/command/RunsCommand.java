@@ -8,9 +8,11 @@ import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.cli.process.ExitStatus;
 import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.cli.run.PastRun;
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.engine.event.Event;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -71,12 +73,17 @@ public final class RunsCommand implements Subcommand<RunsCommand.Options> {
 
   private static void list(RunHistory history, boolean all, PrintStream out) {
     List<String> ids = history.ids();
-    List<RecordedRun> runs =
-        ids.stream()
-            .limit(all ? ids.size() : LISTED)
-            .flatMap(id -> history.find(id).stream())
-            .toList();
-    if (runs.isEmpty()) {
+    List<RecordedRun> runs = new ArrayList<>();
+    int refused = 0;
+    for (String id : all ? ids : ids.subList(0, Math.min(LISTED, ids.size()))) {
+      try {
+        history.find(id).ifPresent(runs::add);
+      } catch (BadInputException e) {
+        e.diagnostics().forEach(problem -> out.println(problem.detail()));
+        refused++;
+      }
+    }
+    if (runs.isEmpty() && refused == 0) {
       out.println("No recorded runs.");
       return;
     }
@@ -84,8 +91,8 @@ public final class RunsCommand implements Subcommand<RunsCommand.Options> {
       out.println(
           "%-20s  %-12s  %s".formatted(run.id(), ending(run), String.join(" ", run.command())));
     }
-    if (ids.size() > runs.size()) {
-      out.println("and " + (ids.size() - runs.size()) + " earlier runs: --all");
+    if (ids.size() > runs.size() + refused) {
+      out.println("and " + (ids.size() - runs.size() - refused) + " earlier runs: --all");
     }
     List<String> repeated = Repetitions.find(runs);
     if (!repeated.isEmpty()) {

@@ -33,6 +33,11 @@ public final class RunHistory {
   static final String FOLDER = "runs";
   static final String EVENTS = "events.jsonl";
 
+  /** In the first line of a run. A run without it has the format 1. */
+  static final String FORMAT_FIELD = "plumb_run";
+
+  static final int FORMAT = 1;
+
   private static final Pattern ID = Pattern.compile("[0-9-]+");
 
   private final Path folder;
@@ -122,7 +127,11 @@ public final class RunHistory {
     }
   }
 
-  /** Reads a run, unless it was deleted meanwhile. */
+  /**
+   * Reads a run, unless it was deleted meanwhile.
+   *
+   * @throws BadInputException if a newer plumb recorded it in another format
+   */
   public Optional<RecordedRun> find(String id) {
     if (!ID.matcher(id).matches() || !Files.isRegularFile(events(id))) {
       return Optional.empty();
@@ -136,6 +145,13 @@ public final class RunHistory {
     }
     Value.Entries first =
         lines.stream().findFirst().flatMap(JsonReader::readObject).orElse(Value.Entries.EMPTY);
+    String format = first.get(FORMAT_FIELD).map(Value::toString).orElse("1");
+    if (!format.equals(String.valueOf(FORMAT))) {
+      throw new BadInputException(
+          "Run of another version",
+          "The run %s has the format %s, but this plumb reads the format %d. Upgrade plumb."
+              .formatted(id, format, FORMAT));
+    }
     List<String> command =
         first.get("words").orElse(Value.list(List.of())) instanceof Value.Items words
             ? words.list().stream().map(Value::toString).toList()

@@ -80,6 +80,8 @@ public final class RunRecorder implements EventSink {
           JsonWriter.write(
               Value.map(
                   Map.of(
+                      RunHistory.FORMAT_FIELD,
+                      Value.number(RunHistory.FORMAT),
                       "words",
                       Value.texts(command.stream().map(environment.redaction()::apply).toList()),
                       "process",

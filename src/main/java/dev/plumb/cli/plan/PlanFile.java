@@ -100,7 +100,7 @@ record PlanFile(
                             .formatted(PlanKey.FILE, PlanKey.VARIABLE)));
     PlanFile plan = parse(file, Optional.of(key), approved);
     String version = ProcessEnvironment.version();
-    if (!major(plan.version).equals(major(version))) {
+    if (major(plan.version) > major(version)) {
       throw new RefusedException(
           ExitStatus.REFUSED,
           "Plan of another version",
@@ -110,8 +110,10 @@ record PlanFile(
     return plan;
   }
 
-  private static String major(String version) {
-    return version.replaceFirst("\\..*", "");
+  private static int major(String version) {
+    return version.matches("\\d{1,9}\\..*")
+        ? Integer.parseInt(version.replaceFirst("\\..*", ""))
+        : 0;
   }
 
   private static PlanFile parse(Path file, Optional<PlanKey> key, Optional<String> approved) {
@@ -130,12 +132,18 @@ record PlanFile(
           "The digest of %s is\n    %s\nbut the approved digest is\n    %s"
               .formatted(file, digest, approved.get()));
     }
+    // Before the signature, which another format may compute differently.
+    text.lines()
+        .findFirst()
+        .flatMap(JsonReader::readObject)
+        .ifPresent(first -> requireFormat(file, first));
     int signature = text.lastIndexOf("\n{") + 1;
     String content = text.substring(0, signature);
     List<String> lines = content.lines().toList();
     Optional<Value.Entries> header =
         lines.stream().findFirst().flatMap(JsonReader::readObject).filter(PlanFile::isHeader);
     if (header.isEmpty()
+        || !text.substring(signature).matches("\\{\"hmac_sha256\":\"\\w{64}\"}\\s*")
         || (key.isPresent()
             && !text.substring(signature).equals(signature(content, key.get()) + "\n"))) {
       throw new RefusedException(
@@ -155,6 +163,17 @@ record PlanFile(
             .list().stream().map(Value::toString).toList(),
         digests,
         lines.subList(1, lines.size()));
+  }
+
+  private static void requireFormat(Path file, Value.Entries header) {
+    String format = header.get("plumb_plan").map(Value::toString).orElse(String.valueOf(FORMAT));
+    if (!format.equals(String.valueOf(FORMAT))) {
+      throw new RefusedException(
+          ExitStatus.REFUSED,
+          "Plan of another version",
+          "The plan %s has the format %s, but this plumb reads the format %d. Upgrade plumb, or make a new plan."
+              .formatted(file, format, FORMAT));
+    }
   }
 
   private static boolean isHeader(Value.Entries fields) {

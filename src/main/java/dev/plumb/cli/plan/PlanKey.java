@@ -46,6 +46,12 @@ final class PlanKey {
                             PrivateFiles.read(checked(file, environment), FILE.toString()))
                         : Optional.empty())
             .map(String::strip);
+    if (text.filter(String::isEmpty).isPresent()) {
+      throw new BadInputException(
+          "Key of plans not usable",
+          "The file %s is empty. Restore it, or delete it to get a new key; plans of the earlier key cannot be applied then."
+              .formatted(FILE));
+    }
     text.map(Secret::of).ifPresent(environment.redaction()::register);
     return text.map(PlanKey::new);
   }

@@ -128,7 +128,7 @@ public record PlannedRun(
     PlanRecorder now = new PlanRecorder(key);
     LiveInventory hosts = inventory.get();
     now.inputs(playbooks, hosts.current(), runner.hosts().run());
-    compare(plan.digests(), now.digests(), now.digests().keySet());
+    compare(plan, now.digests(), now.digests().keySet());
     Event.RunEnded checked =
         runner.with(runner.hosts().forPlan()).runSilently(playbooks, hosts, _ -> {}, now);
     if (checked.interrupted()) {
@@ -136,12 +136,12 @@ public record PlannedRun(
     }
     TreeSet<String> names = new TreeSet<>(plan.digests().keySet());
     names.addAll(now.digests().keySet());
-    compare(plan.digests(), now.digests(), names);
+    compare(plan, now.digests(), names);
     // The check may have changed its inventory, and somebody its files.
     LiveInventory unchanged = inventory.get();
     PlanRecorder last = new PlanRecorder(key);
     last.inputs(playbooks, unchanged.current(), runner.hosts().run());
-    compare(plan.digests(), last.digests(), last.digests().keySet());
+    compare(plan, last.digests(), last.digests().keySet());
     if (runner.hosts().run().mode() == Mode.APPLY) {
       claim.on(now.changedHosts());
     }
@@ -164,8 +164,8 @@ public record PlannedRun(
     }
   }
 
-  private static void compare(
-      Map<String, String> planned, Map<String, String> now, Set<String> names) {
+  private static void compare(PlanFile plan, Map<String, String> now, Set<String> names) {
+    Map<String, String> planned = plan.digests();
     List<String> moved =
         names.stream()
             .filter(
@@ -178,8 +178,18 @@ public record PlannedRun(
       throw new RefusedException(
           ExitStatus.REFUSED,
           "Plan outdated",
-          "Since the plan was made, these have changed:\n" + list(moved) + "Make a new plan.");
+          "Since the plan was made, these have changed:\n"
+              + list(moved)
+              + otherRelease(plan)
+              + "Make a new plan.");
     }
+  }
+
+  private static String otherRelease(PlanFile plan) {
+    return plan.version().equals(ProcessEnvironment.version())
+        ? ""
+        : "plumb %s made the plan, and this version may use other commands for a change. "
+            .formatted(plan.version());
   }
 
   /** Describes how the result of a task differs; of other digests nothing is known. */

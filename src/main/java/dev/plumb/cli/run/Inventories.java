@@ -3,14 +3,17 @@ package dev.plumb.cli.run;
 import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.inventory.Inventory;
 import dev.plumb.inventory.InventoryListing;
 import dev.plumb.inventory.InventoryLoader;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.playbook.yaml.Decryption;
+import dev.plumb.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Loads the inventories that an option names, or else a default one. */
@@ -26,6 +29,7 @@ public final class Inventories {
     LiveInventory inventory =
         load(options.inventory(), DEFAULT, List.of(), options.vault(), environment);
     requireSources(inventory, Stream.of(pattern));
+    refuseJumpHosts(inventory, options, environment);
     return inventory;
   }
 
@@ -43,11 +47,26 @@ public final class Inventories {
       List<Path> playbooks,
       Decryption decryption,
       ProcessEnvironment environment) {
-    AnsibleSettings.refuseJumpHosts(environment);
     return new InventoryLoader(decryption)
         .liveInventory(
             sourcesOrNone(named, defaultFile, environment),
             playbooks.stream().map(file -> file.resolveSibling("")).toList());
+  }
+
+  /**
+   * Checks Ansible's settings before a run, unless all hosts are local. A host that the run adds is
+   * checked when it is connected.
+   */
+  public static void refuseJumpHosts(
+      LiveInventory inventory, HostOptions options, ProcessEnvironment environment) {
+    Value otherwise = Value.text(options.run().connection().local() ? "local" : "ssh");
+    Inventory all = inventory.current();
+    if (!all.hosts().stream()
+        .map(host -> all.vars().getOrDefault(host, Map.of()))
+        .allMatch(
+            vars -> vars.getOrDefault("ansible_connection", otherwise).toString().equals("local"))) {
+      AnsibleSettings.refuseJumpHosts(environment);
+    }
   }
 
   /**

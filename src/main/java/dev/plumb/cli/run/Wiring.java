@@ -172,7 +172,11 @@ public final class Wiring {
     return new Connector() {
       @Override
       public RemoteHost to(Target target) {
-        return target.kind() == Target.Kind.SSH ? ssh.apply(target) : new LocalHost(target, memory);
+        if (target.kind() != Target.Kind.SSH) {
+          return new LocalHost(target, memory);
+        }
+        AnsibleSettings.refuseJumpHosts(environment);
+        return ssh.apply(target);
       }
 
       @Override

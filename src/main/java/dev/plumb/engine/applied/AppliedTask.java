@@ -113,12 +113,16 @@ record AppliedTask(SortedMap<String, String> declared, SortedMap<String, String>
         .forEach(
             line -> {
               String[] words = line.split(" ", -1);
-              if (words.length == 3) {
+              if (words.length == 3 && isWhole(words[2])) {
                 AppliedTask task = new AppliedTask(digests(words[1]), digests(words[2]));
                 tasks.merge(words[0], task, AppliedTask::followedBy);
               }
             });
     return tasks;
+  }
+
+  private static boolean isWhole(String words) {
+    return words.equals(":") || words.length() - words.lastIndexOf('=') - 1 == DIGITS;
   }
 
   private static SortedMap<String, String> digests(String words) {

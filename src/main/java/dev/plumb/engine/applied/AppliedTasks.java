@@ -1,6 +1,7 @@
 package dev.plumb.engine.applied;
 
 import dev.plumb.change.Change;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.host.HostExecutor;
 import dev.plumb.engine.host.HostLockedException;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -39,14 +41,19 @@ public final class AppliedTasks {
   /** Appends, and drops the oldest lines of a file that has grown large. */
   private static final String APPEND =
       FIND_FOLDER
+          + "! grep -qsE '"
+          + NotesFile.OTHER_HEADER
+          + "' \"$d/applied\" && "
           + "(umask 022; mkdir -p \"$d\") && umask 077 && cat >>\"$d/applied\" && "
           + "if [ \"$(wc -c <\"$d/applied\")\" -gt 1000000 ]; then "
           + "tail -c 500000 \"$d/applied\" >\"$d/applied.new\" && "
           + "mv \"$d/applied.new\" \"$d/applied\"; fi";
 
+  /** The dot shows how the file ends. */
   private static final Probe<String> PROBE =
       Probe.output(
-          Command.shell(FIND_FOLDER + "if [ -e \"$d/applied\" ]; then cat \"$d/applied\"; fi"));
+          Command.shell(
+              FIND_FOLDER + "if [ -e \"$d/applied\" ]; then cat \"$d/applied\" && echo .; fi"));
 
   private record NotesOwner(HostSession session, RunAs as) {}
 
@@ -88,7 +95,11 @@ public final class AppliedTasks {
    * @param found whether a probe found them; otherwise the task acts on each apply
    */
   public void determineOrigins(
-      HostSession session, ModuleCall<?, ?> call, List<Change> changes, boolean found) {
+      HostSession session,
+      ModuleCall<?, ?> call,
+      List<Change> changes,
+      boolean found,
+      Consumer<Diagnostic> warn) {
     if (notesAll.isEmpty()) {
       return;
     }
@@ -97,7 +108,7 @@ public final class AppliedTasks {
       return;
     }
     Optional<Map<String, String>> noted =
-        known.computeIfAbsent(new NotesOwner(session, call.runAs()), this::read);
+        known.computeIfAbsent(new NotesOwner(session, call.runAs()), owner -> read(owner, warn));
     if (noted.isPresent()) {
       String key = AppliedTask.key(call);
       AppliedTask last = AppliedTask.read(noted.get().getOrDefault(key, "")).get(key);
@@ -118,9 +129,14 @@ public final class AppliedTasks {
   }
 
   /** Returns the lines noted on a host for each task; empty if they are unreadable. */
-  private Optional<Map<String, String>> read(NotesOwner place) {
+  private Optional<Map<String, String>> read(NotesOwner place, Consumer<Diagnostic> warn) {
     if (!(place.session().query(place.as(), PROBE)
         instanceof Reading.Observed<String>(String text))) {
+      return Optional.empty();
+    }
+    Optional<Diagnostic> refusal = NotesFile.refusal(text);
+    refusal.ifPresent(warn);
+    if (refusal.isPresent() || NotesFile.isCut(text)) {
       return Optional.empty();
     }
     Map<String, String> tasks = new HashMap<>();
@@ -134,8 +150,11 @@ public final class AppliedTasks {
     executor.runUntilBlocked(
         List.copyOf(notes.entrySet()),
         entry -> {
+          // The line break ends a line that an earlier run left incomplete.
           Command append =
-              Command.shell(APPEND).withInput(Bytes.utf8(String.join("", entry.getValue())));
+              Command.shell(APPEND)
+                  .withInput(
+                      Bytes.utf8("\n" + NotesFile.HEADER + String.join("", entry.getValue())));
           try {
             // Without the host's lock: plumb appends to its own file.
             entry.getKey().session().query(entry.getKey().as(), Probe.output(append));

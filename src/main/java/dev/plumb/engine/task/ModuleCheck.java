@@ -3,6 +3,7 @@ package dev.plumb.engine.task;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.host.HostSession;
 import dev.plumb.engine.pending.PendingChanges;
@@ -149,7 +150,14 @@ final class ModuleCheck<S extends Record, T> {
    */
   private Outcome wouldChange(List<Change> planned, boolean found) {
     List<Change> changes = run.withFileTexts(planned);
-    task.context().applied().determineOrigins(session, call, changes, found);
+    task.context()
+        .applied()
+        .determineOrigins(
+            session,
+            call,
+            changes,
+            found,
+            warning -> task.context().events().publish(new Event.Warned(warning)));
     if (task.context().check()) {
       // In an apply, nothing is pending after a task that only checks.
       pending.add(call, changes);

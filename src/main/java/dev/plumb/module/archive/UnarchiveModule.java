@@ -120,6 +120,7 @@ public final class UnarchiveModule
           + """
           if [ "$(id -u)" = 0 ]; then st=/var/lib/plumb/archives; else st=${XDG_STATE_HOME:-$HOME/.local/state}/plumb/archives; fi
           list() { k=$(printf '%s\\n' "$@" | sha256sum) && l=$st/${k%% *}; }
+          seal() { k=$(cat -- "$l" "$l.others" "$l.names" | sha256sum) && echo "1 ${k%% *}"; }
           unfinished() { list "$1" "${2:-$3}" && moving=$l.unfinished; }
           """;
 
@@ -138,7 +139,20 @@ public final class UnarchiveModule
             d=${d%% *} ;;
           esac
           list "$1" "$d" "$4" || exit 2
+          format=1 sealed=
+          [ ! -e "$l.format" ] || read -r format sealed <"$l.format" || sealed=cut
+          case $sealed:$format in cut:* | *:1) ;; *)
+            echo "$l has the format $format, but this plumb reads the format 1. Upgrade plumb." >&2
+            exit 2 ;;
+          esac
           intact() {
+            if [ -e "$l.format" ]; then
+              [ "$(seal)" = "$format $sealed" ] || return
+            elif [ ! -s "$l" ]; then
+              # Without a digest, an empty list is whole only if the archive has no regular file.
+              [ -s "$l.names" ] || return
+              while IFS= read -r n; do [ -d "./$n" ] || [ -h "./$n" ] || return; done <"$l.names"
+            fi
             [ ! -s "$l" ] || sha256sum -c --status -- "$l" || return
             [ ! -s "$l.others" ] || xargs -0 stat -c %i -- <"$l.others"
           } >/dev/null 2>&1
@@ -234,6 +248,7 @@ public final class UnarchiveModule
           umask 077
           cat </proc/self/fd/4/../others >"$l.others" || exit
           cat </proc/self/fd/4/../members >"$l.names" && cat </proc/self/fd/4/../list >"$l.new" && mv -f -- "$l.new" "$l" || exit
+          seal >"$l.format" || exit
           rm -f -- "$moving"
           """;
 

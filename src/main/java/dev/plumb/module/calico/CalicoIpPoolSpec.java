@@ -2,6 +2,7 @@ package dev.plumb.module.calico;
 
 import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.IpNetwork;
 import dev.plumb.value.RemotePath;
 import java.util.List;
@@ -43,7 +44,7 @@ record CalicoIpPoolSpec(
             doc = "The URLs of etcd: of each member, or just of this host's.",
             example = "['http://192.168.199.108:2379']")
         List<String> etcdEndpoints,
-    EtcdCertificates certificates,
+    @Canonical.Added EtcdCertificates certificates,
     @Arg(
             doc = "The path of the program calicoctl on the hosts.",
             example = "/usr/local/bin/calicoctl",

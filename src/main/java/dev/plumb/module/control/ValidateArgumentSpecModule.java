@@ -5,6 +5,7 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.ArgContext;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,6 +22,11 @@ public final class ValidateArgumentSpecModule
           ArgContext.ByVariable argumentSpec,
       @Arg(doc = "Values instead of the variables with these names.", example = "{port: 2379}")
           Optional<Value.Entries> providedArguments,
+      @Arg(
+              doc = "As provided_arguments, with each value in a list. An empty list sets nothing.",
+              example = "{port: [2379]}")
+          @Canonical.Added
+          Optional<Value.Entries> variables,
       @Arg(doc = "The role that has the arguments, for messages.", example = "etcd")
           Optional<String> role) {
 
@@ -28,6 +34,15 @@ public final class ValidateArgumentSpecModule
     Spec {
       Map<String, Value> values = new LinkedHashMap<>(argumentSpec.values());
       providedArguments.ifPresent(entries -> values.putAll(entries.map()));
+      variables
+          .orElse(Value.Entries.EMPTY)
+          .map()
+          .forEach(
+              (name, value) -> {
+                if (value instanceof Value.Items items && !items.list().isEmpty()) {
+                  values.put(name, items.list().getFirst());
+                }
+              });
       Diagnostics problems = new Diagnostics();
       new ArgumentSpecValidator(
               role.map(name -> "The role \"" + name + "\"").orElse("The specification"), problems)

@@ -24,7 +24,7 @@ public final class EtcdMemberModule implements ClusterModule<EtcdSpec, HostState
 
   @Override
   public Probe<HostState> probe(EtcdSpec spec) {
-    return MemberProbe.of(spec);
+    return MemberProbe.of(spec).map(found -> MemberConfig.reworded(found, spec));
   }
 
   @Override

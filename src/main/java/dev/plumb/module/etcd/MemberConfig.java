@@ -1,5 +1,6 @@
 package dev.plumb.module.etcd;
 
+import dev.plumb.host.text.EarlierWording;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
 import java.util.Collection;
@@ -93,6 +94,35 @@ final class MemberConfig {
         + "="
         + digest(text)
         + "\n\n[Install]\nWantedBy=multi-user.target\n";
+  }
+
+  /**
+   * Returns the state with the files of an earlier release in today's wording. The digest in the
+   * unit covers its comments, so it changes with them, also in the running process.
+   */
+  static HostState reworded(HostState found, EtcdSpec spec) {
+    Optional<String> unit = found.unitFile();
+    Map<String, String> running = new TreeMap<>(found.environment());
+    String text = EarlierWording.updated(unit.orElse(""));
+    if (!text.equals(unit.orElse(""))) {
+      String wanted = unit(spec);
+      String earlier = environment("", text).getOrDefault(UNIT_DIGEST, "");
+      String now = environment("", wanted).getOrDefault(UNIT_DIGEST, "");
+      if (text.replace(UNIT_DIGEST + "=" + earlier, UNIT_DIGEST + "=" + now).equals(wanted)) {
+        unit = Optional.of(wanted);
+        running.replace(UNIT_DIGEST, earlier, now);
+      }
+    }
+    return new HostState(
+        found.version(),
+        found.active(),
+        found.enabled(),
+        unit,
+        found.settings().map(EarlierWording::updated),
+        running,
+        found.binaryReplaced(),
+        found.data(),
+        found.status());
   }
 
   private static String digest(String unit) {

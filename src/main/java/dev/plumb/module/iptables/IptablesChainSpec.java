@@ -3,6 +3,7 @@ package dev.plumb.module.iptables;
 import dev.plumb.host.lockout.LockoutOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
+import dev.plumb.value.Canonical;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ record IptablesChainSpec(
                 "For a built-in chain: names the separate chain plumb-NAME, so that several tasks"
                     + " can each have rules in it. A name must be unique in its table. The order among such chains is not defined.",
             example = "ports")
+        @Canonical.Added
         Optional<String> name,
     @Arg(
             doc = "The rules in order, each with the arguments of a rule in module iptables.",

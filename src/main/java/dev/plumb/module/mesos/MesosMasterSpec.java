@@ -2,6 +2,7 @@ package dev.plumb.module.mesos;
 
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.module.Arg;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
 import java.util.List;
@@ -48,6 +49,7 @@ record MesosMasterSpec(
                     + " \"PRINCIPAL:SECRET\". It is used if it exists. A master that refuses the login is"
                     + " restarted.",
             example = "/run/mesos-master/login")
+        @Canonical.Added
         Optional<RemotePath> loginFile,
     @Arg(doc = "The systemd service.", example = "mesos-master", defaultValue = "mesos-master")
         UnitName unit,

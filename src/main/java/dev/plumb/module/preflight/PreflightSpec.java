@@ -1,6 +1,7 @@
 package dev.plumb.module.preflight;
 
 import dev.plumb.module.Arg;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
 import java.util.List;
@@ -55,20 +56,24 @@ record PreflightSpec(
                 "Systems that the host can have: the ID of /etc/os-release, optionally with its"
                     + " VERSION_ID (default: any). Only a release that is named here can lack"
                     + " package lists for the argument packages. Like architectures and packet_filter, it"
- + " is only a warning on a host where a unit of the argument ports runs.",
+                    + " is only a warning on a host where a unit of the argument ports runs.",
             example = "[debian 12, ubuntu]")
+        @Canonical.Added
         List<String> systems,
     @Arg(
             doc = "Architectures that the host can have, as uname -m prints them (default: any).",
             example = "[x86_64]")
+        @Canonical.Added
         List<String> architectures,
     @Arg(
             doc = "Debian packages and absolute paths that must not exist.",
             example = "[docker-ce, /snap/bin/docker]")
+        @Canonical.Added
         List<String> conflicts,
     @Arg(
             doc = "Kernel settings, each with the values that it can have; the first is proposed.",
             example = "{net.ipv4.conf.all.rp_filter: ['1', '0']}")
+        @Canonical.Added
         Map<String, List<String>> sysctl,
     @Arg(
             doc =
@@ -76,19 +81,23 @@ record PreflightSpec(
                     + " forwarded packets, other than docker's.",
             example = "true",
             defaultValue = "false")
+        @Canonical.Added
         boolean packetFilter,
     @Arg(
             doc = "What to do if the argument address is a public one.",
             example = "refuse",
             defaultValue = "allow")
+        @Canonical.Added
         PublicAddress publicAddress,
     @Arg(
             doc = "A sentence that follows each problem of system, architecture or package.",
             example = "Or choose another stack.")
+        @Canonical.Added
         Optional<String> alternative,
     @Arg(
             doc = "Texts to report as a warning. Empty texts are ignored.",
             example = "['etcd_tls is not set.']")
+        @Canonical.Added
         List<String> warnings) {
 
   enum PublicAddress {

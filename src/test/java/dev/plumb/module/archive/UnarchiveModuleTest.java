@@ -1,6 +1,7 @@
 package dev.plumb.module.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.plumb.change.Plan;
@@ -11,6 +12,7 @@ import dev.plumb.module.archive.UnarchiveModule.Comparison;
 import dev.plumb.module.archive.UnarchiveModule.Found;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.StateFolder;
 import dev.plumb.remote.Step;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +46,43 @@ class UnarchiveModuleTest {
             files: absent or different -> as in the archive
               run unpack /opt /a.tgz \t\t--strip-components=1\t\tapp\t  app    --strip-components=1
             """);
+  }
+
+  @Test
+  void trustsNoListThatIsEmptyCutOrNewer(@TempDir Path folder) throws IOException {
+    Files.createDirectories(folder.resolve("app"));
+    Files.writeString(folder.resolve("app/a"), "1");
+    Files.writeString(folder.resolve("app/b"), "2");
+    LocalModuleRunner.run(
+        Command.of("tar", "-C", folder.toString(), "-czf", folder + "/app.tgz", "app"));
+    Files.createDirectory(folder.resolve("to"));
+    UnarchiveModule module = new UnarchiveModule();
+    UnarchiveModule.Spec spec =
+        unarchive.read("{src: %1$s/app.tgz, remote_src: true, dest: %1$s/to}".formatted(folder));
+    Plan<Found> plan = module.plan(spec, found(Comparison.DIFFERENT));
+    Step step = ((Plan.Needed<Found>) plan).changes().getFirst().steps().getFirst();
+    LocalModuleRunner.run(((Step.Run) step).command());
+    String list =
+        StateFolder.find("/archives")
+            + "s=$(sha256sum <\"$1/app.tgz\"); k=$(printf '%s\\n' \"$1/to\" \"${s%% *}\" \"$2\" | sha256sum); l=$d/${k%% *}; ";
+    Function<String, String> after =
+        damage -> {
+          LocalModuleRunner.run(Command.shell(list + damage, folder.toString(), spec.options()));
+          return LocalModuleRunner.probe(unarchive, spec).directory().toString();
+        };
+
+    try {
+      assertThat(after.apply("cp \"$l\" \"$1/list\"")).contains("SAME");
+      assertThat(after.apply("sed -i '$d' \"$l\"")).contains("DIFFERENT");
+      assertThatThrownBy(() -> after.apply("echo 2 x >\"$l.format\""))
+          .hasMessageContaining("format 2");
+      // Release 0.1.0 wrote no file with the format.
+      assertThat(after.apply("rm \"$l.format\"; cp \"$1/list\" \"$l\"")).contains("SAME");
+      assertThat(after.apply(": >\"$l\"")).contains("DIFFERENT");
+    } finally {
+      LocalModuleRunner.run(
+          Command.shell(list + "rm -f \"$l\"*", folder.toString(), spec.options()));
+    }
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.plumb.module.docker.daemon;
 
+import dev.plumb.host.text.EarlierWording;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -74,7 +75,7 @@ record DaemonUnit(List<UnitFile> files, Map<String, String> variables) {
 
   private static void add(List<UnitFile> files, String path, StringBuilder text) {
     if (!path.isEmpty()) {
-      put(files, new UnitFile(path, text.toString().strip() + "\n"));
+      put(files, new UnitFile(path, EarlierWording.updated(text.toString().strip()) + "\n"));
     }
   }
 

@@ -1,0 +1,89 @@
+package dev.plumb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import japicmp.cmp.JApiCmpArchive;
+import japicmp.cmp.JarArchiveComparator;
+import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.model.JApiClass;
+import japicmp.model.JApiCompatibility;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A module that was built against the released jars still compiles and runs. */
+class ReleasedApiTest {
+
+  private static final Path RELEASED = Path.of("src/test/resources/released");
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"plumb-api.jar", "plumb-testkit.jar"})
+  void keepsEveryPublishedMember(String jar) throws IOException {
+    assertThat(breaks(RELEASED.resolve(jar), "")).isEmpty();
+  }
+
+  @Test
+  void findsARemovedClass() throws IOException {
+    assertThat(breaks(RELEASED.resolve("plumb-api.jar"), "dev/plumb/value/Wildcards.class"))
+        .contains("dev.plumb.value.Wildcards: CLASS_REMOVED");
+  }
+
+  private List<String> breaks(Path released, String leftOut) throws IOException {
+    List<JApiClass> classes =
+        new JarArchiveComparator(new JarArchiveComparatorOptions())
+            .compare(
+                new JApiCmpArchive(released.toFile(), "released"),
+                new JApiCmpArchive(current(released, leftOut).toFile(), "current"));
+    assertThat(classes).isNotEmpty();
+    List<String> breaks = new ArrayList<>();
+    for (JApiClass type : classes) {
+      String name = type.getFullyQualifiedName();
+      add(name, type, breaks);
+      add(name, type.getSuperclass(), breaks);
+      type.getInterfaces().forEach(each -> add(name, each, breaks));
+      type.getConstructors().forEach(each -> add(name + " constructor", each, breaks));
+      type.getMethods().forEach(each -> add(name + "." + each.getName(), each, breaks));
+      type.getFields().forEach(each -> add(name + "." + each.getName(), each, breaks));
+    }
+    return breaks;
+  }
+
+  private static void add(String name, JApiCompatibility part, List<String> breaks) {
+    part.getCompatibilityChanges().stream()
+        .filter(change -> !change.isBinaryCompatible() || !change.isSourceCompatible())
+        .forEach(change -> breaks.add(name + ": " + change.getType()));
+  }
+
+  /**
+   * Packs today's classes with the names of the released ones: the jars are built after the tests.
+   */
+  private Path current(Path released, String leftOut) throws IOException {
+    Path jar = folder.resolve("current.jar");
+    try (ZipFile old = new ZipFile(released.toFile());
+        ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+      for (String name : old.stream().map(ZipEntry::getName).toList()) {
+        if (name.endsWith(".class") && !name.equals(leftOut)) {
+          try (InputStream in = ReleasedApiTest.class.getResourceAsStream("/" + name)) {
+            if (in != null) {
+              out.putNextEntry(new ZipEntry(name));
+              in.transferTo(out);
+            }
+          }
+        }
+      }
+    }
+    return jar;
+  }
+}

@@ -1,0 +1,118 @@
+package dev.plumb.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a released plumb stored opens; what a newer one stored, or what is cut, is refused. */
+class ReleasedFormatsTest {
+
+  private static final Path SAMPLES = Path.of("src/test/resources/released");
+  private static final String RUN = "20260101-000000-000";
+
+  @TempDir private Path folder;
+
+  private Project project() {
+    Project project = new Project(folder);
+    project.variables.put("PLUMB_PLAN_KEY", "the key of the sample plan");
+    return project;
+  }
+
+  @BeforeEach
+  void createStateDirectory() throws IOException {
+    Files.setPosixFilePermissions(
+        Files.createDirectory(folder.resolve(".plumb")),
+        PosixFilePermissions.fromString("rwx------"));
+  }
+
+  private static String sample(String name) throws IOException {
+    return Files.readString(SAMPLES.resolve(name));
+  }
+
+  @Test
+  void verifiesAndComparesAPlan() throws IOException {
+    Project project = project();
+
+    assertThat(project.plumb("apply", "--check", "--plan", project.write("p", sample("site.plan"))))
+        .as(project::output)
+        .isEqualTo(2);
+    assertThat(project.output()).contains("a directory", "a file", "a command");
+  }
+
+  @Test
+  void refusesANewerPlanByName() throws IOException {
+    Project project = project();
+    String plan =
+        project.write("p", sample("site.plan").replace("plumb_plan\":1", "plumb_plan\":2"));
+
+    assertThat(project.plumb("apply", "--plan", plan)).isEqualTo(6);
+    assertThat(project.output()).contains("Plan of another version", "format 2");
+  }
+
+  @Test
+  void refusesACutPlanAlsoWithoutItsKey() throws IOException {
+    Project project = new Project(folder);
+    String whole = sample("site.plan");
+
+    for (String cut : new String[] {"", whole.substring(0, whole.lastIndexOf("\n{") + 1)}) {
+      assertThat(project.plumb("plan", "show", project.write("p", cut)))
+          .as(project::output)
+          .isEqualTo(6);
+    }
+  }
+
+  @Test
+  void namesAnEmptyKeyOfPlans() throws IOException {
+    Project project = new Project(folder);
+    Files.setPosixFilePermissions(
+        Path.of(project.write(".plumb/plan-key", "")),
+        PosixFilePermissions.fromString("rw-------"));
+
+    assertThat(project.run("plan", "- ping:", "-o", project.path("p"))).isEqualTo(5);
+    assertThat(project.output()).contains(".plumb/plan-key is empty");
+  }
+
+  @Test
+  void showsARun() throws IOException {
+    Project project = project();
+    project.write(".plumb/runs/" + RUN + "/events.jsonl", sample("run.jsonl"));
+
+    assertThat(project.plumb("runs", "show", RUN, "--format", "jsonl")).isZero();
+    assertThat(project.output().lines().filter(line -> line.contains("\"task_ended\"")).count())
+        .isEqualTo(
+            sample("run.jsonl").lines().filter(line -> line.contains("\"task_ended\"")).count());
+    assertThat(project.output()).contains("a directory", "\"run_ended\"");
+  }
+
+  @Test
+  void refusesANewerRunByNameAndListsTheOthers() throws IOException {
+    Project project = project();
+    project.write(".plumb/runs/" + RUN + "/events.jsonl", sample("run.jsonl"));
+    project.write(".plumb/runs/2/events.jsonl", "{\"plumb_run\":2}\n");
+
+    assertThat(project.plumb("runs", "show", "2")).isEqualTo(5);
+    assertThat(project.output()).contains("format 2");
+    assertThat(project.plumb("runs")).isZero();
+    assertThat(project.output()).contains("format 2", RUN);
+  }
+
+  @Test
+  void opensAVaultFileAndRefusesANewerOneByName() throws IOException {
+    Project project = project();
+    String password = project.write("password", "sample\n");
+    String vault = project.write("v", sample("vault.yml"));
+
+    assertThat(project.plumb("vault", "view", vault, "--vault-password-file", password)).isZero();
+    assertThat(project.output()).isEqualTo("name: caf\u00e9\n");
+    project.write("v", sample("vault.yml").replace(";1.1;", ";2.0;"));
+    assertThat(project.plumb("vault", "view", vault, "--vault-password-file", password))
+        .isEqualTo(5);
+    assertThat(project.output()).contains("\"2.0\"").doesNotContain("Restore");
+  }
+}
