@@ -64,7 +64,8 @@ public final class Inventories {
     if (!all.hosts().stream()
         .map(host -> all.vars().getOrDefault(host, Map.of()))
         .allMatch(
-            vars -> vars.getOrDefault("ansible_connection", otherwise).toString().equals("local"))) {
+            vars ->
+                vars.getOrDefault("ansible_connection", otherwise).toString().equals("local"))) {
       AnsibleSettings.refuseJumpHosts(environment);
     }
   }
