@@ -1,5 +1,8 @@
 package dev.plumb.remote.batch;
 
+import java.util.regex.Pattern;
+import java.util.Base64;
+import java.nio.charset.StandardCharsets;
 import dev.plumb.remote.BecomeOptions;
 import java.util.List;
 
@@ -18,6 +21,8 @@ public final class BecomeCommand {
 
   /** The prompt of su in the C locale. */
   private static final String SU_PROMPT = "Password: ";
+
+  private static final Pattern THROUGH_SHELL = Pattern.compile(" (-[A-Za-z]*[is]|--login|--shell|--via-shell)");
 
   private BecomeCommand() {}
 
@@ -58,7 +63,20 @@ public final class BecomeCommand {
                 : "")
             + "echo \"%s: command not found\"; exit 1".formatted(name);
     return List.of(
-        "/bin/sh", "-c", line, "sh", forSudo(user), user, ShellLoop.LOOP, greeting, prompt);
+        "/bin/sh", "-c", line, "sh", forSudo(user), user, loop(become), greeting, prompt);
+  }
+
+  /**
+   * With -i or -s, sudo passes the command through the user's shell and escapes all but "$". So the
+   * loop is then encoded.
+   */
+  private static String loop(BecomeOptions become) {
+    String options = become.program().orElse("") + " " + become.flags();
+    if (become.method() == BecomeOptions.Method.SU || !THROUGH_SHELL.matcher(options).find()) {
+      return ShellLoop.LOOP;
+    }
+    byte[] text = ShellLoop.LOOP.getBytes(StandardCharsets.UTF_8);
+    return "eval \"`echo %s | base64 -d`\"".formatted(Base64.getEncoder().encodeToString(text));
   }
 
   private static String forSudo(String user) {

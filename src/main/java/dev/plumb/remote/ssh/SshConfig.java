@@ -1,5 +1,16 @@
 package dev.plumb.remote.ssh;
 
+import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.HexFormat;
+import java.util.HashMap;
+import java.security.NoSuchAlgorithmException;
+import java.security.MessageDigest;
+import java.nio.file.InvalidPathException;
+import java.nio.charset.StandardCharsets;
+import java.io.IOException;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.BadInputException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,16 +23,29 @@ import java.util.concurrent.ConcurrentHashMap;
 /** OpenSSH's configuration files, which set the options of destinations. */
 public final class SshConfig {
 
+  private static final int MAX_DEPTH = 16;
+  private static final int MAX_PORT = 65_535;
+  private static final Pattern WITH_VALUE =
+      Pattern.compile("(?i)!?(host|originalhost|user|localuser|localnetwork|version|tagged|command|sessiontype|exec)=");
+
   private final String localUser;
   private final Path home;
   private final Path systemFolder;
+  private final LocalMachine machine;
   private final Map<Path, SshConfigFile> files = new ConcurrentHashMap<>();
+  private final Map<List<Object>, List<Path>> matches = new ConcurrentHashMap<>();
 
   /**
    * @param localUser the user who runs plumb
    * @param systemFolder the directory of ssh_config, {@code /etc/ssh}
    */
   public SshConfig(String localUser, Path home, Path systemFolder) {
+    this(localUser, home, systemFolder, LocalMachine.UNKNOWN);
+  }
+
+  /** The same for a configuration that can ask about the machine. */
+  public SshConfig(String localUser, Path home, Path systemFolder, LocalMachine machine) {
+    this.machine = machine;
     this.localUser = localUser;
     this.home = home;
     this.systemFolder = systemFolder;
@@ -40,9 +64,80 @@ public final class SshConfig {
     Search search = new Search(host, host, false, options);
     boolean isRepeated = search.run(files(options));
     if (isRepeated) {
-      new Search(host, search.target().toLowerCase(Locale.ROOT), true, options).run(files(options));
+      // As in ssh, the name is settled before the second pass.
+      String name = address(host, options);
+      options.add(new SshDirective("hostname", List.of(host.replace("%", "%%")), Place.NONE));
+      new Search(host, name, true, options).run(files(options));
     }
     return options;
+  }
+
+  /** Returns the name to connect to, according to the options. */
+  public static String address(String host, SshOptions options) {
+    String name = target(host, options);
+    // The zone of an IPv6 address is the name of an interface.
+    return name.contains(":") ? name : name.toLowerCase(Locale.ROOT);
+  }
+
+  private static String target(String host, SshOptions options) {
+    return options
+        .first("hostname")
+        .map(name -> SshTokens.expand(name, name.value(), Map.of("h", host), Map.of()))
+        .orElse(host);
+  }
+
+  /**
+   * Replaces the tokens of ssh_config(5) and environment variables in a word.
+   *
+   * @param host the destination, as after {@code ssh}
+   * @throws BadInputException if one of them has no value
+   */
+  public String expand(SshDirective directive, String word, String host, SshOptions options) {
+    return SshTokens.expand(directive, word, tokens(word, host, options), machine.variables());
+  }
+
+  /** The same for a line for the shell, which expands variables itself. */
+  public String expandLine(SshDirective directive, String line, String host, SshOptions options) {
+    return SshTokens.expandLine(directive, line, tokens(line, host, options));
+  }
+
+  private Map<String, String> tokens(String word, String host, SshOptions options) {
+    String address = address(host, options);
+    String port = options.number("port", MAX_PORT).orElse(22).toString();
+    String user = options.text("user").orElse(localUser);
+    String jump =
+        options
+            .text("proxyjump")
+            .filter(hosts -> !hosts.equalsIgnoreCase("none"))
+            .map(hosts -> hosts.replaceAll("^(.*,)?(ssh://)?(.*@)?\\[?|]?(:\\d+)?$", ""))
+            .orElse("");
+    String alias = options.text("hostkeyalias").map(a -> a.toLowerCase(Locale.ROOT)).orElse(host);
+    Map<String, String> tokens = new HashMap<>();
+    tokens.putAll(Map.of("h", address, "n", host, "p", port, "r", user, "j", jump, "k", alias));
+    tokens.putAll(Map.of("u", localUser, "d", home.toString()));
+    if (word.contains("%i")) {
+      machine.userId().ifPresent(id -> tokens.put("i", id));
+    }
+    if (word.contains("%l") || word.contains("%L") || word.contains("%C")) {
+      machine
+          .name()
+          .ifPresent(
+              name -> {
+                tokens.put("l", name);
+                tokens.put("L", name.replaceFirst("\\..*", ""));
+                tokens.put("C", sha1(name + address + port + user + jump));
+              });
+    }
+    return tokens;
+  }
+
+  private static String sha1(String text) {
+    try {
+      byte[] digest = MessageDigest.getInstance("SHA-1").digest(text.getBytes(StandardCharsets.UTF_8));
+      return HexFormat.of().formatHex(digest);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("Every Java platform has SHA-1.", e);
+    }
   }
 
   private List<SshConfigFile> files(SshOptions options) {
@@ -67,7 +162,7 @@ public final class SshConfig {
   }
 
   private SshConfigFile read(Path file, Path folder, List<String> owners) {
-    return files.computeIfAbsent(file, _ -> SshConfigFile.read(file, folder, home, owners));
+    return files.computeIfAbsent(file, _ -> SshConfigFile.read(file, folder, owners));
   }
 
   /** One pass over the files. */
@@ -93,20 +188,24 @@ public final class SshConfig {
 
     /** Returns whether the files must be read again. */
     boolean run(List<SshConfigFile> all) {
-      all.forEach(file -> run(file, true));
+      all.forEach(file -> run(file, true, 0));
       return wantsFinal;
     }
 
-    private void run(SshConfigFile file, boolean isActive) {
+    private void run(SshConfigFile file, boolean isActive, int depth) {
       boolean applies = isActive;
-      for (SshConfigFile.Line line : file.lines()) {
-        SshDirective directive = line.directive();
+      for (SshDirective directive : file.lines()) {
         switch (directive.keyword()) {
           case "host" -> applies = isActive && SshPatterns.matchesAny(host, directive.arguments());
-          case "match" -> applies = isActive && matches(directive);
+          case "match" -> applies = matches(directive, isActive);
           case "include" -> {
-            for (SshConfigFile included : line.included()) {
-              run(included, applies);
+            if (depth == MAX_DEPTH) {
+              throw SshDirective.invalid(directive.place(), "Files include each other in a loop.");
+            }
+            for (String pattern : directive.arguments()) {
+              for (Path included : included(directive, pattern, file.folder())) {
+                run(read(included, file.folder(), file.owners()), applies, depth + 1);
+              }
             }
           }
           default -> {
@@ -118,19 +217,45 @@ public final class SshConfig {
       }
     }
 
-    /** The name to connect to, as far as it is known. */
-    String target() {
-      return options
-          .first("hostname")
-          .map(name -> SshTokens.expand(name, name.value(), Map.of("h", host), Map.of()))
-          .orElse(host);
+    private List<Path> included(SshDirective include, String pattern, Path folder) {
+      try {
+        return matching(expand(include, pattern, original, options), folder);
+      } catch (BadInputException e) {
+        // Current versions of ssh continue, too; older ones take the pattern literally.
+        List<Path> literal = matching(pattern, folder);
+        if (literal.isEmpty()) {
+          options.warn(
+              Diagnostic.warning(
+                  "Ssh option ignored", include.place(), e.diagnostics().getFirst().detail()));
+        }
+        return literal;
+      }
     }
 
-    private boolean matches(SshDirective match) {
-      boolean matches = true;
+    private List<Path> matching(String pattern, Path folder) {
+      String inHome = pattern.replaceFirst("^~(" + Pattern.quote(localUser) + ")?/+", "");
+      return matches.computeIfAbsent(
+          List.of(pattern, folder),
+          _ -> {
+            try {
+              return PathPattern.files(inHome.equals(pattern) ? folder : home, inHome);
+            } catch (IOException | InvalidPathException e) {
+              throw new BadInputException(
+                  "Ssh configuration not readable", "%s cannot be read: %s.".formatted(pattern, e));
+            }
+          });
+    }
+
+    /**
+     * @param isActive whether the file applies; {@code final} counts also if it does not
+     */
+    private boolean matches(SshDirective match, boolean isActive) {
+      boolean matches = isActive;
       List<String> unsupported = new ArrayList<>();
       List<String> words = new ArrayList<>();
-      match.arguments().forEach(word -> words.addAll(List.of(word.split("=", 2))));
+      for (String word : match.arguments()) {
+        words.addAll(WITH_VALUE.matcher(word).lookingAt() ? List.of(word.split("=", 2)) : List.of(word));
+      }
       for (int i = 0; i < words.size(); i++) {
         boolean isNegated = words.get(i).startsWith("!");
         String criterion = words.get(i).substring(isNegated ? 1 : 0).toLowerCase(Locale.ROOT);
@@ -149,11 +274,21 @@ public final class SshConfig {
             }
             String patterns = words.get(i);
             switch (criterion) {
-              case "host" -> holds = matchesHost(target(), patterns);
+              case "host" -> holds = matchesHost(target(original, options), patterns);
               case "originalhost" -> holds = matchesHost(original, patterns);
               case "user" ->
                   holds = SshPatterns.matchesList(options.text("user").orElse(localUser), patterns);
               case "localuser" -> holds = SshPatterns.matchesList(localUser, patterns);
+              case "tagged" -> holds = SshPatterns.matchesList(options.text("tag").orElse(""), patterns);
+              case "sessiontype" -> holds = SshPatterns.matchesList("exec", patterns);
+              case "exec" -> {
+                Optional<Boolean> succeeds = matches && unsupported.isEmpty() ? execute(match, patterns) : Optional.of(false);
+                if (succeeds.isEmpty() || !unsupported.isEmpty()) {
+                  unsupported.add(criterion);
+                  continue;
+                }
+                holds = succeeds.get();
+              }
               default -> {
                 unsupported.add(criterion);
                 continue;
@@ -167,10 +302,18 @@ public final class SshConfig {
         throw new BadInputException(
             "Unsupported ssh option",
             match.place(),
-            "plumb cannot decide whether this block applies to \"%s\": it does not support the criterion \"%s\" of Match. Use host, originalhost, user or localuser."
+            "plumb cannot decide whether this block applies to \"%s\": it does not support the criterion \"%s\" of Match. Use host, originalhost, user, localuser or tagged."
                 .formatted(original, unsupported.getFirst()));
       }
       return matches;
+    }
+
+    private Optional<Boolean> execute(SshDirective match, String line) {
+      String names = original + target(original, options) + options.text("user").orElse("") + options.text("hostkeyalias").orElse("") + options.text("proxyjump").orElse("");
+      if (line.contains("%") && !SshTokens.isSafeInShell(names)) {
+        throw SshOptions.invalid(match, "a command for names without special characters of the shell");
+      }
+      return machine.succeeds(expandLine(match, line, original, options));
     }
 
     private static boolean matchesHost(String name, String patterns) {

@@ -43,9 +43,11 @@ final class SshKeywords {
           "preferredauthentications",
           "proxycommand",
           "proxyjump",
+          "pubkeyacceptedalgorithms",
           "pubkeyauthentication",
           "serveraliveinterval",
           "stricthostkeychecking",
+          "tag",
           "user",
           "userknownhostsfile");
 
@@ -64,11 +66,15 @@ final class SshKeywords {
               hostbasedacceptedalgorithms hostbasedkeytypes ipqos kbdinteractivedevices keepalive
               localforward loglevel logverbose nohostauthenticationforlocalhost numberofpasswordprompts
               obscurekeystroketiming permitlocalcommand localcommand permitremoteopen protocol
-              pubkeyacceptedalgorithms pubkeyacceptedkeytypes rekeylimit remoteforward requesttty
+              rekeylimit remoteforward requesttty
               requiredrsasize rsaminsize securitykeyprovider sendenv serveralivecountmax sessiontype
-              stdinnull streamlocalbindmask streamlocalbindunlink syslogfacility tag tcpkeepalive tunnel
+              stdinnull streamlocalbindmask streamlocalbindunlink syslogfacility tcpkeepalive tunnel
               tunneldevice updatehostkeys useroaming verifyhostkeydns versionaddendum visualhostkey
-              warnweakcrypto xauthlocation\
+              warnweakcrypto xauthlocation
+              afstokenpassing cipher dsaauthentication fallbacktorsh globalknownhostsfile2
+              kerberosauthentication kerberostgtpassing rhostsauthentication rhostsrsaauthentication
+              rsaauthentication skeyauthentication tisauthentication useblacklistedkeys
+              useprivilegedport userknownhostsfile2 usersh\
               """
                   .split("\\s+"))
           .collect(Collectors.toUnmodifiableSet());
@@ -103,12 +109,24 @@ final class SshKeywords {
 
   private SshKeywords() {}
 
+  /** Returns today's name of a keyword. Debian adds the last two. */
+  static String current(String keyword) {
+    return switch (keyword) {
+      case "identityfile2" -> "identityfile";
+      case "pubkeyacceptedkeytypes" -> "pubkeyacceptedalgorithms";
+      case "smartcarddevice" -> "pkcs11provider";
+      case "protocolkeepalives", "setuptimeout" -> "serveraliveinterval";
+      default -> keyword;
+    };
+  }
+
   /** Returns an error or a warning if plumb does not do what a directive asks for. */
   static Optional<Diagnostic> problem(SshDirective directive) {
-    String keyword = directive.keyword();
+    String keyword = current(directive.keyword());
     String text = keyword + " " + String.join(" ", directive.arguments());
     Refused refused = REFUSED.get(keyword);
-    if (refused != null && !directive.value().equalsIgnoreCase(refused.accepted())) {
+    String value = directive.value().equalsIgnoreCase("false") ? "no" : directive.value();
+    if (refused != null && !value.equalsIgnoreCase(refused.accepted())) {
       return Optional.of(
           refused.fatal()
               ? Diagnostic.error(

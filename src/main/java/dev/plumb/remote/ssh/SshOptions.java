@@ -1,5 +1,7 @@
 package dev.plumb.remote.ssh;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import java.util.ArrayList;
@@ -15,6 +17,9 @@ public final class SshOptions {
 
   private static final Set<String> REPEATABLE = Set.of("identityfile", "certificatefile");
 
+  private static final Pattern TIME = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)([smhdw]?)");
+  private static final int[] UNITS = {1, 60, 3600, 86_400, 604_800};
+
   private final Map<String, List<SshDirective>> found = new HashMap<>();
   private final List<Diagnostic> warnings = new ArrayList<>();
 
@@ -23,8 +28,9 @@ public final class SshOptions {
    *
    * @throws BadInputException if plumb does not support it
    */
-  void add(SshDirective directive) {
-    String keyword = directive.keyword();
+  void add(SshDirective given) {
+    String keyword = SshKeywords.current(given.keyword());
+    SshDirective directive = new SshDirective(keyword, given.arguments(), given.place());
     // A jump host and a command exclude each other.
     boolean isSet =
         found.containsKey(keyword)
@@ -45,6 +51,15 @@ public final class SshOptions {
     if (all.stream().noneMatch(old -> old.arguments().equals(directive.arguments()))) {
       all.add(directive);
     }
+  }
+
+  void warn(Diagnostic warning) {
+    warnings.add(warning);
+  }
+
+  /** Returns the options that also apply to jump hosts: {@code -F}. */
+  public List<SshDirective> forJumpHosts() {
+    return all(SshArguments.CONFIG_FILE);
   }
 
   private boolean isIgnored(String keyword) {
@@ -85,7 +100,7 @@ public final class SshOptions {
     return first(keyword)
         .map(
             directive ->
-                switch (directive.value()) {
+                switch (directive.value().toLowerCase(Locale.ROOT)) {
                   case "yes", "true" -> true;
                   case "no", "false" -> false;
                   default -> throw invalid(directive, "yes or no");
@@ -108,6 +123,31 @@ public final class SshOptions {
                 throw invalid(directive, "a number from 0 to " + most);
               }
               return Integer.parseInt(text);
+            });
+  }
+
+  /**
+   * Returns a time in seconds, which can be written as {@code 90} or {@code 1m30s}.
+   *
+   * @throws BadInputException if the value has another form
+   */
+  public Optional<Integer> seconds(String keyword) {
+    return first(keyword)
+        .filter(directive -> !directive.value().equals("none"))
+        .map(
+            directive -> {
+              String text = directive.value().toLowerCase(Locale.ROOT);
+              Matcher part = TIME.matcher(text);
+              double sum = 0;
+              int end = 0;
+              while (end < text.length() && part.region(end, text.length()).lookingAt()) {
+                sum += Double.parseDouble(part.group(1)) * UNITS["smhdw".indexOf(part.group(2))];
+                end = part.end();
+              }
+              if (end == 0 || end < text.length() || sum > Integer.MAX_VALUE) {
+                throw invalid(directive, "a time such as 30 or 1m30s");
+              }
+              return (int) sum;
             });
   }
 

@@ -10,7 +10,22 @@ public final class SshTokens {
 
   private static final Pattern TOKEN = Pattern.compile("%(.?)|\\$\\{(\\w+)}", Pattern.DOTALL);
 
+  private static final Pattern PERCENT = Pattern.compile("%(.?)", Pattern.DOTALL);
+  private static final Pattern SAFE_IN_SHELL = Pattern.compile("[^\\s'\"`$;&<>|(){}*?!\\\\]*");
+
   private SshTokens() {}
+
+  /** Returns whether a text has no special meaning in a line for the shell. */
+  public static boolean isSafeInShell(String text) {
+    return SAFE_IN_SHELL.matcher(text).matches();
+  }
+
+  /** Replaces the tokens in a line for the shell, but no variables. */
+  static String expandLine(SshDirective directive, String line, Map<String, String> tokens) {
+    return PERCENT
+        .matcher(line)
+        .replaceAll(token -> Matcher.quoteReplacement(expand(directive, token.group(), tokens, Map.of())));
+  }
 
   /**
    * Replaces the tokens in a word.

@@ -1,5 +1,6 @@
 package dev.plumb.transport.sshj;
 
+import java.util.Locale;
 import com.hierynomus.sshj.userauth.certificate.Certificate;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
@@ -52,7 +53,7 @@ final class HostKeyCheck implements HostKeyVerifier {
     this.settings = settings;
     this.mode = settings.hostKeys();
     this.files = settings.knownHosts();
-    Optional<String> alias = settings.options().text("hostkeyalias");
+    Optional<String> alias = settings.options().text("hostkeyalias").map(text -> text.toLowerCase(Locale.ROOT));
     this.name = alias.orElse(KnownHosts.name(settings.address(), settings.port()));
     if (mode == LoginOptions.HostKeys.OFF) {
       return;
@@ -67,9 +68,11 @@ final class HostKeyCheck implements HostKeyVerifier {
         refusal = unusable(file, e);
       }
     }
-    if (!entries.isEmpty()) {
-      defaultPortEntries.clear();
+    // Keys for the port replace those for the name, but not its authorities.
+    if (entries.stream().anyMatch(entry -> entry.marker() == KnownHosts.Marker.KEY)) {
+      defaultPortEntries.removeIf(entry -> entry.marker() == KnownHosts.Marker.KEY);
     }
+    defaultPortEntries.stream().filter(entry -> entry.marker() != KnownHosts.Marker.KEY).forEach(entries::add);
   }
 
   private static Diagnostic unusable(Path file, IOException e) {

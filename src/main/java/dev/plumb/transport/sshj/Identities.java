@@ -25,12 +25,21 @@ final class Identities {
 
   private final SshSettings settings;
   private final KeyFiles files;
+  private final SessionProof session;
   private final List<String> unusable = new ArrayList<>();
   private @Nullable List<Identity> agentKeys;
 
-  Identities(SshSettings settings, KeyFiles files) {
+  Identities(SshSettings settings, KeyFiles files, SessionProof session) {
     this.settings = settings;
     this.files = files;
+    this.session = session;
+  }
+
+  /** Returns the files that may have keys for a host. */
+  static List<Path> files(SshSettings host) {
+    List<Path> named = new ArrayList<>(host.keys());
+    named.addAll(host.files("identityfile"));
+    return named.isEmpty() ? DEFAULT_FILES.stream().map(host::path).toList() : named;
   }
 
   /**
@@ -149,7 +158,7 @@ final class Identities {
       Path socket = settings.agent().orElse(null);
       if (socket != null) {
         try {
-          known = new SshAgent(socket, settings.connectTimeout()).keys();
+          known = new SshAgent(socket, settings.connectTimeout()).keys(session);
         } catch (IOException e) {
           unusable.add("those of ssh-agent at " + socket + ": " + e.getMessage());
         }

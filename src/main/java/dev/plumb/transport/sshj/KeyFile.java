@@ -157,6 +157,8 @@ final class KeyFile implements Identity {
     return switch (algorithm) {
       case "ssh-ed25519" -> new SignatureEdDSA.Factory();
       case "rsa-sha2-512" -> new SignatureRSA.FactoryRSASHA512();
+      case "rsa-sha2-256" -> new SignatureRSA.FactoryRSASHA256();
+      case "ssh-rsa" -> new SignatureRSA.FactorySSHRSA();
       case "ecdsa-sha2-nistp256" -> new SignatureECDSA.Factory256();
       case "ecdsa-sha2-nistp384" -> new SignatureECDSA.Factory384();
       case "ecdsa-sha2-nistp521" -> new SignatureECDSA.Factory521();
@@ -191,6 +193,11 @@ final class KeyFile implements Identity {
     } catch (KeyDecryptionFailedException _) {
       return false;
     }
+  }
+
+  /** Returns whether the key needs a passphrase that may still be given. */
+  synchronized boolean isLocked() {
+    return isProtected && privateKey == null && !isRefused;
   }
 
   /** Stops asking for the passphrase. */

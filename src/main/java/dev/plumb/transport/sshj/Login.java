@@ -33,17 +33,21 @@ final class Login {
   /** Hosts ask in their own language. The first question with a hidden answer is the password. */
   private static final Pattern ANY_PROMPT = Pattern.compile(".*", Pattern.DOTALL);
 
-  private final SSHClient client;
+  /** sshd ends the connection with the sixth failure (MaxAuthTries). */
+  private static final int MAX_FAILURES = 5;
+
+  private final SmallClient client;
   private final @Nullable EarlyLogin early;
   private final UserAuth auth;
   private final SshSettings settings;
   private final Identities identities;
   private final List<String> tried = new ArrayList<>();
+  private final List<Identity> rsaKeys = new ArrayList<>();
 
   /**
    * @param early null for a host that gets each request after the answer to the previous one
    */
-  Login(SSHClient client, @Nullable EarlyLogin early, SshSettings settings, Identities identities) {
+  Login(SmallClient client, @Nullable EarlyLogin early, SshSettings settings, Identities identities) {
     this.client = client;
     this.early = early;
     this.auth = early == null ? client.getUserAuth() : early;
@@ -59,25 +63,45 @@ final class Login {
    * @throws TransportException if the connection is lost
    */
   void run() throws TransportException, KeyFile.LockedException {
-    if (!tryKeys() && !tryPassword()) {
+    List<String> rsa = RsaSignatures.of(settings.options(), client.isOpenSsh());
+    if (!tryKeys(rsa.getFirst()) && !tryPassword() && !tryRsaKeysAgain(rsa.subList(1, rsa.size()))) {
       throw new UnreachableException(refused());
     }
   }
 
-  private boolean tryKeys() throws TransportException, KeyFile.LockedException {
+  private boolean tryKeys(String rsaAlgorithm) throws TransportException, KeyFile.LockedException {
     Set<ByteBuffer> offered = new HashSet<>();
     Iterator<Identity> keys = identities.inOrder();
     while (accepts("publickey") && keys.hasNext()) {
       Identity key = keys.next();
       try {
-        if (offered.add(ByteBuffer.wrap(key.publicKey()))
-            && attempt(key.description(), new PublicKeyLogin(key, early))) {
+        if (!offered.add(ByteBuffer.wrap(key.publicKey()))) {
+          continue;
+        }
+        if (attempt(key.description(), new PublicKeyLogin(key, rsaAlgorithm, early))) {
           return true;
+        }
+        if (PublicKeyLogin.type(key.publicKey()).startsWith("ssh-rsa")) {
+          rsaKeys.add(key);
         }
       } catch (KeyFile.LockedException e) {
         throw e;
       } catch (IOException e) {
         tried.add(key.description() + ": " + e.getMessage());
+      }
+    }
+    return false;
+  }
+
+  /** A host rejects an algorithm that it lacks like a key that it does not accept. */
+  private boolean tryRsaKeysAgain(List<String> algorithms) throws TransportException, KeyFile.LockedException {
+    for (String algorithm : algorithms) {
+      for (Identity key : rsaKeys) {
+        if (tried.size() < MAX_FAILURES
+            && accepts("publickey")
+            && attempt(key.description() + " with " + algorithm, new PublicKeyLogin(key, algorithm, early))) {
+          return true;
+        }
       }
     }
     return false;

@@ -20,13 +20,18 @@ final class PublicKeyLogin extends AbstractAuthMethod {
   private static final String CERTIFICATE = "-cert-v01@openssh.com";
 
   private final Identity key;
+  private final String rsaAlgorithm;
   private final @Nullable EarlyLogin early;
   private @Nullable SSHPacket first;
   private boolean isSigned;
   private boolean isRequested;
 
-  PublicKeyLogin(Identity key, @Nullable EarlyLogin early) {
+  /**
+   * @param rsaAlgorithm the signature algorithm, should it be an RSA key
+   */
+  PublicKeyLogin(Identity key, String rsaAlgorithm, @Nullable EarlyLogin early) {
     super("publickey");
+    this.rsaAlgorithm = rsaAlgorithm;
     this.key = key;
     this.early = early;
   }
@@ -67,7 +72,7 @@ final class PublicKeyLogin extends AbstractAuthMethod {
       String type = type(publicKey);
       return super.buildReq()
           .putBoolean(signed)
-          .putString(type.endsWith(CERTIFICATE) ? algorithm(type) + CERTIFICATE : algorithm(type))
+          .putString(type.endsWith(CERTIFICATE) ? certificateAlgorithm(type) : algorithm(type))
           .putBytes(publicKey);
     } catch (IOException e) {
       throw new UserAuthException(e);
@@ -80,9 +85,15 @@ final class PublicKeyLogin extends AbstractAuthMethod {
   }
 
   /** Returns the signature algorithm. That of RSA is no longer named like the key. */
-  private static String algorithm(String type) {
+  private String algorithm(String type) {
     String plain = type.replace(CERTIFICATE, "");
-    return plain.equals("ssh-rsa") ? "rsa-sha2-512" : plain;
+    return plain.equals("ssh-rsa") ? rsaAlgorithm : plain;
+  }
+
+  /** Before 7.8, OpenSSH has one name for RSA certificates, whatever signs with them. */
+  private String certificateAlgorithm(String type) {
+    boolean isOld = params.getTransport().getServerVersion().matches("OpenSSH_7\\.[0-7](\\D.*)?");
+    return isOld ? type : algorithm(type) + CERTIFICATE;
   }
 
   @Override

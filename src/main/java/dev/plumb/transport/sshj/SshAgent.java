@@ -21,6 +21,8 @@ final class SshAgent {
   private static final byte IDENTITIES_ANSWER = 12;
   private static final byte SIGN_REQUEST = 13;
   private static final byte SIGN_RESPONSE = 14;
+  private static final byte EXTENSION = 27;
+  private static final int RSA_SHA2_256 = 2;
   private static final int RSA_SHA2_512 = 4;
 
   /** As in OpenSSH. */
@@ -38,12 +40,12 @@ final class SshAgent {
   }
 
   /** Returns the keys in the agent's order. */
-  List<Identity> keys() throws IOException {
+  List<Identity> keys(SessionProof session) throws IOException {
     Buffer.PlainBuffer answer =
-        request(new Buffer.PlainBuffer().putByte(REQUEST_IDENTITIES), IDENTITIES_ANSWER);
+        request(List.of(new byte[] {REQUEST_IDENTITIES}), IDENTITIES_ANSWER);
     List<Identity> keys = new ArrayList<>();
     for (long left = answer.readUInt32(); left > 0; left--) {
-      keys.add(new AgentKey(answer.readBytes(), answer.readString()));
+      keys.add(new AgentKey(answer.readBytes(), answer.readString(), session));
     }
     return keys;
   }
@@ -52,8 +54,10 @@ final class SshAgent {
 
     private final byte[] publicKey;
     private final String comment;
+    private final SessionProof session;
 
-    AgentKey(byte[] publicKey, String comment) {
+    AgentKey(byte[] publicKey, String comment, SessionProof session) {
+      this.session = session;
       this.publicKey = publicKey;
       this.comment = comment;
     }
@@ -75,13 +79,30 @@ final class SshAgent {
               .putByte(SIGN_REQUEST)
               .putBytes(publicKey)
               .putBytes(data)
-              .putUInt32(algorithm.startsWith("rsa") ? RSA_SHA2_512 : 0);
-      return request(request, SIGN_RESPONSE).readBytes();
+              .putUInt32(switch (algorithm) {
+  case "rsa-sha2-256" -> RSA_SHA2_256;
+  case "rsa-sha2-512" -> RSA_SHA2_512;
+  default -> 0;
+});
+      List<byte[]> messages = new ArrayList<>();
+      session.fields().map(SshAgent::binding).ifPresent(messages::add);
+      messages.add(request.getCompactData());
+      return request(messages, SIGN_RESPONSE).readBytes();
     }
   }
 
-  private Buffer.PlainBuffer request(Buffer.PlainBuffer message, byte expected) throws IOException {
-    Buffer.PlainBuffer answer = new Buffer.PlainBuffer(exchange(message.getCompactData()));
+  /** Names the host of a signature (OpenSSH's PROTOCOL.agent). Other agents refuse only this. */
+  private static byte[] binding(byte[] session) {
+    return new Buffer.PlainBuffer()
+        .putByte(EXTENSION)
+        .putString("session-bind@openssh.com")
+        .putRawBytes(session)
+        .putBoolean(false)
+        .getCompactData();
+  }
+
+  private Buffer.PlainBuffer request(List<byte[]> messages, byte expected) throws IOException {
+    Buffer.PlainBuffer answer = new Buffer.PlainBuffer(exchange(messages));
     if (answer.readByte() != expected) {
       throw new IOException("ssh-agent refused the request");
     }
@@ -94,24 +115,32 @@ final class SshAgent {
    */
   byte[] forward(byte[] message) throws IOException {
     return message[0] == REQUEST_IDENTITIES || message[0] == SIGN_REQUEST
-        ? exchange(message)
+        ? exchange(List.of(message))
         : new byte[] {FAILURE};
   }
 
-  private byte[] exchange(byte[] message) throws IOException {
-    byte[] framed = new Buffer.PlainBuffer().putBytes(message).getCompactData();
+  /** Sends messages over one connection, and returns the answer to the last one. */
+  private byte[] exchange(List<byte[]> messages) throws IOException {
+    byte[] answer = {FAILURE};
     try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
         Selector selector = Selector.open()) {
-      channel.write(ByteBuffer.wrap(framed));
-      channel.configureBlocking(false);
-      channel.register(selector, SelectionKey.OP_READ);
       long deadline = System.nanoTime() + timeout.toNanos();
-      int size = read(channel, selector, deadline, Integer.BYTES).getInt();
-      if (size < 1 || size > MAX_MESSAGE) {
-        throw new IOException("ssh-agent sent an invalid answer");
+      for (byte[] message : messages) {
+        channel.configureBlocking(true);
+        channel.write(ByteBuffer.wrap(new Buffer.PlainBuffer().putBytes(message).getCompactData()));
+        channel.configureBlocking(false);
+        SelectionKey reading = channel.register(selector, SelectionKey.OP_READ);
+        int size = read(channel, selector, deadline, Integer.BYTES).getInt();
+        if (size < 1 || size > MAX_MESSAGE) {
+          throw new IOException("ssh-agent sent an invalid answer");
+        }
+        answer = read(channel, selector, deadline, size).array();
+        // A registered channel cannot block.
+        reading.cancel();
+        selector.selectNow();
       }
-      return read(channel, selector, deadline, size).array();
     }
+    return answer;
   }
 
   private static ByteBuffer read(SocketChannel channel, Selector selector, long deadline, int size)

@@ -1,5 +1,8 @@
 package dev.plumb.transport.sshj;
 
+import java.util.concurrent.locks.ReentrantLock;
+import net.schmizz.sshj.connection.channel.OpenFailException;
+import net.schmizz.sshj.Config;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.remote.LoginOptions;
@@ -46,6 +49,14 @@ final class SshConnection implements HostConnection {
   private volatile @Nullable SmallClient client;
   private volatile @Nullable Socket socket;
   private volatile boolean connectsOnStart;
+
+  /** Whether the current connection has started a process. */
+  private volatile boolean hasStarted;
+
+  /** Takes the processes for which this connection has no room (MaxSessions of sshd). */
+  private volatile @Nullable SshConnection overflow;
+
+  private final ReentrantLock overflowing = new ReentrantLock();
 
   /** Whether the host closed a connection on which it got requests before it had answered. */
   private boolean refusesEarly;
@@ -97,11 +108,16 @@ final class SshConnection implements HostConnection {
       return false;
     }
     client = null;
+    hasStarted = false;
     connectsOnStart = true;
     return true;
   }
 
   private Connected open(SshSettings host, EarlyLogin.@Nullable FirstProcess first) {
+    return keyFiles.inTurn(host, () -> logIn(host, first));
+  }
+
+  private Connected logIn(SshSettings host, EarlyLogin.@Nullable FirstProcess first) {
     Connected opened = null;
     for (int attempt = 1; opened == null; attempt++) {
       opened = logIn(host, first, attempt);
@@ -126,9 +142,9 @@ final class SshConnection implements HostConnection {
   private @Nullable Connected logIn(
       SshSettings host, EarlyLogin.@Nullable FirstProcess first, int attempt) {
     HostKeyCheck check = new HostKeyCheck(host);
-    SmallClient fresh =
-        new SmallClient(
-            Algorithms.config(host.options(), check.acceptsCertificates()), host.aliveInterval());
+    Config algorithms = Algorithms.config(host.options(), check.acceptsCertificates());
+    SessionProof session = new SessionProof(algorithms);
+    SmallClient fresh = new SmallClient(algorithms, host.aliveInterval());
     int limit = Math.toIntExact(Math.max(1, host.connectTimeout().toMillis()));
     fresh.setConnectTimeout(limit);
     // The watchdog ends a login without progress.
@@ -163,7 +179,7 @@ final class SshConnection implements HostConnection {
       if (!refusesEarly && EarlyLogin.isPossible(fresh, host)) {
         early = new EarlyLogin(fresh, first);
       }
-      new Login(fresh, early, host, new Identities(host, keyFiles)).run();
+      new Login(fresh, early, host, new Identities(host, keyFiles, session)).run();
       // A jump host, which has no first process, only passes on encrypted data.
       fresh.expectLargeData(first != null && host.options().flag("compression", true));
     } catch (KeyFile.LockedException e) {
@@ -257,17 +273,44 @@ final class SshConnection implements HostConnection {
     Watchdog guard = connected.watchdog(this::closeSocket);
     try {
       guard.start(answerTimeout.toMillis());
-      RemoteProcess first = early == null ? null : early.process();
-      if (first != null) {
-        return first;
+      RemoteProcess process = early == null ? null : early.process();
+      if (process == null) {
+        Session session = AgentForwarding.startSession(connected, settings());
+        process = new ChannelProcess(session, session.exec(command)).withInput(input);
       }
-      Session session = AgentForwarding.startSession(connected, settings());
-      return new ChannelProcess(session, session.exec(command)).withInput(input);
+      hasStarted = true;
+      return process;
+    } catch (OpenFailException e) {
+      if (!hasStarted) {
+        refusesEarly |= early != null;
+        throw new IOException(e.getMessage() + " (see MaxSessions in its sshd_config)", e);
+      }
     } catch (IOException | IllegalStateException | SSHRuntimeException e) {
       refusesEarly |= early != null;
       throw e instanceof IOException lost ? lost : new IOException(e.getMessage(), e);
     } finally {
       guard.stop();
+    }
+    return startInOverflow(words, input);
+  }
+
+  private RemoteProcess startInOverflow(List<String> words, byte[] input) throws IOException {
+    overflowing.lock();
+    try {
+      SshConnection next = overflow;
+      if (next == null) {
+        next = new SshConnection(target, control, config, keyFiles, _ -> {}, answerTimeout);
+        overflow = next;
+      }
+      boolean _ = next.discardLost();
+      return next.start(words, input);
+    } catch (UnreachableException e) {
+      throw new IOException(
+          "the host allows no more sessions (MaxSessions), and a second login failed: "
+              + e.reason().summary(),
+          e);
+    } finally {
+      overflowing.unlock();
     }
   }
 
@@ -302,6 +345,7 @@ final class SshConnection implements HostConnection {
 
   @Override
   public void close() {
+    Optional.ofNullable(overflow).ifPresent(SshConnection::close);
     SmallClient connected = client;
     client = null;
     if (connected != null) {
@@ -316,6 +360,7 @@ final class SshConnection implements HostConnection {
 
   @Override
   public void abort() {
+    Optional.ofNullable(overflow).ifPresent(SshConnection::abort);
     client = null;
     closeSocket();
   }

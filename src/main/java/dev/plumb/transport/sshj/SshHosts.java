@@ -26,7 +26,7 @@ public final class SshHosts {
     this.warnings = warnings;
     this.control = control;
     this.memory = memory;
-    this.config = new SshConfig(control.user(), control.home(), control.sshFolder());
+    this.config = new SshConfig(control.user(), control.home(), control.sshFolder(), new LocalShell(control.variables()));
     this.keyFiles = new KeyFiles(control);
   }
 

@@ -32,7 +32,6 @@ final class SshSettings {
   private static final int MAX_PORT = 65_535;
   private static final int MAX_HOPS = 16;
   private static final int MAX_SECONDS = 86_400;
-  private static final Pattern SAFE_IN_SHELL = Pattern.compile("[^\\s'\"`$;&<>|(){}*?!\\\\]*");
   private static final Pattern DESTINATION =
       Pattern.compile("(?:ssh://)?(?:([^@]+)@)?(\\[[^]]+]|[^:]+)(?::(\\d+))?/?");
 
@@ -41,7 +40,9 @@ final class SshSettings {
   private final ControlMachine control;
   private final SshConfig config;
   private final SshOptions options;
-  private final Map<String, String> tokens;
+  private final String destination;
+  private final String address;
+  private final int port;
   private final int hops;
 
   /**
@@ -67,19 +68,9 @@ final class SshSettings {
     this.config = config;
     this.hops = hops;
     this.options = config.of(destination, first);
-    String address =
-        options
-            .first("hostname")
-            .map(name -> SshTokens.expand(name, name.value(), Map.of("h", destination), Map.of()))
-            .orElse(destination);
-    this.tokens =
-        Map.of(
-            "h", address,
-            "n", destination,
-            "p", options.number("port", MAX_PORT).orElse(22).toString(),
-            "r", options.text("user").orElse(control.user()),
-            "u", control.user(),
-            "d", control.home().toString());
+    this.destination = destination;
+    this.address = SshConfig.address(destination, options);
+    this.port = options.number("port", MAX_PORT).orElse(22);
   }
 
   private static List<SshDirective> first(Target target) {
@@ -101,7 +92,7 @@ final class SshSettings {
   }
 
   String address() {
-    return tokens.getOrDefault("h", "");
+    return address;
   }
 
   /**
@@ -110,7 +101,7 @@ final class SshSettings {
    * @throws UnknownHostException if the host has no such address
    */
   String networkAddress() throws UnknownHostException {
-    String family = options.text("addressfamily").orElse("any");
+    String family = options.text("addressfamily").orElse("any").toLowerCase(Locale.ROOT);
     if (family.equals("any")) {
       return address();
     }
@@ -123,11 +114,11 @@ final class SshSettings {
   }
 
   int port() {
-    return Integer.parseInt(tokens.getOrDefault("p", ""));
+    return port;
   }
 
   String user() {
-    return tokens.getOrDefault("r", "");
+    return options.text("user").orElse(control.user());
   }
 
   SshOptions options() {
@@ -138,8 +129,13 @@ final class SshSettings {
     return target
         .login()
         .connectTimeout()
-        .or(() -> options.number("connecttimeout", MAX_SECONDS).map(Duration::ofSeconds))
+        .or(() -> options.seconds("connecttimeout").map(SshSettings::limit))
         .orElse(target.connectTimeout());
+  }
+
+  /** In ssh, 0 means no limit. */
+  private static Duration limit(int seconds) {
+    return Duration.ofSeconds(seconds == 0 ? MAX_SECONDS : Math.min(seconds, MAX_SECONDS));
   }
 
   /** How often to try to open the TCP connection. */
@@ -149,7 +145,7 @@ final class SshSettings {
 
   /** How often to send something over an idle connection; 0 for never. */
   int aliveInterval() {
-    return options.number("serveraliveinterval", MAX_SECONDS).orElse(0);
+    return options.seconds("serveraliveinterval").orElse(0);
   }
 
   /** The private keys that variables name. */
@@ -174,7 +170,10 @@ final class SshSettings {
           case "password" -> "passwordauthentication";
           default -> "kbdinteractiveauthentication";
         };
-    return options.flag(keyword, true)
+    boolean isKindOfYes =
+        method.equals("publickey")
+            && options.text(keyword).filter(text -> text.matches("(?i)unbound|host-bound")).isPresent();
+    return (isKindOfYes || options.flag(keyword, true))
         && options
             .text("preferredauthentications")
             .map(methods -> List.of(methods.split(",")).contains(method))
@@ -227,7 +226,7 @@ final class SshSettings {
   }
 
   private String expanded(SshDirective directive, String word) {
-    return SshTokens.expand(directive, word, tokens, control.variables());
+    return config.expand(directive, word, destination, options);
   }
 
   LoginOptions.HostKeys hostKeys() {
@@ -240,7 +239,7 @@ final class SshSettings {
                     .first("stricthostkeychecking")
                     .map(
                         mode ->
-                            switch (mode.value()) {
+                            switch (mode.value().toLowerCase(Locale.ROOT)) {
                               case "yes", "true", "ask" -> LoginOptions.HostKeys.STRICT;
                               case "accept-new" -> LoginOptions.HostKeys.ACCEPT_NEW;
                               case "no", "false", "off" -> LoginOptions.HostKeys.OFF;
@@ -259,10 +258,11 @@ final class SshSettings {
     }
     if (files.isEmpty()) {
       files.add(control.home().resolve(".ssh/known_hosts"));
+      files.add(control.home().resolve(".ssh/known_hosts2"));
     }
     List<Path> global = files("globalknownhostsfile");
     files.addAll(
-        global.isEmpty() ? List.of(control.sshFolder().resolve("ssh_known_hosts")) : global);
+        global.isEmpty() ? List.of(control.sshFolder().resolve("ssh_known_hosts"), control.sshFolder().resolve("ssh_known_hosts2")) : global);
     return files;
   }
 
@@ -273,12 +273,12 @@ final class SshSettings {
         .filter(command -> !command.value().equalsIgnoreCase("none"))
         .map(
             command -> {
-              String names = address() + tokens.get("n") + user();
-              if (!SAFE_IN_SHELL.matcher(names).matches()) {
+              String names = address() + destination + user() + options.text("hostkeyalias").orElse("");
+              if (!SshTokens.isSafeInShell(names)) {
                 throw SshOptions.invalid(
                     command, "a command for names without special characters of the shell");
               }
-              return expanded(command, command.value());
+              return config.expandLine(command, command.value(), destination, options);
             });
   }
 
@@ -301,7 +301,7 @@ final class SshSettings {
     if (!parts.matches()) {
       throw SshOptions.invalid(jump.get(), "[USER@]HOST[:PORT], or several with commas");
     }
-    List<SshDirective> first = new ArrayList<>();
+    List<SshDirective> first = new ArrayList<>(options.forJumpHosts());
     if (parts.group(1) != null) {
       first.add(directive("user", parts.group(1)));
     }

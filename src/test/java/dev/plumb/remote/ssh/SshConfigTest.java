@@ -1,5 +1,6 @@
 package dev.plumb.remote.ssh;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -167,5 +168,25 @@ class SshConfigTest {
     assertThat(config.of("x", SshArguments.parse("-F " + other, Place.NONE)).text("user"))
         .contains("b");
     assertThat(config.of("x", SshArguments.parse("-F none", Place.NONE)).text("user")).isEmpty();
+  }
+
+  @Test
+  void expandsTokensAndVariablesOfIncludes() throws Exception {
+    Files.writeString(folder.resolve("config"), "Include ${PART}/%h\nInclude ${UNSET}\n");
+    Files.writeString(Files.createDirectory(folder.resolve("part")).resolve("a"), "User Jürgen");
+    LocalMachine machine =
+        new LocalMachine() {
+          @Override
+          public Map<String, String> variables() {
+            return Map.of("PART", "part");
+          }
+        };
+
+    SshOptions options = new SshConfig(System.getProperty("user.name"), temp, temp, machine).of("a", List.of());
+
+    assertThat(options.text("user")).contains("Jürgen");
+    assertThat(options.warnings())
+        .extracting(Diagnostic::detail)
+        .containsExactly("\"include\" contains \"${UNSET}\", which has no value.");
   }
 }

@@ -1,5 +1,8 @@
 package dev.plumb.transport.sshj;
 
+import java.util.concurrent.Future;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ExecutorService;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -221,5 +224,55 @@ class LoginTest {
     authorize(OpenSshServer.keygen(home.resolve(".ssh"), "id_rsa", "-t", "rsa", "-N", ""));
 
     assertLogin(hosts(Map.of()), server.target(NO_PASSPHRASE));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"rsa-sha2-256, false", "rsa-sha2-512, false", "rsa-sha2-256, true"})
+  void signsWithTheRsaAlgorithmThatTheHostHas(String algorithm, boolean inAgent) throws Exception {
+    server.close();
+    server = OpenSshServer.start(Files.createDirectory(temp.resolve("rsa")), "PubkeyAcceptedAlgorithms " + algorithm);
+    Path key = OpenSshServer.keygen(temp, "key", "-t", "rsa", "-b", "2048", "-N", "");
+    authorize(key);
+
+    if (inAgent) {
+      assertLogin(hosts(Map.of("SSH_AUTH_SOCK", startAgent(key))), server.target(NO_PASSPHRASE));
+    } else {
+      assertLogin(hosts(Map.of()), server.target(NO_PASSPHRASE, key));
+    }
+  }
+
+  @Test
+  void logsInWithAKeyThatTheAgentLimitsToTheHost() throws Exception {
+    Path key = OpenSshServer.keygen(temp, "key", "-t", "ed25519", "-N", "");
+    authorize(key);
+    Path known = Files.writeString(temp.resolve("known"), "node " + Files.readString(temp.resolve("server/host.pub")));
+    String socket = startAgent();
+    OpenSshServer.run(List.of("env", "SSH_AUTH_SOCK=" + socket, "ssh-add", "-q", "-H", known.toString(), "-h", "node"), key.toString());
+
+    assertLogin(hosts(Map.of("SSH_AUTH_SOCK", socket)), server.target(NO_PASSPHRASE));
+  }
+
+  /** Since OpenSSH 9.8, four logins that end unfinished block the address. */
+  @ParameterizedTest
+  @CsvSource({"false, 1", "true, 0"})
+  void leavesAtMostOneLoginUnfinishedForAPassphrase(boolean inVariable, long unfinished) throws Exception {
+    Path key = OpenSshServer.keygen(temp, "key", "-t", "ed25519", "-a", "1", "-N", "pass word");
+    authorize(key);
+    answers.add("pass word");
+    SshHosts hosts = hosts(Map.of());
+    Target target = server.target(inVariable ? Optional.of(Secret.of("pass word")) : NO_PASSPHRASE, key);
+
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      List<Future<?>> logins = new ArrayList<>();
+      for (int i = 0; i < 5; i++) {
+        logins.add(threads.submit(() -> assertLogin(hosts, target)));
+      }
+      for (Future<?> login : logins) {
+        login.get();
+      }
+    }
+
+    assertThat(server.log().lines().filter(line -> line.contains("authenticating user")).count())
+        .isLessThanOrEqualTo(unfinished);
   }
 }

@@ -1,5 +1,6 @@
 package dev.plumb.transport.sshj;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -323,6 +324,91 @@ class SshRouteTest {
 
       assertThat(refusal("-J 127.0.0.1:" + server.port()).summary())
           .isEqualTo("Connection timed out");
+    }
+  }
+
+  @Test
+  void readsTheNamedFileForJumpHostsToo() throws Exception {
+    try (OpenSshServer gate = start("gate")) {
+      gate.authorize(Files.readString(folder.resolve("lab.pub")).strip());
+      config("Host gate node\n HostName 127.0.0.1\nHost gate\n Port %d\nHost node\n Port %d\n ProxyJump gate".formatted(gate.port(), server.port()));
+      Path named = Files.move(folder.resolve("config"), temp.resolve("ssh.cfg"));
+
+      assertThat(connection("-F " + named)).endsWith("127.0.0.1 " + server.port());
+      assertThat(gate.log()).contains("Accepted publickey");
+    }
+  }
+
+  @Test
+  void connectsWithAllSpellingsThatSshAccepts() throws Exception {
+    String name = OpenSshServer.run(List.of("uname", "-n")).strip();
+    Files.move(folder.resolve("lab"), folder.resolve(name + "-node"));
+    config(
+        """
+        Match exec "test x=%%n = x=node"
+          HostName 127.0.0.1
+          Port %d
+        Host *
+          Compression Yes
+          StrictHostKeyChecking No
+          AddressFamily Any
+          ServerAliveInterval 1m
+          ConnectTimeout 0
+          IdentityFile ~/.ssh/%%l-%%k
+          RSAAuthentication yes
+          Cipher blowfish
+          UsePrivilegedPort no\
+        """
+            .formatted(server.port()));
+
+    assertThat(connection("")).endsWith("127.0.0.1 " + server.port());
+  }
+
+  @Test
+  void findsTheAuthorityOfAHostWithAnotherPort() throws Exception {
+    Path authority = OpenSshServer.keygen(temp, "authority", "-t", "ed25519", "-N", "");
+    Path hostKey = OpenSshServer.keygen(temp, "hostkey", "-t", "ed25519", "-N", "");
+    OpenSshServer.run(List.of("ssh-keygen", "-q", "-h", "-s", authority.toString(), "-I", "node", "-n"), "127.0.0.1", hostKey + ".pub");
+    String[] settings = {"HostKey " + hostKey, "HostCertificate " + hostKey + "-cert.pub"};
+    try (OpenSshServer certified = start("certified", settings)) {
+      certified.authorize(Files.readString(folder.resolve("lab.pub")).strip());
+      config("Host node\n HostName 127.0.0.1\n StrictHostKeyChecking yes\n Port " + certified.port());
+      String line = " 127.0.0.* " + Files.readString(Path.of(authority + ".pub"));
+      Files.writeString(folder.resolve("known_hosts"), "@cert-authority" + line);
+
+      assertThat(connection("")).endsWith("127.0.0.1 " + certified.port());
+      Files.writeString(folder.resolve("known_hosts"), "@cert-authority" + line + "@revoked" + line);
+      assertThat(refusal("").summary()).isEqualTo("Host key revoked");
+    }
+  }
+
+  @Test
+  void needsNoMacInCommonWithACipherThatUsesNone() throws Exception {
+    try (OpenSshServer umac = start("umac", "MACs umac-128-etm@openssh.com")) {
+      umac.authorize(Files.readString(folder.resolve("lab.pub")).strip());
+      config("Host node\n HostName 127.0.0.1\n Port " + umac.port());
+
+      assertThat(connection("")).endsWith("127.0.0.1 " + umac.port());
+      assertThat(connection("-m umac-128-etm@openssh.com")).endsWith("127.0.0.1 " + umac.port());
+      assertThat(refusal("-c aes128-ctr").detail()).contains("its only MAC in common is umac-128");
+    }
+  }
+
+  @Test
+  void connectsAgainForMoreSessionsThanTheHostAllows() throws Exception {
+    try (OpenSshServer single = start("single", "MaxSessions 1")) {
+      single.authorize(Files.readString(folder.resolve("lab.pub")).strip());
+      config("Host node\n HostName 127.0.0.1\n Port " + single.port());
+      Command endless = Command.of("sleep", "600").withTimeout(Duration.ofSeconds(1));
+
+      try (ShellHost host = host("")) {
+        // A second shell kills the first command. Otherwise the other would have no answer.
+        List<Exec> answers = host.send(Request.ask(RunAs.LOGIN, List.of(endless, Command.of("echo", "x")))).answers();
+
+        assertThat(answers.getFirst()).isInstanceOf(Exec.TimedOut.class);
+        assertThat(answers.getLast()).isEqualTo(Exec.Exited.of(0, "x\n", ""));
+        assertThat(single.log().lines().filter(line -> line.startsWith("Accepted publickey"))).hasSize(2);
+      }
     }
   }
 }

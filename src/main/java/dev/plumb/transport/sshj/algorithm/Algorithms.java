@@ -1,5 +1,7 @@
 package dev.plumb.transport.sshj.algorithm;
 
+import net.schmizz.sshj.common.SSHRuntimeException;
+import net.schmizz.sshj.transport.mac.MAC;
 import com.hierynomus.sshj.key.KeyAlgorithm;
 import com.hierynomus.sshj.key.KeyAlgorithms;
 import com.hierynomus.sshj.transport.cipher.BlockCiphers;
@@ -43,6 +45,13 @@ import net.schmizz.sshj.transport.random.SingletonRandomFactory;
  * <p>Only sntrup761 needs BouncyCastle, whose signed jars take a third of a second to load.
  */
 public final class Algorithms {
+
+  /**
+   * sshj needs a MAC in common even with a cipher that uses none; OpenSSH does not. These names
+   * come last, and only serve such a cipher.
+   */
+  private static final List<String> UNUSED_MACS =
+      List.of("umac-128-etm@openssh.com", "umac-128@openssh.com", "umac-64-etm@openssh.com", "umac-64@openssh.com", "hmac-sha1-etm@openssh.com", "hmac-sha1");
 
   private Algorithms() {}
 
@@ -131,6 +140,13 @@ public final class Algorithms {
         config.getMACFactories(),
         DefaultConfig::getMACFactories,
         config::setMACFactories);
+    List<Factory.Named<MAC>> macs = new ArrayList<>(config.getMACFactories());
+    for (String name : UNUSED_MACS) {
+      if (macs.stream().noneMatch(mac -> mac.getName().equals(name))) {
+        macs.add(new UnusedMac(name));
+      }
+    }
+    config.setMACFactories(macs);
     select(
         options,
         "hostkeyalgorithms",
@@ -233,7 +249,7 @@ public final class Algorithms {
           case '-' -> others;
           default -> named;
         };
-    if (selected.isEmpty()) {
+    if (selected.isEmpty() && (!keyword.equals("macs") || patterns.stream().noneMatch(UNUSED_MACS::contains))) {
       throw SshOptions.invalid(directive, "a list with an algorithm that plumb supports");
     }
     setter.accept(selected);
@@ -241,6 +257,21 @@ public final class Algorithms {
 
   private static <T> Predicate<Factory.Named<T>> same(Factory.Named<T> one) {
     return other -> other.getName().equals(one.getName());
+  }
+
+  private record UnusedMac(String name) implements Factory.Named<MAC> {
+
+    @Override
+    public String getName() {
+      return name;
+    }
+
+    @Override
+    public MAC create() {
+      throw new SSHRuntimeException(
+          "its only MAC in common is %s, which plumb does not use. Allow hmac-sha2-256-etm@openssh.com there, or select a cipher without a MAC: Ciphers aes128-gcm@openssh.com"
+              .formatted(name));
+    }
   }
 
   /** Its large prime is only parsed when a host chooses it. */
