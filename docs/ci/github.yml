@@ -7,6 +7,9 @@ on:
   schedule:
     - cron: "17 5 * * *"
 
+permissions:
+  contents: read
+
 jobs:
   plan:
     if: github.event_name == 'pull_request'
@@ -27,7 +30,13 @@ jobs:
   apply:
     if: github.event_name == 'push'
     runs-on: ubuntu-latest
-    concurrency: plumb
+    permissions:
+      actions: read
+      contents: read
+      pull-requests: read
+    concurrency:
+      group: plumb
+      queue: max # otherwise a third merge cancels the apply that waits
     steps:
       - uses: actions/checkout@v4
       - name: Find the plan of the merged pull request

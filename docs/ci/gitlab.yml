@@ -2,6 +2,8 @@
 default:
   image: eclipse-temurin:25
   before_script:
+    # The image has neither.
+    - curl --version >/dev/null 2>&1 && git --version >/dev/null 2>&1 || (apt-get update -qq && apt-get install -qqy --no-install-recommends curl git)
     - mkdir -p ~/.ssh plumb && cp "$KNOWN_HOSTS" ~/.ssh/known_hosts && chmod 600 "$SSH_KEY"
     - curl -fsSL "$PLUMB_ARCHIVE" | tar xz -C plumb --strip-components 1
 

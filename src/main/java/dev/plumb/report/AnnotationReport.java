@@ -1,5 +1,9 @@
 package dev.plumb.report;
 
+import java.util.HexFormat;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Map;
 import static dev.plumb.value.Value.object;
 
 import dev.plumb.diagnostic.Diagnostic;
@@ -40,14 +44,21 @@ public final class AnnotationReport extends FileReport {
 
   private record Annotation(Status status, Place place, String title, String text) {
 
-    /** Returns the path without {@code ./}, as the services expect it. */
     private String file() {
-      return Path.of(place.source().name()).normalize().toString();
+      return path(place);
     }
+  }
+
+  /** Returns the path as the services expect it: relative to the checkout, without {@code ./}. */
+  private static String path(Place place) {
+    Path file = Path.of(place.source().name()).normalize();
+    Path here = Path.of("").toAbsolutePath();
+    return (file.startsWith(here) ? here.relativize(file) : file).toString();
   }
 
   private final Style style;
   private final String version;
+  private final Redaction redaction;
 
   /**
    * Creates a report.
@@ -58,6 +69,7 @@ public final class AnnotationReport extends FileReport {
     super(file, redaction);
     this.style = style;
     this.version = version;
+    this.redaction = redaction;
   }
 
   @Override
@@ -74,7 +86,7 @@ public final class AnnotationReport extends FileReport {
         switch (style) {
           case GITHUB -> all.stream().map(AnnotationReport::github).collect(Collectors.joining());
           case GITLAB ->
-              JsonWriter.pretty(Value.list(all.stream().map(AnnotationReport::gitlab).toList()));
+              JsonWriter.pretty(gitlab(all));
           case SARIF -> JsonWriter.pretty(sarif(all));
         };
     out.write(text.getBytes(StandardCharsets.UTF_8));
@@ -145,7 +157,19 @@ public final class AnnotationReport extends FileReport {
     return escaped(text).replace(":", "%3A").replace(",", "%2C");
   }
 
-  private static Value gitlab(Annotation annotation) {
+  /** GitLab keeps one finding for each fingerprint. A line in it would change with each edit. */
+  private static Value gitlab(List<Annotation> all) {
+    Map<String, Integer> counts = new HashMap<>();
+    List<Value> findings = new ArrayList<>();
+    for (Annotation annotation : all) {
+      String first = fingerprint(annotation);
+      int count = counts.merge(first, 1, Integer::sum);
+      findings.add(gitlab(annotation, count == 1 ? first : Bytes.utf8(first + count).sha256().hex()));
+    }
+    return Value.list(findings);
+  }
+
+  private static Value gitlab(Annotation annotation, String fingerprint) {
     String severity =
         switch (annotation.status()) {
           case CHANGED -> "minor";
@@ -155,7 +179,7 @@ public final class AnnotationReport extends FileReport {
     return object(
         "description", annotation.title() + "\n" + annotation.text(),
         "check_name", annotation.status().toString(),
-        "fingerprint", fingerprint(annotation),
+        "fingerprint", fingerprint,
         "severity", severity,
         "location",
             object(
@@ -174,7 +198,7 @@ public final class AnnotationReport extends FileReport {
         Value.list(
             all.stream().map(Annotation::status).distinct().map(AnnotationReport::rule).toList());
     Value driver = object("name", "plumb", "version", version, "rules", rules);
-    Value results = Value.list(all.stream().map(AnnotationReport::sarif).toList());
+    Value results = Value.list(all.stream().map(this::result).toList());
     return object(
         "$schema",
         SARIF_SCHEMA,
@@ -194,7 +218,16 @@ public final class AnnotationReport extends FileReport {
         "help", text);
   }
 
-  private static Value sarif(Annotation annotation) {
+  private static String uri(String file) {
+    StringBuilder uri = new StringBuilder(file.startsWith("/") ? "file://" : "");
+    for (byte b : Bytes.utf8(file).toArray()) {
+      boolean isPlain = b > 0 && (Character.isLetterOrDigit(b) || "/-._~".indexOf(b) >= 0);
+      uri.append(isPlain ? Character.toString(b) : "%" + HexFormat.of().withUpperCase().toHexDigits(b));
+    }
+    return uri.toString();
+  }
+
+  private Value result(Annotation annotation) {
     String level =
         switch (annotation.status()) {
           case CHANGED -> "warning";
@@ -205,11 +238,13 @@ public final class AnnotationReport extends FileReport {
         object(
             "startLine", Math.max(1, annotation.place().line()),
             "startColumn", Math.max(1, annotation.place().column()));
-    String uri = annotation.file().replace("%", "%25").replace(" ", "%20");
+    String uri = uri(annotation.file());
+    // Single braces are placeholders. With double ones, a secret would no longer be recognized.
+    String text = redaction.mask(annotation.title() + "\n" + annotation.text()).replace("{", "{{").replace("}", "}}");
     return object(
         "ruleId", annotation.status().toString(),
         "level", level,
-        "message", object("text", annotation.title() + "\n" + annotation.text()),
+        "message", object("text", text),
         "locations",
             Value.list(
                 List.of(

@@ -1,5 +1,8 @@
 package dev.plumb.report;
 
+import java.util.Optional;
+import java.util.Comparator;
+import java.util.ArrayList;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
@@ -29,6 +32,10 @@ public final class GraphReport extends FileReport {
   private static final int COLUMN = 250;
   private static final int BOX_WIDTH = 226;
   private static final int CHARACTER_WIDTH = 7;
+
+  // Mermaid draws nothing beyond these.
+  private static final int MAX_EDGES = 500;
+  private static final int MAX_CHARACTERS = 50_000;
 
   /** The languages of the picture. */
   public enum Style {
@@ -153,25 +160,58 @@ public final class GraphReport extends FileReport {
     return "\"" + name.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
   }
 
+  /** Of too many hosts, equal ones share a box; if that is not enough, some are left out. */
   private static String mermaid(Graph graph) {
+    String text = mermaid(graph, graph.hosts().keySet().stream().map(host -> List.of(host)).toList());
+    if (isDrawn(text)) {
+      return text;
+    }
+    Map<List<Object>, List<HostName>> equal = new LinkedHashMap<>();
+    graph
+        .hosts()
+        .forEach(
+            (host, status) -> {
+              List<Object> looks = new ArrayList<>(List.of(status));
+              graph.clusters().values().forEach(members -> looks.add(Optional.ofNullable(members.get(host)).map(Member::status)));
+              equal.computeIfAbsent(looks, _ -> new ArrayList<>()).add(host);
+            });
+    List<List<HostName>> boxes = new ArrayList<>(equal.values());
+    boxes.sort(Comparator.comparing(box -> graph.hosts().get(box.getFirst()) == Status.OK));
+    text = mermaid(graph, boxes);
+    for (int shown = boxes.size() / 2; !isDrawn(text); shown /= 2) {
+      text =
+          (shown == 0 ? "graph LR\n" : mermaid(graph, boxes.subList(0, shown)))
+              + "  more[\"Too large for Mermaid. The reports dot and svg have all hosts.\"]\n";
+    }
+    return text;
+  }
+
+  private static String mermaid(Graph graph, List<List<HostName>> boxes) {
     StringBuilder text = new StringBuilder("graph LR\n");
-    List<HostName> hosts = List.copyOf(graph.hosts().keySet());
-    for (int i = 0; i < hosts.size(); i++) {
-      Status status = graph.hosts().getOrDefault(hosts.get(i), Status.OK);
-      text.append("  h%d[\"%s\"]\n".formatted(i, entity(hosts.get(i).value())));
+    for (int i = 0; i < boxes.size(); i++) {
+      List<HostName> box = boxes.get(i);
+      Status status = graph.hosts().getOrDefault(box.getFirst(), Status.OK);
+      String more = box.size() > 1 ? " and %d more".formatted(box.size() - 1) : "";
+      text.append("  h%d[\"%s\"]\n".formatted(i, entity(box.getFirst().value()) + more));
       text.append("  style h%d stroke:%s\n".formatted(i, color(status)));
     }
     int cluster = 0;
     for (Map.Entry<String, Map<HostName, Member>> each : graph.clusters().entrySet()) {
       text.append("  c%d([\"%s\"])\n".formatted(cluster, entity(each.getKey())));
-      for (Map.Entry<HostName, Member> host : each.getValue().entrySet()) {
-        text.append(
-            "  c%d -- %s --- h%d\n"
-                .formatted(cluster, host.getValue().status(), hosts.indexOf(host.getKey())));
+      for (int i = 0; i < boxes.size(); i++) {
+        Member member = each.getValue().get(boxes.get(i).getFirst());
+        if (member != null) {
+          text.append("  c%d -- %s --- h%d\n".formatted(cluster, member.status(), i));
+        }
       }
       cluster++;
     }
     return text.toString();
+  }
+
+  private static boolean isDrawn(String mermaid) {
+    return mermaid.length() <= MAX_CHARACTERS
+        && mermaid.lines().filter(line -> line.contains(" --- h")).count() < MAX_EDGES;
   }
 
   private static String entity(String text) {

@@ -1,5 +1,7 @@
 package dev.plumb.report;
 
+import java.util.HashMap;
+import java.util.Map;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
@@ -47,12 +49,14 @@ public final class JUnitReport extends FileReport {
                 count(own, result -> isFailure(result, run.isCheck())),
                 count(own, JUnitReport::isError),
                 count(own, JUnitReport::isSkipped)));
+    Map<List<String>, Integer> names = new HashMap<>();
     for (TaskResult result : own) {
       xml.append(
           "    <testcase classname=\"%s\" name=\"%s\" file=\"%s\" line=\"%d\" time=\"%s\""
               .formatted(
-                  Markup.escape(result.play()),
-                  Markup.escape(result.title()),
+                  // GitLab does not show the name of a suite.
+Markup.escape(result.play() + " on " + host),
+Markup.escape(name(result, names)),
                   Markup.escape(result.place().source().name()),
                   result.place().line(),
                   ReportJson.seconds(result.duration())));
@@ -73,6 +77,16 @@ public final class JUnitReport extends FileReport {
       }
     }
     xml.append("  </testsuite>\n");
+  }
+
+  /** Of cases with the same name, GitLab shows only the first. */
+  private static String name(TaskResult result, Map<List<String>, Integer> used) {
+    if (used.merge(List.of(result.play(), result.title()), 1, Integer::sum) == 1) {
+      return result.title();
+    }
+    String name = result.title() + " (line " + result.place().line() + ")";
+    int count = used.merge(List.of(result.play(), name), 1, Integer::sum);
+    return count == 1 ? name : name + " #" + count;
   }
 
   private static String message(TaskResult result) {

@@ -1,5 +1,15 @@
 package dev.plumb.report;
 
+import dev.plumb.value.Secret;
+import org.w3c.dom.NodeList;
+import java.util.Optional;
+import java.util.ArrayList;
+import dev.plumb.value.HostName;
+import dev.plumb.engine.event.TaskResult.PropertyChange;
+import dev.plumb.engine.event.TaskResult;
+import dev.plumb.engine.event.Excuse;
+import dev.plumb.diagnostic.SourceText;
+import dev.plumb.diagnostic.Place;
 import static dev.plumb.report.TaskResults.difference;
 import static dev.plumb.report.TaskResults.host;
 import static dev.plumb.report.TaskResults.play;
@@ -302,5 +312,88 @@ class FileReportsTest {
             "{\"time\":\"1970-01-01T00:00:00Z\",\"event\":\"run_ended\",\"seconds\":0.410,\"exit_status\":3,\"interrupted\":false,\"hosts\":"
                 + "{\"node0\":{\"ok\":1,\"changed\":0,\"unknown\":0,\"skipped\":0,\"failed\":0,\"refused\":0,"
                 + "\"unreachable\":false,\"round_trips\":2}}}");
+  }
+
+  private String about(EventSink report, List<Event> events) throws IOException {
+    report.accept(new Event.RunStarted("r-1", "check", Instant.EPOCH));
+    events.forEach(report::accept);
+    report.accept(new Event.RunEnded(new TreeMap<>(), Duration.ZERO, false));
+    return Files.readString(file);
+  }
+
+  private static Event drift(String task, String playbook, int line, String host) {
+    return new Event.TaskEnded(
+        new TaskResult(
+            "play",
+            task,
+            "copy",
+            host(host),
+            Optional.empty(),
+            Status.CHANGED,
+            Place.of(new SourceText(playbook, ""), line, 7),
+            Duration.ZERO,
+            List.of(difference("content", "a", "b")),
+            Optional.empty(),
+            Optional.empty(),
+            Excuse.NONE,
+            false,
+            Map.of()),
+        false);
+  }
+
+  @Test
+  void namesEachCaseOnceAndWithItsHost() throws Exception {
+    NodeList cases = xml("check").getElementsByTagName("testcase");
+
+    List<String> names = new ArrayList<>();
+    for (int i = 0; i < cases.getLength(); i++) {
+      Element one = (Element) cases.item(i);
+      names.add(one.getAttribute("classname") + " / " + one.getAttribute("name"));
+    }
+    assertThat(names)
+        .doesNotHaveDuplicates()
+        .contains(
+            "Bring up etcd on node1 / a <b> & \"c\"",
+            "Bring up etcd on node1 / a <b> & \"c\" (line 14)");
+  }
+
+  @Test
+  void givesGitLabAFingerprintForEachFindingAndARelativePath() throws IOException {
+    String playbook = Path.of("site.yml").toAbsolutePath().toString();
+
+    String report =
+        about(
+            new AnnotationReport(Style.GITLAB, file, new Redaction(), "1"),
+            List.of(drift("t", playbook, 6, "a"), drift("t", playbook, 7, "a")));
+
+    assertThat(report.lines().filter(line -> line.contains("fingerprint"))).hasSize(2).doesNotHaveDuplicates();
+    assertThat(report).contains("\"site.yml\"");
+  }
+
+  @Test
+  void escapesPathsAndBracesForSarif() throws IOException {
+    Redaction secrets = new Redaction();
+    secrets.register(Secret.of("pass{word}"));
+
+    String report =
+        about(
+            new AnnotationReport(Style.SARIF, file, secrets, "1"),
+            List.of(drift("{0} pass{word}", "a#1/b c?.yml", 6, "a")));
+
+    assertThat(report).contains("\"a%231/b%20c%3F.yml\"", "{{0}}").doesNotContain("word");
+  }
+
+  @Test
+  void drawsEqualHostsAsOneBeyondTheLimitsOfMermaid() throws IOException {
+    List<Event> events = new ArrayList<>();
+    for (String task : List.of("a", "b", "c")) {
+      for (int i = 100; i < 270; i++) {
+        events.add(drift(task, "site.yml", 6, "n" + i));
+      }
+    }
+
+    assertThat(about(new GraphReport(GraphReport.Style.MERMAID, file, new Redaction(), _ -> true), events))
+        .startsWith("graph LR\n  h0[\"n100 and 169 more\"]\n")
+        .hasLineCount(9);
   }
 }
