@@ -56,7 +56,10 @@ final class ActionRecords implements ChangeReview {
     try {
       bus.ask(() -> actions.create(entry, Bytes.utf8(attempt).toArray()));
       return Earlier.NOTHING;
-    } catch (Bus.RefusedRequestException _) {
+    } catch (Bus.RefusedRequestException e) {
+      if (!e.isConflict()) {
+        throw e;
+      }
       String begun =
           bus.find(actions, entry)
               .map(found -> new String(found.getValue(), StandardCharsets.UTF_8))

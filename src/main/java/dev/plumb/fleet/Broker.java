@@ -129,13 +129,23 @@ final class Broker {
     Optional.ofNullable(member.variables().get("PLUMB_FLEET_TLS"))
         .ifPresent(file -> options.sslContext(Certificates.read(Path.of(file))));
     try {
-      return Nats.connect(options.build());
+      return withJetStream(url, Nats.connect(options.build()));
     } catch (IOException | IllegalArgumentException | IllegalStateException e) {
       throw unreachable(url, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw unreachable(url, e);
     }
+  }
+
+  private static Connection withJetStream(String url, Connection connection) throws InterruptedException {
+    if (!connection.getServerInfo().isJetStreamAvailable()) {
+      connection.close();
+      throw new BadInputException(
+          "Broker not suitable",
+          "The broker at %s must have JetStream. Start it with:\n    nats-server --jetstream".formatted(url));
+    }
+    return connection;
   }
 
   private static BadInputException unreachable(String url, Exception e) {

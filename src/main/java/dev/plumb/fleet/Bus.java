@@ -1,5 +1,6 @@
 package dev.plumb.fleet;
 
+import java.util.Set;
 import dev.plumb.value.Value;
 import io.nats.client.Connection;
 import io.nats.client.JetStreamApiException;
@@ -33,6 +34,17 @@ final class Bus implements AutoCloseable {
 
   /** The status of a broker that cannot answer now, as in a cluster without a majority. */
   private static final int UNAVAILABLE = 503;
+
+  private static final int TOO_MANY_REQUESTS = 429;
+
+  /** The errors "stream is offline" and "consumer is offline", whose status is 500. */
+  private static final Set<Integer> OFFLINE = Set.of(10118, 10119);
+
+  /** The errors "wrong last sequence", with and without the number. */
+  private static final Set<Integer> CONFLICTS = Set.of(10071, 10164);
+
+  /** For the headers of a message, and for what encryption adds. */
+  private static final int OVERHEAD = 1024;
 
   /** Something that is asked of the broker. */
   interface BrokerRequest<T> {
@@ -222,7 +234,7 @@ final class Bus implements AutoCloseable {
       try {
         return request.send();
       } catch (JetStreamApiException | IOException | IllegalStateException e) {
-        if (e instanceof JetStreamApiException refusal && refusal.getErrorCode() != UNAVAILABLE) {
+        if (e instanceof JetStreamApiException refusal && !isTemporary(refusal)) {
           throw new RefusedRequestException(refusal);
         }
         if (lost || System.nanoTime() > deadline) {
@@ -230,6 +242,12 @@ final class Bus implements AutoCloseable {
           throw new BrokerLostException(e);
         }
         pause();
+      } catch (IllegalArgumentException e) {
+        // The client itself refuses a message that is larger than the broker's max_payload.
+        if (String.valueOf(e.getMessage()).contains("payload size exceed")) {
+          throw new RefusedRequestException(e);
+        }
+        throw e;
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new BrokerLostException(e);
@@ -237,6 +255,18 @@ final class Bus implements AutoCloseable {
         throw new IllegalStateException("Every Java platform has SHA-256.", e);
       }
     }
+  }
+
+  static boolean isTemporary(JetStreamApiException refusal) {
+    return refusal.getErrorCode() == UNAVAILABLE
+        || refusal.getErrorCode() == TOO_MANY_REQUESTS
+        || OFFLINE.contains(refusal.getApiErrorCode());
+  }
+
+  /** Returns the size of pieces that the broker accepts, which is at most the preferred one. */
+  int pieceSize(int preferred) {
+    long limit = connection.getMaxPayload();
+    return limit <= 0 ? preferred : Math.clamp(limit - OVERHEAD, 1, preferred);
   }
 
   private static void pause() {
@@ -252,8 +282,23 @@ final class Bus implements AutoCloseable {
   static final class RefusedRequestException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    RefusedRequestException(JetStreamApiException e) {
+    RefusedRequestException(Exception e) {
       super(e.getMessage(), e);
+    }
+
+    /** Returns whether another request came first. Otherwise a limit is the likely reason. */
+    boolean isConflict() {
+      return getCause() instanceof JetStreamApiException e && CONFLICTS.contains(e.getApiErrorCode());
+    }
+
+    /**
+     * Explains a refusal that is no conflict.
+     *
+     * @param what such as "the project's files"
+     */
+    String explain(String what) {
+      return "The broker refused %s: %s. Check its limits: max_payload, and max_file of JetStream and of the account."
+          .formatted(what, getMessage());
     }
   }
 

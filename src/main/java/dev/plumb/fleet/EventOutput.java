@@ -1,5 +1,6 @@
 package dev.plumb.fleet;
 
+import java.util.Optional;
 import dev.plumb.fleet.files.ProjectFiles;
 import dev.plumb.fleet.key.RunKey;
 import io.nats.client.impl.Headers;
@@ -28,6 +29,7 @@ final class EventOutput extends OutputStream {
   private int sent;
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile boolean complete;
+  private volatile Optional<String> refusal = Optional.empty();
 
   /**
    * @param files whose paths the submission has below its own directory
@@ -65,12 +67,16 @@ final class EventOutput extends OutputStream {
           // These results are not those of the tasks, but of the lost connection.
           return;
         }
-        for (int from = 0; from < next.length; from += MAX_MESSAGE) {
-          byte[] part = Arrays.copyOfRange(next, from, Math.min(next.length, from + MAX_MESSAGE));
+        int size = bus.pieceSize(MAX_MESSAGE);
+        for (int from = 0; from < next.length; from += size) {
+          byte[] part = Arrays.copyOfRange(next, from, Math.min(next.length, from + size));
           String name = subject + "." + sent++;
           bus.publish(subject, new Headers(), key.encrypt(part, name), name);
         }
         boolean _ = closed.await(next.length > MAX_MESSAGE ? 0 : 50, TimeUnit.MILLISECONDS);
+      } catch (Bus.RefusedRequestException e) {
+        refusal = Optional.of(e.explain("the results of the tasks, which have run"));
+        return;
       } catch (BrokerLostException | InterruptedException _) {
         // The unit is repeated by a worker that has a connection.
         return;
@@ -82,6 +88,11 @@ final class EventOutput extends OutputStream {
   /** Returns whether the submission has everything; known after the close. */
   boolean isComplete() {
     return complete;
+  }
+
+  /** Returns why the broker refused a part; known after the close. */
+  Optional<String> refusal() {
+    return refusal;
   }
 
   /** Waits until everything is sent, or the broker is lost. */

@@ -73,8 +73,8 @@ final class FleetLeases implements HostLeases {
                       : hosts.update(key(host), lease, entry.get().getRevision()));
       held.put(host, new Held(revision, fence));
       return new Lease(fence, Optional.empty());
-    } catch (Bus.RefusedRequestException _) {
-      return refused("another worker, which was faster");
+    } catch (Bus.RefusedRequestException e) {
+      return refused(e.isConflict() ? "another worker, which was faster" : "the broker, which refuses the lease: " + e.getMessage());
     } catch (BrokerLostException _) {
       return refused("the broker, which does not answer");
     }

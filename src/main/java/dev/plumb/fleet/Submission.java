@@ -1,5 +1,7 @@
 package dev.plumb.fleet;
 
+import java.io.ByteArrayInputStream;
+import io.nats.client.api.ObjectMeta;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
@@ -30,6 +32,8 @@ import java.util.function.Consumer;
  * is lost, another one can continue the run.
  */
 public final class Submission implements AutoCloseable {
+
+  private static final int BUNDLE_PIECE = 128 * 1024;
 
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
 
@@ -102,9 +106,13 @@ public final class Submission implements AutoCloseable {
           new SealedUnit(
               project.plan(run, member.version(), files.sha256()), runKey, workers.keys(runKey));
       byte[] encrypted = runKey.encrypt(files.archive().toArray(), "bundle");
-      bus.ask(() -> bus.bundles().put(run, encrypted));
+      ObjectMeta object = ObjectMeta.builder(run).chunkSize(bus.pieceSize(BUNDLE_PIECE)).build();
+      bus.ask(() -> bus.bundles().put(object, new ByteArrayInputStream(encrypted)));
       SharedRun shared = SharedRun.create(bus, plan, key, member, project.command());
       return new Submission(bus, member, project, segments, key, shared);
+    } catch (Bus.RefusedRequestException e) {
+      bus.close();
+      throw new BadInputException("Broker refuses the run", e.explain("the project's files"));
     } catch (BadInputException | BrokerLostException e) {
       bus.close();
       throw e;
@@ -207,7 +215,11 @@ public final class Submission implements AutoCloseable {
       units = shared.segments().get(number);
       await(number, events, units);
       lost = withoutResult("No worker finished their tasks.", "Run plumb again.");
-    } catch (BrokerLostException | Bus.RefusedRequestException _) {
+    } catch (Bus.RefusedRequestException e) {
+      if (!e.isConflict()) {
+        lost = withoutResult(e.explain("a part of the run"), "Then run plumb again.");
+      }
+    } catch (BrokerLostException _) {
       // The hosts without a result are reported below.
     }
     if (interrupts.get() == 0

@@ -51,8 +51,11 @@ record UnitSender(Bus bus, Project project, SealedUnit plan, FleetKey submitter)
           SealedUnit.headers(body, submitter),
           body,
           name);
-    } catch (Bus.RefusedRequestException _) {
-      // A lost submission has sent it, or the request was repeated.
+    } catch (Bus.RefusedRequestException e) {
+      // Then a lost submission has sent it, or the request was repeated.
+      if (!e.isConflict()) {
+        throw e;
+      }
     }
   }
 

@@ -119,7 +119,13 @@ public final class Worker implements AutoCloseable {
    */
   public void run(UnitRunner runner) {
     while (!stopping) {
-      bus.ask(this::next).ifPresent(message -> run(message, runner));
+      Optional<Message> message = bus.ask(this::next);
+      try {
+        message.ifPresent(unit -> run(unit, runner));
+      } catch (Bus.RefusedRequestException e) {
+        log.accept(e.explain("a request"));
+        message.ifPresent(unit -> unit.nakWithDelay(bus.patience().dividedBy(3)));
+      }
       if (presence.isLost()) {
         throw new BrokerLostException(new IOException("the connection was lost for too long"));
       }
@@ -180,7 +186,10 @@ public final class Worker implements AutoCloseable {
       ended.ifPresent(attempt.events(new Redaction())::accept);
       events.close();
       leases.release();
-      boolean isComplete = ended.isPresent() && events.isComplete();
+      // Another worker would run the tasks again, and be refused as well.
+      Optional<String> refusal = events.refusal().filter(_ -> ended.isPresent());
+      boolean isComplete =
+          ended.isPresent() && (events.isComplete() || refusal.filter(why -> report(answers, why)).isPresent());
       claim.release(isComplete);
       if (isComplete) {
         acknowledge(message);
@@ -211,6 +220,17 @@ public final class Worker implements AutoCloseable {
     acknowledge(message);
   }
 
+  /** Ends a unit with a reason in place of its results; returns whether the broker accepted it. */
+  private boolean report(String answers, String reason) {
+    log.accept(reason);
+    try {
+      bus.publish(answers, Answers.refusal(), Bytes.utf8(reason).toArray(), answers + ".refused");
+      return true;
+    } catch (Bus.RefusedRequestException _) {
+      return false;
+    }
+  }
+
   /** Runs an attempt. Returns nothing if another worker must repeat it. */
   private Optional<Event.RunEnded> end(UnitRunner runner, Attempt attempt) {
     Event.RunEnded ended;
@@ -222,6 +242,11 @@ public final class Worker implements AutoCloseable {
       return Optional.of(Attempt.NOTHING_RUN);
     } catch (BrokerLostException _) {
       return Optional.empty();
+    } catch (Bus.RefusedRequestException e) {
+      Diagnostic problem = Diagnostic.error("Broker refuses the run", Place.NONE, e.explain("the record of a command"));
+      log.accept(problem.detail());
+      attempt.events(new Redaction()).accept(new Event.Warned(problem));
+      return Optional.of(Attempt.NOTHING_RUN);
     } catch (RuntimeException e) {
       log.accept("plumb failed; this is a bug: " + e.getClass().getName());
       attempt.events(new Redaction()).accept(new Event.Warned(workerFailed(e)));

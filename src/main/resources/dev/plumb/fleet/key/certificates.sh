@@ -40,6 +40,7 @@ rm openssl.log openssl.cnf
 cat >broker/nats.conf <<'END'
 # Start the broker in this directory: nats-server -c nats.conf
 port: 4222
+# With nats-server 2.10 or newer, add ", sync_interval: always". Otherwise a power failure can lose the record that a command ran.
 jetstream { store_dir: "data" }
 tls {
   cert_file: "broker.crt"
