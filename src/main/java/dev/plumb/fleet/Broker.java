@@ -138,12 +138,14 @@ final class Broker {
     }
   }
 
-  private static Connection withJetStream(String url, Connection connection) throws InterruptedException {
+  private static Connection withJetStream(String url, Connection connection)
+      throws InterruptedException {
     if (!connection.getServerInfo().isJetStreamAvailable()) {
       connection.close();
       throw new BadInputException(
           "Broker not suitable",
-          "The broker at %s must have JetStream. Start it with:\n    nats-server --jetstream".formatted(url));
+          "The broker at %s must have JetStream. Start it with:\n    nats-server --jetstream"
+              .formatted(url));
     }
     return connection;
   }

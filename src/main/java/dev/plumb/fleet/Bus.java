@@ -1,6 +1,5 @@
 package dev.plumb.fleet;
 
-import java.util.Set;
 import dev.plumb.value.Value;
 import io.nats.client.Connection;
 import io.nats.client.JetStreamApiException;
@@ -17,6 +16,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
@@ -288,7 +288,8 @@ final class Bus implements AutoCloseable {
 
     /** Returns whether another request came first. Otherwise a limit is the likely reason. */
     boolean isConflict() {
-      return getCause() instanceof JetStreamApiException e && CONFLICTS.contains(e.getApiErrorCode());
+      return getCause() instanceof JetStreamApiException e
+          && CONFLICTS.contains(e.getApiErrorCode());
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.plumb.fleet;
 
-import java.util.Optional;
 import dev.plumb.fleet.files.ProjectFiles;
 import dev.plumb.fleet.key.RunKey;
 import io.nats.client.impl.Headers;
@@ -8,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 

@@ -74,7 +74,10 @@ final class FleetLeases implements HostLeases {
       held.put(host, new Held(revision, fence));
       return new Lease(fence, Optional.empty());
     } catch (Bus.RefusedRequestException e) {
-      return refused(e.isConflict() ? "another worker, which was faster" : "the broker, which refuses the lease: " + e.getMessage());
+      return refused(
+          e.isConflict()
+              ? "another worker, which was faster"
+              : "the broker, which refuses the lease: " + e.getMessage());
     } catch (BrokerLostException _) {
       return refused("the broker, which does not answer");
     }

@@ -1,7 +1,5 @@
 package dev.plumb.fleet;
 
-import java.io.ByteArrayInputStream;
-import io.nats.client.api.ObjectMeta;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
@@ -16,6 +14,8 @@ import dev.plumb.fleet.result.MergedEvents;
 import dev.plumb.fleet.result.RunTotals;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
+import io.nats.client.api.ObjectMeta;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

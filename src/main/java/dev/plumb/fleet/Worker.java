@@ -189,7 +189,8 @@ public final class Worker implements AutoCloseable {
       // Another worker would run the tasks again, and be refused as well.
       Optional<String> refusal = events.refusal().filter(_ -> ended.isPresent());
       boolean isComplete =
-          ended.isPresent() && (events.isComplete() || refusal.filter(why -> report(answers, why)).isPresent());
+          ended.isPresent()
+              && (events.isComplete() || refusal.filter(why -> report(answers, why)).isPresent());
       claim.release(isComplete);
       if (isComplete) {
         acknowledge(message);
@@ -243,7 +244,9 @@ public final class Worker implements AutoCloseable {
     } catch (BrokerLostException _) {
       return Optional.empty();
     } catch (Bus.RefusedRequestException e) {
-      Diagnostic problem = Diagnostic.error("Broker refuses the run", Place.NONE, e.explain("the record of a command"));
+      Diagnostic problem =
+          Diagnostic.error(
+              "Broker refuses the run", Place.NONE, e.explain("the record of a command"));
       log.accept(problem.detail());
       attempt.events(new Redaction()).accept(new Event.Warned(problem));
       return Optional.of(Attempt.NOTHING_RUN);

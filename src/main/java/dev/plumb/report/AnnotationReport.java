@@ -1,9 +1,5 @@
 package dev.plumb.report;
 
-import java.util.HexFormat;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.Map;
 import static dev.plumb.value.Value.object;
 
 import dev.plumb.diagnostic.Diagnostic;
@@ -20,7 +16,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -85,8 +85,7 @@ public final class AnnotationReport extends FileReport {
     String text =
         switch (style) {
           case GITHUB -> all.stream().map(AnnotationReport::github).collect(Collectors.joining());
-          case GITLAB ->
-              JsonWriter.pretty(gitlab(all));
+          case GITLAB -> JsonWriter.pretty(gitlab(all));
           case SARIF -> JsonWriter.pretty(sarif(all));
         };
     out.write(text.getBytes(StandardCharsets.UTF_8));
@@ -164,7 +163,8 @@ public final class AnnotationReport extends FileReport {
     for (Annotation annotation : all) {
       String first = fingerprint(annotation);
       int count = counts.merge(first, 1, Integer::sum);
-      findings.add(gitlab(annotation, count == 1 ? first : Bytes.utf8(first + count).sha256().hex()));
+      findings.add(
+          gitlab(annotation, count == 1 ? first : Bytes.utf8(first + count).sha256().hex()));
     }
     return Value.list(findings);
   }
@@ -177,14 +177,18 @@ public final class AnnotationReport extends FileReport {
           default -> "major";
         };
     return object(
-        "description", annotation.title() + "\n" + annotation.text(),
-        "check_name", annotation.status().toString(),
-        "fingerprint", fingerprint,
-        "severity", severity,
+        "description",
+        annotation.title() + "\n" + annotation.text(),
+        "check_name",
+        annotation.status().toString(),
+        "fingerprint",
+        fingerprint,
+        "severity",
+        severity,
         "location",
-            object(
-                "path", annotation.file(),
-                "lines", object("begin", Math.max(1, annotation.place().line()))));
+        object(
+            "path", annotation.file(),
+            "lines", object("begin", Math.max(1, annotation.place().line()))));
   }
 
   private static String fingerprint(Annotation annotation) {
@@ -222,7 +226,8 @@ public final class AnnotationReport extends FileReport {
     StringBuilder uri = new StringBuilder(file.startsWith("/") ? "file://" : "");
     for (byte b : Bytes.utf8(file).toArray()) {
       boolean isPlain = b > 0 && (Character.isLetterOrDigit(b) || "/-._~".indexOf(b) >= 0);
-      uri.append(isPlain ? Character.toString(b) : "%" + HexFormat.of().withUpperCase().toHexDigits(b));
+      uri.append(
+          isPlain ? Character.toString(b) : "%" + HexFormat.of().withUpperCase().toHexDigits(b));
     }
     return uri.toString();
   }
@@ -240,7 +245,11 @@ public final class AnnotationReport extends FileReport {
             "startColumn", Math.max(1, annotation.place().column()));
     String uri = uri(annotation.file());
     // Single braces are placeholders. With double ones, a secret would no longer be recognized.
-    String text = redaction.mask(annotation.title() + "\n" + annotation.text()).replace("{", "{{").replace("}", "}}");
+    String text =
+        redaction
+            .mask(annotation.title() + "\n" + annotation.text())
+            .replace("{", "{{")
+            .replace("}", "}}");
     return object(
         "ruleId", annotation.status().toString(),
         "level", level,

@@ -1,8 +1,5 @@
 package dev.plumb.report;
 
-import java.util.Optional;
-import java.util.Comparator;
-import java.util.ArrayList;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
@@ -13,9 +10,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -162,7 +162,8 @@ public final class GraphReport extends FileReport {
 
   /** Of too many hosts, equal ones share a box; if that is not enough, some are left out. */
   private static String mermaid(Graph graph) {
-    String text = mermaid(graph, graph.hosts().keySet().stream().map(host -> List.of(host)).toList());
+    String text =
+        mermaid(graph, graph.hosts().keySet().stream().map(host -> List.of(host)).toList());
     if (isDrawn(text)) {
       return text;
     }
@@ -172,7 +173,12 @@ public final class GraphReport extends FileReport {
         .forEach(
             (host, status) -> {
               List<Object> looks = new ArrayList<>(List.of(status));
-              graph.clusters().values().forEach(members -> looks.add(Optional.ofNullable(members.get(host)).map(Member::status)));
+              graph
+                  .clusters()
+                  .values()
+                  .forEach(
+                      members ->
+                          looks.add(Optional.ofNullable(members.get(host)).map(Member::status)));
               equal.computeIfAbsent(looks, _ -> new ArrayList<>()).add(host);
             });
     List<List<HostName>> boxes = new ArrayList<>(equal.values());

@@ -1,7 +1,5 @@
 package dev.plumb.report;
 
-import java.util.HashMap;
-import java.util.Map;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
@@ -11,7 +9,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -55,8 +55,8 @@ public final class JUnitReport extends FileReport {
           "    <testcase classname=\"%s\" name=\"%s\" file=\"%s\" line=\"%d\" time=\"%s\""
               .formatted(
                   // GitLab does not show the name of a suite.
-Markup.escape(result.play() + " on " + host),
-Markup.escape(name(result, names)),
+                  Markup.escape(result.play() + " on " + host),
+                  Markup.escape(name(result, names)),
                   Markup.escape(result.place().source().name()),
                   result.place().line(),
                   ReportJson.seconds(result.duration())));

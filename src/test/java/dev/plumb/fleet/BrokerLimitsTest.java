@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.plumb.fleet.files.ProjectFiles;
+import dev.plumb.fleet.key.FleetMember;
 import dev.plumb.fleet.key.RunKey;
 import io.nats.client.impl.Headers;
 import java.io.IOException;
@@ -67,7 +68,8 @@ class BrokerLimitsTest {
   }
 
   private EventOutput sendLargeOutput(Bus bus) {
-    EventOutput events = new EventOutput(bus, "plumb.event.1.1.1", RunKey.create(), new ProjectFiles(folder));
+    EventOutput events =
+        new EventOutput(bus, "plumb.event.1.1.1", RunKey.create(), new ProjectFiles(folder));
     byte[] line = ("x".repeat(400_000) + "\n").getBytes(StandardCharsets.UTF_8);
     events.write(line, 0, line.length);
     events.close();
@@ -76,7 +78,8 @@ class BrokerLimitsTest {
 
   @Test
   void sendsPiecesThatTheBrokerAccepts() throws Exception {
-    try (Bus bus = Broker.initialize(start("jetstream { store_dir: data }\nmax_payload: 64KB"), PATIENCE)) {
+    try (Bus bus =
+        Broker.initialize(start("jetstream { store_dir: data }\nmax_payload: 64KB"), PATIENCE)) {
       assertThat(sendLargeOutput(bus).isComplete()).isTrue();
     }
   }
@@ -100,7 +103,8 @@ class BrokerLimitsTest {
 
   @Test
   void distinguishesAUnitThatWasSentFromOneThatIsTooLarge() throws Exception {
-    try (Bus bus = Broker.initialize(start("jetstream { store_dir: data }\nmax_payload: 64KB"), PATIENCE)) {
+    try (Bus bus =
+        Broker.initialize(start("jetstream { store_dir: data }\nmax_payload: 64KB"), PATIENCE)) {
       bus.publishNew("plumb.unit.z.1.1", new Headers(), new byte[1], "first");
 
       assertThat(refusal(bus, "plumb.unit.z.1.1", 1).isConflict()).isTrue();
@@ -118,7 +122,8 @@ class BrokerLimitsTest {
   void reportsABrokerWithoutJetStream() throws Exception {
     FleetMember member = start("");
 
-    assertThatThrownBy(() -> Broker.initialize(member, PATIENCE)).hasMessageContaining("must have JetStream");
+    assertThatThrownBy(() -> Broker.initialize(member, PATIENCE))
+        .hasMessageContaining("must have JetStream");
     assertThatThrownBy(() -> Broker.connect(member)).hasMessageContaining("must have JetStream");
   }
 }

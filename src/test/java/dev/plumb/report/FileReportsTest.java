@@ -1,34 +1,31 @@
 package dev.plumb.report;
 
-import dev.plumb.value.Secret;
-import org.w3c.dom.NodeList;
-import java.util.Optional;
-import java.util.ArrayList;
-import dev.plumb.value.HostName;
-import dev.plumb.engine.event.TaskResult.PropertyChange;
-import dev.plumb.engine.event.TaskResult;
-import dev.plumb.engine.event.Excuse;
-import dev.plumb.diagnostic.SourceText;
-import dev.plumb.diagnostic.Place;
 import static dev.plumb.report.TaskResults.difference;
 import static dev.plumb.report.TaskResults.host;
 import static dev.plumb.report.TaskResults.play;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.SourceText;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
+import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.event.TaskResult;
 import dev.plumb.report.AnnotationReport.Style;
 import dev.plumb.value.Redaction;
+import dev.plumb.value.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
 
 /** The reports for CI servers and people that are written beside the json one. */
 class FileReportsTest {
@@ -366,7 +364,9 @@ class FileReportsTest {
             new AnnotationReport(Style.GITLAB, file, new Redaction(), "1"),
             List.of(drift("t", playbook, 6, "a"), drift("t", playbook, 7, "a")));
 
-    assertThat(report.lines().filter(line -> line.contains("fingerprint"))).hasSize(2).doesNotHaveDuplicates();
+    assertThat(report.lines().filter(line -> line.contains("fingerprint")))
+        .hasSize(2)
+        .doesNotHaveDuplicates();
     assertThat(report).contains("\"site.yml\"");
   }
 
@@ -392,7 +392,10 @@ class FileReportsTest {
       }
     }
 
-    assertThat(about(new GraphReport(GraphReport.Style.MERMAID, file, new Redaction(), _ -> true), events))
+    assertThat(
+            about(
+                new GraphReport(GraphReport.Style.MERMAID, file, new Redaction(), _ -> true),
+                events))
         .startsWith("graph LR\n  h0[\"n100 and 169 more\"]\n")
         .hasLineCount(9);
   }

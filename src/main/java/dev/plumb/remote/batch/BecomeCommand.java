@@ -1,10 +1,10 @@
 package dev.plumb.remote.batch;
 
-import java.util.regex.Pattern;
-import java.util.Base64;
-import java.nio.charset.StandardCharsets;
 import dev.plumb.remote.BecomeOptions;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The command that starts a {@link ShellLoop} as another user.
@@ -22,7 +22,8 @@ public final class BecomeCommand {
   /** The prompt of su in the C locale. */
   private static final String SU_PROMPT = "Password: ";
 
-  private static final Pattern THROUGH_SHELL = Pattern.compile(" (-[A-Za-z]*[is]|--login|--shell|--via-shell)");
+  private static final Pattern THROUGH_SHELL =
+      Pattern.compile(" (-[A-Za-z]*[is]|--login|--shell|--via-shell)");
 
   private BecomeCommand() {}
 

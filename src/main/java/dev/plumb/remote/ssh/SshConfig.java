@@ -1,24 +1,24 @@
 package dev.plumb.remote.ssh;
 
-import java.util.regex.Pattern;
-import java.util.Optional;
-import java.util.HexFormat;
-import java.util.HashMap;
-import java.security.NoSuchAlgorithmException;
-import java.security.MessageDigest;
-import java.nio.file.InvalidPathException;
-import java.nio.charset.StandardCharsets;
-import java.io.IOException;
-import dev.plumb.diagnostic.Place;
-import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
 /** OpenSSH's configuration files, which set the options of destinations. */
 public final class SshConfig {
@@ -26,7 +26,8 @@ public final class SshConfig {
   private static final int MAX_DEPTH = 16;
   private static final int MAX_PORT = 65_535;
   private static final Pattern WITH_VALUE =
-      Pattern.compile("(?i)!?(host|originalhost|user|localuser|localnetwork|version|tagged|command|sessiontype|exec)=");
+      Pattern.compile(
+          "(?i)!?(host|originalhost|user|localuser|localnetwork|version|tagged|command|sessiontype|exec)=");
 
   private final String localUser;
   private final Path home;
@@ -66,7 +67,7 @@ public final class SshConfig {
     if (isRepeated) {
       // As in ssh, the name is settled before the second pass.
       String name = address(host, options);
-      options.add(new SshDirective("hostname", List.of(host.replace("%", "%%")), Place.NONE));
+      options.add(new SshDirective("hostname", List.of(name.replace("%", "%%")), Place.NONE));
       new Search(host, name, true, options).run(files(options));
     }
     return options;
@@ -133,7 +134,8 @@ public final class SshConfig {
 
   private static String sha1(String text) {
     try {
-      byte[] digest = MessageDigest.getInstance("SHA-1").digest(text.getBytes(StandardCharsets.UTF_8));
+      byte[] digest =
+          MessageDigest.getInstance("SHA-1").digest(text.getBytes(StandardCharsets.UTF_8));
       return HexFormat.of().formatHex(digest);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("Every Java platform has SHA-1.", e);
@@ -254,7 +256,8 @@ public final class SshConfig {
       List<String> unsupported = new ArrayList<>();
       List<String> words = new ArrayList<>();
       for (String word : match.arguments()) {
-        words.addAll(WITH_VALUE.matcher(word).lookingAt() ? List.of(word.split("=", 2)) : List.of(word));
+        words.addAll(
+            WITH_VALUE.matcher(word).lookingAt() ? List.of(word.split("=", 2)) : List.of(word));
       }
       for (int i = 0; i < words.size(); i++) {
         boolean isNegated = words.get(i).startsWith("!");
@@ -279,10 +282,14 @@ public final class SshConfig {
               case "user" ->
                   holds = SshPatterns.matchesList(options.text("user").orElse(localUser), patterns);
               case "localuser" -> holds = SshPatterns.matchesList(localUser, patterns);
-              case "tagged" -> holds = SshPatterns.matchesList(options.text("tag").orElse(""), patterns);
+              case "tagged" ->
+                  holds = SshPatterns.matchesList(options.text("tag").orElse(""), patterns);
               case "sessiontype" -> holds = SshPatterns.matchesList("exec", patterns);
               case "exec" -> {
-                Optional<Boolean> succeeds = matches && unsupported.isEmpty() ? execute(match, patterns) : Optional.of(false);
+                Optional<Boolean> succeeds =
+                    matches && unsupported.isEmpty()
+                        ? execute(match, patterns)
+                        : Optional.of(false);
                 if (succeeds.isEmpty() || !unsupported.isEmpty()) {
                   unsupported.add(criterion);
                   continue;
@@ -309,9 +316,15 @@ public final class SshConfig {
     }
 
     private Optional<Boolean> execute(SshDirective match, String line) {
-      String names = original + target(original, options) + options.text("user").orElse("") + options.text("hostkeyalias").orElse("") + options.text("proxyjump").orElse("");
+      String names =
+          original
+              + target(original, options)
+              + options.text("user").orElse("")
+              + options.text("hostkeyalias").orElse("")
+              + options.text("proxyjump").orElse("");
       if (line.contains("%") && !SshTokens.isSafeInShell(names)) {
-        throw SshOptions.invalid(match, "a command for names without special characters of the shell");
+        throw SshOptions.invalid(
+            match, "a command for names without special characters of the shell");
       }
       return machine.succeeds(expandLine(match, line, original, options));
     }

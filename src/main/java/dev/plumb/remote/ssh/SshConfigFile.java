@@ -1,14 +1,12 @@
 package dev.plumb.remote.ssh;
 
-import java.nio.charset.StandardCharsets;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.value.FileTrust;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +16,8 @@ import java.util.List;
  *
  * @param lines in order
  * @param folder the directory of relative includes
- * @param owners the users who may write it and what it includes, and root; everybody if the list is empty
+ * @param owners the users who may write it and what it includes, and root; everybody if the list is
+ *     empty
  */
 record SshConfigFile(List<SshDirective> lines, Path folder, List<String> owners) {
 
@@ -34,7 +33,8 @@ record SshConfigFile(List<SshDirective> lines, Path folder, List<String> owners)
         requireTrust(file, owners);
       }
       byte[] bytes = InputFile.rawText(file).getBytes(StandardCharsets.ISO_8859_1);
-      SourceText source = new SourceText(file.toString(), new String(bytes, StandardCharsets.UTF_8));
+      SourceText source =
+          new SourceText(file.toString(), new String(bytes, StandardCharsets.UTF_8));
       int number = 0;
       for (String line : source.lines()) {
         number++;

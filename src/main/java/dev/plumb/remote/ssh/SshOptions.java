@@ -1,7 +1,5 @@
 package dev.plumb.remote.ssh;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import java.util.ArrayList;
@@ -11,6 +9,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The options of one destination. Of several values for a keyword, the first one counts. */
 public final class SshOptions {

@@ -24,7 +24,8 @@ public final class SshTokens {
   static String expandLine(SshDirective directive, String line, Map<String, String> tokens) {
     return PERCENT
         .matcher(line)
-        .replaceAll(token -> Matcher.quoteReplacement(expand(directive, token.group(), tokens, Map.of())));
+        .replaceAll(
+            token -> Matcher.quoteReplacement(expand(directive, token.group(), tokens, Map.of())));
   }
 
   /**

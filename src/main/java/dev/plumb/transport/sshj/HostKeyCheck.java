@@ -1,6 +1,5 @@
 package dev.plumb.transport.sshj;
 
-import java.util.Locale;
 import com.hierynomus.sshj.userauth.certificate.Certificate;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
@@ -13,6 +12,7 @@ import java.security.PublicKey;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import net.schmizz.sshj.common.Buffer;
 import net.schmizz.sshj.common.KeyType;
@@ -53,7 +53,8 @@ final class HostKeyCheck implements HostKeyVerifier {
     this.settings = settings;
     this.mode = settings.hostKeys();
     this.files = settings.knownHosts();
-    Optional<String> alias = settings.options().text("hostkeyalias").map(text -> text.toLowerCase(Locale.ROOT));
+    Optional<String> alias =
+        settings.options().text("hostkeyalias").map(text -> text.toLowerCase(Locale.ROOT));
     this.name = alias.orElse(KnownHosts.name(settings.address(), settings.port()));
     if (mode == LoginOptions.HostKeys.OFF) {
       return;
@@ -72,7 +73,9 @@ final class HostKeyCheck implements HostKeyVerifier {
     if (entries.stream().anyMatch(entry -> entry.marker() == KnownHosts.Marker.KEY)) {
       defaultPortEntries.removeIf(entry -> entry.marker() == KnownHosts.Marker.KEY);
     }
-    defaultPortEntries.stream().filter(entry -> entry.marker() != KnownHosts.Marker.KEY).forEach(entries::add);
+    defaultPortEntries.stream()
+        .filter(entry -> entry.marker() != KnownHosts.Marker.KEY)
+        .forEach(entries::add);
   }
 
   private static Diagnostic unusable(Path file, IOException e) {

@@ -1,17 +1,17 @@
 package dev.plumb.transport.sshj;
 
-import java.util.function.Supplier;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.List;
-import java.util.HashSet;
-import java.util.Set;
 import dev.plumb.transport.ControlMachine;
 import dev.plumb.value.Secret;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /** The private keys in files, which all hosts of a run share: the user types a passphrase once. */
 final class KeyFiles {

@@ -36,7 +36,8 @@ final class LocalShell implements LocalMachine {
   public Optional<Boolean> succeeds(String line) {
     try {
       ProcessBuilder shell = new ProcessBuilder("/bin/sh", "-c", line);
-      return Optional.of(start(shell.redirectOutput(ProcessBuilder.Redirect.DISCARD)).waitFor() == 0);
+      return Optional.of(
+          start(shell.redirectOutput(ProcessBuilder.Redirect.DISCARD)).waitFor() == 0);
     } catch (IOException _) {
       return Optional.empty();
     } catch (InterruptedException _) {

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.Service;
 import net.schmizz.sshj.common.SSHRuntimeException;
 import net.schmizz.sshj.transport.TransportException;
@@ -47,7 +46,8 @@ final class Login {
   /**
    * @param early null for a host that gets each request after the answer to the previous one
    */
-  Login(SmallClient client, @Nullable EarlyLogin early, SshSettings settings, Identities identities) {
+  Login(
+      SmallClient client, @Nullable EarlyLogin early, SshSettings settings, Identities identities) {
     this.client = client;
     this.early = early;
     this.auth = early == null ? client.getUserAuth() : early;
@@ -64,7 +64,9 @@ final class Login {
    */
   void run() throws TransportException, KeyFile.LockedException {
     List<String> rsa = RsaSignatures.of(settings.options(), client.isOpenSsh());
-    if (!tryKeys(rsa.getFirst()) && !tryPassword() && !tryRsaKeysAgain(rsa.subList(1, rsa.size()))) {
+    if (!tryKeys(rsa.getFirst())
+        && !tryPassword()
+        && !tryRsaKeysAgain(rsa.subList(1, rsa.size()))) {
       throw new UnreachableException(refused());
     }
   }
@@ -94,12 +96,15 @@ final class Login {
   }
 
   /** A host rejects an algorithm that it lacks like a key that it does not accept. */
-  private boolean tryRsaKeysAgain(List<String> algorithms) throws TransportException, KeyFile.LockedException {
+  private boolean tryRsaKeysAgain(List<String> algorithms)
+      throws TransportException, KeyFile.LockedException {
     for (String algorithm : algorithms) {
       for (Identity key : rsaKeys) {
         if (tried.size() < MAX_FAILURES
             && accepts("publickey")
-            && attempt(key.description() + " with " + algorithm, new PublicKeyLogin(key, algorithm, early))) {
+            && attempt(
+                key.description() + " with " + algorithm,
+                new PublicKeyLogin(key, algorithm, early))) {
           return true;
         }
       }

@@ -79,11 +79,12 @@ final class SshAgent {
               .putByte(SIGN_REQUEST)
               .putBytes(publicKey)
               .putBytes(data)
-              .putUInt32(switch (algorithm) {
-  case "rsa-sha2-256" -> RSA_SHA2_256;
-  case "rsa-sha2-512" -> RSA_SHA2_512;
-  default -> 0;
-});
+              .putUInt32(
+                  switch (algorithm) {
+                    case "rsa-sha2-256" -> RSA_SHA2_256;
+                    case "rsa-sha2-512" -> RSA_SHA2_512;
+                    default -> 0;
+                  });
       List<byte[]> messages = new ArrayList<>();
       session.fields().map(SshAgent::binding).ifPresent(messages::add);
       messages.add(request.getCompactData());

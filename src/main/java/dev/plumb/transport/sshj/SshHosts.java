@@ -26,7 +26,12 @@ public final class SshHosts {
     this.warnings = warnings;
     this.control = control;
     this.memory = memory;
-    this.config = new SshConfig(control.user(), control.home(), control.sshFolder(), new LocalShell(control.variables()));
+    this.config =
+        new SshConfig(
+            control.user(),
+            control.home(),
+            control.sshFolder(),
+            new LocalShell(control.variables()));
     this.keyFiles = new KeyFiles(control);
   }
 

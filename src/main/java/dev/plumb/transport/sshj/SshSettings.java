@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -172,7 +171,10 @@ final class SshSettings {
         };
     boolean isKindOfYes =
         method.equals("publickey")
-            && options.text(keyword).filter(text -> text.matches("(?i)unbound|host-bound")).isPresent();
+            && options
+                .text(keyword)
+                .filter(text -> text.matches("(?i)unbound|host-bound"))
+                .isPresent();
     return (isKindOfYes || options.flag(keyword, true))
         && options
             .text("preferredauthentications")
@@ -262,7 +264,11 @@ final class SshSettings {
     }
     List<Path> global = files("globalknownhostsfile");
     files.addAll(
-        global.isEmpty() ? List.of(control.sshFolder().resolve("ssh_known_hosts"), control.sshFolder().resolve("ssh_known_hosts2")) : global);
+        global.isEmpty()
+            ? List.of(
+                control.sshFolder().resolve("ssh_known_hosts"),
+                control.sshFolder().resolve("ssh_known_hosts2"))
+            : global);
     return files;
   }
 
@@ -273,7 +279,8 @@ final class SshSettings {
         .filter(command -> !command.value().equalsIgnoreCase("none"))
         .map(
             command -> {
-              String names = address() + destination + user() + options.text("hostkeyalias").orElse("");
+              String names =
+                  address() + destination + user() + options.text("hostkeyalias").orElse("");
               if (!SshTokens.isSafeInShell(names)) {
                 throw SshOptions.invalid(
                     command, "a command for names without special characters of the shell");

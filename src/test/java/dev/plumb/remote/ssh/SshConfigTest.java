@@ -1,6 +1,5 @@
 package dev.plumb.remote.ssh;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -182,7 +182,8 @@ class SshConfigTest {
           }
         };
 
-    SshOptions options = new SshConfig(System.getProperty("user.name"), temp, temp, machine).of("a", List.of());
+    SshOptions options =
+        new SshConfig(System.getProperty("user.name"), temp, temp, machine).of("a", List.of());
 
     assertThat(options.text("user")).contains("Jürgen");
     assertThat(options.warnings())

@@ -151,7 +151,8 @@ class BecomeTest {
   void passesTheShellOfTheUser(String flags) {
     assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/sudo")), "sudo is not installed");
-    BecomeOptions become = new BecomeOptions(BecomeOptions.Method.SUDO, Optional.empty(), flags, Optional.empty());
+    BecomeOptions become =
+        new BecomeOptions(BecomeOptions.Method.SUDO, Optional.empty(), flags, Optional.empty());
 
     // By its number, the login user is reached through sudo, too. It has a shell, unlike nobody.
     assertThat(ask(Target.Kind.LOCAL, "here", become, RunAs.user(UserName.of("0"))))

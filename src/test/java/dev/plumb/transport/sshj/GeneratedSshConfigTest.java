@@ -40,8 +40,8 @@ class GeneratedSshConfigTest {
       HostName|real.example|%h.Example|10.0.0.9|"REAL.other"
       Port|22|2200|65535
       User|ann|"bob"|'c d'
-      Compression|yes|No|TRUE|false
-      IdentitiesOnly|Yes|no
+      Compression|yes|No|YES
+      IdentitiesOnly|Yes|no|TRUE|false
       PubkeyAuthentication|Yes|NO|unbound|host-bound
       PasswordAuthentication|yes|No
       StrictHostKeyChecking|Yes|ask|Accept-New|OFF|no
@@ -68,7 +68,8 @@ class GeneratedSshConfigTest {
     for (int seed = 0; seed < Integer.getInteger("plumb.configurations", 150); seed++) {
       Random random = new Random(seed);
       StringBuilder all = new StringBuilder();
-      for (String name : List.of("d1/config", "d2/config", "d1/a.conf", "d1/.b.conf", ".d/config")) {
+      for (String name :
+          List.of("d1/config", "d2/config", "d1/a.conf", "d1/.b.conf", ".d/config")) {
         all.append(write(name, random, false));
       }
       all.append(write("main", random, true));
@@ -76,7 +77,9 @@ class GeneratedSshConfigTest {
 
       Map<String, String> found = ofPlumb(host);
 
-      assertThat(ofSsh(host)).as("seed %d, host %s%n%s", seed, host, all).containsAllEntriesOf(found);
+      assertThat(ofSsh(host))
+          .as("seed %d, host %s%n%s", seed, host, all)
+          .containsAllEntriesOf(found);
     }
   }
 
@@ -84,7 +87,9 @@ class GeneratedSshConfigTest {
     StringBuilder text = new StringBuilder();
     for (int i = random.nextInt(isMain ? 25 : 5); i > 0; i--) {
       // Blocks and includes are more frequent.
-      List<String> line = List.of(LINES.get(random.nextInt(random.nextInt(3) == 0 ? 3 : LINES.size())).split("\\|"));
+      List<String> line =
+          List.of(
+              LINES.get(random.nextInt(random.nextInt(3) == 0 ? 3 : LINES.size())).split("\\|"));
       if (isMain || !line.getFirst().equals("Include")) {
         text.append(List.of("", "  ", "\t").get(random.nextInt(3)))
             .append(line.getFirst())
@@ -94,7 +99,8 @@ class GeneratedSshConfigTest {
       }
     }
     if (isMain) {
-      text.append("Match all\nUserKnownHostsFile /k/default\nConnectTimeout 7\nGlobalKnownHostsFile /g\n");
+      text.append(
+          "Match all\nUserKnownHostsFile /k/default\nConnectTimeout 7\nGlobalKnownHostsFile /g\n");
     }
     Path file = folder.resolve(name);
     Files.createDirectories(file.resolve("..").normalize());
@@ -136,13 +142,18 @@ class GeneratedSshConfigTest {
     found.put("connectionattempts", "" + settings.connectionAttempts());
     found.put(
         "userknownhostsfile",
-        settings.files("userknownhostsfile").stream().map(Path::toString).collect(Collectors.joining(" ")));
+        settings.files("userknownhostsfile").stream()
+            .map(Path::toString)
+            .collect(Collectors.joining(" ")));
     return found;
   }
 
   private Map<String, String> ofSsh(String host) throws Exception {
     Map<String, String> found = new TreeMap<>();
-    for (String line : OpenSshServer.run(List.of("/usr/bin/ssh", "-G", "-F", folder + "/main", host)).lines().toList()) {
+    for (String line :
+        OpenSshServer.run(List.of("/usr/bin/ssh", "-G", "-F", folder + "/main", host))
+            .lines()
+            .toList()) {
       String[] words = line.split(" ", 2);
       Optional<String> value = words.length == 2 ? Optional.of(words[1]) : Optional.empty();
       value.ifPresent(text -> found.put(words[0], inWordsOfPlumb(words[0], text)));

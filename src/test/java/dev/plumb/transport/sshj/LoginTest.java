@@ -1,8 +1,5 @@
 package dev.plumb.transport.sshj;
 
-import java.util.concurrent.Future;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ExecutorService;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -24,6 +21,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -230,7 +230,9 @@ class LoginTest {
   @CsvSource({"rsa-sha2-256, false", "rsa-sha2-512, false", "rsa-sha2-256, true"})
   void signsWithTheRsaAlgorithmThatTheHostHas(String algorithm, boolean inAgent) throws Exception {
     server.close();
-    server = OpenSshServer.start(Files.createDirectory(temp.resolve("rsa")), "PubkeyAcceptedAlgorithms " + algorithm);
+    server =
+        OpenSshServer.start(
+            Files.createDirectory(temp.resolve("rsa")), "PubkeyAcceptedAlgorithms " + algorithm);
     Path key = OpenSshServer.keygen(temp, "key", "-t", "rsa", "-b", "2048", "-N", "");
     authorize(key);
 
@@ -245,9 +247,21 @@ class LoginTest {
   void logsInWithAKeyThatTheAgentLimitsToTheHost() throws Exception {
     Path key = OpenSshServer.keygen(temp, "key", "-t", "ed25519", "-N", "");
     authorize(key);
-    Path known = Files.writeString(temp.resolve("known"), "node " + Files.readString(temp.resolve("server/host.pub")));
+    Path known =
+        Files.writeString(
+            temp.resolve("known"), "node " + Files.readString(temp.resolve("server/host.pub")));
     String socket = startAgent();
-    OpenSshServer.run(List.of("env", "SSH_AUTH_SOCK=" + socket, "ssh-add", "-q", "-H", known.toString(), "-h", "node"), key.toString());
+    OpenSshServer.run(
+        List.of(
+            "env",
+            "SSH_AUTH_SOCK=" + socket,
+            "ssh-add",
+            "-q",
+            "-H",
+            known.toString(),
+            "-h",
+            "node"),
+        key.toString());
 
     assertLogin(hosts(Map.of("SSH_AUTH_SOCK", socket)), server.target(NO_PASSPHRASE));
   }
@@ -255,12 +269,14 @@ class LoginTest {
   /** Since OpenSSH 9.8, four logins that end unfinished block the address. */
   @ParameterizedTest
   @CsvSource({"false, 1", "true, 0"})
-  void leavesAtMostOneLoginUnfinishedForAPassphrase(boolean inVariable, long unfinished) throws Exception {
+  void leavesAtMostOneLoginUnfinishedForAPassphrase(boolean inVariable, long unfinished)
+      throws Exception {
     Path key = OpenSshServer.keygen(temp, "key", "-t", "ed25519", "-a", "1", "-N", "pass word");
     authorize(key);
     answers.add("pass word");
     SshHosts hosts = hosts(Map.of());
-    Target target = server.target(inVariable ? Optional.of(Secret.of("pass word")) : NO_PASSPHRASE, key);
+    Target target =
+        server.target(inVariable ? Optional.of(Secret.of("pass word")) : NO_PASSPHRASE, key);
 
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       List<Future<?>> logins = new ArrayList<>();

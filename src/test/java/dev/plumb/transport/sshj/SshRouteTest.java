@@ -1,6 +1,5 @@
 package dev.plumb.transport.sshj;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -30,6 +29,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -331,7 +331,9 @@ class SshRouteTest {
   void readsTheNamedFileForJumpHostsToo() throws Exception {
     try (OpenSshServer gate = start("gate")) {
       gate.authorize(Files.readString(folder.resolve("lab.pub")).strip());
-      config("Host gate node\n HostName 127.0.0.1\nHost gate\n Port %d\nHost node\n Port %d\n ProxyJump gate".formatted(gate.port(), server.port()));
+      config(
+          "Host gate node\n HostName 127.0.0.1\nHost gate\n Port %d\nHost node\n Port %d\n ProxyJump gate"
+              .formatted(gate.port(), server.port()));
       Path named = Files.move(folder.resolve("config"), temp.resolve("ssh.cfg"));
 
       assertThat(connection("-F " + named)).endsWith("127.0.0.1 " + server.port());
@@ -368,16 +370,21 @@ class SshRouteTest {
   void findsTheAuthorityOfAHostWithAnotherPort() throws Exception {
     Path authority = OpenSshServer.keygen(temp, "authority", "-t", "ed25519", "-N", "");
     Path hostKey = OpenSshServer.keygen(temp, "hostkey", "-t", "ed25519", "-N", "");
-    OpenSshServer.run(List.of("ssh-keygen", "-q", "-h", "-s", authority.toString(), "-I", "node", "-n"), "127.0.0.1", hostKey + ".pub");
+    OpenSshServer.run(
+        List.of("ssh-keygen", "-q", "-h", "-s", authority.toString(), "-I", "node", "-n"),
+        "127.0.0.1",
+        hostKey + ".pub");
     String[] settings = {"HostKey " + hostKey, "HostCertificate " + hostKey + "-cert.pub"};
     try (OpenSshServer certified = start("certified", settings)) {
       certified.authorize(Files.readString(folder.resolve("lab.pub")).strip());
-      config("Host node\n HostName 127.0.0.1\n StrictHostKeyChecking yes\n Port " + certified.port());
+      config(
+          "Host node\n HostName 127.0.0.1\n StrictHostKeyChecking yes\n Port " + certified.port());
       String line = " 127.0.0.* " + Files.readString(Path.of(authority + ".pub"));
       Files.writeString(folder.resolve("known_hosts"), "@cert-authority" + line);
 
       assertThat(connection("")).endsWith("127.0.0.1 " + certified.port());
-      Files.writeString(folder.resolve("known_hosts"), "@cert-authority" + line + "@revoked" + line);
+      Files.writeString(
+          folder.resolve("known_hosts"), "@cert-authority" + line + "@revoked" + line);
       assertThat(refusal("").summary()).isEqualTo("Host key revoked");
     }
   }
@@ -403,11 +410,14 @@ class SshRouteTest {
 
       try (ShellHost host = host("")) {
         // A second shell kills the first command. Otherwise the other would have no answer.
-        List<Exec> answers = host.send(Request.ask(RunAs.LOGIN, List.of(endless, Command.of("echo", "x")))).answers();
+        List<Exec> answers =
+            host.send(Request.ask(RunAs.LOGIN, List.of(endless, Command.of("echo", "x"))))
+                .answers();
 
         assertThat(answers.getFirst()).isInstanceOf(Exec.TimedOut.class);
         assertThat(answers.getLast()).isEqualTo(Exec.Exited.of(0, "x\n", ""));
-        assertThat(single.log().lines().filter(line -> line.startsWith("Accepted publickey"))).hasSize(2);
+        assertThat(single.log().lines().filter(line -> line.startsWith("Accepted publickey")))
+            .hasSize(2);
       }
     }
   }

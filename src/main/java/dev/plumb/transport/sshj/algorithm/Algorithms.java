@@ -1,7 +1,5 @@
 package dev.plumb.transport.sshj.algorithm;
 
-import net.schmizz.sshj.common.SSHRuntimeException;
-import net.schmizz.sshj.transport.mac.MAC;
 import com.hierynomus.sshj.key.KeyAlgorithm;
 import com.hierynomus.sshj.key.KeyAlgorithms;
 import com.hierynomus.sshj.transport.cipher.BlockCiphers;
@@ -27,6 +25,7 @@ import net.schmizz.sshj.DefaultConfig;
 import net.schmizz.sshj.common.Factory;
 import net.schmizz.sshj.common.KeyType;
 import net.schmizz.sshj.common.LoggerFactory;
+import net.schmizz.sshj.common.SSHRuntimeException;
 import net.schmizz.sshj.common.SecurityUtils;
 import net.schmizz.sshj.signature.Signature;
 import net.schmizz.sshj.signature.SignatureECDSA;
@@ -36,6 +35,7 @@ import net.schmizz.sshj.transport.kex.Curve25519SHA256;
 import net.schmizz.sshj.transport.kex.DHGexSHA256;
 import net.schmizz.sshj.transport.kex.ECDHNistP;
 import net.schmizz.sshj.transport.kex.KeyExchange;
+import net.schmizz.sshj.transport.mac.MAC;
 import net.schmizz.sshj.transport.random.JCERandom;
 import net.schmizz.sshj.transport.random.SingletonRandomFactory;
 
@@ -51,7 +51,13 @@ public final class Algorithms {
    * come last, and only serve such a cipher.
    */
   private static final List<String> UNUSED_MACS =
-      List.of("umac-128-etm@openssh.com", "umac-128@openssh.com", "umac-64-etm@openssh.com", "umac-64@openssh.com", "hmac-sha1-etm@openssh.com", "hmac-sha1");
+      List.of(
+          "umac-128-etm@openssh.com",
+          "umac-128@openssh.com",
+          "umac-64-etm@openssh.com",
+          "umac-64@openssh.com",
+          "hmac-sha1-etm@openssh.com",
+          "hmac-sha1");
 
   private Algorithms() {}
 
@@ -249,7 +255,8 @@ public final class Algorithms {
           case '-' -> others;
           default -> named;
         };
-    if (selected.isEmpty() && (!keyword.equals("macs") || patterns.stream().noneMatch(UNUSED_MACS::contains))) {
+    if (selected.isEmpty()
+        && (!keyword.equals("macs") || patterns.stream().noneMatch(UNUSED_MACS::contains))) {
       throw SshOptions.invalid(directive, "a list with an algorithm that plumb supports");
     }
     setter.accept(selected);
