@@ -99,7 +99,15 @@ public final class SshConfig {
 
   /** The same for a line for the shell, which expands variables itself. */
   public String expandLine(SshDirective directive, String line, String host, SshOptions options) {
-    return SshTokens.expandLine(directive, line, tokens(line, host, options));
+    Map<String, String> tokens = tokens(line, host, options);
+    // An inventory sets these.
+    for (String token : List.of("h", "n", "r", "k", "j")) {
+      if (line.contains("%" + token) && !SshTokens.isSafeInShell(tokens.getOrDefault(token, ""))) {
+        throw SshOptions.invalid(
+            directive, "a command for names without special characters of the shell");
+      }
+    }
+    return SshTokens.expandLine(directive, line, tokens);
   }
 
   private Map<String, String> tokens(String word, String host, SshOptions options) {
@@ -316,16 +324,6 @@ public final class SshConfig {
     }
 
     private Optional<Boolean> execute(SshDirective match, String line) {
-      String names =
-          original
-              + target(original, options)
-              + options.text("user").orElse("")
-              + options.text("hostkeyalias").orElse("")
-              + options.text("proxyjump").orElse("");
-      if (line.contains("%") && !SshTokens.isSafeInShell(names)) {
-        throw SshOptions.invalid(
-            match, "a command for names without special characters of the shell");
-      }
       return machine.succeeds(expandLine(match, line, original, options));
     }
 

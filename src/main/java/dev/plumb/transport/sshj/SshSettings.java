@@ -279,8 +279,7 @@ final class SshSettings {
         .filter(command -> !command.value().equalsIgnoreCase("none"))
         .map(
             command -> {
-              String names =
-                  address() + destination + user() + options.text("hostkeyalias").orElse("");
+              String names = address() + destination + user();
               if (!SshTokens.isSafeInShell(names)) {
                 throw SshOptions.invalid(
                     command, "a command for names without special characters of the shell");

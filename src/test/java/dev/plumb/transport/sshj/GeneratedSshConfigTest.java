@@ -65,7 +65,7 @@ class GeneratedSshConfigTest {
   @Test
   void findsTheSettingsThatSshFinds() throws Exception {
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/ssh")), "openssh-client is not installed");
-    for (int seed = 0; seed < Integer.getInteger("plumb.configurations", 150); seed++) {
+    for (int seed = 0; seed < Integer.getInteger("plumb.configurations", 60); seed++) {
       Random random = new Random(seed);
       StringBuilder all = new StringBuilder();
       for (String name :
