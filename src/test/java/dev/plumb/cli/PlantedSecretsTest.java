@@ -142,11 +142,11 @@ class PlantedSecretsTest {
       plumb(said, words("run", "here", "-m", "debug", "-a", "var=vaulted"));
       ByteArrayOutputStream listed = new ByteArrayOutputStream();
       plumb(listed, words("inventory", "list"));
-      // The list prints the two that are plain text in the inventory.
+      // The list prints those that are plain text in the inventory.
       said.writeBytes(
           listed
               .toString(StandardCharsets.UTF_8)
-              .replaceAll("Plant(09|10)", "")
+              .replaceAll("Plant(09|10|2[123])", "")
               .getBytes(StandardCharsets.UTF_8));
       sampler.interrupt();
     }
