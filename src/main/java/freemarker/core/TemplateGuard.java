@@ -93,7 +93,7 @@ public final class TemplateGuard {
       instrument(element.getChild(i));
     }
     if (element.isNestedBlockRepeater() || element instanceof Macro) {
-      Step step = new Step();
+      Checkpoint step = new Checkpoint();
       step.copyLocationFrom(element);
       element.addChild(0, step);
     }
@@ -114,7 +114,7 @@ public final class TemplateGuard {
   }
 
   @SuppressWarnings("unchecked") // The inherited method children() has a raw type.
-  private static final class Step extends TemplateElement {
+  private static final class Checkpoint extends TemplateElement {
     @Override
     TemplateElement[] accept(Environment environment) {
       if (getParentElement() instanceof Macro) {

@@ -74,6 +74,8 @@ class SourceRulesTest {
           Map.entry("RoleReader", Set.of("meta")),
           Map.entry("FleetCommand", Set.of("command")),
           Map.entry("Submission", Set.of("command")),
+          Map.entry("ProcessContext", Set.of("stat", "user")),
+          Map.entry("TemplateGuard", Set.of("replace")),
           Map.entry("CommentLayout", Set.of("xml")),
           Map.entry("TrainingSshServer", Set.of("known_hosts")));
 

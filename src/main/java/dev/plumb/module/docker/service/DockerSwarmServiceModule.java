@@ -6,7 +6,7 @@ import dev.plumb.change.ClusterPlan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleInfo;
-import dev.plumb.module.docker.service.ServiceState.Managed;
+import dev.plumb.module.docker.service.SwarmServiceState.Managed;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
@@ -19,21 +19,22 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Maintains a service of a docker swarm, through one of the managers among the task's hosts. */
-public final class DockerSwarmServiceModule implements ClusterModule<ServiceSpec, ServiceState> {
+public final class DockerSwarmServiceModule
+    implements ClusterModule<SwarmServiceSpec, SwarmServiceState> {
 
   @Override
-  public ModuleInfo<ServiceSpec> info() {
+  public ModuleInfo<SwarmServiceSpec> info() {
     return ModuleInfo.of(
         "docker_swarm_service",
-        ServiceSpec.class,
+        SwarmServiceSpec.class,
         "Maintains a service of a docker swarm and waits until its tasks run. One manager among the"
             + " hosts of the task makes the changes, and requires curl. Settings that the task does"
             + " not name stay.");
   }
 
   @Override
-  public Probe<ServiceState> probe(ServiceSpec spec) {
-    return ServiceState.probe(spec);
+  public Probe<SwarmServiceState> probe(SwarmServiceSpec spec) {
+    return SwarmServiceState.probe(spec);
   }
 
   /** Each host may declare another service, or be in another swarm. */
@@ -43,13 +44,13 @@ public final class DockerSwarmServiceModule implements ClusterModule<ServiceSpec
   }
 
   @Override
-  public ClusterPlan<ServiceState> plan(
-      Map<HostName, ServiceSpec> specs, Map<HostName, ServiceState> states) {
-    SortedMap<HostName, ServiceState> sorted = new TreeMap<>(states);
+  public ClusterPlan<SwarmServiceState> plan(
+      Map<HostName, SwarmServiceSpec> specs, Map<HostName, SwarmServiceState> states) {
+    SortedMap<HostName, SwarmServiceState> sorted = new TreeMap<>(states);
     Map<List<String>, HostName> managers = new LinkedHashMap<>();
     for (HostName host : sorted.keySet()) {
       if (sorted.get(host) instanceof Managed managed) {
-        ServiceSpec spec = requireNonNull(specs.get(host));
+        SwarmServiceSpec spec = requireNonNull(specs.get(host));
         HostName first =
             managers.computeIfAbsent(List.of(managed.swarmId(), spec.name()), _ -> host);
         if (!spec.equals(specs.get(first))) {
@@ -70,7 +71,7 @@ public final class DockerSwarmServiceModule implements ClusterModule<ServiceSpec
     return managers.values().stream()
         .map(
             host ->
-                new ServicePlanner(
+                new SwarmServicePlanner(
                         requireNonNull(specs.get(host)),
                         host,
                         (Managed) requireNonNull(states.get(host)),
@@ -81,7 +82,7 @@ public final class DockerSwarmServiceModule implements ClusterModule<ServiceSpec
         .orElseGet(ClusterPlan.InSync::new);
   }
 
-  private static Diagnostic noManager(SortedMap<HostName, ServiceState> states) {
+  private static Diagnostic noManager(SortedMap<HostName, SwarmServiceState> states) {
     StringBuilder hosts = new StringBuilder();
     states.forEach(
         (host, state) ->
@@ -90,8 +91,8 @@ public final class DockerSwarmServiceModule implements ClusterModule<ServiceSpec
                     .formatted(
                         host,
                         switch (state) {
-                          case ServiceState.Unavailable _ -> "does not run docker";
-                          case ServiceState.NoManager(String reason) -> reason;
+                          case SwarmServiceState.Unavailable _ -> "does not run docker";
+                          case SwarmServiceState.NoManager(String reason) -> reason;
                           case Managed _ -> "declares another service";
                         })));
     return Diagnostic.error(
@@ -101,7 +102,7 @@ public final class DockerSwarmServiceModule implements ClusterModule<ServiceSpec
   }
 
   @Override
-  public Map<String, Value> result(HostName host, ServiceSpec spec, ServiceState state) {
+  public Map<String, Value> result(HostName host, SwarmServiceSpec spec, SwarmServiceState state) {
     return state instanceof Managed managed && managed.service().isPresent()
         ? Map.of(
             "service_id", Value.text(managed.service().get().id()),

@@ -4,13 +4,13 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.module.docker.ByteSize;
 import dev.plumb.module.docker.service.ServiceField.Kind;
 import dev.plumb.module.docker.service.ServiceOptions.Decimal;
-import dev.plumb.module.docker.service.ServiceOptions.Healthcheck;
 import dev.plumb.module.docker.service.ServiceOptions.Logging;
 import dev.plumb.module.docker.service.ServiceOptions.Mount;
 import dev.plumb.module.docker.service.ServiceOptions.Placement;
 import dev.plumb.module.docker.service.ServiceOptions.Port;
 import dev.plumb.module.docker.service.ServiceOptions.Resources;
 import dev.plumb.module.docker.service.ServiceOptions.Restart;
+import dev.plumb.module.docker.service.ServiceOptions.TaskHealthcheck;
 import dev.plumb.module.docker.service.ServiceOptions.Time;
 import dev.plumb.module.docker.service.ServiceOptions.Update;
 import dev.plumb.value.Value;
@@ -34,7 +34,7 @@ final class ServiceFields {
   /**
    * @param networkIds by name: docker stores ids
    */
-  static List<ServiceField> of(ServiceSpec spec, Map<String, String> networkIds) {
+  static List<ServiceField> of(SwarmServiceSpec spec, Map<String, String> networkIds) {
     ServiceFields all = new ServiceFields();
     all.container(spec);
     all.connections(spec, networkIds);
@@ -42,7 +42,7 @@ final class ServiceFields {
     return List.copyOf(all.fields);
   }
 
-  private void container(ServiceSpec spec) {
+  private void container(SwarmServiceSpec spec) {
     add("image", CONTAINER + "Image", Kind.IMAGE, spec.image().map(one -> one.withTag("latest")));
     add("command", CONTAINER + "Command", spec.command().map(ServiceOptions::words));
     add("args", CONTAINER + "Args", spec.args());
@@ -70,7 +70,7 @@ final class ServiceFields {
     spec.healthcheck().ifPresent(this::healthcheck);
   }
 
-  private void healthcheck(Healthcheck check) {
+  private void healthcheck(TaskHealthcheck check) {
     String path = CONTAINER + "Healthcheck.";
     add(
         "healthcheck.test",
@@ -88,7 +88,7 @@ final class ServiceFields {
     add("healthcheck.start_period", path + "StartPeriod", check.startPeriod());
   }
 
-  private void connections(ServiceSpec spec, Map<String, String> networkIds) {
+  private void connections(SwarmServiceSpec spec, Map<String, String> networkIds) {
     add(
         "networks",
         TASK + "Networks",
@@ -102,7 +102,7 @@ final class ServiceFields {
     add("endpoint_mode", "EndpointSpec.Mode", spec.endpointMode());
   }
 
-  private void scheduling(ServiceSpec spec) {
+  private void scheduling(SwarmServiceSpec spec) {
     add("labels", "Labels", spec.labels());
     add(
         "replicas",

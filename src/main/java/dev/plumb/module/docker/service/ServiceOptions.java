@@ -126,7 +126,7 @@ final class ServiceOptions {
   }
 
   /** The argument {@code healthcheck}. */
-  record Healthcheck(
+  record TaskHealthcheck(
       @Arg(
               doc = "A shell line, or a list that begins with NONE, CMD or CMD-SHELL.",
               example = "pgrep jupyter")

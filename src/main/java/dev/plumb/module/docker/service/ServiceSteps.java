@@ -1,7 +1,7 @@
 package dev.plumb.module.docker.service;
 
 import dev.plumb.module.docker.EngineApi;
-import dev.plumb.module.docker.service.ServiceState.Service;
+import dev.plumb.module.docker.service.SwarmServiceState.Service;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Value;
@@ -52,7 +52,7 @@ final class ServiceSteps {
    *
    * @param updated whether an update was just begun, which docker may pause or roll back
    */
-  static Step requireTasks(ServiceSpec spec, boolean updated) {
+  static Step requireTasks(SwarmServiceSpec spec, boolean updated) {
     return new Step.Run(
         Command.shell(
                 """
@@ -83,7 +83,7 @@ final class ServiceSteps {
             .withTimeout(spec.waitTimeout().plusMinutes(2)));
   }
 
-  static Step.Await awaitTasks(ServiceSpec spec) {
+  static Step.Await awaitTasks(SwarmServiceSpec spec) {
     return new Step.Await(
         Command.shell("# all tasks run of\n" + RUNS + "runs \"$1\"\n", spec.name()),
         spec.waitTimeout(),

@@ -7,7 +7,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleInfo;
-import dev.plumb.module.docker.swarm.SwarmSpec.Role;
+import dev.plumb.module.docker.swarm.SwarmSpec.NodeRole;
 import dev.plumb.module.docker.swarm.SwarmState.Member;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -115,7 +115,7 @@ public final class DockerSwarmModule implements ClusterModule<SwarmSpec, SwarmSt
       Member member = view.member(host);
       return new ClusterPlan.Waiting<>(
           host,
-          SwarmSteps.awaitOwnRole(member.manager() ? Role.MANAGER : Role.WORKER),
+          SwarmSteps.awaitOwnRole(member.manager() ? NodeRole.MANAGER : NodeRole.WORKER),
           Diagnostic.error(
               "Node is not ready",
               "%s is in a swarm, but reports: %s\nCheck that it reaches the managers."

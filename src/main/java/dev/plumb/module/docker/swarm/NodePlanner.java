@@ -7,7 +7,7 @@ import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.docker.swarm.SwarmNode.Vote;
-import dev.plumb.module.docker.swarm.SwarmSpec.Role;
+import dev.plumb.module.docker.swarm.SwarmSpec.NodeRole;
 import dev.plumb.module.docker.swarm.SwarmState.Member;
 import dev.plumb.remote.Step;
 import dev.plumb.value.HostName;
@@ -89,19 +89,24 @@ final class NodePlanner {
   private Optional<ClusterPlan<SwarmState>> lastManager() {
     List<SwarmNode> going =
         current.keySet().stream()
-            .filter(host -> wantedRole(host) == Role.WORKER)
+            .filter(host -> wantedRole(host) == NodeRole.WORKER)
             .map(this::node)
-            .filter(node -> node.role() == Role.MANAGER)
+            .filter(node -> node.role() == NodeRole.MANAGER)
             .toList();
     long coming =
-        view.newcomers().stream().filter(host -> view.spec(host).newRole() == Role.MANAGER).count()
+        view.newcomers().stream()
+                .filter(host -> view.spec(host).newRole() == NodeRole.MANAGER)
+                .count()
             + current.keySet().stream()
                 .filter(
-                    host -> wantedRole(host) == Role.MANAGER && node(host).role() == Role.WORKER)
+                    host ->
+                        wantedRole(host) == NodeRole.MANAGER
+                            && node(host).role() == NodeRole.WORKER)
                 .count();
     List<SwarmNode> staying =
         nodes.stream()
-            .filter(node -> node.role() == Role.MANAGER && !going.contains(node) && !isOld(node))
+            .filter(
+                node -> node.role() == NodeRole.MANAGER && !going.contains(node) && !isOld(node))
             .filter(node -> node.vote() != Vote.NONE || current.containsValue(node))
             .toList();
     long reachable = coming + staying.stream().filter(n -> n.vote() != Vote.UNREACHABLE).count();
@@ -130,7 +135,7 @@ final class NodePlanner {
     List<HostName> leaving =
         current.keySet().stream()
             .filter(host -> view.leaves(host) && !view.member(host).manager())
-            .filter(host -> node(host).role() == Role.WORKER && node(host).vote() == Vote.NONE)
+            .filter(host -> node(host).role() == NodeRole.WORKER && node(host).vote() == Vote.NONE)
             .toList();
     return leaving.isEmpty() ? Optional.empty() : Optional.of(view.leave(leaving, false));
   }
@@ -155,7 +160,7 @@ final class NodePlanner {
       if (!node.isSettled()) {
         return Optional.of(new ClusterPlan.Waiting<>(guide, SwarmSteps.awaitSettled(node), reason));
       }
-      if (member.manager() != (node.role() == Role.MANAGER) || !member.problem().isEmpty()) {
+      if (member.manager() != (node.role() == NodeRole.MANAGER) || !member.problem().isEmpty()) {
         return Optional.of(
             new ClusterPlan.Waiting<>(host, SwarmSteps.awaitOwnRole(node.role()), reason));
       }
@@ -249,15 +254,15 @@ final class NodePlanner {
   }
 
   private Optional<ClusterPlan<SwarmState>> promote() {
-    return changeRole(Role.MANAGER);
+    return changeRole(NodeRole.MANAGER);
   }
 
   private Optional<ClusterPlan<SwarmState>> demote() {
-    return changeRole(Role.WORKER);
+    return changeRole(NodeRole.WORKER);
   }
 
   /** The guide is demoted last, and by another manager. */
-  private Optional<ClusterPlan<SwarmState>> changeRole(Role role) {
+  private Optional<ClusterPlan<SwarmState>> changeRole(NodeRole role) {
     return current.keySet().stream()
         .filter(host -> wantedRole(host) == role && node(host).role() != role)
         .min(Comparator.comparing(guide::equals))
@@ -287,8 +292,8 @@ final class NodePlanner {
   }
 
   /** A manager that leaves becomes a worker first. */
-  private Role wantedRole(HostName host) {
-    return view.leaves(host) ? Role.WORKER : view.spec(host).role().orElse(node(host).role());
+  private NodeRole wantedRole(HostName host) {
+    return view.leaves(host) ? NodeRole.WORKER : view.spec(host).role().orElse(node(host).role());
   }
 
   private SwarmNode node(HostName host) {

@@ -1,7 +1,7 @@
 package dev.plumb.module.docker.swarm;
 
 import dev.plumb.host.text.JsonView;
-import dev.plumb.module.docker.swarm.SwarmSpec.Role;
+import dev.plumb.module.docker.swarm.SwarmSpec.NodeRole;
 import dev.plumb.value.HostName;
 
 /**
@@ -17,7 +17,7 @@ record SwarmNode(
     String hostname,
     String owner,
     String address,
-    Role role,
+    NodeRole role,
     String status,
     Vote vote,
     String managerAddress) {
@@ -41,7 +41,7 @@ record SwarmNode(
         node.object("Spec").object("Labels").text(OWNER),
         // The status of a leader may have 0.0.0.0.
         managerAddress.isEmpty() ? node.object("Status").text("Addr") : withoutPort(managerAddress),
-        node.object("Spec").text("Role").equals("manager") ? Role.MANAGER : Role.WORKER,
+        node.object("Spec").text("Role").equals("manager") ? NodeRole.MANAGER : NodeRole.WORKER,
         node.object("Status").text("State"),
         managerAddress.isEmpty()
             ? Vote.NONE
@@ -59,7 +59,8 @@ record SwarmNode(
 
   /** Returns whether it runs in its role. */
   boolean isSettled() {
-    return status.equals("ready") && vote == (role == Role.MANAGER ? Vote.REACHABLE : Vote.NONE);
+    return status.equals("ready")
+        && vote == (role == NodeRole.MANAGER ? Vote.REACHABLE : Vote.NONE);
   }
 
   String name() {
@@ -71,8 +72,8 @@ record SwarmNode(
   }
 
   /** Returns the node after it has settled in a role. */
-  SwarmNode withRole(Role newRole) {
-    boolean manages = newRole == Role.MANAGER;
+  SwarmNode withRole(NodeRole newRole) {
+    boolean manages = newRole == NodeRole.MANAGER;
     return new SwarmNode(
         id,
         hostname,

@@ -5,7 +5,7 @@ import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.docker.swarm.SwarmNode.Vote;
-import dev.plumb.module.docker.swarm.SwarmSpec.Role;
+import dev.plumb.module.docker.swarm.SwarmSpec.NodeRole;
 import dev.plumb.module.docker.swarm.SwarmState.Member;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ final class SwarmPlanner {
     }
     Optional<HostName> founder =
         view.newcomers().stream()
-            .filter(host -> view.spec(host).newRole() == Role.MANAGER)
+            .filter(host -> view.spec(host).newRole() == NodeRole.MANAGER)
             .findFirst();
     if (founder.isEmpty()) {
       return new ClusterPlan.Blocked<>(
@@ -95,7 +95,7 @@ final class SwarmPlanner {
             .allMatch(
                 host ->
                     view.member(host).problem().isEmpty()
-                        && view.spec(host).role().orElse(Role.WORKER) == Role.WORKER);
+                        && view.spec(host).role().orElse(NodeRole.WORKER) == NodeRole.WORKER);
     boolean managedElsewhere = !view.unseen().isEmpty() || view.shared().members().isEmpty();
     if (workersAsDeclared && view.newcomers().isEmpty() && managedElsewhere) {
       return new ClusterPlan.InSync<>();
@@ -184,7 +184,7 @@ final class SwarmPlanner {
                 SwarmNode node =
                     view.newNode(host)
                         .withOwner(host)
-                        .withRole(member.manager() ? Role.MANAGER : Role.WORKER);
+                        .withRole(member.manager() ? NodeRole.MANAGER : NodeRole.WORKER);
                 nodes.add(node);
                 moved.put(host, node.id());
               }

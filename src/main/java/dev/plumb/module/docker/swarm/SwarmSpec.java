@@ -22,7 +22,7 @@ record SwarmSpec(
                 "manager or worker; a node with the other role is promoted or demoted. Default:"
                     + " manager for a new node, not checked for an existing one.",
             example = "manager")
-        Optional<Role> role,
+        Optional<NodeRole> role,
     @Arg(
             doc =
                 "The address or interface at which other nodes reach this one, optionally with a"
@@ -83,7 +83,7 @@ record SwarmSpec(
     JOIN
   }
 
-  enum Role {
+  enum NodeRole {
     MANAGER,
     WORKER;
 
@@ -113,7 +113,7 @@ record SwarmSpec(
   }
 
   /** Returns the role of a new node. */
-  Role newRole() {
-    return role.orElse(Role.MANAGER);
+  NodeRole newRole() {
+    return role.orElse(NodeRole.MANAGER);
   }
 }

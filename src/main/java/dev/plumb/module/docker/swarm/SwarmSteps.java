@@ -2,7 +2,7 @@ package dev.plumb.module.docker.swarm;
 
 import dev.plumb.json.JsonWriter;
 import dev.plumb.module.docker.EngineApi;
-import dev.plumb.module.docker.swarm.SwarmSpec.Role;
+import dev.plumb.module.docker.swarm.SwarmSpec.NodeRole;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Step;
@@ -80,7 +80,7 @@ final class SwarmSteps {
     return updateNode(node, "--label-add", SwarmNode.OWNER + "=" + host);
   }
 
-  static Step setRole(SwarmNode node, Role role) {
+  static Step setRole(SwarmNode node, NodeRole role) {
     return updateNode(node, "--role", role.toString());
   }
 
@@ -105,7 +105,7 @@ final class SwarmSteps {
     Step remove = Step.run("docker", "node", "rm", node.id());
     return node.vote() == SwarmNode.Vote.NONE
         ? List.of(remove)
-        : List.of(setRole(node, Role.WORKER), await(node, "(down|unknown)/none"), remove);
+        : List.of(setRole(node, NodeRole.WORKER), await(node, "(down|unknown)/none"), remove);
   }
 
   static Step leave(boolean force) {
@@ -117,7 +117,7 @@ final class SwarmSteps {
   }
 
   static Step.Await awaitSettled(SwarmNode node) {
-    return await(node, node.role() == Role.MANAGER ? "ready/reachable" : "ready/none");
+    return await(node, node.role() == NodeRole.MANAGER ? "ready/reachable" : "ready/none");
   }
 
   private static Step.Await await(SwarmNode node, String pattern) {
@@ -136,7 +136,7 @@ final class SwarmSteps {
   }
 
   /** Waits until the host itself has taken up a role. */
-  static Step.Await awaitOwnRole(Role role) {
+  static Step.Await awaitOwnRole(NodeRole role) {
     return await(
         Command.shell(
             """

@@ -6,7 +6,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.module.docker.swarm.SwarmNode.Vote;
-import dev.plumb.module.docker.swarm.SwarmSpec.Role;
+import dev.plumb.module.docker.swarm.SwarmSpec.NodeRole;
 import dev.plumb.module.docker.swarm.SwarmState.Member;
 import dev.plumb.value.HostName;
 import java.util.List;
@@ -100,7 +100,14 @@ record SwarmView(SortedMap<HostName, SwarmSpec> specs, SortedMap<HostName, Swarm
   SwarmNode newNode(HostName host) {
     String address = SwarmNode.withoutPort(spec(host).advertiseAddr().orElse(host.value()));
     return new SwarmNode(
-            "(new on " + host + ")", host.value(), "", address, Role.WORKER, "ready", Vote.NONE, "")
+            "(new on " + host + ")",
+            host.value(),
+            "",
+            address,
+            NodeRole.WORKER,
+            "ready",
+            Vote.NONE,
+            "")
         .withRole(spec(host).newRole());
   }
 
@@ -138,7 +145,7 @@ record SwarmView(SortedMap<HostName, SwarmSpec> specs, SortedMap<HostName, Swarm
   }
 
   HostChange left(HostName host, boolean force) {
-    Role role = member(host).manager() ? Role.MANAGER : Role.WORKER;
+    NodeRole role = member(host).manager() ? NodeRole.MANAGER : NodeRole.WORKER;
     return new HostChange(host, Change.of("swarm", role, "left", SwarmSteps.leave(force)));
   }
 }

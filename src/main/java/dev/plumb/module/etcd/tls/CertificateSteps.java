@@ -106,7 +106,8 @@ final class CertificateSteps {
 
   /** A member is also a client: of the other members, and of itself for its HTTP gateway. */
   static Step issueMember(Issuer by, HostName host, CertificatesSpec spec, List<String> addresses) {
-    List<String> names = addresses.stream().map(Address::alternativeName).distinct().toList();
+    List<String> names =
+        addresses.stream().map(SubjectAddress::alternativeName).distinct().toList();
     return issue(
         by,
         host,

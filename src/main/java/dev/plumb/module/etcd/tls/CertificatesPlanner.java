@@ -6,7 +6,7 @@ import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.etcd.tls.CertificateSteps.Issuer;
-import dev.plumb.module.etcd.tls.Certificates.Flag;
+import dev.plumb.module.etcd.tls.HostCertificates.Flag;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,14 +25,15 @@ final class CertificatesPlanner {
   private static final String NEW_CA = "new";
 
   private final Map<HostName, CertificatesSpec> specs;
-  private final SortedMap<HostName, Certificates> states;
+  private final SortedMap<HostName, HostCertificates> states;
 
-  CertificatesPlanner(Map<HostName, CertificatesSpec> specs, Map<HostName, Certificates> states) {
+  CertificatesPlanner(
+      Map<HostName, CertificatesSpec> specs, Map<HostName, HostCertificates> states) {
     this.specs = specs;
     this.states = new TreeMap<>(states);
   }
 
-  ClusterPlan<Certificates> plan() {
+  ClusterPlan<HostCertificates> plan() {
     List<HostName> lacking = hosts(host -> !state(host).hasOpenssl());
     if (!lacking.isEmpty()) {
       return new ClusterPlan.Blocked<>(
@@ -89,7 +90,7 @@ final class CertificatesPlanner {
     return names;
   }
 
-  private ClusterPlan<Certificates> createCa() {
+  private ClusterPlan<HostCertificates> createCa() {
     if (!unprobed().isEmpty()) {
       return caOutOfReach();
     }
@@ -110,19 +111,19 @@ final class CertificatesPlanner {
     HostName first = members.getFirst();
     CertificatesRound round = new CertificatesRound(first, spec(first), state(first));
     round.createCa();
-    Map<HostName, Certificates> expected = new TreeMap<>(states);
+    Map<HostName, HostCertificates> expected = new TreeMap<>(states);
     expected.put(first, round.expected(NEW_CA, round.faults(NEW_CA)));
     return new ClusterPlan.Needed<>(round.changes().toList(), expected);
   }
 
-  private ClusterPlan<Certificates> distribute(HostName witness) {
+  private ClusterPlan<HostCertificates> distribute(HostName witness) {
     String ca = state(witness).ca().orElseThrow();
     Optional<HostName> signer =
         hosts(h -> state(h).ca().equals(Optional.of(ca)) && state(h).has(Flag.CA_KEY)).stream()
             .findFirst();
     Issuer source = new Issuer(signer.orElse(witness), spec(signer.orElse(witness)));
     List<HostChange> changes = new ArrayList<>();
-    Map<HostName, Certificates> expected = new TreeMap<>();
+    Map<HostName, HostCertificates> expected = new TreeMap<>();
     for (HostName host : states.keySet()) {
       CertificatesRound round = new CertificatesRound(host, spec(host), state(host));
       Map<String, String> faults = round.faults(ca);
@@ -141,7 +142,7 @@ final class CertificatesPlanner {
         : new ClusterPlan.Needed<>(changes, expected);
   }
 
-  private ClusterPlan<Certificates> caOutOfReach() {
+  private ClusterPlan<HostCertificates> caOutOfReach() {
     return ClusterPlan.refused(
         "CA is on hosts that were not probed",
         """
@@ -151,7 +152,7 @@ final class CertificatesPlanner {
             .formatted(String.join(", ", unprobed())));
   }
 
-  private ClusterPlan<Certificates> noKey(HostName host, Map<String, String> faults) {
+  private ClusterPlan<HostCertificates> noKey(HostName host, Map<String, String> faults) {
     Map.Entry<String, String> fault = faults.entrySet().iterator().next();
     return ClusterPlan.refused(
         "Key of the CA is missing",
@@ -163,7 +164,7 @@ final class CertificatesPlanner {
                 spec(host).directory(), fault.getKey(), host, fault.getValue(), howToReplace()));
   }
 
-  private ClusterPlan<Certificates> twoCas(List<HostName> witnesses) {
+  private ClusterPlan<HostCertificates> twoCas(List<HostName> witnesses) {
     StringBuilder found = new StringBuilder();
     witnesses.forEach(h -> found.append("    %s: %s\n".formatted(h, state(h).ca().orElseThrow())));
     return ClusterPlan.refused(
@@ -190,7 +191,7 @@ final class CertificatesPlanner {
     return requireNonNull(specs.get(host));
   }
 
-  private Certificates state(HostName host) {
+  private HostCertificates state(HostName host) {
     return requireNonNull(states.get(host));
   }
 }

@@ -1,7 +1,7 @@
 package dev.plumb.module.etcd.tls;
 
 import dev.plumb.host.files.FileErrors;
-import dev.plumb.module.etcd.tls.Certificates.Flag;
+import dev.plumb.module.etcd.tls.HostCertificates.Flag;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
@@ -76,7 +76,7 @@ final class CertificatesProbe {
 
   private CertificatesProbe() {}
 
-  static Probe<Certificates> of(CertificatesSpec spec) {
+  static Probe<HostCertificates> of(CertificatesSpec spec) {
     List<String> words =
         new ArrayList<>(
             List.of(
@@ -84,11 +84,11 @@ final class CertificatesProbe {
                 spec.unit(),
                 spec.dataDir().value(),
                 Long.toString(Duration.ofDays(spec.renewDays()).toSeconds())));
-    spec.addresses().forEach(address -> words.add(Address.alternativeName(address)));
+    spec.addresses().forEach(address -> words.add(SubjectAddress.alternativeName(address)));
     return Probe.of(Command.shell(SCRIPT, words.toArray(String[]::new)), CertificatesProbe::read);
   }
 
-  private static Reading<Certificates> read(Exec.Exited ended) {
+  private static Reading<HostCertificates> read(Exec.Exited ended) {
     if (!ended.succeeded()) {
       return Reading.unreadable(
           "The certificates of etcd could not be probed: " + ended.err().strip());
@@ -110,7 +110,7 @@ final class CertificatesProbe {
         case "urls" ->
             List.of(words[1].split(",")).stream()
                 .map(url -> url.replaceFirst("^https?://(.*):\\d+$", "$1"))
-                .filter(Address::isValid)
+                .filter(SubjectAddress::isValid)
                 .forEach(advertised::add);
         default -> {
           return Reading.unreadable(
@@ -118,6 +118,7 @@ final class CertificatesProbe {
         }
       }
     }
-    return Reading.of(new Certificates(openssl, ca, flags, faults, modes, List.copyOf(advertised)));
+    return Reading.of(
+        new HostCertificates(openssl, ca, flags, faults, modes, List.copyOf(advertised)));
   }
 }

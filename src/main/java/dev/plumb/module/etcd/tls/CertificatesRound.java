@@ -3,7 +3,7 @@ package dev.plumb.module.etcd.tls;
 import dev.plumb.change.Change;
 import dev.plumb.change.HostChange;
 import dev.plumb.module.etcd.tls.CertificateSteps.Issuer;
-import dev.plumb.module.etcd.tls.Certificates.Flag;
+import dev.plumb.module.etcd.tls.HostCertificates.Flag;
 import dev.plumb.remote.Step;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
@@ -20,12 +20,12 @@ final class CertificatesRound {
 
   private final HostName host;
   private final CertificatesSpec spec;
-  private final Certificates found;
+  private final HostCertificates found;
   private final List<Change> changes = new ArrayList<>();
   private final Set<Flag> flags;
   private final Map<String, String> modes;
 
-  CertificatesRound(HostName host, CertificatesSpec spec, Certificates found) {
+  CertificatesRound(HostName host, CertificatesSpec spec, HostCertificates found) {
     this.host = host;
     this.spec = spec;
     this.found = found;
@@ -118,7 +118,7 @@ final class CertificatesRound {
     return changes.stream().map(change -> new HostChange(host, change));
   }
 
-  Certificates expected(String ca, Map<String, String> faults) {
-    return new Certificates(true, Optional.of(ca), flags, faults, modes, found.advertised());
+  HostCertificates expected(String ca, Map<String, String> faults) {
+    return new HostCertificates(true, Optional.of(ca), flags, faults, modes, found.advertised());
   }
 }

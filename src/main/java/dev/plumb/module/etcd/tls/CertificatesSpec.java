@@ -48,7 +48,7 @@ record CertificatesSpec(
 
   CertificatesSpec {
     for (String address : addresses) {
-      if (!Address.isValid(address)) {
+      if (!SubjectAddress.isValid(address)) {
         throw new IllegalArgumentException(
             "must have IP addresses or host names in \"addresses\", but there is \"%s\""
                 .formatted(address));

@@ -8,7 +8,8 @@ import dev.plumb.value.HostName;
 import java.util.Map;
 
 /** Keeps the CA of an etcd cluster on its members' hosts, and issues certificates from it. */
-public final class EtcdCertificatesModule implements ClusterModule<CertificatesSpec, Certificates> {
+public final class EtcdCertificatesModule
+    implements ClusterModule<CertificatesSpec, HostCertificates> {
 
   @Override
   public ModuleInfo<CertificatesSpec> info() {
@@ -20,13 +21,13 @@ public final class EtcdCertificatesModule implements ClusterModule<CertificatesS
   }
 
   @Override
-  public Probe<Certificates> probe(CertificatesSpec spec) {
+  public Probe<HostCertificates> probe(CertificatesSpec spec) {
     return CertificatesProbe.of(spec);
   }
 
   @Override
-  public ClusterPlan<Certificates> plan(
-      Map<HostName, CertificatesSpec> specs, Map<HostName, Certificates> states) {
+  public ClusterPlan<HostCertificates> plan(
+      Map<HostName, CertificatesSpec> specs, Map<HostName, HostCertificates> states) {
     return new CertificatesPlanner(specs, states).plan();
   }
 

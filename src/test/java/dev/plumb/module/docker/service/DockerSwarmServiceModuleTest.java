@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.module.ClusterHarness;
 import dev.plumb.module.docker.Recordings;
-import dev.plumb.module.docker.service.ServiceState.Managed;
+import dev.plumb.module.docker.service.SwarmServiceState.Managed;
 import dev.plumb.remote.Step;
 import java.util.Map;
 import java.util.Optional;
@@ -49,23 +49,23 @@ class DockerSwarmServiceModuleTest {
       stop_grace_period: 1s
       """;
 
-  private static final ServiceState EMPTY = new Managed("s", Map.of(), Optional.empty());
-  private static final ServiceState WORKER = new ServiceState.NoManager("is a worker");
+  private static final SwarmServiceState EMPTY = new Managed("s", Map.of(), Optional.empty());
+  private static final SwarmServiceState WORKER = new SwarmServiceState.NoManager("is a worker");
 
-  private final ClusterHarness<ServiceSpec, ServiceState> service =
+  private final ClusterHarness<SwarmServiceSpec, SwarmServiceState> service =
       ClusterHarness.of(new DockerSwarmServiceModule());
 
-  private ServiceState recorded() {
+  private SwarmServiceState recorded() {
     return Recordings.read(service.module().probe(service.read(WEB)), "service-rejected-26");
   }
 
-  private ClusterHarness.Planned<ServiceState> plan(String yaml, ServiceState state) {
+  private ClusterHarness.Planned<SwarmServiceState> plan(String yaml, SwarmServiceState state) {
     return service.scenario().host("node0", yaml, WORKER).host("node1", yaml, state).plan();
   }
 
   /** Returns the body of the first request. */
-  private static String body(ClusterHarness.Planned<ServiceState> planned) {
-    var needed = (ClusterPlan.Needed<ServiceState>) planned.rounds().getFirst();
+  private static String body(ClusterHarness.Planned<SwarmServiceState> planned) {
+    var needed = (ClusterPlan.Needed<SwarmServiceState>) planned.rounds().getFirst();
     return ((Step.Run) needed.changes().getFirst().change().steps().getFirst())
         .command()
         .input()
@@ -95,7 +95,8 @@ class DockerSwarmServiceModuleTest {
 
   @Test
   void namesWhyTasksDoNotRun() {
-    var waiting = (ClusterPlan.Waiting<ServiceState>) plan(WEB, recorded()).rounds().getFirst();
+    var waiting =
+        (ClusterPlan.Waiting<SwarmServiceState>) plan(WEB, recorded()).rounds().getFirst();
 
     assertThat(waiting.timeoutReason().detail())
         .isEqualTo(

@@ -7,7 +7,7 @@ import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.module.ClusterHarness;
 import dev.plumb.module.docker.Recordings;
 import dev.plumb.module.docker.swarm.SwarmNode.Vote;
-import dev.plumb.module.docker.swarm.SwarmSpec.Role;
+import dev.plumb.module.docker.swarm.SwarmSpec.NodeRole;
 import dev.plumb.module.docker.swarm.SwarmState.Member;
 import dev.plumb.module.docker.swarm.SwarmState.Outside;
 import java.util.List;
@@ -25,7 +25,7 @@ class DockerSwarmModuleTest {
   private final ClusterHarness<SwarmSpec, SwarmState> swarm =
       ClusterHarness.of(new DockerSwarmModule());
 
-  private static SwarmNode node(int i, Role role, String status, Vote vote) {
+  private static SwarmNode node(int i, NodeRole role, String status, Vote vote) {
     String address = "10.0.0." + i;
     return new SwarmNode(
         "id" + i,
@@ -39,15 +39,15 @@ class DockerSwarmModuleTest {
   }
 
   private static SwarmNode manager(int i) {
-    return node(i, Role.MANAGER, "ready", Vote.REACHABLE);
+    return node(i, NodeRole.MANAGER, "ready", Vote.REACHABLE);
   }
 
   private static SwarmNode lost(int i) {
-    return node(i, Role.MANAGER, "down", Vote.UNREACHABLE);
+    return node(i, NodeRole.MANAGER, "down", Vote.UNREACHABLE);
   }
 
   private static SwarmNode worker(int i) {
-    return node(i, Role.WORKER, "ready", Vote.NONE);
+    return node(i, NodeRole.WORKER, "ready", Vote.NONE);
   }
 
   /** Returns what the host of one of these nodes shows. */
@@ -239,7 +239,7 @@ class DockerSwarmModuleTest {
 
     @Test
     void removesTheManagersThatARecoveryLeftWithoutDemotingThem() {
-      all(MANAGER, on(0, manager(0), node(1, Role.MANAGER, "down", Vote.NONE)), OUTSIDE)
+      all(MANAGER, on(0, manager(0), node(1, NodeRole.MANAGER, "down", Vote.NONE)), OUTSIDE)
           .plan()
           .needs("node0: old node of node1: down -> removed\n  run docker node rm id1");
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.module.ClusterHarness;
-import dev.plumb.module.etcd.tls.Certificates.Flag;
+import dev.plumb.module.etcd.tls.HostCertificates.Flag;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +22,7 @@ class EtcdCertificatesModuleTest {
   private static final Map<String, String> NOTHING =
       Map.of("client", "absent", "member-etcd", "absent");
 
-  private final ClusterHarness<CertificatesSpec, Certificates> harness =
+  private final ClusterHarness<CertificatesSpec, HostCertificates> harness =
       ClusterHarness.of(new EtcdCertificatesModule());
 
   @Test
@@ -60,8 +60,8 @@ class EtcdCertificatesModuleTest {
 
   @Test
   void keepsTheAddressInUseInANewCertificate() {
-    Certificates moving =
-        new Certificates(
+    HostCertificates moving =
+        new HostCertificates(
             true,
             Optional.of("ours"),
             working().flags(),
@@ -84,8 +84,8 @@ class EtcdCertificatesModuleTest {
 
   @Test
   void replacesALostCaOnlyOnRequestAndWithStoppedMembers() {
-    Certificates stopped = has("", NOTHING, Flag.DATA, Flag.TRUSTS);
-    Certificates running = has("", NOTHING, Flag.DATA, Flag.TRUSTS, Flag.RUNNING);
+    HostCertificates stopped = has("", NOTHING, Flag.DATA, Flag.TRUSTS);
+    HostCertificates running = has("", NOTHING, Flag.DATA, Flag.TRUSTS, Flag.RUNNING);
     String allowed = MEMBER + "allow_new_ca: true";
 
     pair(stopped, stopped).plan().isRefused("CA is lost");
@@ -106,7 +106,7 @@ class EtcdCertificatesModuleTest {
     pair(working(), has("other", Map.of(), Flag.DATA))
         .plan()
         .isRefused("Members have different CAs");
-    Certificates expired = has("ours", Map.of(), Flag.CA_EXPIRED);
+    HostCertificates expired = has("ours", Map.of(), Flag.CA_EXPIRED);
     pair(expired, expired).plan().isRefused("CA has expired");
   }
 
@@ -120,8 +120,8 @@ class EtcdCertificatesModuleTest {
 
   @Test
   void makesAKeyPrivateAgain() {
-    Certificates open =
-        new Certificates(
+    HostCertificates open =
+        new HostCertificates(
             true,
             Optional.of("ours"),
             working().flags(),
@@ -133,17 +133,17 @@ class EtcdCertificatesModuleTest {
         .containsExactly("a: mode and owner of /etc/etcd/tls/ca.key: 644 root -> 600 root");
   }
 
-  private ClusterHarness<CertificatesSpec, Certificates>.Scenario pair(
-      Certificates a, Certificates b) {
+  private ClusterHarness<CertificatesSpec, HostCertificates>.Scenario pair(
+      HostCertificates a, HostCertificates b) {
     return harness.scenario().host("a", MEMBER, a).host("b", MEMBER, b);
   }
 
-  private static Certificates working() {
+  private static HostCertificates working() {
     return has("ours", Map.of(), Flag.CA_KEY, Flag.DATA, Flag.TRUSTS, Flag.RUNNING);
   }
 
-  private static Certificates has(String ca, Map<String, String> faults, Flag... flags) {
-    return new Certificates(
+  private static HostCertificates has(String ca, Map<String, String> faults, Flag... flags) {
+    return new HostCertificates(
         true,
         Optional.of(ca).filter(c -> !c.isEmpty()),
         Set.of(flags),
@@ -152,21 +152,21 @@ class EtcdCertificatesModuleTest {
         List.of());
   }
 
-  private static List<HostChange> all(ClusterHarness.Planned<Certificates> planned) {
+  private static List<HostChange> all(ClusterHarness.Planned<HostCertificates> planned) {
     return planned.rounds().stream()
         .flatMap(
             round ->
-                round instanceof ClusterPlan.Needed<Certificates> needed
+                round instanceof ClusterPlan.Needed<HostCertificates> needed
                     ? needed.changes().stream()
                     : Stream.empty())
         .toList();
   }
 
-  private static List<String> changes(ClusterHarness.Planned<Certificates> planned) {
+  private static List<String> changes(ClusterHarness.Planned<HostCertificates> planned) {
     return all(planned).stream().map(c -> c.host() + ": " + c.change().describe()).toList();
   }
 
-  private static String steps(ClusterHarness.Planned<Certificates> planned, String which) {
+  private static String steps(ClusterHarness.Planned<HostCertificates> planned, String which) {
     return all(planned).stream()
         .filter(c -> which.equals(c.host() + ": " + c.change().property()))
         .findFirst()

@@ -20,17 +20,17 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A service as one host shows it. */
-sealed interface ServiceState {
+sealed interface SwarmServiceState {
 
   /** Docker is missing or stopped. */
-  record Unavailable(DockerInspection why) implements ServiceState {}
+  record Unavailable(DockerInspection why) implements SwarmServiceState {}
 
   /**
    * The host cannot show services.
    *
    * @param reason the end of a sentence that begins with the host's name
    */
-  record NoManager(String reason) implements ServiceState {}
+  record NoManager(String reason) implements SwarmServiceState {}
 
   /**
    * The host is a manager of a swarm that has a leader.
@@ -38,7 +38,7 @@ sealed interface ServiceState {
    * @param networkIds the declared networks that exist, by name
    */
   record Managed(String swarmId, Map<String, String> networkIds, Optional<Service> service)
-      implements ServiceState {}
+      implements SwarmServiceState {}
 
   /**
    * @param version what an update must name, so that it overwrites no other
@@ -90,7 +90,7 @@ sealed interface ServiceState {
       """
           .formatted(DockerInspection.FAIL_IF_STOPPED, EngineApi.FUNCTION);
 
-  static Probe<ServiceState> probe(ServiceSpec spec) {
+  static Probe<SwarmServiceState> probe(SwarmServiceSpec spec) {
     String[] names =
         Stream.concat(Stream.of(spec.name()), spec.attachments().stream().map(Attachment::name))
             .toArray(String[]::new);
@@ -99,7 +99,7 @@ sealed interface ServiceState {
         ended -> read(spec, ended));
   }
 
-  private static Reading<ServiceState> read(ServiceSpec spec, Exec.Exited ended) {
+  private static Reading<SwarmServiceState> read(SwarmServiceSpec spec, Exec.Exited ended) {
     Optional<DockerInspection> unavailability = DockerInspection.unavailability(ended);
     if (unavailability.isPresent()) {
       return Reading.of(new Unavailable(unavailability.get()));

@@ -1,11 +1,11 @@
 package dev.plumb.module.etcd.tls;
 
 /** Addresses of members, as URLs have them and as certificates do. */
-final class Address {
+final class SubjectAddress {
 
   private static final String IP = "[0-9.]+|[0-9a-fA-F.]*:[0-9a-fA-F:.]+";
 
-  private Address() {}
+  private SubjectAddress() {}
 
   static boolean isValid(String address) {
     return bare(address).matches(IP + "|[A-Za-z0-9_][A-Za-z0-9._-]*");

@@ -15,7 +15,7 @@ import java.util.Set;
  * @param modes by the name of a file, its mode and owner, such as {@code 600 root}
  * @param advertised the addresses in the member's current settings
  */
-record Certificates(
+record HostCertificates(
     boolean hasOpenssl,
     Optional<String> ca,
     Set<Flag> flags,
@@ -34,7 +34,7 @@ record Certificates(
     RUNNING
   }
 
-  Certificates {
+  HostCertificates {
     flags = Set.copyOf(flags);
     faults = Map.copyOf(faults);
     modes = Map.copyOf(modes);

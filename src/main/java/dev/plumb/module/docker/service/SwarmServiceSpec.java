@@ -4,13 +4,13 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
 import dev.plumb.module.docker.ImageName;
 import dev.plumb.module.docker.service.ServiceOptions.Attachment;
-import dev.plumb.module.docker.service.ServiceOptions.Healthcheck;
 import dev.plumb.module.docker.service.ServiceOptions.Logging;
 import dev.plumb.module.docker.service.ServiceOptions.Mount;
 import dev.plumb.module.docker.service.ServiceOptions.Placement;
 import dev.plumb.module.docker.service.ServiceOptions.Port;
 import dev.plumb.module.docker.service.ServiceOptions.Resources;
 import dev.plumb.module.docker.service.ServiceOptions.Restart;
+import dev.plumb.module.docker.service.ServiceOptions.TaskHealthcheck;
 import dev.plumb.module.docker.service.ServiceOptions.Time;
 import dev.plumb.module.docker.service.ServiceOptions.Update;
 import dev.plumb.value.Value;
@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The arguments of module {@code docker_swarm_service}. What they do not name stays. */
-record ServiceSpec(
+record SwarmServiceSpec(
     @Arg(doc = "The name of the service.", example = "jupyter") String name,
     @Arg(doc = "present or absent.", example = "present", defaultValue = "present") Presence state,
     @Arg(
@@ -91,7 +91,7 @@ record ServiceSpec(
     @Arg(doc = "How tasks are replaced in a rollback.", example = "{parallelism: 2}")
         Optional<Update> rollbackConfig,
     @Arg(doc = "The health check of the containers.", example = "{test: 'pgrep jupyter'}")
-        Optional<Healthcheck> healthcheck,
+        Optional<TaskHealthcheck> healthcheck,
     @Arg(doc = "The log driver and its options.", example = "{driver: journald}")
         Optional<Logging> logging,
     @Arg(doc = "The user that runs the command.", example = "calico") Optional<String> user,
@@ -127,7 +127,7 @@ record ServiceSpec(
     DNSRR
   }
 
-  ServiceSpec {
+  SwarmServiceSpec {
     if (!name.matches("[a-zA-Z0-9]([\\w-]{0,61}[a-zA-Z0-9])?")) {
       throw new IllegalArgumentException(
           "must have a \"name\" of up to 63 letters, digits, dashes and underscores, but was given \"%s\""

@@ -6,9 +6,9 @@ import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.Presence;
 import dev.plumb.module.docker.service.ServiceOptions.Attachment;
-import dev.plumb.module.docker.service.ServiceSpec.Mode;
-import dev.plumb.module.docker.service.ServiceState.Managed;
-import dev.plumb.module.docker.service.ServiceState.Service;
+import dev.plumb.module.docker.service.SwarmServiceSpec.Mode;
+import dev.plumb.module.docker.service.SwarmServiceState.Managed;
+import dev.plumb.module.docker.service.SwarmServiceState.Service;
 import dev.plumb.remote.Step;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
@@ -20,16 +20,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Plans one service of one swarm, on one of its managers. */
-final class ServicePlanner {
+final class SwarmServicePlanner {
 
-  private final ServiceSpec spec;
+  private final SwarmServiceSpec spec;
   private final HostName manager;
   private final Managed found;
-  private final Map<HostName, ServiceState> states;
+  private final Map<HostName, SwarmServiceState> states;
   private final List<ServiceField> fields;
 
-  ServicePlanner(
-      ServiceSpec spec, HostName manager, Managed found, Map<HostName, ServiceState> states) {
+  SwarmServicePlanner(
+      SwarmServiceSpec spec,
+      HostName manager,
+      Managed found,
+      Map<HostName, SwarmServiceState> states) {
     this.spec = spec;
     this.manager = manager;
     this.found = found;
@@ -37,7 +40,7 @@ final class ServicePlanner {
     this.fields = ServiceFields.of(spec, found.networkIds());
   }
 
-  ClusterPlan<ServiceState> plan() {
+  ClusterPlan<SwarmServiceState> plan() {
     if (spec.state() == Presence.ABSENT) {
       return found
           .service()
@@ -62,7 +65,7 @@ final class ServicePlanner {
     return found.service().map(this::planExisting).orElseGet(this::planMissing);
   }
 
-  private ClusterPlan<ServiceState> planMissing() {
+  private ClusterPlan<SwarmServiceState> planMissing() {
     if (spec.image().isEmpty()) {
       return new ClusterPlan.Blocked<>(
           Diagnostic.error(
@@ -78,7 +81,7 @@ final class ServicePlanner {
         false);
   }
 
-  private ClusterPlan<ServiceState> planExisting(Service service) {
+  private ClusterPlan<SwarmServiceState> planExisting(Service service) {
     List<Change> changes = new ArrayList<>();
     fields.forEach(field -> field.difference(service.spec()).ifPresent(changes::add));
     Mode mode = service.isGlobal() ? Mode.GLOBAL : Mode.REPLICATED;
@@ -160,7 +163,7 @@ final class ServicePlanner {
     return all;
   }
 
-  private ClusterPlan<ServiceState> changes(
+  private ClusterPlan<SwarmServiceState> changes(
       List<Change> changes, List<Step> steps, Value.Entries wanted, boolean updated) {
     List<Step> all = new ArrayList<>(steps);
     if (!spec.waitTimeout().isZero()) {
@@ -171,8 +174,8 @@ final class ServicePlanner {
         Optional.of(new Service("(new)", 0, wanted, "", 1, 1, List.of())));
   }
 
-  private ClusterPlan<ServiceState> needed(List<Change> changes, Optional<Service> after) {
-    Map<HostName, ServiceState> expected = new TreeMap<>(states);
+  private ClusterPlan<SwarmServiceState> needed(List<Change> changes, Optional<Service> after) {
+    Map<HostName, SwarmServiceState> expected = new TreeMap<>(states);
     expected.put(manager, new Managed(found.swarmId(), found.networkIds(), after));
     return new ClusterPlan.Needed<>(
         changes.stream().map(change -> new HostChange(manager, change)).toList(), expected);
