@@ -247,7 +247,8 @@ class ArchitectureTest {
               "change",
               "state",
               "remote",
-              "value"),
+              "value",
+              "diagnostic"),
           row(
               "engine.login",
               "Protection against changes that lock plumb out",
