@@ -57,9 +57,9 @@ final class AptSteps {
       }
       # A package that is unpacked in part can only be removed by force, and its file may be gone.
       discard() {
-        case " $* " in *' remove -- '* | *' purge -- '*) ;; *) return ;; esac
+        case " $* " in *' remove -- '*) how=--remove ;; *' purge -- '*) how=--purge ;; *) return ;; esac
         for x in $(states 's/^..R//p'); do
-          case " $* " in *" ${x%%=*} "* | *" ${x%%[:=]*} "*) dpkg --remove --force-remove-reinstreq -- "${x%%=*}" ;; esac
+          case " $* " in *" ${x%%=*} "* | *" ${x%%[:=]*} "*) dpkg $how --force-remove-reinstreq -- "${x%%=*}" && gone="$gone ${x%%=*} ${x%%[:=]*}" ;; esac
         done
       }
       resume() {
@@ -76,7 +76,7 @@ final class AptSteps {
         [ -e $x ] || [ ! -e $x.plumb ] || mv $x.plumb $x
       fi
       exec 3>&1
-      end=$(( $(date +%s) + LOCK_TIMEOUT )) resumed=
+      end=$(( $(date +%s) + LOCK_TIMEOUT )) resumed= gone=
       while err=$(apt-get "$@" 2>&1 >&3); s=$?; [ "$s" != 0 ]; do
         case $resumed$err in
           *'Could not get lock'* | *'lock was locked by'*) [ "$(date +%s)" -lt "$end" ] || break; sleep 1; continue ;;
@@ -87,6 +87,8 @@ final class AptSteps {
         esac
         resumed=resumed
         resume "$@" 2>&1
+        # apt no longer knows a discarded package that came from a file.
+        for x do shift; case "$gone " in *" $x "*) ;; *) set -- "$@" "$x" ;; esac; done
       done
       [ -z "$err" ] || printf '%s\\n' "$err" >&2
       exit "$s"\
