@@ -39,6 +39,8 @@ class ArchitectureTest {
     "dev.plumb.state..",
     "dev.plumb.change..",
     "dev.plumb.module..",
+    "dev.plumb.builtin..",
+    "dev.plumb.transport.shell..",
     "dev.plumb.template.."
   };
 
@@ -76,7 +78,11 @@ class ArchitectureTest {
               "remote.ssh",
               "value",
               "diagnostic"),
-          row("remote.batch", "A request as one shell script, its reply parsed", "remote", "value"),
+          row(
+              "transport.shell",
+              "A request as one shell script, its reply parsed",
+              "remote",
+              "value"),
           row("state", "Probes and readings: inspecting a host", "remote"),
           row("change", "Plans, changes, text diffs", "remote", "value", "diagnostic"),
           row(
@@ -100,8 +106,8 @@ class ArchitectureTest {
               "diagnostic"),
           // That no module knows another is a separate rule.
           row(
-              "module.*..",
-              "One package for each kind of thing managed",
+              "builtin..",
+              "The built-in modules, one package for each kind of thing managed",
               "module",
               "host.*",
               "change",
@@ -114,7 +120,7 @@ class ArchitectureTest {
               "catalog",
               "The list of all modules; modules from jars",
               "module",
-              "module.*..",
+              "builtin..",
               "host.*",
               "value",
               "diagnostic"),
@@ -155,7 +161,7 @@ class ArchitectureTest {
               "value",
               "diagnostic"),
           row(
-              "declared",
+              "yamlmodule",
               "Modules that a YAML file declares",
               "template",
               "module",
@@ -215,7 +221,7 @@ class ArchitectureTest {
               "value",
               "diagnostic"),
           row(
-              "engine.pending",
+              "engine.predict",
               "Files that earlier tasks of a check would change",
               "engine.prepare",
               "playbook",
@@ -223,9 +229,9 @@ class ArchitectureTest {
               "change",
               "value"),
           row(
-              "engine.host",
+              "engine.session",
               "The session with a host: probes, their cache, steps",
-              "engine.pending",
+              "engine.predict",
               "engine.prepare",
               "engine.vars",
               "engine.files",
@@ -237,9 +243,9 @@ class ArchitectureTest {
               "value",
               "diagnostic"),
           row(
-              "engine.applied",
+              "engine.drift",
               "What was last applied on each host",
-              "engine.host",
+              "engine.session",
               "engine.prepare",
               "engine.event",
               "playbook",
@@ -252,7 +258,7 @@ class ArchitectureTest {
           row(
               "engine.login",
               "Protection against changes that lock plumb out",
-              "engine.host",
+              "engine.session",
               "engine.prepare",
               "playbook",
               "state",
@@ -263,9 +269,9 @@ class ArchitectureTest {
               "engine.task",
               "One task on its hosts: probe, plan, apply, result",
               "engine.login",
-              "engine.applied",
-              "engine.host",
-              "engine.pending",
+              "engine.drift",
+              "engine.session",
+              "engine.predict",
               "engine.prepare",
               "engine.vars",
               "engine.event",
@@ -408,17 +414,17 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule modulesDoNotKnowEachOther =
-      slices()
-          .matching("dev.plumb.module.(*)..")
-          .should()
-          .notDependOnEachOther()
-          .allowEmptyShould(true);
+      slices().matching("dev.plumb.builtin.(*)..").should().notDependOnEachOther();
+
+  @ArchTest
+  static final ArchRule clusterModulesDoNotKnowEachOther =
+      slices().matching("dev.plumb.builtin.cluster.(*)..").should().notDependOnEachOther();
 
   @ArchTest
   static final ArchRule modulesReachNoHost =
       noClasses()
           .that()
-          .resideInAPackage("dev.plumb.module..")
+          .resideInAnyPackage("dev.plumb.module..", "dev.plumb.builtin..")
           .should()
           .dependOnClassesThat(
               resideInAnyPackage("java.nio.file..", "java.nio.channels..", "java.net.http..")
@@ -438,7 +444,7 @@ class ArchitectureTest {
   static final ArchRule onlyTheSshTransportKnowsSshj =
       noClasses()
           .that()
-          .resideOutsideOfPackage("dev.plumb.transport.sshj..")
+          .resideOutsideOfPackage("dev.plumb.transport.ssh..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("net.schmizz..", "com.hierynomus..");

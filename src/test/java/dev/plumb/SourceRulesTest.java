@@ -87,7 +87,7 @@ class SourceRulesTest {
     for (Path file : files()) {
       String type = file.getFileName().toString().replace(".java", "");
       String path = SOURCES.relativize(file).toString();
-      if (path.matches("dev/plumb/(module/\\w+|catalog)/.*")) {
+      if (path.matches("dev/plumb/(builtin|catalog)/.*")) {
         continue;
       }
       Matcher word = Pattern.compile("\"(\\w+)\"").matcher(Files.readString(file));

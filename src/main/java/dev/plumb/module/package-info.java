@@ -1,7 +1,7 @@
 /**
  * The contract between the engine and the kinds of thing a playbook can ask for.
  *
- * <p>Read {@link dev.plumb.module.TaskModule} first, then {@code module.service}. A module turns
+ * <p>Read {@link dev.plumb.module.TaskModule} first, then {@code builtin.service}. A module turns
  * what the playbook asks for into questions ({@code probe}) and what the host answers into a
  * decision ({@code plan}). It never holds a connection: the engine asks the questions and carries
  * out the decision. That is what lets one round trip carry the questions of many tasks, and what

@@ -1,7 +1,7 @@
 package dev.plumb.transport;
 
 import dev.plumb.remote.FileFingerprint;
-import dev.plumb.remote.batch.Script;
+import dev.plumb.transport.shell.Script;
 import dev.plumb.value.Content;
 import dev.plumb.value.Sha256;
 import java.io.ByteArrayOutputStream;

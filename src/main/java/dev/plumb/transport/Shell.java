@@ -3,11 +3,11 @@ package dev.plumb.transport;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Reply;
-import dev.plumb.remote.batch.ReplyParser;
-import dev.plumb.remote.batch.Script;
-import dev.plumb.remote.batch.ShellLoop;
-import dev.plumb.remote.batch.StreamedScript;
-import dev.plumb.remote.batch.Timeouts;
+import dev.plumb.transport.shell.ReplyParser;
+import dev.plumb.transport.shell.Script;
+import dev.plumb.transport.shell.ShellLoop;
+import dev.plumb.transport.shell.StreamedScript;
+import dev.plumb.transport.shell.Timeouts;
 import dev.plumb.value.Secret;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 
 /**
  * One long-lived shell of one user on a host, which runs the loop of {@link
- * dev.plumb.remote.batch.ShellLoop} and the conversation with it. Used by one thread at a time.
+ * dev.plumb.transport.shell.ShellLoop} and the conversation with it. Used by one thread at a time.
  */
 final class Shell implements AutoCloseable {
 

@@ -2,7 +2,7 @@ package dev.plumb.transport;
 
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.StreamedProcess;
-import dev.plumb.remote.batch.StreamedScript;
+import dev.plumb.transport.shell.StreamedScript;
 import dev.plumb.value.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

@@ -3,8 +3,8 @@ package dev.plumb.engine;
 import static dev.plumb.engine.ThingModule.is;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.builtin.file.StatModule;
 import dev.plumb.module.ModuleHarness;
-import dev.plumb.module.file.StatModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.RunAs;

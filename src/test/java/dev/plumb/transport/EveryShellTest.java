@@ -17,10 +17,10 @@ import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.Target;
 import dev.plumb.remote.UnreachableException;
-import dev.plumb.remote.batch.Script;
-import dev.plumb.remote.batch.Timeouts;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.transport.shell.Script;
+import dev.plumb.transport.shell.Timeouts;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.HostName;
@@ -269,7 +269,7 @@ class EveryShellTest {
     Map<String, String> exported = new TreeMap<>();
     for (String script : List.of("ShellLoop", "Script", "StreamedScript", "WriteScript")) {
       String source =
-          Files.readString(Path.of("src/main/java/dev/plumb/remote/batch/" + script + ".java"));
+          Files.readString(Path.of("src/main/java/dev/plumb/transport/shell/" + script + ".java"));
       Matcher names =
           Pattern.compile("\\b([A-Za-z_][A-Za-z_0-9]*)=|\\b(_[a-zA-Z])\\b").matcher(source);
       while (names.find()) {

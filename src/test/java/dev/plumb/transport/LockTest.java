@@ -8,7 +8,7 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.Request;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
-import dev.plumb.remote.batch.ShellLoop;
+import dev.plumb.transport.shell.ShellLoop;
 import dev.plumb.value.Content;
 import dev.plumb.value.HostName;
 import dev.plumb.value.RemotePath;

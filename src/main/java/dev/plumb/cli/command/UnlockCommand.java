@@ -1,5 +1,6 @@
 package dev.plumb.cli.command;
 
+import dev.plumb.builtin.facts.SetupModule;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.cli.option.Flags;
@@ -14,14 +15,13 @@ import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.TaskModule;
-import dev.plumb.module.facts.SetupModule;
 import dev.plumb.playbook.Task;
 import dev.plumb.playbook.read.PlaybookLoader;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
-import dev.plumb.remote.batch.ShellLoop;
 import dev.plumb.state.Probe;
+import dev.plumb.transport.shell.ShellLoop;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;

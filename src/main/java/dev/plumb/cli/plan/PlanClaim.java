@@ -1,5 +1,6 @@
 package dev.plumb.cli.plan;
 
+import dev.plumb.builtin.facts.SetupModule;
 import dev.plumb.cli.option.ProjectDirectory;
 import dev.plumb.cli.process.ExitStatus;
 import dev.plumb.cli.process.RefusedException;
@@ -12,7 +13,6 @@ import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.task.ChangeReview;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.module.ModuleRegistry;
-import dev.plumb.module.facts.SetupModule;
 import dev.plumb.value.HostName;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;

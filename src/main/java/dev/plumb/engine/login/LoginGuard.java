@@ -1,9 +1,9 @@
 package dev.plumb.engine.login;
 
 import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.engine.host.HostSession;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.session.HostSession;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;

@@ -5,7 +5,7 @@ import dev.plumb.change.FileText;
 import dev.plumb.change.TextDiff;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
-import dev.plumb.engine.applied.AppliedTasks;
+import dev.plumb.engine.drift.AppliedTasks;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.Excuse;

@@ -2,10 +2,10 @@ package dev.plumb.engine.task;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Place;
-import dev.plumb.engine.host.HostExecutor;
-import dev.plumb.engine.host.HostSession;
-import dev.plumb.engine.host.HostSessions;
 import dev.plumb.engine.prepare.UnrenderedArgs;
+import dev.plumb.engine.session.HostExecutor;
+import dev.plumb.engine.session.HostSession;
+import dev.plumb.engine.session.HostSessions;
 import dev.plumb.engine.vars.HostScope;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.RunVars;

@@ -4,7 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.Status;
-import dev.plumb.engine.host.StepFailure;
+import dev.plumb.engine.session.StepFailure;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Value;

@@ -1,15 +1,15 @@
 package dev.plumb.engine.task;
 
 import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.engine.applied.AppliedTasks;
+import dev.plumb.engine.drift.AppliedTasks;
 import dev.plumb.engine.event.Status;
-import dev.plumb.engine.host.HostExecutor;
-import dev.plumb.engine.host.HostSession;
-import dev.plumb.engine.host.HostSessions;
-import dev.plumb.engine.host.Interruption;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.session.HostExecutor;
+import dev.plumb.engine.session.HostSession;
+import dev.plumb.engine.session.HostSessions;
+import dev.plumb.engine.session.Interruption;
 import dev.plumb.playbook.ExecutionOptions;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.Canonical;

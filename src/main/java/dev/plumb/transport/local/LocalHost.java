@@ -1,10 +1,10 @@
 package dev.plumb.transport.local;
 
 import dev.plumb.remote.Target;
-import dev.plumb.remote.batch.Timeouts;
 import dev.plumb.transport.ControlMachine;
 import dev.plumb.transport.OutputMemory;
 import dev.plumb.transport.ShellHost;
+import dev.plumb.transport.shell.Timeouts;
 
 /** The control machine as a host, or a container on it, through a local shell. */
 public final class LocalHost extends ShellHost {

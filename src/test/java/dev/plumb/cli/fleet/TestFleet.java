@@ -10,7 +10,7 @@ import dev.plumb.cli.process.Prompter;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.fleet.Worker;
 import dev.plumb.fleet.key.FleetMember;
-import dev.plumb.transport.sshj.OpenSshServer;
+import dev.plumb.transport.ssh.OpenSshServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;

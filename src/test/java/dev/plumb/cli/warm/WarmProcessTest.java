@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.cli.Main;
 import dev.plumb.cli.process.PlumbProcess;
-import dev.plumb.transport.sshj.OpenSshServer;
+import dev.plumb.transport.ssh.OpenSshServer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,0 +1,39 @@
+package dev.plumb.builtin.cluster.etcd.tls;
+
+import dev.plumb.change.ClusterPlan;
+import dev.plumb.module.ClusterModule;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.state.Probe;
+import dev.plumb.value.HostName;
+import java.util.Map;
+
+/** Keeps the CA of an etcd cluster on its members' hosts, and issues certificates from it. */
+public final class EtcdCertificatesModule
+    implements ClusterModule<CertificatesSpec, HostCertificates> {
+
+  @Override
+  public ModuleInfo<CertificatesSpec> info() {
+    return ModuleInfo.of(
+        "etcd_certificates",
+        CertificatesSpec.class,
+        "Creates the CA of an etcd cluster once, keeps it on the members' hosts, and issues and"
+            + " renews the certificates of members and clients. Requires openssl on the hosts.");
+  }
+
+  @Override
+  public Probe<HostCertificates> probe(CertificatesSpec spec) {
+    return CertificatesProbe.of(spec);
+  }
+
+  @Override
+  public ClusterPlan<HostCertificates> plan(
+      Map<HostName, CertificatesSpec> specs, Map<HostName, HostCertificates> states) {
+    return new CertificatesPlanner(specs, states).plan();
+  }
+
+  @Override
+  public int rounds(int hosts) {
+    // One creates the CA, one issues, and one is for a host with two members.
+    return 3;
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Module {@code cluster_secret}: a secret that the hosts of a cluster share. May import {@code
+ * module} and below, no other module.
+ */
+@NullMarked
+package dev.plumb.builtin.cluster.secret;
+
+import org.jspecify.annotations.NullMarked;

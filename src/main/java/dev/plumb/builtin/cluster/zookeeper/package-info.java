@@ -1,0 +1,9 @@
+/**
+ * ZooKeeper: module {@code zookeeper}. Only one server of the ensemble may be down at a time: read
+ * {@link dev.plumb.host.systemd.RollingRestart} first. May import {@code module}, {@code host} and
+ * below, no other module.
+ */
+@NullMarked
+package dev.plumb.builtin.cluster.zookeeper;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,54 @@
+package dev.plumb.builtin.command;
+
+import dev.plumb.host.text.QuotedWords;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.value.Value;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Runs a program without a shell. The guards ({@code creates}, {@code removes}, {@code unless},
+ * {@code onlyif}) decide whether it runs; without any it runs every time, and a check reports its
+ * result as unknown.
+ */
+public final class CommandModule implements InvocationModule<CommandModule.Spec> {
+
+  record Spec(
+      @Arg(
+              doc =
+                  "The program and its arguments in one line. Split into words like a shell does,"
+                      + " quotes included. Only environment variables are replaced.",
+              example = "/srv/db/upgrade --all",
+              freeForm = true)
+          Optional<String> cmd,
+      @Arg(
+              doc = "The program and its arguments as a list, without quoting.",
+              example = "[/srv/db/upgrade, --all]")
+          List<String> argv,
+      CommandOptions options) {
+
+    Spec {
+      if (cmd.isPresent() != argv.isEmpty()) {
+        throw new IllegalArgumentException("must have either \"cmd\" or \"argv\"");
+      }
+      if (cmd.map(QuotedWords::split).orElse(argv).isEmpty()) {
+        throw new IllegalArgumentException("must have a program to run");
+      }
+      cmd.ifPresent(CommandOptions::rejectInlineArguments);
+    }
+  }
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of("command", Spec.class, "Runs a program without a shell.")
+        .with(ModuleTrait.TAKES_COMMAND_LINE);
+  }
+
+  @Override
+  public CommandInvocation invocation(Spec spec) {
+    List<String> words = spec.cmd().map(QuotedWords::split).orElse(spec.argv());
+    return new CommandInvocation(WordVariables.expand(words), spec.options(), Value.texts(words));
+  }
+}

@@ -1,0 +1,102 @@
+package dev.plumb.builtin.command;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.host.text.QuotedWords;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.remote.Cleanup;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Step;
+import dev.plumb.remote.StreamSource;
+import dev.plumb.value.FileSource;
+import dev.plumb.value.FileTree;
+import dev.plumb.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs a script of the control machine on the host; with guards as in {@link CommandModule}. */
+public final class ScriptModule implements InvocationModule<ScriptModule.Spec> {
+
+  record Spec(
+      @Arg(
+              doc =
+                  "The script, beside the playbook or in the role's files, and its arguments. It"
+                      + " needs a first line such as #!/bin/sh, or an executable.",
+              example = "install.sh --quiet",
+              from = Arg.Source.PROGRAM,
+              freeForm = true)
+          FileSource cmd,
+      @Arg(doc = "The program that runs the script.", example = "/usr/bin/python3")
+          Optional<String> executable,
+      CommandOptions options) {
+
+    Spec {
+      CommandOptions.rejectInlineArguments(cmd.name());
+      if (options.stdin().isPresent()) {
+        throw new IllegalArgumentException("must not have \"stdin\"");
+      }
+    }
+
+    /** The arguments for the script on the host. */
+    List<String> words() {
+      List<String> words = new ArrayList<>(QuotedWords.split(cmd.name()));
+      words.set(0, executable.orElse(""));
+      return words;
+    }
+  }
+
+  private static final String NAME = "script";
+
+  // tar detects a stream that ends too early.
+  private static final String RUN =
+      "# script\n"
+          + Command.EXTEND_PATH
+          + Cleanup.FUNCTIONS
+          + """
+      temporary || exit
+      tar -xf - -C "$_tmp" || exit
+      e=$1
+      shift
+      PATH=$task_path $e "$_tmp/script" "$@" </dev/null
+      """;
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(
+            "script", Spec.class, "Copies a script to the host, runs it there and removes it.")
+        .with(ModuleTrait.TAKES_COMMAND_LINE);
+  }
+
+  @Override
+  public CommandInvocation invocation(Spec spec) {
+    return new CommandInvocation(
+        Command.shell(RUN, spec.words().toArray(String[]::new)),
+        spec.options(),
+        Value.text(spec.cmd().name()));
+  }
+
+  @Override
+  public Plan<CommandState> plan(Spec spec, CommandState state) {
+    CommandInvocation invocation = invocation(spec);
+    Plan<CommandState> plan = invocation.plan(state);
+    if (plan instanceof Plan.Action<CommandState>(var _, var verdict)) {
+      FileTree files =
+          new FileTree(
+              spec.cmd().name(),
+              List.of(
+                  new FileTree.Entry.File(NAME, ((FileSource.Upload) spec.cmd()).content(), true)));
+      return new Plan.Action<>(
+          List.of(
+              Change.of(
+                  NAME,
+                  "not run",
+                  "run",
+                  new Step.Pipe(invocation.command(), new StreamSource.Archive(files)))),
+          verdict);
+    }
+    return plan;
+  }
+}

@@ -1,0 +1,9 @@
+/**
+ * What a playbook runs in its own words: modules {@code command} and {@code shell}. Read {@link
+ * dev.plumb.builtin.command.CommandModule} first. May import {@code module} and below, no other
+ * module.
+ */
+@NullMarked
+package dev.plumb.builtin.command;
+
+import org.jspecify.annotations.NullMarked;

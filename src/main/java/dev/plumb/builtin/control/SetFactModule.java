@@ -1,0 +1,65 @@
+package dev.plumb.builtin.control;
+
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.remote.Exec;
+import dev.plumb.value.Value;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Sets variables of the host. */
+public final class SetFactModule implements ControlModule<SetFactModule.Spec> {
+
+  record Spec(
+      @Arg(doc = "The variables and their values.", example = "{etcd_state: existing}", rest = true)
+          Value.Entries facts,
+      @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb keeps no facts after a run.")
+          boolean cacheable,
+      @Arg(
+              doc = "The files that the variables are from. Set by include_vars, for its result.",
+              example = "[vars/debian.yml]")
+          Optional<List<String>> ansibleIncludedVarFiles) {
+
+    Spec {
+      if (facts.map().isEmpty()) {
+        throw new IllegalArgumentException("must have at least one variable to set");
+      }
+      Names.checkVariables(facts.map().keySet());
+      if (ansibleIncludedVarFiles.isEmpty()) {
+        // As in Ansible. A template with conditions yields a text, and any text would count as
+        // true.
+        Map<String, Value> typed = new LinkedHashMap<>(facts.map());
+        typed.replaceAll(
+            (_, value) ->
+                value instanceof Value.Text text && text.text().matches("(?i)true|false")
+                    ? Value.bool(Boolean.parseBoolean(text.text()))
+                    : value);
+        facts = new Value.Entries(typed, facts.keyPlaces(), facts.open(), facts.place());
+      }
+    }
+  }
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(
+            "set_fact", Spec.class, "Sets variables of the host for the rest of the run.")
+        .with(ModuleTrait.SETS_VARIABLES);
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, NoState state, List<Exec> ran) {
+    Map<String, Value> all = new HashMap<>(Map.of("ansible_facts", spec.facts()));
+    spec.ansibleIncludedVarFiles()
+        .ifPresent(files -> all.put("ansible_included_var_files", Value.texts(files)));
+    return all;
+  }
+
+  @Override
+  public Map<String, Value> facts(Spec spec, NoState state) {
+    return spec.facts().map();
+  }
+}

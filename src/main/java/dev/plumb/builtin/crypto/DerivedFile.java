@@ -1,0 +1,154 @@
+package dev.plumb.builtin.crypto;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.host.files.FileAttributes;
+import dev.plumb.host.files.FileCommands;
+import dev.plumb.host.files.FileEntry;
+import dev.plumb.host.files.FileErrors;
+import dev.plumb.host.files.FileOptions;
+import dev.plumb.host.files.FileProblems;
+import dev.plumb.host.files.Permissions;
+import dev.plumb.host.files.PlacementScript;
+import dev.plumb.module.Presence;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.FileMode;
+import dev.plumb.value.RemotePath;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A file that openssl makes from other files of the host. It is compared with what openssl would
+ * make of them now, except for what differs each time, such as a signature.
+ *
+ * @param name what people see in place of the program
+ * @param source what the result calls the first input
+ * @param inputs the files that it is made from; all must exist
+ * @param functions the shell functions {@code make}, which writes the new file to its standard
+ *     output, and {@code show}, which prints the comparable part of its standard input
+ * @param environment for both functions
+ * @param input their standard input
+ */
+record DerivedFile(
+    String name,
+    FileOptions options,
+    Presence state,
+    boolean force,
+    String source,
+    List<RemotePath> inputs,
+    String functions,
+    Map<String, String> environment,
+    Bytes input) {
+
+  /** How the file compares with a new one. */
+  enum Comparison {
+    ABSENT,
+    SAME,
+    DIFFERENT
+  }
+
+  /**
+   * What is on the host.
+   *
+   * @param missing an input that does not exist
+   */
+  record Found(FileEntry file, Comparison content, Optional<RemotePath> missing) {}
+
+  // Arguments: the file, then those it is made from.
+  private static final String COMPARE =
+      """
+      out=$1
+      shift
+      for f; do is_file "$f" || { printf 'MISSING\\n%s\\n' "$f"; exit 0; }; done
+      is_file "$out" || { echo ABSENT; exit 0; }
+      new=$(make | show) && [ "$new" ] || exit 2
+      if old=$(show <"$out") && [ "$new" = "$old" ]; then echo SAME; else echo DIFFERENT; fi
+      """;
+
+  private static final String PLACE =
+      """
+      fill() { make; }
+      received() { [ -s "$t" ] || no "openssl printed nothing"; }
+      """;
+
+  /** Returns a file that must not exist, whatever it was made from. */
+  static DerivedFile absent(FileOptions options) {
+    return new DerivedFile(
+        "", options, Presence.ABSENT, false, "", List.of(), "", Map.of(), Bytes.EMPTY);
+  }
+
+  Probe<Found> probe() {
+    if (state == Presence.ABSENT) {
+      return FileEntry.probe(options.path().value())
+          .map(file -> new Found(file, Comparison.ABSENT, Optional.empty()));
+    }
+    String[] paths =
+        Stream.concat(Stream.of(options.path()), inputs.stream())
+            .map(RemotePath::value)
+            .toArray(String[]::new);
+    return Probe.combine(
+        FileEntry.probeFollowingLinks(options.path().value()),
+        Probe.of(
+            with(
+                Command.shell("# " + name + "\n" + FileErrors.EXISTS + functions + COMPARE, paths)),
+            answer ->
+                answer.succeeded()
+                    ? Reading.of(answer.out().strip().split("\n"))
+                    : Reading.unreadable(
+                        "openssl cannot make %s:\n    %s"
+                            .formatted(options.path(), answer.err().strip()))),
+        (file, words) ->
+            words.length == 2
+                ? new Found(file, Comparison.ABSENT, Optional.of(RemotePath.of(words[1])))
+                : new Found(file, Comparison.valueOf(words[0]), Optional.empty()));
+  }
+
+  private Command with(Command command) {
+    return command.withEnvironment(environment).withInput(input);
+  }
+
+  Plan<Found> plan(Found found) {
+    FileEntry.Present file =
+        found.file() instanceof FileEntry.Present there
+            ? there
+            : new FileEntry.Regular(FileAttributes.ofNewFile(Permissions.NEW_FILE));
+    boolean exists = found.file() instanceof FileEntry.Present;
+    if (state == Presence.ABSENT) {
+      return exists
+          ? Plan.of(
+              List.of(
+                  Change.of(
+                      "file", "present", "absent", FileCommands.remove(options.path(), false))),
+              new Found(new FileEntry.Missing(), Comparison.ABSENT, Optional.empty()))
+          : Plan.inSync();
+    }
+    if (found.missing().isPresent()) {
+      return Plan.blocked(
+          FileProblems.missingFile(found.missing().get(), "Create it in an earlier task."));
+    }
+    Found after = new Found(options.access().appliedTo(file), Comparison.SAME, Optional.empty());
+    if (found.content() == Comparison.SAME && !force) {
+      return Plan.of(options.access().changes(options.path(), file), after);
+    }
+    List<Change> changes =
+        List.of(
+            Change.of(
+                "content",
+                found.content() == Comparison.SAME ? "current" : exists ? "outdated" : "absent",
+                "new",
+                new Step.Run(place(options.access().modeFor(file.attributes().mode(), false)))));
+    return force ? new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES) : Plan.of(changes, after);
+  }
+
+  private Command place(Optional<FileMode> mode) {
+    Command place =
+        PlacementScript.command(name, functions + PLACE, options.path().value(), options, mode);
+    return with(place);
+  }
+}

@@ -1,0 +1,44 @@
+package dev.plumb.builtin.crypto;
+
+import dev.plumb.change.Plan;
+import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Exec;
+import dev.plumb.state.Probe;
+import dev.plumb.value.Value;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A module that keeps a {@link DerivedFile}: all it adds is which. */
+interface DerivedFileModule<S extends Record>
+    extends TaskModule<S, DerivedFile.Found>, ChangesFiles<S> {
+
+  DerivedFile file(S spec);
+
+  @Override
+  default Probe<DerivedFile.Found> probe(S spec) {
+    return file(spec).probe();
+  }
+
+  @Override
+  default List<ChangedPath> targets(S spec) {
+    return List.of(file(spec).options().target(Optional.empty()));
+  }
+
+  @Override
+  default Plan<DerivedFile.Found> plan(S spec, DerivedFile.Found found) {
+    return file(spec).plan(found);
+  }
+
+  @Override
+  default Map<String, Value> result(S spec, DerivedFile.Found found, List<Exec> ran) {
+    DerivedFile file = file(spec);
+    Map<String, Value> result = found.file().result(file.options().path());
+    result.put("filename", Value.text(file.options().path().value()));
+    file.inputs().stream()
+        .findFirst()
+        .ifPresent(input -> result.put(file.source(), Value.text(input.value())));
+    return result;
+  }
+}

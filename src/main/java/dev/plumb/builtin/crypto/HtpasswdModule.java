@@ -1,0 +1,245 @@
+package dev.plumb.builtin.crypto;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.host.files.FileAttributes;
+import dev.plumb.host.files.FileEntry;
+import dev.plumb.host.files.FileErrors;
+import dev.plumb.host.files.FileLabels;
+import dev.plumb.host.files.FileOptions;
+import dev.plumb.host.files.FilePlacement;
+import dev.plumb.host.files.FileProblems;
+import dev.plumb.host.files.LabelledModule;
+import dev.plumb.host.files.Permissions;
+import dev.plumb.host.files.PlacementScript;
+import dev.plumb.host.files.WriteOptions;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Presence;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.FileMode;
+import dev.plumb.value.RemotePath;
+import dev.plumb.value.Secret;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Manages users in a password file of a web server. */
+public final class HtpasswdModule
+    implements TaskModule<HtpasswdModule.Spec, HtpasswdModule.Found>,
+        ChangesFiles<HtpasswdModule.Spec> {
+
+  /** How a new password is hashed. */
+  enum Scheme {
+    APR_MD5_CRYPT("-apr1"),
+    MD5_CRYPT("-1"),
+    SHA256_CRYPT("-5"),
+    SHA512_CRYPT("-6");
+
+    private final String option;
+
+    Scheme(String option) {
+      this.option = option;
+    }
+  }
+
+  record Spec(
+      @Arg(
+              doc = "The password file.",
+              example = "/etc/nginx/htpasswd",
+              aliases = {"dest", "destfile"})
+          RemotePath path,
+      @Arg(doc = "The user.", example = "monitor", aliases = "username") String name,
+      @Arg(doc = "The password.", example = "${monitor_password}") Optional<Secret> password,
+      @Arg(
+              doc = "How a new password is hashed.",
+              example = "sha512_crypt",
+              defaultValue = "apr_md5_crypt",
+              aliases = "hash_scheme")
+          Scheme cryptScheme,
+      @Arg(doc = "Whether the user exists.", example = "absent", defaultValue = "present")
+          Presence state,
+      @Arg(doc = "Whether to create a missing file.", defaultValue = "true") boolean create,
+      Permissions access,
+      WriteOptions write,
+      FileLabels labels)
+      implements LabelledModule.Labelled {
+
+    Spec {
+      if (!name.matches("[^:\\v]+")) {
+        throw new IllegalArgumentException(
+            "must have a \"name\" of one line without colons, but was given \"" + name + "\"");
+      }
+      if (state == Presence.PRESENT && password.isEmpty()) {
+        throw new IllegalArgumentException("must have a \"password\"");
+      }
+      if (password.filter(secret -> secret.reveal().contains("\n")).isPresent()) {
+        throw new IllegalArgumentException("must have a \"password\" of one line");
+      }
+    }
+
+    FileOptions options() {
+      return new FileOptions(path, access, write, Optional.empty(), false, true);
+    }
+
+    /** The input of both scripts: other users can see arguments. */
+    Bytes input() {
+      return Bytes.utf8(password.map(Secret::reveal).orElse("") + "\n");
+    }
+  }
+
+  /** What the file has of the user. */
+  enum User {
+    ABSENT,
+    OTHER_PASSWORD,
+    PRESENT
+  }
+
+  /**
+   * What is on the host.
+   *
+   * @param folder whether the directory of the file exists
+   */
+  record Found(FileEntry file, boolean folder, User user) {}
+
+  // Arguments: file, user.
+  private static final String QUERY =
+      "# password of\n"
+          + FileErrors.EXISTS
+          + """
+          is_file "$1" || { echo ABSENT; exit 0; }
+          h=
+          while IFS= read -r l || [ "$l" ]; do
+            case $l in "$2":*) h=${l#*:}; break ;; esac
+          done <"$1" || exit 2
+          case $h in
+            '') echo ABSENT; exit 0 ;;
+            '$apr1$'*) k=-apr1 ;;
+            '$1$'*) k=-1 ;;
+            '$5$'*) k=-5 ;;
+            '$6$'*) k=-6 ;;
+            *) echo OTHER_PASSWORD; exit 0 ;;
+          esac
+          s=${h#?*\\$} s=${s%%\\$*}
+          n=$(openssl passwd "$k" -salt "$s" -stdin) || exit 2
+          if [ "$n" = "$h" ]; then echo PRESENT; else echo OTHER_PASSWORD; fi
+          """;
+
+  // Writes the file with the new line of the user, or without it.
+  private static final String HOOKS =
+      """
+      fill() {
+        hash=
+        if [ "$PLUMB_SCHEME" ]; then
+          hash=$(openssl passwd "$PLUMB_SCHEME" -stdin) && [ "$hash" ] || exit 1
+        fi
+        enter "$source" yes
+        if [ -e "./$a" ]; then
+          opened
+          while IFS= read -r line || [ "$line" ]; do
+            case $line in
+              "$PLUMB_NAME":*) [ -z "$hash" ] || printf '%s:%s\\n' "$PLUMB_NAME" "$hash"; hash= ;;
+              *) printf '%s\\n' "$line" ;;
+            esac
+          done <&3
+        fi
+        [ -z "$hash" ] || printf '%s:%s\\n' "$PLUMB_NAME" "$hash"
+      }
+      received() { :; }
+      """;
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(
+        "htpasswd",
+        Spec.class,
+        "Manages users in a password file of a web server. The host needs openssl.");
+  }
+
+  @Override
+  public Probe<Found> probe(Spec spec) {
+    return Probe.combine(
+        FileEntry.probeFollowingLinks(spec.path().value()),
+        FileEntry.exists(spec.path().parent()),
+        Probe.of(
+            Command.shell(QUERY, spec.path().value(), spec.name()).withInput(spec.input()),
+            answer ->
+                answer.succeeded()
+                    ? Reading.of(User.valueOf(answer.out().strip()))
+                    : Reading.unreadable(
+                        "The password file could not be read: " + answer.err().strip())),
+        Found::new);
+  }
+
+  @Override
+  public List<ChangedPath> targets(Spec spec) {
+    return List.of(spec.options().target(Optional.empty()));
+  }
+
+  @Override
+  public Plan<Found> plan(Spec spec, Found found) {
+    boolean present = spec.state() == Presence.PRESENT;
+    Optional<FileEntry.Present> file =
+        found.file() instanceof FileEntry.Present there ? Optional.of(there) : Optional.empty();
+    if (file.isEmpty() && !present) {
+      return Plan.inSync();
+    }
+    if (file.isEmpty() && !spec.create()) {
+      return Plan.blocked(
+          FileProblems.missingFile(spec.path(), "To have it created, set:\n    create: true"));
+    }
+    List<Change> changes = new ArrayList<>();
+    if (!found.folder()) {
+      changes.add(FilePlacement.makeParent(spec.path()));
+    }
+    if (present ? found.user() != User.PRESENT : found.user() != User.ABSENT) {
+      changes.add(
+          Change.of(
+              "user " + spec.name(),
+              switch (found.user()) {
+                case ABSENT -> "absent";
+                case OTHER_PASSWORD -> present ? "another password" : "present";
+                case PRESENT -> "present";
+              },
+              present ? "present" : "absent",
+              place(spec, file)));
+    }
+    if (file.isEmpty()) {
+      changes.addAll(spec.access().changesOnCreation(Permissions.NEW_FILE, false));
+    } else if (changes.isEmpty()) {
+      changes.addAll(spec.access().changes(spec.path(), file.get()));
+    }
+    return Plan.of(
+        changes,
+        new Found(
+            spec.access()
+                .appliedTo(
+                    file.orElse(
+                        new FileEntry.Regular(FileAttributes.ofNewFile(Permissions.NEW_FILE)))),
+            true,
+            present ? User.PRESENT : User.ABSENT));
+  }
+
+  private static Step place(Spec spec, Optional<FileEntry.Present> file) {
+    Optional<FileMode> mode =
+        spec.access()
+            .modeFor(
+                file.map(there -> there.attributes().mode()).orElse(Permissions.NEW_FILE), false);
+    return new Step.Run(
+        PlacementScript.command("htpasswd", HOOKS, spec.path().value(), spec.options(), mode)
+            .withEnvironment(
+                Map.of(
+                    "PLUMB_NAME",
+                    spec.name(),
+                    "PLUMB_SCHEME",
+                    spec.state() == Presence.PRESENT ? spec.cryptScheme().option : ""))
+            .withInput(spec.input()));
+  }
+}

@@ -1,0 +1,195 @@
+package dev.plumb.builtin.crypto;
+
+import dev.plumb.host.files.FileLabels;
+import dev.plumb.host.files.FileOptions;
+import dev.plumb.host.files.LabelledModule;
+import dev.plumb.host.files.Permissions;
+import dev.plumb.host.files.WriteOptions;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.Presence;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.RemotePath;
+import dev.plumb.value.Secret;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Creates a request for a certificate. */
+public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModule.Spec> {
+
+  record Spec(
+      @Arg(doc = "The file of the request.", example = "/etc/ssl/web.csr") RemotePath path,
+      @Arg(
+              doc = "The private key. Required unless the request is absent.",
+              example = "/etc/ssl/private/web.key")
+          Optional<RemotePath> privatekeyPath,
+      @Arg(doc = "The passphrase of the private key.", example = "${key_passphrase}")
+          Optional<Secret> privatekeyPassphrase,
+      Subject subject,
+      @Arg(
+              doc = "The names that the certificate is for. Default: common_name as a DNS name.",
+              example = "['DNS:www.example.com', 'IP:192.0.2.1']",
+              aliases = "subjectAltName")
+          List<String> subjectAltName,
+      @Arg(
+              doc = "Whether common_name is the default of subject_alt_name.",
+              defaultValue = "true",
+              aliases = "useCommonNameForSAN")
+          boolean useCommonNameForSan,
+      @Arg(
+              doc = "What the key may be used for.",
+              example = "[digitalSignature, keyEncipherment]",
+              aliases = "keyUsage")
+          List<String> keyUsage,
+      @Arg(doc = "Whether software must know key_usage.") boolean keyUsageCritical,
+      @Arg(
+              doc = "What the certificate may be used for.",
+              example = "[serverAuth]",
+              aliases = {"extKeyUsage", "extendedKeyUsage"})
+          List<String> extendedKeyUsage,
+      @Arg(
+              doc = "Whether the certificate is that of an authority.",
+              example = "['CA:TRUE']",
+              aliases = "basicConstraints")
+          List<String> basicConstraints,
+      @Arg(doc = "Whether software must know basic_constraints.") boolean basicConstraintsCritical,
+      @Arg(doc = "The digest of the signature.", example = "sha512", defaultValue = "sha256")
+          String digest,
+      @Arg(doc = "Whether the request exists.", example = "absent", defaultValue = "present")
+          Presence state,
+      @Arg(doc = "Whether to replace a current request. Always a change.") boolean force,
+      Permissions access,
+      WriteOptions write,
+      FileLabels labels)
+      implements LabelledModule.Labelled {
+
+    Spec {
+      if (state == Presence.PRESENT && privatekeyPath.isEmpty()) {
+        throw new IllegalArgumentException("must have a \"privatekey_path\"");
+      }
+      if (!digest.matches("\\w+")) {
+        throw new IllegalArgumentException("must have the name of a \"digest\"");
+      }
+      if (Stream.of(
+              subject.all().values(), subjectAltName, keyUsage, extendedKeyUsage, basicConstraints)
+          .anyMatch(values -> String.join("", values).matches("(?s).*[\\r\\n].*"))) {
+        throw new IllegalArgumentException("must have values without line breaks");
+      }
+    }
+
+    /** The configuration of openssl. */
+    String configuration() {
+      StringBuilder text =
+          new StringBuilder(
+              "[req]\nprompt = no\nutf8 = yes\nstring_mask = utf8only\ndistinguished_name = dn\n");
+      StringBuilder extensions = new StringBuilder();
+      List<String> names =
+          subjectAltName.isEmpty() && useCommonNameForSan
+              ? subject.commonName().map(name -> "DNS:" + name).stream().toList()
+              : subjectAltName;
+      add(extensions, "subjectAltName", false, names);
+      add(extensions, "keyUsage", keyUsageCritical, keyUsage);
+      add(extensions, "extendedKeyUsage", false, extendedKeyUsage);
+      add(extensions, "basicConstraints", basicConstraintsCritical, basicConstraints);
+      if (!extensions.isEmpty()) {
+        text.append("req_extensions = extensions\n");
+      }
+      text.append("[dn]\n");
+      subject.all().forEach((key, value) -> text.append(key + " = " + escaped(value) + "\n"));
+      return text + "[extensions]\n" + extensions;
+    }
+
+    private static void add(
+        StringBuilder extensions, String name, boolean critical, List<String> values) {
+      if (!values.isEmpty()) {
+        extensions.append(
+            "%s = %s%s\n"
+                .formatted(
+                    name,
+                    critical ? "critical," : "",
+                    values.stream().map(Spec::escaped).collect(Collectors.joining(","))));
+      }
+    }
+
+    private static String escaped(String value) {
+      return value.replaceAll("[\\\\$#\"'`]", "\\\\$0");
+    }
+  }
+
+  /** The distinguished name. */
+  record Subject(
+      @Arg(doc = "The name of the host or person.", example = "www.example.com", aliases = "CN")
+          Optional<String> commonName,
+      @Arg(doc = "The country, as two letters.", example = "NL", aliases = "C")
+          Optional<String> countryName,
+      @Arg(doc = "The state or province.", example = "Utrecht", aliases = "ST")
+          Optional<String> stateOrProvinceName,
+      @Arg(doc = "The city.", example = "Utrecht", aliases = "L") Optional<String> localityName,
+      @Arg(doc = "The organization.", example = "Example", aliases = "O")
+          Optional<String> organizationName,
+      @Arg(doc = "The department.", example = "Operations", aliases = "OU")
+          Optional<String> organizationalUnitName,
+      @Arg(doc = "The email address.", example = "admin@example.com", aliases = "E")
+          Optional<String> emailAddress) {
+
+    /** The given parts by their names in openssl, in the usual order. */
+    Map<String, String> all() {
+      Map<String, String> all = new LinkedHashMap<>();
+      countryName.ifPresent(value -> all.put("C", value));
+      stateOrProvinceName.ifPresent(value -> all.put("ST", value));
+      localityName.ifPresent(value -> all.put("L", value));
+      organizationName.ifPresent(value -> all.put("O", value));
+      organizationalUnitName.ifPresent(value -> all.put("OU", value));
+      commonName.ifPresent(value -> all.put("CN", value));
+      emailAddress.ifPresent(value -> all.put("emailAddress", value));
+      return all;
+    }
+  }
+
+  private static final String FUNCTIONS =
+      """
+      make() {
+        openssl req -new "-$PLUMB_DIGEST" -key "$PLUMB_KEY" -passin stdin $PLUMB_EMPTY -config /proc/self/fd/3 3<<END
+      $PLUMB_CONFIGURATION
+      END
+      }
+      show() { openssl req -noout -text | sed '/^    Signature Algorithm/,$d'; }
+      """;
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(
+            "openssl_csr",
+            Spec.class,
+            "Creates a request for a certificate. The host needs openssl.")
+        .with(ModuleTrait.USES_WHOLE_FILES);
+  }
+
+  @Override
+  public DerivedFile file(Spec spec) {
+    FileOptions options =
+        new FileOptions(spec.path(), spec.access(), spec.write(), Optional.empty(), false, true);
+    if (spec.state() == Presence.ABSENT) {
+      return DerivedFile.absent(options);
+    }
+    return new DerivedFile(
+        "certificate request",
+        options,
+        spec.state(),
+        spec.force(),
+        "privatekey",
+        List.of(spec.privatekeyPath().orElseThrow()),
+        FUNCTIONS,
+        Map.of(
+            "PLUMB_DIGEST", spec.digest(),
+            "PLUMB_KEY", spec.privatekeyPath().orElseThrow().value(),
+            "PLUMB_EMPTY", spec.subject().all().isEmpty() ? "-subj /" : "",
+            "PLUMB_CONFIGURATION", spec.configuration()),
+        Bytes.utf8(spec.privatekeyPassphrase().map(Secret::reveal).orElse("") + "\n"));
+  }
+}

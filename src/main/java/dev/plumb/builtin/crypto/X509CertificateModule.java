@@ -1,0 +1,181 @@
+package dev.plumb.builtin.crypto;
+
+import dev.plumb.host.files.FileLabels;
+import dev.plumb.host.files.FileOptions;
+import dev.plumb.host.files.LabelledModule;
+import dev.plumb.host.files.Permissions;
+import dev.plumb.host.files.WriteOptions;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.Presence;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.RemotePath;
+import dev.plumb.value.Secret;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Signs a certificate, by its own key or by an authority's. */
+public final class X509CertificateModule implements DerivedFileModule<X509CertificateModule.Spec> {
+
+  /** Who signs. */
+  enum Provider {
+    SELFSIGNED,
+    OWNCA
+  }
+
+  private static final Pattern PERIOD = Pattern.compile("\\+(?:(\\d{1,5})w)?(?:(\\d{1,6})d)?");
+
+  record Spec(
+      @Arg(doc = "The file of the certificate.", example = "/etc/ssl/web.crt") RemotePath path,
+      @Arg(
+              doc =
+                  "The request that it answers. Required, with provider, unless the certificate is absent.",
+              example = "/etc/ssl/web.csr")
+          Optional<RemotePath> csrPath,
+      @Arg(
+              doc = "Who signs: selfsigned for the key of the request, ownca for an own authority.",
+              example = "selfsigned")
+          Optional<Provider> provider,
+      @Arg(doc = "With provider selfsigned: the private key.", example = "/etc/ssl/private/web.key")
+          Optional<RemotePath> privatekeyPath,
+      @Arg(doc = "Its passphrase.", example = "${key_passphrase}")
+          Optional<Secret> privatekeyPassphrase,
+      @Arg(doc = "How long the certificate is valid.", example = "+52w", defaultValue = "+3650d")
+          String selfsignedNotAfter,
+      @Arg(doc = "The digest of its signature.", example = "sha512", defaultValue = "sha256")
+          String selfsignedDigest,
+      @Arg(
+              doc = "With provider ownca: the certificate of the authority.",
+              example = "/etc/ssl/ca.crt")
+          Optional<RemotePath> owncaPath,
+      @Arg(doc = "The private key of the authority.", example = "/etc/ssl/private/ca.key")
+          Optional<RemotePath> owncaPrivatekeyPath,
+      @Arg(doc = "Its passphrase.", example = "${ca_passphrase}")
+          Optional<Secret> owncaPrivatekeyPassphrase,
+      @Arg(doc = "How long the certificate is valid.", example = "+52w", defaultValue = "+3650d")
+          String owncaNotAfter,
+      @Arg(doc = "The digest of its signature.", example = "sha512", defaultValue = "sha256")
+          String owncaDigest,
+      @Arg(doc = "Whether the certificate exists.", example = "absent", defaultValue = "present")
+          Presence state,
+      @Arg(doc = "Whether to replace a current certificate. Always a change.") boolean force,
+      Permissions access,
+      WriteOptions write,
+      FileLabels labels)
+      implements LabelledModule.Labelled {
+
+    Spec {
+      if (state == Presence.PRESENT && (csrPath.isEmpty() || provider.isEmpty())) {
+        throw new IllegalArgumentException("must have a \"csr_path\" and a \"provider\"");
+      }
+      if (state == Presence.PRESENT
+          && (isSelfSigned(provider) != privatekeyPath.isPresent()
+              || isSelfSigned(provider)
+                  == (owncaPath.isPresent() && owncaPrivatekeyPath.isPresent()))) {
+        throw new IllegalArgumentException(
+            "must have \"privatekey_path\" with the provider selfsigned, and \"ownca_path\" and"
+                + " \"ownca_privatekey_path\" with ownca");
+      }
+      for (String period : List.of(selfsignedNotAfter, owncaNotAfter)) {
+        if (period.length() < 3 || !PERIOD.matcher(period).matches()) {
+          throw new IllegalArgumentException(
+              "must have a period of weeks and days such as \"+52w\" or \"+365d\", but was given \""
+                  + period
+                  + "\"");
+        }
+      }
+      if (!(selfsignedDigest + owncaDigest).matches("\\w+")) {
+        throw new IllegalArgumentException("must have the name of a digest");
+      }
+    }
+
+    private static boolean isSelfSigned(Optional<Provider> provider) {
+      return provider.orElseThrow() == Provider.SELFSIGNED;
+    }
+
+    boolean isSelfSigned() {
+      return isSelfSigned(provider);
+    }
+
+    int days() {
+      Matcher period = PERIOD.matcher(isSelfSigned() ? selfsignedNotAfter : owncaNotAfter);
+      return period.matches() ? 7 * number(period.group(1)) + number(period.group(2)) : 0;
+    }
+
+    private static int number(String digits) {
+      return digits == null ? 0 : Integer.parseInt(digits);
+    }
+
+    RemotePath key() {
+      return privatekeyPath.or(() -> owncaPrivatekeyPath).orElseThrow();
+    }
+  }
+
+  /*
+   * The serial number, the time and the signature differ each time. An expired certificate, or one that the
+   * authority did not sign, shows nothing, so that it differs from a new one.
+   */
+  private static final String FUNCTIONS =
+      """
+      make() {
+        if [ "$PLUMB_CA" ]; then set -- -CA "$PLUMB_CA" -CAkey "$PLUMB_KEY"; else set -- -signkey "$PLUMB_KEY"; fi
+        openssl x509 -req -in "$PLUMB_CSR" "$@" -passin stdin "-$PLUMB_DIGEST" -days "$PLUMB_DAYS" \\
+          -set_serial "0x$(openssl rand -hex 16)" -copy_extensions copy -extfile /proc/self/fd/3 3<<END
+      subjectKeyIdentifier = hash
+      authorityKeyIdentifier = keyid:always
+      END
+      }
+      show() {
+        c=$(cat)
+        printf '%s\\n' "$c" | openssl x509 -noout -checkend 0 >/dev/null || return
+        printf '%s\\n' "$c" | openssl x509 -noout -text |
+          sed '/^        Serial Number/,/^        Signature Algorithm/d; /^        Validity/,/^            Not After/d; /^    Signature Algorithm/,$d'
+      }
+      """;
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(
+            "x509_certificate",
+            Spec.class,
+            "Signs a certificate, by its own key or by an authority's. The host needs openssl 3.")
+        .alias("openssl_certificate")
+        .with(ModuleTrait.USES_WHOLE_FILES);
+  }
+
+  @Override
+  public DerivedFile file(Spec spec) {
+    FileOptions options =
+        new FileOptions(spec.path(), spec.access(), spec.write(), Optional.empty(), false, true);
+    if (spec.state() == Presence.ABSENT) {
+      return DerivedFile.absent(options);
+    }
+    RemotePath request = spec.csrPath().orElseThrow();
+    return new DerivedFile(
+        "certificate",
+        options,
+        spec.state(),
+        spec.force(),
+        "csr",
+        spec.owncaPath()
+            .map(authority -> List.of(request, spec.key(), authority))
+            .orElseGet(() -> List.of(request, spec.key())),
+        FUNCTIONS,
+        Map.of(
+            "PLUMB_CSR", request.value(),
+            "PLUMB_CA", spec.owncaPath().map(RemotePath::value).orElse(""),
+            "PLUMB_KEY", spec.key().value(),
+            "PLUMB_DIGEST", spec.isSelfSigned() ? spec.selfsignedDigest() : spec.owncaDigest(),
+            "PLUMB_DAYS", String.valueOf(spec.days())),
+        Bytes.utf8(
+            spec.privatekeyPassphrase()
+                    .or(spec::owncaPrivatekeyPassphrase)
+                    .map(Secret::reveal)
+                    .orElse("")
+                + "\n"));
+  }
+}

@@ -1,0 +1,123 @@
+package dev.plumb.builtin.database;
+
+import static dev.plumb.builtin.database.PostgresLogin.literal;
+import static dev.plumb.builtin.database.PostgresLogin.quoted;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Presence;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Manages extensions of a PostgreSQL database. */
+public final class PostgresqlExtModule
+    implements TaskModule<PostgresqlExtModule.Spec, Optional<PostgresqlExtModule.Extension>> {
+
+  record Spec(
+      @Arg(doc = "The extension.", example = "pgcrypto", aliases = "ext") String name,
+      @Arg(doc = "The database.", example = "app", aliases = "login_db") String db,
+      @Arg(doc = "Whether it is installed.", example = "absent", defaultValue = "present")
+          Presence state,
+      @Arg(doc = "The schema for its objects.", example = "extensions") Optional<String> schema,
+      @Arg(
+              doc = "Its version; latest is the newest that the server has. Default: any.",
+              example = "latest")
+          Optional<String> version,
+      @Arg(doc = "Whether to also install what it needs, or remove what needs it.") boolean cascade,
+      PostgresLogin login) {}
+
+  /**
+   * An extension that is installed.
+   *
+   * @param newest the newest version that the server has
+   */
+  record Extension(String version, String schema, String newest) {}
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(
+        "postgresql_ext", Spec.class, "Manages extensions of a PostgreSQL database.");
+  }
+
+  @Override
+  public Probe<Optional<Extension>> probe(Spec spec) {
+    return Probe.output(
+            spec.login()
+                .psql(
+                    spec.db(),
+                    "SELECT extversion, nspname, coalesce(default_version, extversion)"
+                        + " FROM pg_extension e JOIN pg_namespace n ON n.oid = extnamespace"
+                        + " LEFT JOIN pg_available_extensions a ON a.name = extname"
+                        + " WHERE extname = "
+                        + literal(spec.name())))
+        .map(
+            row -> {
+              String[] fields = row.strip().split("\\|", -1);
+              return fields.length == 3
+                  ? Optional.of(new Extension(fields[0], fields[1], fields[2]))
+                  : Optional.empty();
+            });
+  }
+
+  @Override
+  public Plan<Optional<Extension>> plan(Spec spec, Optional<Extension> found) {
+    String name = quoted(spec.name());
+    String cascade = spec.cascade() ? " CASCADE" : "";
+    if (spec.state() == Presence.ABSENT) {
+      return found.isEmpty()
+          ? Plan.inSync()
+          : Plan.of(
+              List.of(
+                  Change.of(
+                      "extension",
+                      found.get().version(),
+                      "absent",
+                      run(spec, "DROP EXTENSION " + name + cascade))),
+              Optional.empty());
+    }
+    Optional<String> version = spec.version().filter(wanted -> !wanted.equals("latest"));
+    if (found.isEmpty()) {
+      String create =
+          "CREATE EXTENSION "
+              + name
+              + spec.schema().map(schema -> " SCHEMA " + quoted(schema)).orElse("")
+              + version.map(wanted -> " VERSION " + literal(wanted)).orElse("")
+              + cascade;
+      Extension made = new Extension(version.orElse(""), spec.schema().orElse(""), "");
+      return Plan.of(
+          List.of(Change.of("extension", "absent", version.orElse("present"), run(spec, create))),
+          Optional.of(made));
+    }
+    Extension now = found.get();
+    String wanted = spec.version().isEmpty() ? now.version() : version.orElse(now.newest());
+    List<Change> changes = new ArrayList<>();
+    if (!wanted.equals(now.version())) {
+      changes.add(
+          Change.of(
+              "version",
+              now.version(),
+              wanted,
+              run(spec, "ALTER EXTENSION " + name + " UPDATE TO " + literal(wanted))));
+    }
+    String schema = spec.schema().orElse(now.schema());
+    if (!schema.equals(now.schema())) {
+      changes.add(
+          Change.of(
+              "schema",
+              now.schema(),
+              schema,
+              run(spec, "ALTER EXTENSION " + name + " SET SCHEMA " + quoted(schema))));
+    }
+    return Plan.of(changes, Optional.of(new Extension(wanted, schema, now.newest())));
+  }
+
+  private static Step run(Spec spec, String statement) {
+    return new Step.Run(spec.login().psql(spec.db(), statement));
+  }
+}

@@ -1,0 +1,277 @@
+package dev.plumb.builtin.database;
+
+import static dev.plumb.builtin.database.PostgresLogin.literal;
+import static dev.plumb.builtin.database.PostgresLogin.quoted;
+
+import dev.plumb.change.Plan;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Presence;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Grants privileges of PostgreSQL, or revokes them. */
+public final class PostgresqlPrivsModule
+    implements TaskModule<PostgresqlPrivsModule.Spec, Boolean> {
+
+  private static final String ALL_IN_SCHEMA = "ALL_IN_SCHEMA";
+
+  /** The kinds of objects. */
+  enum Type {
+    TABLE,
+    SEQUENCE,
+    FUNCTION,
+    PROCEDURE,
+    DATABASE,
+    SCHEMA,
+    LANGUAGE,
+    TABLESPACE,
+    TYPE,
+    FOREIGN_DATA_WRAPPER,
+    FOREIGN_SERVER,
+    GROUP,
+    DEFAULT_PRIVS;
+
+    String sql() {
+      return name().replace('_', ' ');
+    }
+
+    boolean isInSchema() {
+      return this == TABLE
+          || this == SEQUENCE
+          || this == FUNCTION
+          || this == PROCEDURE
+          || this == TYPE;
+    }
+  }
+
+  record Spec(
+      @Arg(
+              doc = "The database to connect to.",
+              example = "app",
+              aliases = {"db", "login_db"})
+          String database,
+      @Arg(doc = "The roles, or PUBLIC.", example = "[app, reports]", aliases = "role")
+          List<String> roles,
+      @Arg(
+              doc = "The privileges, separated by commas. Not for the type group.",
+              example = "SELECT,INSERT",
+              aliases = "priv")
+          List<String> privs,
+      @Arg(doc = "The kind of the objects.", example = "schema", defaultValue = "table") Type type,
+      @Arg(
+              doc =
+                  "The objects, separated by commas, or ALL_IN_SCHEMA. For the type group: the"
+                      + " roles that become available. For default_privs: TABLES, SEQUENCES,"
+                      + " FUNCTIONS, TYPES or SCHEMAS. Default: the database.",
+              example = "[orders, customers]",
+              aliases = "obj")
+          List<String> objs,
+      @Arg(
+              doc =
+                  "The schema of the objects. Default: public. For default_privs, not-specified means all.",
+              example = "sales")
+          Optional<String> schema,
+      @Arg(doc = "For default_privs: the roles whose new objects it is about.", example = "[owner]")
+          List<String> targetRoles,
+      @Arg(doc = "Whether the roles may grant the privileges to others.", example = "true")
+          Optional<Boolean> grantOption,
+      @Arg(
+              doc = "Whether the roles have the privileges.",
+              example = "absent",
+              defaultValue = "present")
+          Presence state,
+      @Arg(doc = "The role to work as after the connection.", example = "owner")
+          Optional<String> sessionRole,
+      @Arg(
+              doc = "Whether a role that does not exist is an error; else it is left out.",
+              example = "false",
+              defaultValue = "true")
+          boolean failOnRole,
+      PostgresLogin login) {
+
+    Spec {
+      // A comma in parentheses separates columns.
+      privs =
+          privs.stream()
+              .flatMap(text -> Stream.of(text.split(",(?![^()]*\\))")))
+              .map(String::strip)
+              .toList();
+      if (roles.isEmpty()) {
+        throw new IllegalArgumentException("must have a role in \"roles\"");
+      }
+      if ((type == Type.GROUP) != privs.isEmpty()) {
+        throw new IllegalArgumentException(
+            "must have \"privs\", except for the type group, which has none");
+      }
+      if (privs.stream().anyMatch(name -> !name.matches("[A-Za-z_ ]+(\\([^;]*\\))?"))) {
+        throw new IllegalArgumentException("must have privileges such as SELECT in \"privs\"");
+      }
+      if (objs.isEmpty() && type != Type.DATABASE) {
+        throw new IllegalArgumentException("must have \"objs\"");
+      }
+    }
+
+    /** The statements of a session. */
+    String statements() {
+      return sessionRole.map(role -> "SET ROLE " + quoted(role) + ";\n").orElse("")
+          + (failOnRole
+              ? sql(roles)
+              : roles.stream().map(this::sqlIfExists).collect(Collectors.joining(";\n")));
+    }
+
+    private String sqlIfExists(String role) {
+      return role.equalsIgnoreCase("PUBLIC")
+          ? sql(List.of(role))
+          : "DO $plumb$ BEGIN IF EXISTS (SELECT FROM pg_roles WHERE rolname = %s) THEN\n%s;\nEND IF; END $plumb$"
+              .formatted(literal(role), sql(List.of(role)));
+    }
+
+    private static String names(List<String> roles) {
+      return roles.stream()
+          .map(name -> name.equalsIgnoreCase("PUBLIC") ? "PUBLIC" : quoted(name))
+          .collect(Collectors.joining(", "));
+    }
+
+    private String objects() {
+      List<String> names = objs.isEmpty() ? List.of(database) : objs;
+      if (names.equals(List.of(ALL_IN_SCHEMA))) {
+        return "ALL %sS IN SCHEMA %s".formatted(type.sql(), quoted(schema.orElse("public")));
+      }
+      String prefix =
+          type.isInSchema() ? schema.map(name -> quoted(name) + ".").orElse("public.") : "";
+      return type.sql()
+          + " "
+          + names.stream().map(name -> prefix + object(name)).collect(Collectors.joining(", "));
+    }
+
+    /**
+     * A function has the types of its arguments behind its name; Ansible writes a colon for a
+     * comma.
+     */
+    private static String object(String name) {
+      int arguments = (name + "(").indexOf('(');
+      return quoted(name.substring(0, arguments)) + name.substring(arguments).replace(':', ',');
+    }
+
+    private String defaults(String kind) {
+      String in = schema.orElse("public");
+      return "ALTER DEFAULT PRIVILEGES"
+          + (targetRoles.isEmpty() ? "" : " FOR ROLE " + names(targetRoles))
+          + (kind.equals("SCHEMAS") || in.equals("not-specified")
+              ? ""
+              : " IN SCHEMA " + quoted(in));
+    }
+
+    /** The statements that grant or revoke. */
+    private String sql(List<String> to) {
+      boolean grants = state == Presence.PRESENT;
+      String roles = (grants ? " TO " : " FROM ") + names(to);
+      boolean only = grantOption.isPresent() && !grantOption.get() && grants;
+      String option = grants && grantOption.orElse(false) ? " WITH GRANT OPTION" : "";
+      if (type == Type.GROUP) {
+        return (grants ? "GRANT " : "REVOKE ")
+            + objs.stream().map(PostgresLogin::quoted).collect(Collectors.joining(", "))
+            + roles
+            + (option.isEmpty() ? "" : " WITH ADMIN OPTION")
+            + (only ? ";\nREVOKE ADMIN OPTION FOR " + names(objs) + " FROM " + names(to) : "");
+      }
+      String what =
+          privs.stream().map(one -> one.toUpperCase(Locale.ROOT)).collect(Collectors.joining(", "));
+      if (type == Type.DEFAULT_PRIVS) {
+        return objs.stream()
+            .map(kind -> kind.toUpperCase(Locale.ROOT))
+            .flatMap(
+                kind ->
+                    kind.equals("ALL_DEFAULT")
+                        ? Stream.of("TABLES", "SEQUENCES", "FUNCTIONS", "TYPES")
+                        : Stream.of(kind))
+            // As in Ansible, the task replaces the defaults of its roles.
+            .map(
+                kind ->
+                    "%s REVOKE ALL ON %s FROM %s".formatted(defaults(kind), kind, names(to))
+                        + (grants
+                            ? ";\n%s GRANT %s ON %s%s%s"
+                                .formatted(defaults(kind), what, kind, roles, option)
+                            : ""))
+            .collect(Collectors.joining(";\n"));
+      }
+      String statement =
+          (grants ? "GRANT " : "REVOKE ") + what + " ON " + objects() + roles + option;
+      return only
+          ? statement
+              + ";\nREVOKE GRANT OPTION FOR "
+              + what
+              + " ON "
+              + objects()
+              + " FROM "
+              + names(to)
+          : statement;
+    }
+  }
+
+  /** All access control lists of the database and of the server, as one digest. */
+  private static final String LISTS =
+      "SELECT md5(string_agg(entry, ' ' ORDER BY entry)) FROM ("
+          + Stream.of(
+                  "pg_class relacl",
+                  "pg_attribute attacl",
+                  "pg_namespace nspacl",
+                  "pg_database datacl",
+                  "pg_proc proacl",
+                  "pg_type typacl",
+                  "pg_language lanacl",
+                  "pg_tablespace spcacl",
+                  "pg_foreign_data_wrapper fdwacl",
+                  "pg_foreign_server srvacl")
+              .map(
+                  column -> {
+                    String[] parts = column.split(" ");
+                    return "SELECT '%1$s ' || t.%3$s || ' ' || t.%2$s::text AS entry FROM %1$s t WHERE t.%2$s IS NOT NULL"
+                        .formatted(
+                            parts[0],
+                            parts[1],
+                            parts[0].equals("pg_attribute") ? "attrelid || '.' || attnum" : "oid");
+                  })
+              .collect(Collectors.joining(" UNION ALL "))
+          // A row of these gets a new oid when it is replaced.
+          + " UNION ALL SELECT concat_ws(' ', 'default', defaclrole, defaclnamespace, defaclobjtype, unnest(defaclacl)) FROM pg_default_acl"
+          + " UNION ALL SELECT 'member ' || roleid || ' ' || member || ' ' || admin_option FROM"
+          + " pg_auth_members) lists";
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(
+        "postgresql_privs", Spec.class, "Grants privileges of PostgreSQL, or revokes them.");
+  }
+
+  /** Tries the statements in a transaction that is taken back, and compares the lists. */
+  @Override
+  public Probe<Boolean> probe(Spec spec) {
+    String trial = String.join(";\n", "BEGIN", LISTS, spec.statements(), LISTS, "ROLLBACK");
+    return Probe.output(spec.login().psql(spec.database(), trial))
+        .flatMap(
+            out -> {
+              List<String> digests = out.lines().toList();
+              return digests.size() == 2
+                  ? Reading.of(digests.getFirst().equals(digests.getLast()))
+                  : Reading.unreadable("psql printed something that plumb does not know: " + out);
+            });
+  }
+
+  @Override
+  public Plan<Boolean> plan(Spec spec, Boolean asWanted) {
+    return Plan.converge(
+        "as declared",
+        asWanted,
+        true,
+        new Step.Run(spec.login().psql(spec.database(), spec.statements())));
+  }
+}

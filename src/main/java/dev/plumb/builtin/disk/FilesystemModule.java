@@ -1,0 +1,149 @@
+package dev.plumb.builtin.disk;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.host.files.FileErrors;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Presence;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.CommandBuilder;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.RemotePath;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Creates a file system on a device that has none. */
+public final class FilesystemModule implements TaskModule<FilesystemModule.Spec, String> {
+
+  /** The types that can be created. */
+  enum Type {
+    EXT2,
+    EXT3,
+    EXT4,
+    XFS,
+    BTRFS,
+    VFAT,
+    SWAP;
+
+    String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  record Spec(
+      @Arg(doc = "The device or image file.", example = "/dev/vdb1", aliases = "device")
+          RemotePath dev,
+      @Arg(
+              doc = "The type of the file system. Required unless it is absent.",
+              example = "ext4",
+              aliases = "type")
+          Optional<Type> fstype,
+      @Arg(
+              doc = "Whether the file system exists. One that is mounted is not removed.",
+              example = "absent",
+              defaultValue = "present")
+          Presence state,
+      @Arg(
+              doc =
+                  "Whether to destroy another file system on the device. A device with partitions"
+                      + " is refused all the same.")
+          boolean force,
+      @Arg(doc = "Options for mkfs.", example = "-L data") Optional<String> opts) {
+    Spec {
+      if (state == Presence.PRESENT && fstype.isEmpty()) {
+        throw new IllegalArgumentException("must have an \"fstype\"");
+      }
+    }
+  }
+
+  // blkid has a cache; -p reads the device. It ends with status 2 if it finds nothing.
+  private static final String QUERY =
+      "# file system\n"
+          + FileErrors.EXISTS
+          + """
+          exists "$1" || { echo missing; exit 0; }
+          t=$(blkid -p -o export -- "$1")
+          case $? in
+            0) printf '%s\\n' "$t" | sed -n 's/^TYPE=//p;s/^PTTYPE=.*/partitions/p' | head -n 1 ;;
+            2) head -c 1 -- "$1" >/dev/null ;;
+            *) exit 3 ;;
+          esac
+          """;
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(
+        "filesystem", Spec.class, "Creates a file system on a device that has none.");
+  }
+
+  /** The type of the file system; empty without one. */
+  @Override
+  public Probe<String> probe(Spec spec) {
+    return Probe.of(Command.shell(QUERY, spec.dev().value()), FilesystemModule::parse);
+  }
+
+  private static Reading<String> parse(Exec.Exited answer) {
+    return answer.succeeded()
+        ? Reading.of(answer.out().strip())
+        : Reading.unreadable("The device could not be read: " + answer.err().strip());
+  }
+
+  @Override
+  public Plan<String> plan(Spec spec, String found) {
+    if (spec.state() == Presence.ABSENT) {
+      return remove(spec.dev(), found);
+    }
+    Type type = spec.fstype().orElseThrow();
+    String wanted = type.word();
+    if (found.equals(wanted)) {
+      return Plan.inSync();
+    }
+    if (found.equals("missing")) {
+      return Plan.blocked(
+          "Device does not exist", "There is no device %s on the host.".formatted(spec.dev()));
+    }
+    if (found.equals("partitions") || (!found.isEmpty() && !spec.force())) {
+      return Plan.refused(
+          "Device is in use",
+          found.equals("partitions")
+              ? "%s has partitions. Create the file system on one of them.".formatted(spec.dev())
+              : "%s has a file system of type %s. To destroy it, set:\n    force: true"
+                  .formatted(spec.dev(), found));
+    }
+    boolean ext = wanted.startsWith("ext");
+    boolean forces = spec.force() && (type == Type.XFS || type == Type.BTRFS);
+    CommandBuilder make =
+        type == Type.SWAP ? new CommandBuilder("mkswap") : new CommandBuilder("mkfs", "-t", wanted);
+    spec.opts().ifPresent(options -> make.add(options.strip().split("\\s+")));
+    return Plan.of(
+        List.of(
+            Change.of(
+                "file system",
+                found.isEmpty() ? "none" : found,
+                wanted,
+                make.addIf(ext, "-F").addIf(forces, "-f").add(spec.dev().value()).step())),
+        wanted);
+  }
+
+  private static Plan<String> remove(RemotePath device, String found) {
+    return switch (found) {
+      case "", "missing" -> Plan.inSync();
+      case "partitions" ->
+          Plan.refused(
+              "Device is in use",
+              "%s has partitions. Remove them with the module parted.".formatted(device));
+      default ->
+          Plan.of(
+              List.of(
+                  Change.of(
+                      "file system", found, "none", Step.run("wipefs", "--all", device.value()))),
+              "");
+    };
+  }
+}

@@ -1,0 +1,199 @@
+package dev.plumb.builtin.docker.compose;
+
+import dev.plumb.host.docker.DockerInspection;
+import dev.plumb.json.JsonReader;
+import dev.plumb.remote.Exec;
+import dev.plumb.state.Reading;
+import dev.plumb.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A project as its files describe it and as docker has it, or why it cannot be compared. */
+sealed interface ComposeProject {
+
+  /** Docker cannot be asked. */
+  record Unavailable(DockerInspection why) implements ComposeProject {}
+
+  /** Docker has no program compose. */
+  record NoCompose() implements ComposeProject {}
+
+  /** Compose cannot read the files. */
+  record Invalid(String why) implements ComposeProject {}
+
+  /**
+   * A service in the files.
+   *
+   * @param hash what compose makes of its settings
+   * @param replicas the number of its containers
+   */
+  record Service(String hash, int replicas) {}
+
+  /**
+   * A container of the project.
+   *
+   * @param hash that of the settings that it was created with
+   */
+  record Container(String id, String service, String hash, String status) {
+
+    boolean runs() {
+      return status.startsWith("Up");
+    }
+
+    /** Returns whether it has done its work. */
+    boolean succeeded() {
+      return status.startsWith("Exited (0)");
+    }
+  }
+
+  /**
+   * Both sides.
+   *
+   * @param services by name
+   * @param networks the number of its networks
+   */
+  record Known(SortedMap<String, Service> services, List<Container> containers, int networks)
+      implements ComposeProject {}
+
+  /** The separator of the four parts of the answer. */
+  String PART = "\0";
+
+  /**
+   * Ends a hash if the image has no name. docker lists a container so once its tag belongs to a
+   * newer image.
+   */
+  String BY_ID = "+id";
+
+  /*
+   * Turns the configuration into the one that "up" takes its hashes of, which "config --hash" does
+   * not: it has the variables of env_file, and containers in place of the services whose namespaces
+   * or volumes are shared. With "alone", it lacks the dependencies, as after --no-deps.
+   */
+  String AS_CREATED =
+      """
+      BEGIN {
+        n = split(ENVIRON["CONTAINERS"], lines, "\\n")
+        for (i = n; i > 0; i--) { split(lines[i], w, " "); id[w[2]] = w[3] }
+      }
+      /^  "/ { services = $1 == "\\"services\\":" }
+      services && /^      "/ { key = $1 }
+      services && /^      "(network_mode|ipc|pid)": "service:/ {
+        split($2, w, /[:"]/)
+        if (w[3] in id) sub(/"service:[^"]*"/, "\\"container:" id[w[3]] "\\"")
+      }
+      services && key == "\\"volumes_from\\":" && /^        "/ {
+        split($1, w, /[:"]/)
+        sub(/"[^"]*"/, "\\"" (w[2] == "container" ? w[3] : id[w[2]]) "\\"")
+      }
+      services && alone && key == "\\"depends_on\\":" && /^        / { next }
+      { print }
+      """;
+
+  // Arguments: the options that select the project.
+  String QUERY =
+      "# docker compose config\n"
+          + DockerInspection.FAIL_IF_STOPPED
+          + """
+          docker compose version >/dev/null 2>&1 || exit 126
+          config=$(printf '%s' "$PLUMB_COMPOSE" | docker compose "$@" config --format json) || exit 125
+          hashes=$(printf '%s' "$PLUMB_COMPOSE" | docker compose "$@" config --hash '*') || exit 125
+          name=$(printf '%s\\n' "$config" | sed -n 's/^  "name": "\\(.*\\)",*$/\\1/p')
+          list() { docker ps --all --no-trunc --filter "label=PROJECT=$name" --filter label=com.docker.compose.oneoff=False --format "$1"; }
+          containers=$(list 'CONTAINER') || exit
+          differs() {
+            printf '%s\\n' "$containers" | while read -r _ _ _ h _; do
+              h=${h%+id}
+              case $hashes in
+                *"$h"*) ;;
+                *) echo yes ;;
+              esac
+            done
+          }
+          set -- --profile '*' -p "$name" -f -
+          for alone in 0 1; do
+            [ "$(differs)" ] || break
+            ids=$(list '{{.Names}} {{.Label "com.docker.compose.service"}} {{.ID}}') || exit
+            ids=$(echo "$ids" | sort)
+            hashes=$hashes$(echo; printf '%s\\n' "$config" |
+              CONTAINERS=$ids awk -v alone=$alone 'AS_CREATED' |
+              docker compose "$@" config --no-normalize --no-consistency --hash '*' 2>/dev/null)
+          done
+          printf '%s\\0%s\\0%s\\0' "$config" "$hashes" "$containers"
+          docker network ls --filter label=PROJECT --format '{{.Label "PROJECT"}}'
+          """
+              .replace(
+                  "'CONTAINER'",
+                  "'{{.Label \"PROJECT\"}} {{.ID}} {{.Label \"com.docker.compose.service\"}}"
+                      + " {{.Label \"com.docker.compose.config-hash\"}}"
+                      + "{{if eq (printf \"%.7s\" .Image) \"sha256:\"}}"
+                      + BY_ID
+                      + "{{end}} {{.Status}}'")
+              .replace("PROJECT", "com.docker.compose.project")
+              .replace("AS_CREATED", AS_CREATED);
+
+  static Reading<ComposeProject> parse(Exec.Exited answer) {
+    Optional<DockerInspection> unavailability = DockerInspection.unavailability(answer);
+    if (unavailability.isPresent()) {
+      return Reading.of(new Unavailable(unavailability.get()));
+    }
+    if (answer.status() == 126) {
+      return Reading.of(new NoCompose());
+    }
+    if (answer.status() == 125) {
+      return Reading.of(new Invalid(answer.err().strip()));
+    }
+    String[] parts = answer.out().split(PART, -1);
+    Optional<Value.Entries> config = JsonReader.readObject(parts[0].strip());
+    if (!answer.succeeded() || parts.length != 4 || config.isEmpty()) {
+      return Reading.unreadable("The project could not be read: " + answer.err().strip());
+    }
+    String name = config.get().get("name").map(Value::toString).orElse("");
+    SortedMap<String, Service> services = services(config.get(), parts[1]);
+    List<String> hashes = parts[1].lines().toList();
+    List<Container> containers = new ArrayList<>();
+    for (String line : parts[2].lines().toList()) {
+      String[] words = line.split(" ", 5);
+      if (words.length == 5 && words[0].equals(name)) {
+        // Without how long ago that was.
+        String status = words[4].replaceFirst("^(Up|\\w+ \\(\\d+\\)).*", "$1");
+        // Each hash of a service is as good as its first.
+        String hash = words[3].replace(BY_ID, "");
+        Service service = services.get(words[2]);
+        if (service != null && hashes.contains(words[2] + " " + hash)) {
+          words[3] = words[3].replace(hash, service.hash().replace(BY_ID, ""));
+        }
+        containers.add(new Container(words[1], words[2], words[3], status));
+      }
+    }
+    return Reading.of(
+        new Known(services, containers, (int) parts[3].lines().filter(name::equals).count()));
+  }
+
+  private static SortedMap<String, Service> services(Value.Entries config, String hashes) {
+    SortedMap<String, Service> services = new TreeMap<>();
+    for (String line : hashes.lines().toList()) {
+      String[] words = line.split(" ", 2);
+      if (words.length == 2) {
+        Value.Entries service = entries(entries(config, "services"), words[0]);
+        int replicas =
+            entries(service, "deploy")
+                .get("replicas")
+                .or(() -> service.get("scale"))
+                .map(number -> Integer.parseInt(number.toString()))
+                .orElse(1);
+        boolean byId = service.get("image").map(Value::toString).orElse("").startsWith("sha256:");
+        services.putIfAbsent(words[0], new Service(words[1] + (byId ? BY_ID : ""), replicas));
+      }
+    }
+    return services;
+  }
+
+  private static Value.Entries entries(Value.Entries of, String key) {
+    return of.get(key).orElse(null) instanceof Value.Entries found
+        ? found
+        : new Value.Entries(Map.of(), Map.of(), false, of.place());
+  }
+}

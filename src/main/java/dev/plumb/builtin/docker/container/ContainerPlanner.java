@@ -1,0 +1,286 @@
+package dev.plumb.builtin.docker.container;
+
+import dev.plumb.builtin.docker.container.ContainerSpec.State;
+import dev.plumb.builtin.docker.container.ContainerState.Absent;
+import dev.plumb.builtin.docker.container.ContainerState.ImageDefaults;
+import dev.plumb.builtin.docker.container.ContainerState.Present;
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.remote.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Plans the changes of one container. */
+final class ContainerPlanner {
+
+  private static final String HEALTHY = "healthy";
+
+  private final ContainerSpec spec;
+  private final ContainerSteps steps;
+  private final ContainerFields requested;
+
+  /** The arguments that the task declares. No other is compared. */
+  private final Set<String> declared = new TreeSet<>();
+
+  ContainerPlanner(ContainerSpec spec) {
+    this.spec = spec;
+    this.steps = new ContainerSteps(spec);
+    this.requested = ContainerFields.requested(spec);
+    requested.values().keySet().forEach(field -> declared.add(argument(field)));
+  }
+
+  Plan<ContainerState> plan(Absent found) {
+    if (spec.state() == State.ABSENT) {
+      return Plan.inSync();
+    }
+    if (spec.imageName().isEmpty()) {
+      return Plan.blocked(
+          "No such container",
+          "The host has no container \"%s\", and the task declares no \"image\" to create it from."
+              .formatted(spec.name()));
+    }
+    String image = spec.imageName().get();
+    boolean runs = spec.state() == State.STARTED || spec.state() == State.HEALTHY;
+    List<Change> changes = new ArrayList<>();
+    changes.add(change("container", "absent", "created", steps.create(image)));
+    if (runs) {
+      changes.add(change("running", "no", "yes", List.of(steps.start())));
+    }
+    return new Plan.Needed<>(
+        changes, replaced(requested.values(), runs, image, found.currentImage()));
+  }
+
+  Plan<ContainerState> plan(Present found) {
+    if (spec.state() == State.ABSENT) {
+      return new Plan.Needed<>(
+          List.of(change("container", "present", "absent", steps.remove())),
+          new Absent(found.currentImage()));
+    }
+    boolean runs =
+        switch (spec.state()) {
+          case STARTED, HEALTHY -> true;
+          case STOPPED, ABSENT -> false;
+          case PRESENT -> found.running();
+        };
+    List<Change> differences = differences(found);
+    boolean replace =
+        spec.recreate() || !differences.stream().allMatch(one -> changesInPlace(found, one));
+    List<Change> changes = new ArrayList<>();
+    if (replace) {
+      // A new container has nothing of the old one but what the task declares.
+      differences.addAll(removed(found, argument -> !declared.contains(argument)));
+      if (differences.isEmpty()) {
+        differences.add(Change.of("container", "present", "recreated"));
+      }
+      if (spec.imageName().isEmpty()) {
+        return new Plan.Refused<>(incomplete(differences));
+      }
+      List<Step> replacement = new ArrayList<>(steps.replace(spec.imageName().get()));
+      if (runs && found.running()) {
+        replacement.add(steps.start());
+      }
+      changes.addAll(Change.withSteps(differences, replacement));
+    } else if (!differences.isEmpty()) {
+      List<Step> updates = new ArrayList<>(reconnection(found, differences));
+      steps.update(differences).ifPresent(updates::add);
+      changes.addAll(Change.withSteps(differences, updates));
+    }
+    if (runs && !found.running()) {
+      changes.add(change("running", "no", "yes", List.of(steps.start())));
+    } else if (!runs && found.running()) {
+      // A replacement is not started.
+      changes.add(change("running", "yes", "no", replace ? List.of() : List.of(steps.stop())));
+    } else if (runs && spec.restart() && !replace) {
+      changes.add(change("running", "yes", "restarted", List.of(steps.restart())));
+      return new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES);
+    }
+    if (spec.recreate()) {
+      return new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES);
+    }
+    if (!changes.isEmpty()) {
+      return new Plan.Needed<>(changes, expected(found, runs, replace));
+    }
+    Plan<ContainerState> plan = spec.state() == State.HEALTHY ? planHealth(found) : Plan.inSync();
+    return plan instanceof Plan.InSync && runs ? planPull(plan) : plan;
+  }
+
+  /** The newest version is known only after a pull; the engine then plans again. */
+  private Plan<ContainerState> planPull(Plan<ContainerState> inSync) {
+    return spec.imageName()
+        .filter(_ -> spec.pull().filter(when -> when.option().equals("always")).isPresent())
+        .<Plan<ContainerState>>map(
+            image ->
+                new Plan.Waiting<>(
+                    steps.pull(image),
+                    Diagnostic.error(
+                        "Image cannot be pulled",
+                        "To see why, run on the host:\n    docker pull " + image),
+                    true))
+        .orElse(inSync);
+  }
+
+  /** Returns whether docker makes a change without a new container. It cannot remove a limit. */
+  private static boolean changesInPlace(Present found, Change difference) {
+    return switch (argument(difference.property())) {
+      case "networks" ->
+          !found
+              .fields()
+              .values()
+              .getOrDefault("network_mode", "")
+              .matches("host|none|container:.*");
+      case "restart_policy", "memory", "memory_reservation", "cpus" ->
+          !difference.after().equals("0");
+      default -> false;
+    };
+  }
+
+  private List<Step> reconnection(Present found, List<Change> differences) {
+    Set<String> networks = new TreeSet<>();
+    differences.stream()
+        .filter(one -> argument(one.property()).equals("networks"))
+        .forEach(one -> networks.add(one.property().split(" ")[1]));
+    Set<String> connected = new TreeSet<>(networks);
+    connected.removeIf(network -> !found.fields().values().containsKey("networks " + network));
+    return steps.reconnect(networks, connected);
+  }
+
+  private Plan<ContainerState> planHealth(Present found) {
+    if (found.health().isEmpty()) {
+      return Plan.failed(
+          "No health check",
+          "Neither the task nor the image of the container \"%s\" has a health check. Add one with \"healthcheck\", or use \"state: started\"."
+              .formatted(spec.name()));
+    }
+    return found.health().equals(HEALTHY)
+        ? Plan.inSync()
+        : new Plan.Waiting<>(
+            steps.awaitHealthy(),
+            Diagnostic.error(
+                "Container is not healthy",
+                "The container \"%s\" did not become healthy within %d s. To see the output of its health check, run:\n    docker inspect --format '{{json .State.Health}}' %s"
+                    .formatted(spec.name(), spec.healthyWaitTimeout().toSeconds(), spec.name())));
+  }
+
+  private ContainerState expected(Present found, boolean runs, boolean replace) {
+    SortedMap<String, String> fields = new TreeMap<>(found.fields().values());
+    fields
+        .keySet()
+        .removeIf(
+            field ->
+                found.recordedFields().contains(field)
+                    && (replace || declared.contains(argument(field))));
+    fields.putAll(requested.values());
+    if (replace) {
+      return replaced(fields, runs, spec.imageName().orElseThrow(), found.currentImage());
+    }
+    return new Present(
+        runs,
+        spec.state() == State.HEALTHY ? HEALTHY : found.health(),
+        found.imageId(),
+        found.imageName(),
+        new ContainerFields(fields),
+        found.recordedFields(),
+        found.currentImage());
+  }
+
+  private ContainerState replaced(
+      SortedMap<String, String> fields,
+      boolean runs,
+      String imageName,
+      Optional<ImageDefaults> image) {
+    return new Present(
+        runs,
+        spec.state() == State.HEALTHY ? HEALTHY : "",
+        image.map(ImageDefaults::id).orElse("(known after apply)"),
+        imageName,
+        new ContainerFields(fields),
+        new TreeSet<>(requested.values().keySet()),
+        image);
+  }
+
+  private Diagnostic incomplete(List<Change> differences) {
+    return Diagnostic.error(
+        "Container would be replaced",
+        "Only a new container can have what the task declares, and it would lose what the task does not declare:\n%s\nDeclare the \"image\" and all other arguments of the container \"%s\"."
+            .formatted(
+                differences.stream()
+                    .map(change -> "    " + change.describe())
+                    .collect(Collectors.joining("\n")),
+                spec.name()));
+  }
+
+  /** Returns what differs from the declaration, as changes without steps. */
+  private List<Change> differences(Present found) {
+    List<Change> differences = new ArrayList<>();
+    spec.imageName().ifPresent(image -> planImage(found, image, differences));
+    Map<String, String> current = found.fields().values();
+    requested
+        .values()
+        .forEach(
+            (field, value) -> {
+              String now = current.getOrDefault(field, "absent");
+              if (!value.equals(current.get(field))) {
+                differences.add(
+                    ContainerFields.isSecret(field)
+                        ? Change.of(
+                            field, current.containsKey(field) ? "different" : now, "as declared")
+                        : Change.of(field, now, value));
+              }
+            });
+    differences.addAll(removed(found, declared::contains));
+    return differences;
+  }
+
+  /** Returns the fields of these arguments that plumb set and the task no longer declares. */
+  private List<Change> removed(Present found, Predicate<String> arguments) {
+    List<Change> removed = new ArrayList<>();
+    for (String field : found.recordedFields()) {
+      String now = found.fields().values().get(field);
+      boolean isImageDefault =
+          found
+              .currentImage()
+              .map(image -> image.fields().values().getOrDefault(field, ""))
+              .filter(value -> value.equals(now))
+              .isPresent();
+      if (arguments.test(argument(field))
+          && !requested.values().containsKey(field)
+          && now != null
+          && !isImageDefault) {
+        removed.add(
+            Change.of(field, ContainerFields.isSecret(field) ? "set" : now, "no longer declared"));
+      }
+    }
+    return removed;
+  }
+
+  /** Returns the argument that sets a field: {@code env} for {@code env TZ}. */
+  private static String argument(String field) {
+    return field.split(" ")[0];
+  }
+
+  private void planImage(Present found, String image, List<Change> differences) {
+    // A container that stops does not need the newest version of its image.
+    if (found.currentImage().isEmpty() || spec.state() == State.STOPPED) {
+      Change.addDifference(differences, "image", found.imageName(), image);
+    } else if (!found.currentImage().get().id().equals(found.imageId())) {
+      differences.add(
+          Change.of(
+              "image",
+              found.imageId().replaceFirst("^sha256:", "").replaceFirst("(?<=^.{12}).*", ""),
+              image + " in its current version"));
+    }
+  }
+
+  private static Change change(String property, String before, String after, List<Step> steps) {
+    return Change.of(property, before, after, steps.toArray(Step[]::new));
+  }
+}

@@ -1,0 +1,119 @@
+package dev.plumb.builtin.docker.swarm;
+
+import dev.plumb.module.Arg;
+import dev.plumb.value.HostName;
+import dev.plumb.value.Secret;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The arguments of module {@code docker_swarm}. */
+record SwarmSpec(
+    @Arg(
+            doc =
+                "present: the host is a node of the one swarm that the hosts of the task form."
+                    + " absent: it is in no swarm. join: it is in a swarm, and otherwise joins the"
+                    + " one at remote_addrs, whose nodes this task does not manage.",
+            example = "present",
+            defaultValue = "present")
+        State state,
+    @Arg(
+            doc =
+                "manager or worker; a node with the other role is promoted or demoted. Default:"
+                    + " manager for a new node, not checked for an existing one.",
+            example = "manager")
+        Optional<NodeRole> role,
+    @Arg(
+            doc =
+                "The address or interface at which other nodes reach this one, optionally with a"
+                    + " port. Used only when the host founds or joins the swarm. Default: chosen"
+                    + " by docker.",
+            example = "192.168.199.108")
+        Optional<String> advertiseAddr,
+    @Arg(
+            doc = "Where a manager listens. Used only when the host founds or joins the swarm.",
+            example = "192.168.199.108:2377",
+            defaultValue = "0.0.0.0:2377")
+        String listenAddr,
+    @Arg(
+            doc =
+                "The address or interface for the traffic of containers. Used only when the host"
+                    + " founds or joins the swarm. Default: advertise_addr.",
+            example = "eth1")
+        Optional<String> dataPathAddr,
+    @Arg(doc = "The UDP port of overlay networks in a new swarm. Default: 4789.", example = "9789")
+        Optional<Integer> dataPathPort,
+    @Arg(
+            doc = "The addresses of overlay networks in a new swarm. Default: 10.0.0.0/8.",
+            example = "[10.20.0.0/16]")
+        List<String> defaultAddrPool,
+    @Arg(doc = "The prefix length of networks from default_addr_pool. Default: 24.", example = "26")
+        Optional<Integer> subnetSize,
+    @Arg(
+            doc =
+                "The inventory names of all hosts of the swarm. With it, a run with --limit neither"
+                    + " founds a second swarm nor prunes the other hosts. Default: the hosts of the"
+                    + " task.",
+            example = "[node0, node1, node2]")
+        List<HostName> members,
+    @Arg(
+            doc =
+                "Whether to remove nodes that are down and belong to none of the members. Requires"
+                    + " members.")
+        boolean prune,
+    @Arg(
+            doc =
+                "For a swarm that has lost its quorum: the manager whose data continues it. Changes"
+                    + " that only other managers had are lost. Pass it for one run only.",
+            example = "node0")
+        Optional<HostName> recoverFrom,
+    @Arg(
+            doc =
+                "Whether state: absent may dissolve the swarm with all of its services, or take a"
+                    + " manager out of a swarm that has no quorum.")
+        boolean force,
+    @Arg(doc = "For state: join, the addresses of managers.", example = "['192.168.199.108:2377']")
+        List<String> remoteAddrs,
+    @Arg(doc = "For state: join, the token, which decides the role.", example = "SWMTKN-1-example")
+        Optional<Secret> joinToken) {
+
+  enum State {
+    PRESENT,
+    ABSENT,
+    JOIN
+  }
+
+  enum NodeRole {
+    MANAGER,
+    WORKER;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  SwarmSpec {
+    if (state == State.JOIN && (remoteAddrs.isEmpty() || joinToken.isEmpty() || role.isPresent())) {
+      throw new IllegalArgumentException(
+          "must have \"remote_addrs\" and \"join_token\", and no \"role\", for \"state: join\"");
+    }
+    if (state == State.PRESENT && (!remoteAddrs.isEmpty() || joinToken.isPresent())) {
+      throw new IllegalArgumentException(
+          "must have \"state: join\" for \"remote_addrs\" and \"join_token\"");
+    }
+    if (state != State.ABSENT && force) {
+      throw new IllegalArgumentException(
+          "must have \"state: absent\" for \"force\"; to restore a lost quorum, set"
+              + " \"recover_from\"");
+    }
+    if (prune && members.isEmpty()) {
+      throw new IllegalArgumentException("must have \"members\" for \"prune\"");
+    }
+  }
+
+  /** Returns the role of a new node. */
+  NodeRole newRole() {
+    return role.orElse(NodeRole.MANAGER);
+  }
+}

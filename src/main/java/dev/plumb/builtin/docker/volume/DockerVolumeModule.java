@@ -1,0 +1,145 @@
+package dev.plumb.builtin.docker.volume;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.host.docker.DockerInspection;
+import dev.plumb.host.text.JsonView;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Presence;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.CommandBuilder;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.Value;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Manages volumes of docker. */
+public final class DockerVolumeModule
+    implements TaskModule<DockerVolumeModule.Spec, Optional<DockerVolumeModule.Volume>> {
+
+  /** When a volume with other options is replaced, which loses its content. */
+  enum Recreation {
+    ALWAYS,
+    NEVER,
+    OPTIONS_CHANGED
+  }
+
+  record Spec(
+      @Arg(doc = "The volume.", example = "app-data", aliases = "volume_name") String name,
+      @Arg(doc = "Its driver.", example = "local", defaultValue = "local") String driver,
+      @Arg(doc = "Options of the driver.", example = "{type: tmpfs, device: tmpfs}")
+          Map<String, String> driverOptions,
+      @Arg(doc = "Its labels.", example = "{team: web}") Map<String, String> labels,
+      @Arg(
+              doc =
+                  "What happens to a volume with another driver, other options or labels: never"
+                      + " reports an error, options-changed replaces it without its content, always"
+                      + " replaces any volume.",
+              example = "options-changed",
+              defaultValue = "never")
+          Recreation recreate,
+      @Arg(doc = "Whether it exists.", example = "absent", defaultValue = "present")
+          Presence state) {
+
+    Spec {
+      if (!name.matches("[a-zA-Z0-9][\\w.-]*")) {
+        throw new IllegalArgumentException(
+            "must have a \"name\" of letters, digits, \"_\", \".\" and \"-\"");
+      }
+    }
+
+    private Step create() {
+      CommandBuilder create = new CommandBuilder("docker", "volume", "create", "--driver", driver);
+      new TreeMap<>(driverOptions).forEach((key, value) -> create.add("--opt", key + "=" + value));
+      new TreeMap<>(labels).forEach((key, value) -> create.add("--label", key + "=" + value));
+      return create.add("--", name).step();
+    }
+
+    private Volume volume() {
+      return new Volume(driver, driverOptions, labels);
+    }
+  }
+
+  /** A volume that exists. */
+  record Volume(String driver, Map<String, String> options, Map<String, String> labels) {}
+
+  private static final String QUERY =
+      "# docker volume inspect\n"
+          + DockerInspection.FAIL_IF_STOPPED
+          + """
+          names=$(docker volume ls --quiet) || exit 2
+          printf '%s\\n' "$names" | grep -qxF -e "$1" || exit 0
+          exec docker volume inspect --format '{{json .}}' -- "$1"
+          """;
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of("docker_volume", Spec.class, "Manages volumes of docker.");
+  }
+
+  @Override
+  public Probe<Optional<Volume>> probe(Spec spec) {
+    return Probe.of(
+        Command.shell(QUERY, spec.name()),
+        answer -> {
+          if (!answer.succeeded()) {
+            return Reading.unreadable("docker could not be asked: " + answer.err().strip());
+          }
+          return Reading.of(
+              JsonView.parseObject(answer.out())
+                  .map(
+                      shown ->
+                          new Volume(
+                              shown.text("Driver"), shown.map("Options"), shown.map("Labels"))));
+        });
+  }
+
+  @Override
+  public Plan<Optional<Volume>> plan(Spec spec, Optional<Volume> found) {
+    Step remove = Step.run("docker", "volume", "rm", "--", spec.name());
+    if (spec.state() == Presence.ABSENT) {
+      return found.isEmpty()
+          ? Plan.inSync()
+          : Plan.of(List.of(Change.of("volume", "present", "absent", remove)), Optional.empty());
+    }
+    Optional<Volume> wanted = Optional.of(spec.volume());
+    if (found.isEmpty()) {
+      return Plan.of(List.of(Change.of("volume", "absent", "present", spec.create())), wanted);
+    }
+    if (spec.recreate() == Recreation.ALWAYS) {
+      return new Plan.Action<>(
+          List.of(Change.of("volume", "present", "new", remove, spec.create())),
+          Plan.CheckVerdict.CHANGES);
+    }
+    if (agrees(spec, found.get())) {
+      return Plan.inSync();
+    }
+    return spec.recreate() == Recreation.NEVER
+        ? Plan.failed(
+            "Volume has other options",
+            "%s has the driver %s, options %s and labels %s, which cannot be changed. To replace it and lose its content, set:\n    recreate: options-changed"
+                .formatted(
+                    spec.name(), found.get().driver(), found.get().options(), found.get().labels()))
+        : Plan.of(
+            List.of(Change.of("volume", "other options", "new", remove, spec.create())), wanted);
+  }
+
+  /** What the task does not declare is not compared. */
+  private static boolean agrees(Spec spec, Volume now) {
+    return now.driver().equals(spec.driver())
+        && now.options().entrySet().containsAll(spec.driverOptions().entrySet())
+        && now.labels().entrySet().containsAll(spec.labels().entrySet());
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, Optional<Volume> found, List<Exec> ran) {
+    return Map.of("volume", Value.text(spec.name()));
+  }
+}

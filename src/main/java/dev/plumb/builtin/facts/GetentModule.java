@@ -1,0 +1,102 @@
+package dev.plumb.builtin.facts;
+
+import dev.plumb.change.Plan;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.CommandBuilder;
+import dev.plumb.remote.Exec;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.Value;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Reads entries of the host's user, group and name databases as facts. */
+public final class GetentModule implements TaskModule<GetentModule.Spec, List<String>> {
+
+  record Spec(
+      @Arg(
+              doc = "The database: passwd, group, hosts, services or another that getent has.",
+              example = "passwd")
+          String database,
+      @Arg(doc = "The entry to read. Default: all entries.", example = "root") Optional<String> key,
+      @Arg(
+              doc =
+                  "The character between fields. Default: a colon for files of users, else spaces.",
+              example = "':'")
+          Optional<String> split,
+      @Arg(doc = "The service of /etc/nsswitch.conf to ask.", example = "files")
+          Optional<String> service,
+      @Arg(doc = "Whether a missing entry is an error.", defaultValue = "true") boolean failKey) {
+
+    Pattern separator() {
+      boolean colons = List.of("passwd", "shadow", "group", "gshadow").contains(database);
+      return split.isPresent()
+          ? Pattern.compile(Pattern.quote(split.get()))
+          : Pattern.compile(colons ? ":" : "\\s+");
+    }
+  }
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(
+            "getent",
+            Spec.class,
+            "Reads users, groups and names as facts: ansible_facts.getent_DATABASE maps each entry"
+                + " to the list of its other fields.")
+        .with(ModuleTrait.ADDS_FACTS);
+  }
+
+  /** The lines of the entries; none if the key is missing. */
+  @Override
+  public Probe<List<String>> probe(Spec spec) {
+    return Probe.of(
+        new CommandBuilder("getent")
+            .option("-s", spec.service())
+            .add("--", spec.database())
+            .addIf(spec.key().isPresent(), spec.key().orElse(""))
+            .build(),
+        answer ->
+            answer.succeeded()
+                ? Reading.of(answer.out().lines().toList())
+                : answer.status() == 2 && answer.err().isBlank()
+                    ? Reading.of(List.of())
+                    : Reading.unreadable(
+                        "getent could not read %s: %s"
+                            .formatted(spec.database(), answer.err().strip())));
+  }
+
+  @Override
+  public Plan<List<String>> plan(Spec spec, List<String> lines) {
+    return lines.isEmpty() && spec.key().isPresent() && spec.failKey()
+        ? Plan.blocked(
+            "No such entry",
+            "The database %s of the host has no entry %s. If it may be missing, set:\n    fail_key: false"
+                .formatted(spec.database(), spec.key().get()))
+        : Plan.inSync();
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, List<String> lines, List<Exec> ran) {
+    return facts(spec, lines);
+  }
+
+  @Override
+  public Map<String, Value> facts(Spec spec, List<String> lines) {
+    Map<String, Value> entries = new LinkedHashMap<>();
+    for (String line : lines) {
+      List<String> fields = List.of(spec.separator().split(line, -1));
+      entries.put(fields.getFirst(), Value.texts(fields.subList(1, fields.size())));
+    }
+    if (lines.isEmpty()) {
+      spec.key().ifPresent(key -> entries.put(key, Value.nothing()));
+    }
+    return Map.of(
+        "ansible_facts", Value.map(Map.of("getent_" + spec.database(), Value.map(entries))));
+  }
+}

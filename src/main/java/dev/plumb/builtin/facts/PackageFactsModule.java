@@ -1,0 +1,105 @@
+package dev.plumb.builtin.facts;
+
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.ReadOnlyModule;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.Value;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads the installed packages as facts. */
+public final class PackageFactsModule
+    implements ReadOnlyModule<PackageFactsModule.Spec, Map<String, Value>> {
+
+  record Spec(
+      @Arg(
+              doc = "Accepted for Ansible compatibility; ignored: the host's own manager is asked.",
+              example = "auto")
+          List<String> manager,
+      @Arg(
+              doc = "Accepted for Ansible compatibility; ignored.",
+              example = "first",
+              defaultValue = "first")
+          String strategy) {}
+
+  private static final String QUERY =
+      """
+      # installed packages
+      if [ -e /etc/debian_version ]; then
+        echo apt
+        exec dpkg-query --show --showformat='${db:Status-Status}\\t${Package}\\t${Version}\\t\\t${Architecture}\\n'
+      elif command -v rpm >/dev/null 2>&1; then
+        echo rpm
+        exec rpm -qa --queryformat 'installed\\t%{NAME}\\t%{VERSION}\\t%{RELEASE}\\t%{ARCH}\\n'
+      elif command -v apk >/dev/null 2>&1; then
+        echo apk
+        p=$(apk list --installed) || exit
+        printf '%s\\n' "$p" | sed -n 's/^\\(.*\\)-\\([^-]*\\)-\\(r[0-9]*\\) \\([^ ]*\\) .*/installed\\t\\1\\t\\2\\t\\3\\t\\4/p'
+      elif command -v pacman >/dev/null 2>&1; then
+        echo pacman
+        p=$(pacman -Q) || exit
+        printf '%s\\n' "$p" | sed 's/^\\([^ ]*\\) \\(.*\\)-\\([^-]*\\)$/installed\\t\\1\\t\\2\\t\\3\\t/'
+      else
+        echo 'the host has none of dpkg, rpm, apk and pacman' >&2
+        exit 1
+      fi
+      """;
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(
+            "package_facts",
+            Spec.class,
+            "Reads the installed packages as facts: ansible_facts.packages maps each name to a list"
+                + " with version, release and arch.")
+        .with(ModuleTrait.ADDS_FACTS);
+  }
+
+  @Override
+  public Probe<Map<String, Value>> probe(Spec spec) {
+    return Probe.of(Command.shell(QUERY), PackageFactsModule::parse);
+  }
+
+  static Reading<Map<String, Value>> parse(Exec.Exited answer) {
+    if (!answer.succeeded()) {
+      return Reading.unreadable("The packages could not be listed: " + answer.err().strip());
+    }
+    List<String> lines = answer.out().lines().toList();
+    Map<String, List<Value>> packages = new LinkedHashMap<>();
+    for (String line : lines.subList(1, lines.size())) {
+      String[] fields = line.split("\t", -1);
+      if (fields[0].equals("installed")) {
+        packages
+            .computeIfAbsent(fields[1], _ -> new ArrayList<>())
+            .add(
+                Value.map(
+                    Map.of(
+                        "name", Value.text(fields[1]),
+                        "version", Value.text(fields[2]),
+                        "release", Value.text(fields[3]),
+                        "arch", Value.text(fields[4]),
+                        "source", Value.text(lines.getFirst()))));
+      }
+    }
+    Map<String, Value> values = new LinkedHashMap<>();
+    packages.forEach((name, versions) -> values.put(name, Value.list(versions)));
+    return Reading.of(values);
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, Map<String, Value> packages, List<Exec> ran) {
+    return facts(spec, packages);
+  }
+
+  @Override
+  public Map<String, Value> facts(Spec spec, Map<String, Value> packages) {
+    return Map.of("ansible_facts", Value.map(Map.of("packages", Value.map(packages))));
+  }
+}

@@ -1,0 +1,115 @@
+package dev.plumb.builtin.facts;
+
+import dev.plumb.host.init.InitSystem;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.ReadOnlyModule;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
+import dev.plumb.state.Probe;
+import dev.plumb.value.Value;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads the states of services as facts. */
+public final class ServiceFactsModule
+    implements ReadOnlyModule<ServiceFactsModule.Spec, Map<String, Value>> {
+
+  record Spec() {}
+
+  private static final String SYSTEMCTL =
+      "# systemctl\n" + InitSystem.DETECT + "[ \"$init\" ] || exec systemctl \"$@\"";
+
+  // rc and rcS are not services: they run the scripts of a runlevel.
+  private static final String SCRIPTS =
+      "# status of the init scripts\n"
+          + InitSystem.DETECT
+          + InitSystem.FUNCTIONS
+          + """
+          [ "$init" ] || exit 0
+          for f in /etc/init.d/*; do
+            name=${f##*/}
+            [ -f "$f" ] && [ -x "$f" ] && [ "$name" != rc ] && [ "$name" != rcS ] || continue
+            current=$(state "$name")
+            echo "$init ${current%%:*} $(boot "$name" default) $name"
+          done
+          """;
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(
+            "service_facts",
+            Spec.class,
+            "Reads services as facts: ansible_facts.services maps each unit or init script to its"
+                + " name, state and status.")
+        .with(ModuleTrait.ADDS_FACTS);
+  }
+
+  @Override
+  public Probe<Map<String, Value>> probe(Spec spec) {
+    return Probe.combine(
+        systemctl("list-units", "--all", "--type=service", "--plain", "--no-legend", "--no-pager"),
+        systemctl("list-unit-files", "--type=service", "--no-legend", "--no-pager"),
+        Probe.output(Command.shell(SCRIPTS)),
+        (units, files, scripts) -> scripts.isEmpty() ? services(units, files) : scripts(scripts));
+  }
+
+  private static Probe<String> systemctl(String... arguments) {
+    return Probe.output(Command.shell(SYSTEMCTL, arguments));
+  }
+
+  private static Map<String, Value> scripts(String printed) {
+    Map<String, Value> services = new LinkedHashMap<>();
+    for (String line : printed.lines().toList()) {
+      String[] words = line.split(" ", 4);
+      String source = words[0].equals("openrc") ? "openrc" : "sysv";
+      services.put(words[3], service(words[3], words[1], words[2], source));
+    }
+    return services;
+  }
+
+  private static Value service(String name, String state, String status, String source) {
+    return Value.object("name", name, "state", state, "status", status, "source", source);
+  }
+
+  /** A unit may be loaded without a file, or have one and not be loaded. */
+  private static Map<String, Value> services(String units, String files) {
+    Map<String, String> states = new LinkedHashMap<>();
+    Map<String, String> statuses = new LinkedHashMap<>();
+    for (String line : files.lines().toList()) {
+      String[] words = line.strip().split("\\s+");
+      if (words.length > 1) {
+        states.put(words[0], "inactive");
+        statuses.put(words[0], words[1]);
+      }
+    }
+    for (String line : units.lines().toList()) {
+      String[] words = line.strip().split("\\s+");
+      if (words.length > 3) {
+        boolean absent = words[1].equals("not-found") || words[1].equals("masked");
+        states.put(words[0], words[3].equals("running") ? "running" : "stopped");
+        statuses.putIfAbsent(words[0], absent ? words[1] : words[2]);
+        if (words[2].equals("failed")) {
+          statuses.put(words[0], "failed");
+        }
+      }
+    }
+    Map<String, Value> services = new LinkedHashMap<>();
+    states.forEach(
+        (name, state) ->
+            services.put(
+                name, service(name, state, statuses.getOrDefault(name, "unknown"), "systemd")));
+    return services;
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, Map<String, Value> services, List<Exec> ran) {
+    return facts(spec, services);
+  }
+
+  @Override
+  public Map<String, Value> facts(Spec spec, Map<String, Value> services) {
+    return Map.of("ansible_facts", Value.map(Map.of("services", Value.map(services))));
+  }
+}

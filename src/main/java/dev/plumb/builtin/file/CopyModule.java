@@ -1,0 +1,146 @@
+package dev.plumb.builtin.file;
+
+import dev.plumb.change.Plan;
+import dev.plumb.host.files.FileEntry;
+import dev.plumb.host.files.FilePlacement;
+import dev.plumb.host.files.FileProblems;
+import dev.plumb.host.files.Permissions;
+import dev.plumb.host.files.TargetFile;
+import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Exec;
+import dev.plumb.state.Probe;
+import dev.plumb.value.Content;
+import dev.plumb.value.FileMode;
+import dev.plumb.value.FileSource;
+import dev.plumb.value.RemotePath;
+import dev.plumb.value.Value;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Keeps a file on the host the same as one beside the playbook, as a text, or as another there. */
+public final class CopyModule implements TaskModule<CopySpec, CopyFound>, ChangesFiles<CopySpec> {
+
+  @Override
+  public ModuleInfo<CopySpec> info() {
+    return ModuleInfo.of(
+            "copy",
+            CopySpec.class,
+            "Copies a file or a directory to the host, or writes a given text into a file.")
+        .with(
+            ModuleTrait.USES_WHOLE_FILES,
+            ModuleTrait.CREATES_FILES,
+            ModuleTrait.CHANGES_ONLY_NAMED_FILES);
+  }
+
+  @Override
+  public Probe<CopyFound> probe(CopySpec spec) {
+    return CopyFound.probe(spec, true);
+  }
+
+  @Override
+  public Probe<CopyFound> probeWithoutResult(CopySpec spec) {
+    return CopyFound.probe(spec, false);
+  }
+
+  @Override
+  public List<ChangedPath> targets(CopySpec spec) {
+    return List.of(
+        spec.options(spec.dest().path(), Permissions.NEW_FILE)
+            .target(spec.src().map(FileSource::name)));
+  }
+
+  @Override
+  public Plan<CopyFound> plan(CopySpec spec, CopyFound found) {
+    if (spec.src().orElse(null) instanceof FileSource.Folder folder) {
+      return new CopyTree(spec, folder).plan(found);
+    }
+    if (spec.src().orElse(null) instanceof FileSource.OnHost onHost
+        && found.source().orElseThrow().entry() instanceof FileEntry.Directory) {
+      return new HostTree(spec, onHost).plan(found);
+    }
+    Optional<FilePlacement.ContentSource> supply = contentSource(spec, found);
+    if (supply.isEmpty()) {
+      return missingSource(spec, found);
+    }
+    RemotePath path = path(spec, found);
+    FilePlacement placing =
+        new FilePlacement(spec.options(path, sourceMode(spec, found)), supply.get(), spec.force());
+    return path.equals(spec.dest().path())
+        ? placing
+            .plan(found.at())
+            .map(at -> new CopyFound(at, found.isFolder(), found.inside(), found.source()))
+        : placing
+            .plan(found.inside().orElseThrow())
+            .map(
+                inside ->
+                    new CopyFound(
+                        found.at(), found.isFolder(), Optional.of(inside), found.source()));
+  }
+
+  private static FileMode sourceMode(CopySpec spec, CopyFound found) {
+    return spec.src().orElse(null) instanceof FileSource.Upload upload
+        ? upload.mode()
+        : found
+            .source()
+            .flatMap(
+                source ->
+                    source.entry() instanceof FileEntry.Present present
+                        ? Optional.of(present.attributes().mode())
+                        : Optional.empty())
+            .orElse(Permissions.NEW_FILE);
+  }
+
+  /** Into the directory when the destination is one, else the destination itself. */
+  private static RemotePath path(CopySpec spec, CopyFound found) {
+    boolean into = spec.dest().folder() || found.isFolder();
+    return into && spec.src().isPresent()
+        ? spec.dest().path().child(spec.src().get().name())
+        : spec.dest().path();
+  }
+
+  private static Optional<FilePlacement.ContentSource> contentSource(
+      CopySpec spec, CopyFound found) {
+    Optional<Content> sent =
+        spec.src()
+            .flatMap(
+                src ->
+                    src instanceof FileSource.Upload(String _, Content content, var _)
+                        ? Optional.of(content)
+                        : Optional.empty())
+            .or(spec::content);
+    return sent.isPresent()
+        ? Optional.of(new FilePlacement.FromController(sent.get(), Optional.empty()))
+        : spec.src()
+            .flatMap(
+                src ->
+                    src instanceof FileSource.OnHost(RemotePath path, boolean _)
+                        ? found
+                            .source()
+                            .flatMap(TargetFile::digest)
+                            .map(digest -> new FilePlacement.FromHost(path, digest))
+                        : Optional.empty());
+  }
+
+  private static Plan<CopyFound> missingSource(CopySpec spec, CopyFound found) {
+    RemotePath source = ((FileSource.OnHost) spec.src().orElseThrow()).path();
+    return found.source().orElseThrow().entry() instanceof FileEntry.Present present
+        ? Plan.failed(FileProblems.wrongKind(source, "file", present, "Only files can be copied."))
+        : Plan.blocked(
+            FileProblems.missingFile(
+                source, "It is copied on the host, because the task has \"remote_src: true\"."));
+  }
+
+  @Override
+  public Map<String, Value> result(CopySpec spec, CopyFound found, List<Exec> ran) {
+    RemotePath path = path(spec, found);
+    TargetFile spot =
+        path.equals(spec.dest().path()) ? found.at() : found.inside().orElse(found.at());
+    Map<String, Value> result = spot.entry().result(path);
+    found.checksum().ifPresent(digits -> result.put("checksum", Value.text(digits)));
+    return result;
+  }
+}

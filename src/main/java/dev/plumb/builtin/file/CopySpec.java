@@ -1,0 +1,94 @@
+package dev.plumb.builtin.file;
+
+import dev.plumb.host.files.CopiedPermissions;
+import dev.plumb.host.files.Destination;
+import dev.plumb.host.files.FileLabels;
+import dev.plumb.host.files.FileOptions;
+import dev.plumb.host.files.LabelledModule;
+import dev.plumb.host.files.ValidationCommand;
+import dev.plumb.host.files.WriteOptions;
+import dev.plumb.module.Arg;
+import dev.plumb.value.Content;
+import dev.plumb.value.FileMode;
+import dev.plumb.value.FileSource;
+import dev.plumb.value.ModeChange;
+import dev.plumb.value.RemotePath;
+import java.util.Optional;
+
+/** What module {@code copy} is asked for. */
+record CopySpec(
+    @Arg(
+            doc =
+                "Where the file goes. When it ends with a slash or is a directory, the file goes"
+                    + " into it under its own name; a missing directory with a slash is made.",
+            example = "/etc/etcd/etcd.conf")
+        Destination dest,
+    @Arg(
+            doc = "The file to copy: beside the playbook or in the role's files.",
+            example = "etcd.conf",
+            from = Arg.Source.FILE,
+            onHostWhen = "remote_src",
+            asStoredWhen = "!decrypt")
+        Optional<FileSource> src,
+    @Arg(doc = "Whether files that are encrypted by a vault are decrypted.", defaultValue = "true")
+        boolean decrypt,
+    @Arg(doc = "The content of the file, instead of src.", example = "'ok'")
+        Optional<Content> content,
+    @Arg(doc = "Whether src is a path on the host, and not one beside the playbook.")
+        boolean remoteSrc,
+    CopiedPermissions access,
+    @Arg(
+            doc = "For a directory in src: the permissions of the directories in it.",
+            example = "'0755'")
+        Optional<ModeChange> directoryMode,
+    @Arg(
+            doc =
+                "For a directory in src: whether to copy what links in it lead to, instead of the"
+                    + " links. Default: only if it is not on the host.",
+            example = "false")
+        Optional<Boolean> localFollow,
+    @Arg(doc = "Whether a file that holds something else is replaced.", defaultValue = "true")
+        boolean force,
+    @Arg(
+            doc =
+                "Whether a symbolic link at the destination is followed. By default the file"
+                    + " replaces it.")
+        boolean follow,
+    WriteOptions write,
+    ValidationCommand.Option validation,
+    FileLabels labels)
+    implements LabelledModule.Labelled {
+
+  CopySpec {
+    if (src.isPresent() == content.isPresent()) {
+      throw new IllegalArgumentException("needs either \"src\" or \"content\"");
+    }
+    if (content.isPresent() && access.preservesMode()) {
+      throw new IllegalArgumentException("needs \"src\" for \"mode: preserve\"");
+    }
+    if (!labels.isUnspecified() && src.orElse(null) instanceof FileSource.Folder) {
+      throw new IllegalArgumentException(
+          "sets the SELinux context and attributes of single files only; for a directory, add a"
+              + " task \"file\" with \"recurse: true\"");
+    }
+    if (content.isPresent() && dest.folder()) {
+      throw new IllegalArgumentException(
+          "needs a file name in \"dest\" for \"content\", but was given the directory " + dest);
+    }
+  }
+
+  /** Returns whether what links in a directory lead to is copied, instead of the links. */
+  boolean followsLinks() {
+    return localFollow.orElse(!(src.orElse(null) instanceof FileSource.OnHost));
+  }
+
+  /**
+   * Returns how a file is placed.
+   *
+   * @param source the mode of the file that it is copied from
+   */
+  FileOptions options(RemotePath path, FileMode source) {
+    return new FileOptions(
+        path, access.ofSource(source), write, validation.validate(), dest.folder(), follow);
+  }
+}

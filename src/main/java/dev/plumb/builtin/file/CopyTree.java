@@ -1,0 +1,173 @@
+package dev.plumb.builtin.file;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.host.files.FileAttributes;
+import dev.plumb.host.files.FileEntry;
+import dev.plumb.host.files.FileLabels;
+import dev.plumb.host.files.FilePlacement;
+import dev.plumb.host.files.Permissions;
+import dev.plumb.host.files.TargetFile;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.value.FileMode;
+import dev.plumb.value.FileSource;
+import dev.plumb.value.FileTree;
+import dev.plumb.value.ModeChange;
+import dev.plumb.value.RemotePath;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Copies a directory of the control machine with everything in it.
+ *
+ * @param existingOnly whether to leave out what the host does not have
+ */
+record CopyTree(CopySpec spec, FileSource.Folder source, boolean existingOnly) {
+
+  CopyTree(CopySpec spec, FileSource.Folder source) {
+    this(spec, source, false);
+  }
+
+  /** More missing entries than these are created together. */
+  private static final int MOST_ALONE = 10;
+
+  /** Around each entry: an earlier change of the same plan makes it. */
+  private static final FileEntry FOLDER =
+      new FileEntry.Directory(FileAttributes.ofNewFile(Permissions.NEW_FOLDER));
+
+  /** Returns the directory itself, then everything in it. */
+  private List<FileTree.Entry> entries() {
+    return Stream.concat(Stream.of(new FileTree.Entry.Folder("")), tree().entries().stream())
+        .toList();
+  }
+
+  private FileTree tree() {
+    return spec.followsLinks() ? source.tree() : source.links();
+  }
+
+  private RemotePath path(FileTree.Entry entry) {
+    RemotePath dest = spec.dest().path();
+    return (source.contents() ? dest : dest.child(source.name())).child(entry.path());
+  }
+
+  Probe<List<TargetFile>> probe() {
+    return Probe.all(
+        entries().stream()
+            .map(
+                entry ->
+                    TargetFile.probeIn(
+                        FOLDER,
+                        path(entry),
+                        entry instanceof FileTree.Entry.Folder
+                            || (spec.follow() && entry instanceof FileTree.Entry.File)))
+            .toList());
+  }
+
+  Plan<CopyFound> plan(CopyFound found) {
+    List<Change> changes = new ArrayList<>();
+    List<TargetFile> expected = new ArrayList<>();
+    List<FileTree.Entry> entries = entries();
+    TreeUpload together = new TreeUpload();
+    boolean hasMany = createsTogether(found.below());
+    int firstOfMany = 0;
+    for (int i = 0; i < entries.size(); i++) {
+      TargetFile now = found.below().get(i);
+      if (existingOnly && !(now.entry() instanceof FileEntry.Present)) {
+        expected.add(now);
+        continue;
+      }
+      switch (plan(entries.get(i), now)) {
+        case Plan.InSync<TargetFile> _ -> expected.add(now);
+        case Plan.Needed<TargetFile>(List<Change> needed, TargetFile then) -> {
+          FileTree.Entry entry = entries.get(i);
+          boolean one = i == 0 || !hasMany || !(now.entry() instanceof FileEntry.Missing);
+          if (!one) {
+            firstOfMany = together.isEmpty() ? changes.size() : firstOfMany;
+            together.add(entry, mode(entry));
+          }
+          String prefix = i == 0 ? "" : entry.path() + " ";
+          needed.stream()
+              .map(c -> c.as(prefix + c.property(), one ? c.steps() : List.of()))
+              .forEach(changes::add);
+          expected.add(then);
+        }
+        case Plan<TargetFile> other -> {
+          return other.map(_ -> found);
+        }
+      }
+    }
+    if (!together.isEmpty()) {
+      Step step =
+          together.step(
+              path(entries.getFirst()),
+              spec.access().ofSource(Permissions.NEW_FILE),
+              spec.directoryMode().map(mode -> mode.applyTo(Permissions.NEW_FOLDER, true)));
+      Change first = changes.get(firstOfMany);
+      changes.set(firstOfMany, first.as(first.property(), List.of(step)));
+    }
+    return Plan.of(changes, found.with(expected));
+  }
+
+  /** A link that is followed, and a validation, are about single files. */
+  private boolean createsTogether(List<TargetFile> below) {
+    return below.stream().filter(now -> now.entry() instanceof FileEntry.Missing).count()
+            > MOST_ALONE
+        && !spec.follow()
+        && spec.validation().validate().isEmpty();
+  }
+
+  private Optional<FileMode> mode(FileTree.Entry entry) {
+    return entry instanceof FileTree.Entry.File file
+        ? spec.access().ofSource(file.mode()).modeFor(Permissions.NEW_FILE, false)
+        : Optional.empty();
+  }
+
+  private Plan<TargetFile> plan(FileTree.Entry entry, TargetFile now) {
+    return switch (entry) {
+      case FileTree.Entry.Folder folder ->
+          place(
+              path(folder), FileSpec.State.DIRECTORY, spec.directoryMode(), Optional.empty(), now);
+      case FileTree.Entry.File file -> file(path(file), file, now);
+      case FileTree.Entry.Link link ->
+          place(path(link), FileSpec.State.LINK, Optional.empty(), Optional.of(link.target()), now);
+    };
+  }
+
+  /** Plans a directory or a link as module {@code file} does. */
+  private Plan<TargetFile> place(
+      RemotePath path,
+      FileSpec.State state,
+      Optional<ModeChange> mode,
+      Optional<String> target,
+      TargetFile now) {
+    FileSpec entry =
+        new FileSpec(
+            path,
+            Optional.of(state),
+            mode,
+            spec.access().owner(),
+            spec.access().group(),
+            target,
+            false,
+            target.isPresent(),
+            true,
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            FileLabels.NONE);
+    return new FileModule()
+        .plan(entry, new FileFound(now.entry(), List.of(FOLDER), Optional.empty(), List.of()))
+        .map(then -> new TargetFile(then.entry(), now.folder(), now.digest()));
+  }
+
+  private Plan<TargetFile> file(RemotePath path, FileTree.Entry.File file, TargetFile now) {
+    return new FilePlacement(
+            spec.options(path, file.mode()),
+            new FilePlacement.FromController(file.content(), Optional.empty()),
+            spec.force())
+        .plan(now);
+  }
+}

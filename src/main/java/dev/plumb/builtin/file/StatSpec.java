@@ -1,0 +1,31 @@
+package dev.plumb.builtin.file;
+
+import dev.plumb.host.files.DigestAlgorithm;
+import dev.plumb.module.Arg;
+import dev.plumb.value.RemotePath;
+
+/** What module {@code stat} is asked for. */
+record StatSpec(
+    @Arg(
+            doc = "The path to inspect.",
+            example = "/etc/etcd/etcd.conf",
+            aliases = {"dest", "name"})
+        RemotePath path,
+    @Arg(doc = "Whether to inspect the target of a link instead of the link.") boolean follow,
+    @Arg(doc = "Whether to take the digest of a file's content.", defaultValue = "true")
+        boolean getChecksum,
+    @Arg(
+            doc = "The kind of digest.",
+            example = "sha256",
+            defaultValue = "sha1",
+            aliases = {"checksum", "checksum_algo"})
+        DigestAlgorithm checksumAlgorithm,
+    @Arg(
+            doc =
+                "Whether to return mimetype and charset. They are \"unknown\" without the program file.",
+            aliases = {"mime", "mime_type", "mime-type"})
+        boolean getMime,
+    @Arg(
+            doc = "Whether to return attr_flags, attributes and version, as lsattr prints them.",
+            aliases = {"attr", "attributes"})
+        boolean getAttributes) {}

@@ -1,0 +1,55 @@
+package dev.plumb.builtin.file;
+
+import dev.plumb.change.Plan;
+import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Exec;
+import dev.plumb.state.Probe;
+import dev.plumb.value.Value;
+import java.util.List;
+import java.util.Map;
+
+/** Keeps a file on the host as a template renders it: {@code copy}, after the rendering. */
+public final class TemplateModule
+    implements TaskModule<TemplateSpec, CopyFound>, ChangesFiles<TemplateSpec> {
+
+  private final CopyModule copy = new CopyModule();
+
+  @Override
+  public ModuleInfo<TemplateSpec> info() {
+    return ModuleInfo.of(
+            "template", TemplateSpec.class, "Writes a file on the host from a FreeMarker template.")
+        .with(
+            ModuleTrait.USES_WHOLE_FILES,
+            ModuleTrait.CREATES_FILES,
+            ModuleTrait.CHANGES_ONLY_NAMED_FILES,
+            ModuleTrait.RENDERS_TEMPLATE);
+  }
+
+  @Override
+  public Probe<CopyFound> probe(TemplateSpec spec) {
+    return copy.probe(spec.asCopy());
+  }
+
+  @Override
+  public Probe<CopyFound> probeWithoutResult(TemplateSpec spec) {
+    return copy.probeWithoutResult(spec.asCopy());
+  }
+
+  @Override
+  public List<ChangedPath> targets(TemplateSpec spec) {
+    return copy.targets(spec.asCopy());
+  }
+
+  @Override
+  public Plan<CopyFound> plan(TemplateSpec spec, CopyFound found) {
+    return copy.plan(spec.asCopy(), found);
+  }
+
+  @Override
+  public Map<String, Value> result(TemplateSpec spec, CopyFound found, List<Exec> ran) {
+    return copy.result(spec.asCopy(), found, ran);
+  }
+}

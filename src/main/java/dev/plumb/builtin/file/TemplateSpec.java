@@ -1,0 +1,127 @@
+package dev.plumb.builtin.file;
+
+import dev.plumb.host.files.CopiedPermissions;
+import dev.plumb.host.files.Destination;
+import dev.plumb.host.files.FileLabels;
+import dev.plumb.host.files.LabelledModule;
+import dev.plumb.host.files.ValidationCommand;
+import dev.plumb.host.files.WriteOptions;
+import dev.plumb.module.Arg;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.Content;
+import dev.plumb.value.FileSource;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** What module {@code template} is asked for. */
+record TemplateSpec(
+    @Arg(
+            doc = "The template: beside the playbook or in the role's templates.",
+            example = "etcd.service.ftl",
+            from = Arg.Source.TEMPLATE)
+        FileSource src,
+    @Arg(
+            doc =
+                "Where the text goes. When it ends with a slash or is a directory, it goes into it"
+                    + " under the template's name without .ftl.",
+            example = "/etc/systemd/system/etcd.service")
+        Destination dest,
+    CopiedPermissions access,
+    @Arg(doc = "Whether a file that holds something else is replaced.", defaultValue = "true")
+        boolean force,
+    @Arg(
+            doc =
+                "Whether a symbolic link at the destination is followed. By default the file"
+                    + " replaces it.")
+        boolean follow,
+    @Arg(
+            doc =
+                "The line end of the file: \\n, \\r\\n or \\r. By default, those of the template stay; a script that begins with #! gets \\n.",
+            example = "'\\r\\n'")
+        Optional<String> newlineSequence,
+    @Arg(
+            doc = "The encoding of the file. The template itself is UTF-8.",
+            example = "iso-8859-1",
+            defaultValue = "utf-8")
+        String outputEncoding,
+    WriteOptions write,
+    ValidationCommand.Option validation,
+    FileLabels labels)
+    implements LabelledModule.Labelled {
+
+  private static final Pattern ENDING = Pattern.compile("\\.ftlh?$");
+
+  private static final Pattern CRLF_SCRIPT = Pattern.compile("#![^\r\n]*+\r\n");
+
+  TemplateSpec {
+    // The reader of arguments removes a single line end, which folded texts of YAML have.
+    newlineSequence = newlineSequence.map(end -> end.isEmpty() ? "\n" : end);
+    newlineSequence = newlineSequence.map(end -> end.replace("\\r", "\r").replace("\\n", "\n"));
+    if (newlineSequence.filter(end -> !end.matches("\r?\n|\r")).isPresent()) {
+      throw new IllegalArgumentException("must have \\n, \\r\\n or \\r in \"newline_sequence\"");
+    }
+    if (newlineSequence.isEmpty() && isScriptWithCrlf(src)) {
+      newlineSequence = Optional.of("\n");
+    }
+    Charset charset = charset(outputEncoding);
+    if ((newlineSequence.isPresent() || !charset.equals(StandardCharsets.UTF_8))
+        && src
+            instanceof FileSource.Upload(String name, Content.Inline(Bytes rendered), var mode)) {
+      String text = rendered.text().replaceAll("\r?\n", newlineSequence.orElse("$0"));
+      boolean utf8 = charset.equals(StandardCharsets.UTF_8);
+      if (!utf8 && !charset.newEncoder().canEncode(text)) {
+        throw new IllegalArgumentException(
+            "must have an \"output_encoding\" with all characters of the text, but has " + charset);
+      }
+      Bytes bytes = utf8 ? Bytes.utf8(text) : Bytes.of(text.getBytes(charset));
+      src = FileSource.upload(name, new Content.Inline(bytes), mode);
+    }
+  }
+
+  /** No host can start such a script. */
+  private static boolean isScriptWithCrlf(FileSource src) {
+    return src instanceof FileSource.Upload(var _, Content.Inline(Bytes rendered), var _)
+        && CRLF_SCRIPT.matcher(rendered.utf8()).lookingAt();
+  }
+
+  private static Charset charset(String name) {
+    try {
+      return name.isEmpty()
+          ? StandardCharsets.UTF_8
+          : Charset.forName(name.replace("latin-", "latin"));
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "must have an encoding such as iso-8859-1 in \"output_encoding\", but has \""
+              + name
+              + "\"",
+          e);
+    }
+  }
+
+  /** A template is copied as the text it renders to. */
+  CopySpec asCopy() {
+    FileSource rendered =
+        switch (src) {
+          case FileSource.Upload(String name, var content, var mode) ->
+              FileSource.upload(ENDING.matcher(name).replaceFirst(""), content, mode);
+          case FileSource.OnHost onHost -> onHost;
+          case FileSource.Folder folder -> folder;
+        };
+    return new CopySpec(
+        dest,
+        Optional.of(rendered),
+        true,
+        Optional.empty(),
+        false,
+        access,
+        Optional.empty(),
+        Optional.empty(),
+        force,
+        follow,
+        write,
+        validation,
+        labels);
+  }
+}

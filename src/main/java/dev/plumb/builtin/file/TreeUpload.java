@@ -1,0 +1,87 @@
+package dev.plumb.builtin.file;
+
+import dev.plumb.host.files.Permissions;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.Step;
+import dev.plumb.remote.StreamSource;
+import dev.plumb.value.Content;
+import dev.plumb.value.FileMode;
+import dev.plumb.value.FileTree;
+import dev.plumb.value.RemotePath;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Creates many files of a directory with one step: writing each alone takes several processes. */
+final class TreeUpload {
+
+  /*
+   * Arguments: the directory, the owner, the modes of new files and directories. The archive is unpacked
+   * where nobody else can interfere. Its last entry shows that it arrived completely.
+   */
+  private static final String UNPACK =
+      "# copy a directory\n"
+          + PlacementFunctions.ENTER
+          + PlacementFunctions.PLACE
+          + PlacementFunctions.MERGE
+          + """
+          command -v tar >/dev/null || no "to copy so many files, the host needs the program tar"
+          visit "$1"
+          exec 6<.
+          scratch
+          tar -xmpf - || exit
+          [ -e ./end ] || no "the connection was lost before all files had arrived"
+          cd files || exit
+          if [ "$2" ]; then chown -hR -- "$2" . || exit; fi
+          find . -type d -exec chmod -- "$4" {} + || exit
+          if [ "$3" ]; then find . -type f -exec chmod -- "$3" {} + || exit; fi
+          exec 4<.
+          cd -P /proc/self/fd/6 || exit
+          merge /proc/self/fd/4/
+          """;
+
+  private final List<FileTree.Entry> entries = new ArrayList<>();
+
+  /**
+   * @param mode a file's mode; that of any new file if absent
+   */
+  void add(FileTree.Entry entry, Optional<FileMode> mode) {
+    String path = "files/" + entry.path();
+    entries.add(
+        switch (entry) {
+          case FileTree.Entry.Folder _ -> new FileTree.Entry.Folder(path);
+          case FileTree.Entry.Link link -> new FileTree.Entry.Link(path, link.target());
+          case FileTree.Entry.File file ->
+              new FileTree.Entry.File(path, file.content(), mode.orElse(new FileMode(0600)));
+        });
+  }
+
+  boolean isEmpty() {
+    return entries.isEmpty();
+  }
+
+  /**
+   * Returns the step that creates what was added.
+   *
+   * @param root the directory on the host, which exists by then
+   * @param access what was asked for; without a mode, the host's umask decides
+   */
+  Step step(RemotePath root, Permissions access, Optional<FileMode> folderMode) {
+    List<FileTree.Entry> all = new ArrayList<>(entries);
+    all.add(new FileTree.Entry.File("end", Content.utf8(""), new FileMode(0600)));
+    String owner =
+        access.owner().map(Object::toString).orElse("")
+            + access.group().map(group -> ":" + group).orElse("");
+    return new Step.Pipe(
+        Command.shell(
+                UNPACK,
+                root.value(),
+                owner,
+                access.mode().isPresent() ? "" : "+r",
+                folderMode.map(FileMode::toString).orElse("=rwx"))
+            .withTimeout(Duration.ofMinutes(30)),
+        new StreamSource.Archive(new FileTree(root.name(), all), true));
+  }
+}

@@ -1,0 +1,181 @@
+package dev.plumb.builtin.file.download;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.host.files.DigestAlgorithm;
+import dev.plumb.host.files.FileAttributes;
+import dev.plumb.host.files.FileEntry;
+import dev.plumb.host.files.FileProblems;
+import dev.plumb.host.files.Permissions;
+import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.value.FileMode;
+import dev.plumb.value.RemotePath;
+import dev.plumb.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Keeps a file that the host downloads. */
+public final class GetUrlModule
+    implements TaskModule<GetUrlSpec, GetUrlModule.Found>, ChangesFiles<GetUrlSpec> {
+
+  /**
+   * What is found: at the destination, and below it should that be a directory.
+   *
+   * @param offered the SHA-256 of what the URL holds, if {@code force} needs it
+   */
+  record Found(
+      DownloadTarget at, DownloadTarget inside, Downloader downloader, Optional<String> offered) {}
+
+  /**
+   * @param digest of the kind that the checksum is of, when there is one
+   */
+  record DownloadTarget(FileEntry entry, FileEntry folder, Optional<String> digest) {}
+
+  @Override
+  public ModuleInfo<GetUrlSpec> info() {
+    return ModuleInfo.of(
+            "get_url", GetUrlSpec.class, "Downloads a file on the host, with curl or wget.")
+        .with(ModuleTrait.USES_WHOLE_FILES, ModuleTrait.CREATES_FILES);
+  }
+
+  @Override
+  public Probe<Found> probe(GetUrlSpec spec) {
+    return Probe.combine(
+        probeTarget(spec, spec.dest().path()),
+        probeTarget(spec, inside(spec)),
+        Downloader.probe(),
+        spec.comparesContent()
+            ? Downloader.probeDigest(spec, spec.dest().path(), inside(spec))
+            : Probe.constant(Optional.<String>empty()),
+        Found::new);
+  }
+
+  private static Probe<DownloadTarget> probeTarget(GetUrlSpec spec, RemotePath path) {
+    Probe<Optional<String>> digest =
+        spec.checksum().isPresent()
+            ? spec.checksum().get().kind().probe(path)
+            : spec.comparesContent()
+                ? DigestAlgorithm.SHA256.probe(path)
+                : Probe.constant(Optional.empty());
+    return FileEntry.probeFollowingLinks(path.value())
+        .and(
+            FileEntry.probeFollowingLinks(path.parent().value()),
+            (entry, folder) -> new DownloadTarget(entry, folder, Optional.empty()))
+        .and(digest, (place, digits) -> new DownloadTarget(place.entry, place.folder, digits));
+  }
+
+  @Override
+  public List<ChangedPath> targets(GetUrlSpec spec) {
+    return List.of(spec.options(spec.dest().path()).target(Optional.of(spec.url().fileName())));
+  }
+
+  @Override
+  public Plan<Found> plan(GetUrlSpec spec, Found found) {
+    return goesIntoFolder(spec, found)
+        ? plan(spec, inside(spec), found.inside, found)
+            .map(inside -> new Found(found.at, inside, found.downloader, found.offered))
+        : plan(spec, spec.dest().path(), found.at, found)
+            .map(at -> new Found(at, found.inside, found.downloader, found.offered));
+  }
+
+  private static boolean goesIntoFolder(GetUrlSpec spec, Found found) {
+    return spec.dest().folder() || found.at.entry instanceof FileEntry.Directory;
+  }
+
+  private static RemotePath inside(GetUrlSpec spec) {
+    return spec.dest().path().child(spec.url().fileName());
+  }
+
+  private static Plan<DownloadTarget> plan(
+      GetUrlSpec spec, RemotePath path, DownloadTarget place, Found host) {
+    return switch (place.entry) {
+      case FileEntry.Obstructed _ -> Plan.failed(FileProblems.obstructed(path));
+      case FileEntry.Missing _ when place.folder instanceof FileEntry.Missing ->
+          Plan.blocked(FileProblems.missingFolder(path));
+      case FileEntry.Missing _ -> download(spec, path, place, host);
+      case FileEntry.Regular found -> {
+        boolean right =
+            spec.checksum().isPresent()
+                ? place.digest.equals(spec.checksum().map(Checksum::digits))
+                : !spec.force() || (host.offered.isPresent() && host.offered.equals(place.digest));
+        yield right
+            ? Plan.of(
+                spec.access().changes(path, found),
+                new DownloadTarget(spec.access().appliedTo(found), place.folder, place.digest))
+            : download(spec, path, place, host);
+      }
+      case FileEntry.Present other ->
+          Plan.failed(
+              FileProblems.wrongKind(path, "file", other, "Remove it first, with module file."));
+    };
+  }
+
+  private static Plan<DownloadTarget> download(
+      GetUrlSpec spec, RemotePath path, DownloadTarget place, Found host) {
+    if (host.downloader == Downloader.NONE) {
+      return Plan.blocked(
+          "No program to download with",
+          """
+          Neither curl nor wget is on the host. A task before this one can install one:
+              apt: name=curl\
+          """);
+    }
+    FileEntry.Regular old =
+        place.entry instanceof FileEntry.Regular regular
+            ? regular
+            : new FileEntry.Regular(FileAttributes.ofNewFile(Permissions.NEW_FILE));
+    boolean missing = old != place.entry;
+    Optional<FileMode> mode = spec.access().modeFor(old.attributes().mode(), false);
+    List<Change> changes = new ArrayList<>();
+    changes.add(
+        Change.of(
+            "content",
+            missing ? "absent" : before(spec, place),
+            spec.checksum().map(Checksum::toString).orElse("what " + spec.url() + " holds"),
+            new Step.Run(host.downloader.download(spec, path, mode))));
+    // The download brings mode and owner too; they are reported, but need no separate steps.
+    (missing
+            ? spec.access().changesOnCreation(Permissions.NEW_FILE, false)
+            : spec.access().changes(path, old))
+        .stream()
+            .filter(change -> !change.before().equals(change.after()))
+            .map(change -> Change.of(change.property(), change.before(), change.after()))
+            .forEach(changes::add);
+    if (spec.comparesContent()) {
+      // The URL may hold something else at the next request.
+      return new Plan.Action<>(
+          changes,
+          missing || host.offered.isPresent()
+              ? Plan.CheckVerdict.CHANGES
+              : Plan.CheckVerdict.UNKNOWN);
+    }
+    return new Plan.Needed<>(
+        changes,
+        new DownloadTarget(
+            spec.access().appliedTo(old), place.folder, spec.checksum().map(Checksum::digits)));
+  }
+
+  private static String before(GetUrlSpec spec, DownloadTarget place) {
+    return spec.checksum()
+        .flatMap(sum -> place.digest.map(digits -> Checksum.shorten(sum.kind(), digits)))
+        .orElse("an earlier download");
+  }
+
+  @Override
+  public Map<String, Value> result(GetUrlSpec spec, Found found, List<Exec> ran) {
+    Map<String, Value> result =
+        goesIntoFolder(spec, found)
+            ? found.inside.entry.result(inside(spec))
+            : found.at.entry.result(spec.dest().path());
+    result.put("url", Value.text(spec.url().text()));
+    return result;
+  }
+}

@@ -1,0 +1,100 @@
+package dev.plumb.builtin.file.download;
+
+import dev.plumb.host.files.Destination;
+import dev.plumb.host.files.FileLabels;
+import dev.plumb.host.files.FileOptions;
+import dev.plumb.host.files.LabelledModule;
+import dev.plumb.host.files.Permissions;
+import dev.plumb.host.files.WriteOptions;
+import dev.plumb.module.Arg;
+import dev.plumb.value.RemotePath;
+import dev.plumb.value.Secret;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** What module {@code get_url} is asked for. */
+record GetUrlSpec(
+    @Arg(
+            doc = "Where the file is downloaded from; the host does that.",
+            example = "https://example.org/etcd.tar.gz")
+        DownloadUrl url,
+    @Arg(
+            doc =
+                "Where the file goes. When it ends with a slash or is a directory, the file goes"
+                    + " into it under the name that ends the URL. Other users of the host can see"
+                    + " this name.",
+            example = "/opt/etcd.tar.gz")
+        Destination dest,
+    @Arg(
+            doc =
+                "The digest that the file must have: md5, sha1, sha224, sha256, sha384 or sha512, a"
+                    + " colon, and the digits. With it, a file that differs is downloaded again;"
+                    + " without it, a file that is there is taken to be the right one.",
+            example = "sha1:6fcf9dfbd479ed82697fee719b9f8c610a11ff2a")
+        Optional<Checksum> checksum,
+    @Arg(
+            doc = "The SHA-256 digest that the file must have, instead of checksum.",
+            example = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855")
+        Optional<String> sha256sum,
+    @Arg(
+            doc =
+                "Without a checksum: whether each run downloads and replaces the file if the"
+                    + " content differs. Without curl on the host, the file is always replaced.")
+        boolean force,
+    Permissions access,
+    @Arg(
+            doc = "How long connecting may take, and how long nothing may arrive.",
+            example = "30",
+            defaultValue = "10")
+        Duration timeout,
+    @Arg(doc = "HTTP headers to send.", example = "{Accept: application/octet-stream}")
+        Map<String, String> headers,
+    @Arg(
+            doc = "Whether the server must have a certificate that the host trusts.",
+            defaultValue = "true")
+        boolean validateCerts,
+    @Arg(
+            doc = "The user to log in as with HTTP basic authentication.",
+            example = "downloads",
+            aliases = "username")
+        Optional<String> urlUsername,
+    @Arg(
+            doc = "The password to log in with. It never appears on a command line.",
+            example = "${registry_password}",
+            aliases = "password")
+        Optional<Secret> urlPassword,
+    @Arg(
+            doc =
+                "Accepted for Ansible compatibility; ignored: the first request always contains"
+                    + " the user.")
+        boolean forceBasicAuth,
+    WriteOptions write,
+    FileLabels labels)
+    implements LabelledModule.Labelled {
+
+  GetUrlSpec {
+    if (checksum.isPresent() && sha256sum.isPresent()) {
+      throw new IllegalArgumentException("takes only one of \"checksum\" and \"sha256sum\"");
+    }
+    checksum = checksum.or(() -> sha256sum.map(digits -> Checksum.of("sha256:" + digits)));
+    headers.forEach(
+        (name, value) -> {
+          if ((name + value).contains("\n")) {
+            throw new IllegalArgumentException("takes headers of one line, unlike " + name);
+          }
+        });
+    if (urlPassword.isPresent() && urlUsername.isEmpty()) {
+      throw new IllegalArgumentException("needs \"url_username\" beside \"url_password\"");
+    }
+  }
+
+  FileOptions options(RemotePath path) {
+    return new FileOptions(path, access, write, Optional.empty(), false, false);
+  }
+
+  /** Returns whether only a download shows if the file is the right one. */
+  boolean comparesContent() {
+    return force && checksum.isEmpty();
+  }
+}

@@ -1,0 +1,176 @@
+package dev.plumb.builtin.file.line;
+
+import dev.plumb.host.files.FileLabels;
+import dev.plumb.host.files.FileOptions;
+import dev.plumb.host.files.LabelledModule;
+import dev.plumb.host.files.Permissions;
+import dev.plumb.host.files.TextFile;
+import dev.plumb.host.files.TextFileModule;
+import dev.plumb.host.files.ValidationCommand;
+import dev.plumb.host.files.WriteOptions;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Presence;
+import dev.plumb.value.RemotePath;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+
+/** Manages a block of lines between two markers in a text file. */
+public final class BlockInFileModule implements TextFileModule<BlockInFileModule.Spec> {
+
+  record Spec(
+      @Arg(
+              doc = "The file to edit.",
+              example = "/etc/hosts",
+              aliases = {"dest", "destfile", "name"})
+          RemotePath path,
+      @Arg(
+              doc = "The lines between the markers. Without lines, the markers are removed, too.",
+              example = "192.0.2.10 db",
+              aliases = "content")
+          Optional<String> block,
+      @Arg(doc = "Whether the block must exist.", example = "absent", defaultValue = "present")
+          Presence state,
+      @Arg(
+              doc =
+                  "The line before and after the block. {mark} stands for marker_begin and"
+                      + " marker_end. Each block of a file needs its own.",
+              example = "'# {mark} databases'",
+              defaultValue = "# {mark} ANSIBLE MANAGED BLOCK")
+          String marker,
+      @Arg(doc = "The text for {mark} before the block.", example = "START", defaultValue = "BEGIN")
+          String markerBegin,
+      @Arg(doc = "The text for {mark} after the block.", example = "STOP", defaultValue = "END")
+          String markerEnd,
+      @Arg(
+              doc =
+                  "A new block goes after the last line that this expression finds, or to the end"
+                      + " of the file: EOF. With (?m), it may match several lines.",
+              example = "'^127'")
+          Optional<LinePattern> insertafter,
+      @Arg(
+              doc =
+                  "A new block goes before the last line that this expression finds, or to the"
+                      + " beginning of the file: BOF.",
+              example = "BOF")
+          Optional<LinePattern> insertbefore,
+      @Arg(doc = "Whether to create a missing file and its directory.") boolean create,
+      Permissions access,
+      WriteOptions write,
+      ValidationCommand.Option validation,
+      FileLabels labels)
+      implements LabelledModule.Labelled {
+
+    Spec {
+      if (!marker.contains("{mark}") || marker.contains("\n") || markerBegin.equals(markerEnd)) {
+        throw new IllegalArgumentException(
+            "must have a \"marker\" of one line with {mark} in it, and different texts for both"
+                + " marks: the block could not be found again");
+      }
+      if (insertafter.isPresent() && insertbefore.isPresent()) {
+        throw new IllegalArgumentException(
+            "takes only one of \"insertafter\" and \"insertbefore\"");
+      }
+    }
+  }
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(
+        "blockinfile", Spec.class, "Manages a block of lines between two markers in a text file.");
+  }
+
+  @Override
+  public FileOptions options(Spec spec) {
+    return new FileOptions(
+        spec.path(),
+        spec.access(),
+        spec.write(),
+        spec.validation().validate(),
+        spec.create(),
+        true);
+  }
+
+  @Override
+  public boolean acceptsMissingFile(Spec spec) {
+    return spec.state() == Presence.ABSENT;
+  }
+
+  @Override
+  public String edit(Spec spec, String text) {
+    List<String> lines = new ArrayList<>(LineEdit.split(text));
+    String end = lines.isEmpty() || !lines.getFirst().endsWith("\r\n") ? "\n" : "\r\n";
+    String begin = spec.marker().replace("{mark}", spec.markerBegin());
+    String close = spec.marker().replace("{mark}", spec.markerEnd());
+    int first = last(lines, begin::equals);
+    int last = last(lines, close::equals);
+    int at;
+    if (first < 0 || last < 0) {
+      at = place(spec, text, lines);
+    } else {
+      // Markers in the wrong order still enclose the old block.
+      at = Math.min(first, last);
+      lines.subList(at, Math.max(first, last) + 1).clear();
+    }
+    String block = spec.block().orElse("");
+    if (spec.state() == Presence.PRESENT && !block.isEmpty()) {
+      if (at > 0 && LineEdit.ending(lines.get(at - 1)).isEmpty()) {
+        lines.set(at - 1, lines.get(at - 1) + end);
+      }
+      List<String> added = new ArrayList<>(List.of(begin));
+      added.addAll(LineEdit.split(block));
+      added.add(close);
+      // A line of the block that ends in \r\n keeps this end.
+      lines.addAll(
+          at,
+          added.stream()
+              .map(line -> line.endsWith("\r\n") ? line : LineEdit.withoutEnding(line) + end)
+              .toList());
+    }
+    return String.join("", lines);
+  }
+
+  @Override
+  public String message(Spec spec, TextFile before, TextFile after) {
+    return before.content().equals(after.content())
+        ? ""
+        : before instanceof TextFile.Missing
+            ? "File created"
+            : spec.state() == Presence.ABSENT || spec.block().orElse("").isEmpty()
+                ? "Block removed"
+                : "Block inserted";
+  }
+
+  private static int place(Spec spec, String text, List<String> lines) {
+    Optional<LinePattern> pattern = spec.insertafter().or(spec::insertbefore);
+    if (pattern.isEmpty() || pattern.get().text().equals("EOF")) {
+      return lines.size();
+    }
+    if (pattern.get().text().equals("BOF")) {
+      return 0;
+    }
+    if (pattern.get().spansLines()) {
+      Matcher found = pattern.get().inText(text);
+      if (!found.find()) {
+        return lines.size();
+      }
+      int until = spec.insertafter().isPresent() ? found.end() : found.start();
+      int before = (int) text.substring(0, until).chars().filter(c -> c == '\n').count();
+      return Math.min(lines.size(), spec.insertafter().isPresent() ? before + 1 : before);
+    }
+    int found = last(lines, pattern.get()::matches);
+    return found < 0 ? lines.size() : spec.insertafter().isPresent() ? found + 1 : found;
+  }
+
+  private static int last(List<String> lines, Predicate<String> wanted) {
+    for (int i = lines.size() - 1; i >= 0; i--) {
+      if (wanted.test(LineEdit.withoutEnding(lines.get(i)))) {
+        return i;
+      }
+    }
+    return -1;
+  }
+}

@@ -1,0 +1,149 @@
+package dev.plumb.builtin.file.line;
+
+import dev.plumb.module.Presence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What module {@code ini_file} makes of a text; follows Ansible's module of that name. */
+record IniEdit(IniFileModule.Spec spec) {
+
+  private static final Pattern SECTION = Pattern.compile("\\s*\\[(.*)\\]\\s*(?:[#;].*)?");
+
+  /** A comment sign, the option, and its value with the equals sign. */
+  private static final Pattern OPTION =
+      Pattern.compile("\\s*([#;]?)\\s*([^=#;\\s](?:[^=]*[^=\\s])?)\\s*(?:=\\s*(.*?))?\\s*");
+
+  /** Everything else stays as it is, byte for byte. */
+  String apply(String text) {
+    boolean crlf = text.contains("\r\n") && text.replace("\r\n", "").indexOf('\n') < 0;
+    return crlf ? edited(text.replace("\r\n", "\n")).replace("\n", "\r\n") : edited(text);
+  }
+
+  private String edited(String text) {
+    List<String> lines = new ArrayList<>(LineEdit.split(text));
+    int from = start(lines);
+    if (from < 0) {
+      if (spec.state() == Presence.PRESENT) {
+        endLastLine(lines);
+        lines.add("[" + spec.section().orElseThrow() + "]\n");
+        spec.option().ifPresent(_ -> lines.addAll(wantedLines()));
+      }
+      return String.join("", lines);
+    }
+    int to = from;
+    while (to < lines.size() && !SECTION.matcher(line(lines, to)).matches()) {
+      to++;
+    }
+    if (spec.option().isPresent()) {
+      if (to == lines.size()) {
+        endLastLine(lines);
+      }
+      editOption(lines.subList(from, to));
+    } else if (spec.state() == Presence.ABSENT) {
+      lines.subList(from - 1, to).clear();
+    }
+    String after = String.join("", lines);
+    // Only a new last line needs the old one to have an end.
+    return after.equals(text + "\n") ? text : after;
+  }
+
+  private void editOption(List<String> section) {
+    List<String> missing = new ArrayList<>(wantedLines());
+    List<Integer> others = new ArrayList<>();
+    List<Integer> inactive = new ArrayList<>();
+    for (int i = 0; i < section.size(); i++) {
+      Matcher found = OPTION.matcher(line(section, i));
+      if (found.matches() && found.group(2).equals(spec.option().orElseThrow())) {
+        if (!found.group(1).isEmpty()) {
+          inactive.add(i);
+        } else if (!missing.removeIf(same(section.get(i))::equals)) {
+          others.add(i);
+        }
+      }
+    }
+    if (spec.state() == Presence.ABSENT) {
+      remove(section, others);
+      return;
+    }
+    // Without "exclusive", other lines with several values of the option stay.
+    boolean replacesOthers = spec.exclusive() || spec.values().isEmpty();
+    for (List<Integer> places :
+        List.of(
+            replacesOthers ? others : List.<Integer>of(),
+            spec.modifyInactiveOption() ? inactive : List.<Integer>of())) {
+      while (!missing.isEmpty() && !places.isEmpty()) {
+        section.set(places.removeFirst(), missing.removeFirst());
+      }
+    }
+    section.addAll(end(section), missing);
+    if (spec.exclusive()) {
+      remove(section, others);
+    }
+  }
+
+  private static void remove(List<String> section, List<Integer> places) {
+    for (int i = places.size() - 1; i >= 0; i--) {
+      section.remove((int) places.get(i));
+    }
+  }
+
+  /** The wanted line if the old one may stay in its place, else the old one. */
+  private String same(String old) {
+    return wantedLines().stream()
+        .filter(
+            line ->
+                spec.ignoreSpaces()
+                    ? line.replaceAll("\\s", "").equals(old.replaceAll("\\s", ""))
+                    : line.equals(old))
+        .findFirst()
+        .orElse(old);
+  }
+
+  private List<String> wantedLines() {
+    if (spec.state() == Presence.ABSENT) {
+      return List.of();
+    }
+    String option = spec.option().orElseThrow();
+    String sign = spec.noExtraSpaces() ? "=" : " = ";
+    return spec.wanted().isEmpty()
+        ? List.of(option + "\n")
+        : spec.wanted().stream()
+            .map(value -> (option + sign + value).stripTrailing() + "\n")
+            .toList();
+  }
+
+  /** The first line below the section's head; -1 when there is no such section. */
+  private int start(List<String> lines) {
+    if (spec.section().isEmpty()) {
+      return 0;
+    }
+    for (int i = 0; i < lines.size(); i++) {
+      Matcher head = SECTION.matcher(line(lines, i));
+      if (head.matches() && head.group(1).equals(spec.section().get())) {
+        return i + 1;
+      }
+    }
+    return -1;
+  }
+
+  /** Behind the last line that is neither empty nor a comment. */
+  private static int end(List<String> section) {
+    int end = section.size();
+    while (end > 0 && line(section, end - 1).matches("\\s*([#;].*)?")) {
+      end--;
+    }
+    return end;
+  }
+
+  private static void endLastLine(List<String> lines) {
+    if (!lines.isEmpty() && LineEdit.ending(lines.getLast()).isEmpty()) {
+      lines.set(lines.size() - 1, lines.getLast() + "\n");
+    }
+  }
+
+  private static String line(List<String> lines, int index) {
+    return LineEdit.withoutEnding(lines.get(index));
+  }
+}

@@ -1,0 +1,111 @@
+package dev.plumb.builtin.file.line;
+
+import dev.plumb.host.files.FileLabels;
+import dev.plumb.host.files.FileOptions;
+import dev.plumb.host.files.LabelledModule;
+import dev.plumb.host.files.Permissions;
+import dev.plumb.host.files.TextFileModule;
+import dev.plumb.host.files.WriteOptions;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Presence;
+import dev.plumb.value.RemotePath;
+import java.util.List;
+import java.util.Optional;
+
+/** Manages an option or a section of an INI file. */
+public final class IniFileModule implements TextFileModule<IniFileModule.Spec> {
+
+  record Spec(
+      @Arg(doc = "The file to edit.", example = "/etc/php/php.ini", aliases = "dest")
+          RemotePath path,
+      @Arg(
+              doc = "The section, without brackets. Default: the lines before the first section.",
+              example = "mysqld")
+          Optional<String> section,
+      @Arg(
+              doc = "The name of the option. Without it the task is about the section itself.",
+              example = "max_connections")
+          Optional<String> option,
+      @Arg(
+              doc = "The value of the option. Only the first of several lines with it is changed.",
+              example = "200")
+          Optional<String> value,
+      @Arg(
+              doc =
+                  "Several values of the option, one on each line; exclusive decides about other"
+                      + " lines with the option.",
+              example = "[a, b]")
+          List<String> values,
+      @Arg(
+              doc = "Whether the option or section must exist.",
+              example = "absent",
+              defaultValue = "present")
+          Presence state,
+      @Arg(
+              doc = "Whether other lines of the section with the same option are removed.",
+              defaultValue = "true")
+          boolean exclusive,
+      @Arg(doc = "Whether an option may have no value and no equals sign.") boolean allowNoValue,
+      @Arg(doc = "Whether to write no spaces around the equals sign.") boolean noExtraSpaces,
+      @Arg(doc = "Whether a line that differs only in these spaces is left as it is.")
+          boolean ignoreSpaces,
+      @Arg(
+              doc = "Whether a line where the option is commented out is replaced.",
+              defaultValue = "true")
+          boolean modifyInactiveOption,
+      @Arg(doc = "Whether to create a missing file and its directory.", defaultValue = "true")
+          boolean create,
+      Permissions access,
+      WriteOptions write,
+      FileLabels labels)
+      implements LabelledModule.Labelled {
+
+    Spec {
+      section = section.filter(name -> !name.isEmpty());
+      if (value.isPresent() && !values.isEmpty()) {
+        throw new IllegalArgumentException("takes only one of \"value\" and \"values\"");
+      }
+      if (option.isPresent()
+          && state == Presence.PRESENT
+          && value.isEmpty()
+          && values.isEmpty()
+          && !allowNoValue) {
+        throw new IllegalArgumentException(
+            "must have a \"value\" for the option, or \"allow_no_value: true\"");
+      }
+      if (option.isEmpty() && section.isEmpty()) {
+        throw new IllegalArgumentException("must have a \"section\" or an \"option\"");
+      }
+      if (value.or(() -> Optional.of(String.join("", values))).orElse("").contains("\n")) {
+        throw new IllegalArgumentException("must have a value of one line");
+      }
+    }
+
+    /** The values; none for an option without a value. */
+    List<String> wanted() {
+      return value.map(List::of).orElse(values);
+    }
+  }
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of("ini_file", Spec.class, "Manages an option or a section of an INI file.");
+  }
+
+  @Override
+  public FileOptions options(Spec spec) {
+    return new FileOptions(
+        spec.path(), spec.access(), spec.write(), Optional.empty(), spec.create(), true);
+  }
+
+  @Override
+  public boolean acceptsMissingFile(Spec spec) {
+    return spec.state() == Presence.ABSENT;
+  }
+
+  @Override
+  public String edit(Spec spec, String text) {
+    return new IniEdit(spec).apply(text);
+  }
+}

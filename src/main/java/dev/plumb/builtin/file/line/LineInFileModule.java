@@ -1,0 +1,63 @@
+package dev.plumb.builtin.file.line;
+
+import dev.plumb.host.files.EditedFile;
+import dev.plumb.host.files.FileOptions;
+import dev.plumb.host.files.TextFileModule;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Presence;
+import dev.plumb.remote.Exec;
+import dev.plumb.value.Value;
+import java.util.List;
+import java.util.Map;
+
+/** Manages a line in a text file. */
+public final class LineInFileModule implements TextFileModule<LineInFileSpec> {
+
+  @Override
+  public ModuleInfo<LineInFileSpec> info() {
+    return ModuleInfo.of("lineinfile", LineInFileSpec.class, "Manages a line in a text file.");
+  }
+
+  @Override
+  public FileOptions options(LineInFileSpec spec) {
+    return new FileOptions(
+        spec.path(),
+        spec.access(),
+        spec.write(),
+        spec.validation().validate(),
+        spec.create(),
+        true);
+  }
+
+  @Override
+  public boolean acceptsMissingFile(LineInFileSpec spec) {
+    // A line with back references replaces one, which a missing file does not have.
+    return spec.state() == Presence.ABSENT || (spec.backrefs() && spec.create());
+  }
+
+  @Override
+  public String edit(LineInFileSpec spec, String text) {
+    return new LineEdit(spec).apply(text);
+  }
+
+  @Override
+  public Map<String, Value> result(LineInFileSpec spec, EditedFile found, List<Exec> ran) {
+    Map<String, Value> result = found.at().entry().result(spec.path());
+    result.put("msg", Value.text(""));
+    return result;
+  }
+
+  @Override
+  public Map<String, Value> result(
+      LineInFileSpec spec, EditedFile before, EditedFile found, List<Exec> ran) {
+    Map<String, Value> result = result(spec, found, ran);
+    int added = found.text().content().lines().size() - before.text().content().lines().size();
+    if (spec.state() == Presence.ABSENT) {
+      result.put("found", Value.number(-added));
+      result.put("msg", Value.text(-added + " line(s) removed"));
+    } else if (!found.text().equals(before.text())) {
+      result.put("msg", Value.text(added > 0 ? "line added" : "line replaced"));
+    }
+    return result;
+  }
+}

@@ -1,0 +1,133 @@
+package dev.plumb.builtin.file.line;
+
+import dev.plumb.host.files.FileLabels;
+import dev.plumb.host.files.FileOptions;
+import dev.plumb.host.files.LabelledModule;
+import dev.plumb.host.files.Permissions;
+import dev.plumb.host.files.TextFile;
+import dev.plumb.host.files.TextFileModule;
+import dev.plumb.host.files.ValidationCommand;
+import dev.plumb.host.files.WriteOptions;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.value.PythonPattern;
+import dev.plumb.value.RemotePath;
+import java.util.Optional;
+import java.util.regex.Matcher;
+
+/** Replaces everything that an expression matches in a text file. */
+public final class ReplaceModule implements TextFileModule<ReplaceModule.Spec> {
+
+  record Spec(
+      @Arg(
+              doc = "The file to edit.",
+              example = "/etc/hosts",
+              aliases = {"dest", "destfile", "name"})
+          RemotePath path,
+      @Arg(
+              doc =
+                  "A regular expression, as Python reads it. ^ and $ match at the lines of the"
+                      + " file.",
+              example = "'^#?Port .*$'",
+              aliases = "regex")
+          LinePattern regexp,
+      @Arg(
+              doc =
+                  "The text that replaces each match; \\1 and \\g<name> stand for groups. Default:"
+                      + " nothing, which removes the matches.",
+              example = "Port 22")
+          Optional<String> replace,
+      @Arg(
+              doc = "An expression; only text after its first match is changed.",
+              example = "'^\\[mysqld\\]$'")
+          Optional<LinePattern> after,
+      @Arg(
+              doc =
+                  "An expression; only text before its last match is changed, or before the first"
+                      + " one that follows \"after\".",
+              example = "'^\\['")
+          Optional<LinePattern> before,
+      Permissions access,
+      WriteOptions write,
+      ValidationCommand.Option validation,
+      FileLabels labels)
+      implements LabelledModule.Labelled {}
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(
+        "replace", Spec.class, "Replaces everything that an expression matches in a text file.");
+  }
+
+  @Override
+  public FileOptions options(Spec spec) {
+    return new FileOptions(
+        spec.path(), spec.access(), spec.write(), spec.validation().validate(), false, true);
+  }
+
+  @Override
+  public boolean acceptsMissingFile(Spec spec) {
+    return false;
+  }
+
+  @Override
+  public String edit(Spec spec, String text) {
+    return PythonPattern.search(() -> replaced(spec, text, spec.replace().orElse("")));
+  }
+
+  private static String replaced(Spec spec, String text, String replacement) {
+    return section(spec, text)
+        .map(
+            part ->
+                text.substring(0, part.from())
+                    + part.in(text)
+                        .replaceAll(
+                            found ->
+                                Matcher.quoteReplacement(PythonPattern.expand(replacement, found)))
+                    + text.substring(part.to()))
+        .orElse(text);
+  }
+
+  @Override
+  public String message(Spec spec, TextFile before, TextFile after) {
+    return PythonPattern.search(() -> summary(spec, before, after));
+  }
+
+  private static String summary(Spec spec, TextFile before, TextFile after) {
+    Optional<Section> part = section(spec, before.text());
+    return part.isEmpty()
+        ? "Pattern for before/after params did not match the given file: " + spec.path()
+        : before.content().equals(after.content())
+            ? ""
+            : part.get().in(before.text()).results().count() + " replacements made";
+  }
+
+  /** The part of a text that is changed. */
+  private record Section(Spec spec, int from, int to) {
+    Matcher in(String text) {
+      return spec.regexp().inText(text.substring(from, to));
+    }
+  }
+
+  private static Optional<Section> section(Spec spec, String text) {
+    int from = 0;
+    if (spec.after().isPresent()) {
+      Matcher after = spec.after().get().inText(text);
+      if (!after.find()) {
+        return Optional.empty();
+      }
+      from = after.end();
+    }
+    int to = text.length();
+    if (spec.before().isPresent()) {
+      Matcher before = spec.before().get().inText(text);
+      if (!before.find(from)) {
+        return Optional.empty();
+      }
+      do {
+        to = before.start();
+      } while (spec.after().isEmpty() && before.find());
+    }
+    return Optional.of(new Section(spec, from, to));
+  }
+}

@@ -1,0 +1,163 @@
+package dev.plumb.builtin.file.read;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.host.files.DigestAlgorithm;
+import dev.plumb.host.files.FileEntry;
+import dev.plumb.host.files.FileProblems;
+import dev.plumb.host.files.TextFile;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.LocalDestination;
+import dev.plumb.value.RemotePath;
+import dev.plumb.value.Sha256;
+import dev.plumb.value.Value;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Copies a file of the host to the control machine. */
+public final class FetchModule implements TaskModule<FetchModule.Spec, FetchModule.Found> {
+
+  record Spec(
+      @Arg(doc = "The file to copy.", example = "/etc/ssh/ssh_host_ed25519_key.pub") RemotePath src,
+      @Arg(
+              doc =
+                  "The directory for the copies, relative to the playbook. A copy goes to"
+                      + " DEST/HOST/PATH, so that hosts cannot overwrite files of others.",
+              example = "fetched")
+          LocalDestination dest,
+      @Arg(
+              doc =
+                  "Whether dest is the path of the copy itself or, with a slash at the end, the"
+                      + " directory that contains the copy.")
+          boolean flat,
+      @Arg(
+              doc = "Whether the task fails if the file does not exist or cannot be read.",
+              defaultValue = "true")
+          boolean failOnMissing,
+      @Arg(
+              doc = "Whether the task fails if the file changes while it is copied.",
+              defaultValue = "true",
+              aliases = "validate_md5")
+          boolean validateChecksum,
+      @Arg(doc = "Accepted for Ansible compatibility; ignored.", example = "'0644'")
+          Optional<String> mode) {
+
+    String copy() {
+      return flat ? dest.flat(src) : dest.below(src);
+    }
+  }
+
+  /**
+   * The file on the host.
+   *
+   * @param digest if it can be read
+   * @param sha1 for the result
+   */
+  record Source(FileEntry entry, Optional<Sha256> digest, Optional<String> sha1) {}
+
+  /** The file and its copy. */
+  record Found(Source source, LocalDestination.Copy copy) {}
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of("fetch", Spec.class, "Copies a file of the host to the control machine.")
+        .with(ModuleTrait.USES_WHOLE_FILES, ModuleTrait.READS_LOCAL_FILES);
+  }
+
+  @Override
+  public Probe<Found> probe(Spec spec) {
+    return probe(spec, DigestAlgorithm.SHA1.probeIfReadable(spec.src()));
+  }
+
+  @Override
+  public Probe<Found> probeWithoutResult(Spec spec) {
+    return probe(spec, Probe.constant(Optional.empty()));
+  }
+
+  private static Probe<Found> probe(Spec spec, Probe<Optional<String>> sha1) {
+    return Probe.combine(
+            FileEntry.probeFollowingLinks(spec.src().value()),
+            DigestAlgorithm.SHA256.probeIfReadable(spec.src()).map(sum -> sum.map(Sha256::new)),
+            sha1,
+            Source::new)
+        .flatMap(
+            source -> {
+              LocalDestination.Copy copy = LocalDestination.Copy.find(spec.copy());
+              return copy.problem().isPresent()
+                  ? Reading.unreadable(
+                      "%s on the control machine cannot be read: %s"
+                          .formatted(copy.path(), copy.problem().get()))
+                  : Reading.of(new Found(source, copy));
+            });
+  }
+
+  @Override
+  public Plan<Found> plan(Spec spec, Found found) {
+    LocalDestination.Copy copy = found.copy();
+    if (!(found.source().entry() instanceof FileEntry.Regular)
+        || found.source().digest().isEmpty()) {
+      return spec.failOnMissing() ? missing(spec, found.source().entry()) : Plan.inSync();
+    }
+    if (copy.folder()) {
+      return Plan.failed(
+          "Destination is a directory",
+          "%s is a directory on the control machine. To copy the file into it, end \"dest\" with a slash."
+              .formatted(copy.path()));
+    }
+    Sha256 content = found.source().digest().get();
+    return copy.digest().equals(Optional.of(content))
+        ? Plan.inSync()
+        : Plan.of(
+            List.of(
+                Change.of(
+                    "copy",
+                    copy.digest().isPresent() ? "different" : "absent",
+                    copy.path(),
+                    new Step.Save(
+                        Command.shell(TextFile.CAT, spec.src().value()),
+                        copy.path(),
+                        spec.validateChecksum() ? Optional.of(content) : Optional.empty()))),
+            new Found(found.source(), copy.with(content)));
+  }
+
+  private static Plan<Found> missing(Spec spec, FileEntry found) {
+    return switch (found) {
+      case FileEntry.Missing _, FileEntry.Obstructed _ ->
+          Plan.blocked(
+              FileProblems.missingFile(
+                  spec.src(), "If that is no problem, set:\n    fail_on_missing: false"));
+      case FileEntry.Regular _ ->
+          Plan.blocked(
+              "File cannot be read",
+              "The user of the task may not read %s. Add \"become: true\".".formatted(spec.src()));
+      case FileEntry.Present other ->
+          Plan.failed(
+              FileProblems.wrongKind(spec.src(), "file", other, "Only files can be copied."));
+    };
+  }
+
+  /** The step itself compares the copy; the file may have changed after it. */
+  @Override
+  public Plan<Found> recheck(Spec spec, Found after) {
+    return Plan.inSync();
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, Found found, List<Exec> ran) {
+    Map<String, Value> result = new LinkedHashMap<>();
+    result.put("src", Value.text(spec.src().value()));
+    result.put("dest", Value.text(spec.copy()));
+    found.source().sha1().ifPresent(sum -> result.put("checksum", Value.text(sum)));
+    return result;
+  }
+}

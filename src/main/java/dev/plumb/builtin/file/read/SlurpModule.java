@@ -1,0 +1,55 @@
+package dev.plumb.builtin.file.read;
+
+import dev.plumb.change.Plan;
+import dev.plumb.host.files.FileProblems;
+import dev.plumb.host.files.TextFile;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Exec;
+import dev.plumb.state.Probe;
+import dev.plumb.value.RemotePath;
+import dev.plumb.value.Value;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+
+/** Reads a file of the host into a variable. */
+public final class SlurpModule implements TaskModule<SlurpModule.Spec, TextFile> {
+
+  record Spec(
+      @Arg(doc = "The file to read.", example = "/etc/hosts", aliases = "path") RemotePath src) {}
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(
+            "slurp",
+            Spec.class,
+            "Reads a file of the host into the registered variable's \"content\", in base64.")
+        .with(ModuleTrait.USES_WHOLE_FILES);
+  }
+
+  @Override
+  public Probe<TextFile> probe(Spec spec) {
+    return TextFile.probe(spec.src());
+  }
+
+  @Override
+  public Plan<TextFile> plan(Spec spec, TextFile file) {
+    return file instanceof TextFile.Missing
+        ? Plan.blocked(FileProblems.missingFile(spec.src(), "Create it in an earlier task."))
+        : Plan.inSync();
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, TextFile file, List<Exec> ran) {
+    return Map.of(
+        "content",
+        Value.text(Base64.getEncoder().encodeToString(file.content().toArray())),
+        "encoding",
+        Value.text("base64"),
+        "source",
+        Value.text(spec.src().value()));
+  }
+}

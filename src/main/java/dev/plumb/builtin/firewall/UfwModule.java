@@ -1,0 +1,296 @@
+package dev.plumb.builtin.firewall;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.host.lockout.ConfirmedChange;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.CommandBuilder;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Manages ufw: whether it runs, its policies, and one rule. */
+public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.State> {
+
+  /** The state of the firewall. */
+  enum Firewall {
+    ENABLED,
+    DISABLED,
+    RELOADED
+  }
+
+  /** What a rule or a policy does with a packet. */
+  enum Verdict {
+    ALLOW,
+    DENY,
+    REJECT,
+    LIMIT;
+
+    String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** The direction of packets. */
+  enum Direction {
+    IN,
+    INCOMING,
+    OUT,
+    OUTGOING,
+    ROUTED;
+
+    String policy() {
+      return this == ROUTED ? "routed" : isIn() ? "incoming" : "outgoing";
+    }
+
+    boolean isIn() {
+      return this == IN || this == INCOMING;
+    }
+  }
+
+  record Spec(
+      @Arg(doc = "Whether ufw runs, now and after a reboot.", example = "enabled")
+          Optional<Firewall> state,
+      @Arg(
+              doc = "The policy for packets that no rule matches, in the given direction.",
+              example = "deny",
+              aliases = "default")
+          Optional<Verdict> policy,
+      @Arg(doc = "The direction of the policy or rule. Default: incoming.", example = "outgoing")
+          Optional<Direction> direction,
+      @Arg(doc = "Adds a rule that does this.", example = "allow") Optional<Verdict> rule,
+      @Arg(doc = "Whether to remove the rule instead.") boolean delete,
+      @Arg(doc = "The protocol of the rule.", example = "tcp") Optional<String> proto,
+      @Arg(doc = "The port or range of the rule.", example = "443", aliases = "port")
+          Optional<String> toPort,
+      @Arg(
+              doc = "The source address of the rule.",
+              example = "192.0.2.0/24",
+              aliases = {"from", "src"})
+          Optional<String> fromIp,
+      @Arg(doc = "The source port of the rule.", example = "1024") Optional<String> fromPort,
+      @Arg(
+              doc = "The destination address of the rule.",
+              example = "192.0.2.1",
+              aliases = {"dest", "to"})
+          Optional<String> toIp,
+      @Arg(doc = "The application profile of the rule.", example = "OpenSSH", aliases = "app")
+          Optional<String> name,
+      @Arg(
+              doc = "The interface of the rule.",
+              example = "eth0",
+              aliases = {"interface", "if"})
+          Optional<String> iface,
+      @Arg(doc = "A comment for the rule.", example = "web") Optional<String> comment,
+      @Arg(doc = "Whether the rule is for forwarded packets.") boolean route,
+      @Arg(doc = "Whether the rule logs new connections.") boolean log,
+      @Arg(doc = "How much ufw logs: off, on, low, medium, high or full.", example = "low")
+          Optional<String> logging) {
+
+    Spec {
+      if (state.isEmpty() && policy.isEmpty() && rule.isEmpty() && logging.isEmpty()) {
+        throw new IllegalArgumentException(
+            "must have a \"state\", \"default\", \"rule\" or \"logging\"");
+      }
+      // YAML reads on and off as truth values.
+      logging = logging.map(level -> level.replace("true", "on").replace("false", "off"));
+      if (!logging.orElse("on").matches("off|on|low|medium|high|full")) {
+        throw new IllegalArgumentException(
+            "must have off, on, low, medium, high or full as \"logging\"");
+      }
+    }
+
+    /** The words of the rule behind {@code ufw}. */
+    Command command(String... options) {
+      boolean in = direction.orElse(Direction.IN).isIn();
+      return new CommandBuilder("ufw")
+          .add(options)
+          .addIf(route, "route")
+          .addIf(delete, "delete")
+          .add(rule.orElseThrow().word())
+          .addIf(direction.isPresent() || iface.isPresent(), in ? "in" : "out")
+          .option("on", iface)
+          .addIf(log, "log")
+          .add("from", fromIp.orElse("any"))
+          .option("port", fromPort)
+          .add("to", toIp.orElse("any"))
+          .option("port", toPort)
+          .option("app", name)
+          .option("proto", proto)
+          .addIf(comment.isPresent() && !delete, "comment", comment.orElse(""))
+          .build();
+    }
+  }
+
+  /**
+   * What ufw reports.
+   *
+   * @param policies by direction, and the level of {@code logging}
+   * @param ruleIsSet whether the rule is as the task asks for
+   */
+  record State(boolean enabled, Map<String, String> policies, boolean ruleIsSet) {}
+
+  // A rule has no inverse: it replaces one with another verdict, and their order matters.
+  private static final Command SAVE = Command.shell("cd /etc/ufw && tar -cf - user*.rules");
+  private static final Command RESTORE = Command.shell("cd /etc/ufw && tar -xpf - && ufw reload");
+
+  // The policies are in a file, since "ufw status" lists none while ufw is disabled.
+  private static final String QUERY =
+      """
+      # ufw status
+      s=$(ufw status) || exit
+      printf '%s\\n' "$s" | head -n 1
+      tr -d '"' </etc/ufw/ufw.conf | sed -n 's/^LOGLEVEL=/LOG /p'
+      exec sed -n 's/^DEFAULT_\\([A-Z]*\\)_POLICY="\\([A-Z]*\\)"/\\1 \\2/p' /etc/default/ufw
+      """;
+
+  // A dry run prints the files that it would write, also if it finds no rule to delete.
+  private static final String TRY_RULE =
+      """
+      # ufw rule
+      new=$("$@") || exit
+      files=/dev/null
+      case $new in *:ufw-user-input*) files="$files /etc/ufw/user.rules" ;; esac
+      case $new in *:ufw6-user-input*) files="$files /etc/ufw/user6.rules" ;; esac
+      old=$(cat $files) || exit
+      rules() { printf '%s\\n' "$1" | grep '^### tuple' | sort -u; }
+      [ "$(rules "$new")" != "$(rules "$old")" ] || echo same
+      """;
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of("ufw", Spec.class, "Manages ufw: whether it runs, its policies, a rule.");
+  }
+
+  @Override
+  public Probe<State> probe(Spec spec) {
+    Probe<State> status =
+        ConfirmedChange.afterTrial(Probe.of(Command.shell(QUERY).inEnglish(), UfwModule::parse));
+    if (spec.rule().isEmpty()) {
+      return status;
+    }
+    return status.and(
+        Probe.of(
+            Command.shell(TRY_RULE, spec.command("--dry-run").words().toArray(String[]::new))
+                .inEnglish(),
+            UfwModule::parseRule),
+        (state, set) -> new State(state.enabled(), state.policies(), set));
+  }
+
+  static Reading<State> parse(Exec.Exited answer) {
+    if (!answer.succeeded()) {
+      return Reading.unreadable("ufw could not be asked: " + answer.err().strip());
+    }
+    Map<String, String> policies = new TreeMap<>();
+    Map<String, String> names =
+        Map.of("INPUT", "incoming", "OUTPUT", "outgoing", "FORWARD", "routed", "LOG", "logging");
+    Map<String, String> verdicts = Map.of("ACCEPT", "allow", "DROP", "deny", "REJECT", "reject");
+    answer
+        .out()
+        .lines()
+        .skip(1)
+        .map(line -> line.split(" "))
+        .filter(words -> names.containsKey(words[0]))
+        .forEach(
+            words ->
+                policies.put(
+                    names.getOrDefault(words[0], ""), verdicts.getOrDefault(words[1], words[1])));
+    return Reading.of(new State(answer.out().startsWith("Status: active"), policies, true));
+  }
+
+  /** Reads whether the dry run would leave the rules as they are. */
+  static Reading<Boolean> parseRule(Exec.Exited answer) {
+    return answer.succeeded()
+        ? Reading.of(answer.out().equals("same\n"))
+        : Reading.unreadable("ufw rejects the rule: " + answer.err().strip());
+  }
+
+  @Override
+  public Plan<State> plan(Spec spec, State state) {
+    List<Change> changes = new ArrayList<>();
+    Map<String, String> policies = new TreeMap<>(state.policies());
+    if (!state.ruleIsSet()) {
+      boolean adds = !spec.delete();
+      Verdict verdict = spec.rule().orElseThrow();
+      changes.add(
+          Change.of(
+              "rule",
+              adds ? "absent" : "present",
+              adds ? "present" : "absent",
+              guarded(
+                  state,
+                  adds
+                      ? verdict == Verdict.ALLOW
+                      : verdict == Verdict.DENY || verdict == Verdict.REJECT,
+                  spec.command(),
+                  RESTORE)));
+    }
+    if (spec.policy().isPresent()) {
+      String direction = spec.direction().orElse(Direction.IN).policy();
+      String wanted = spec.policy().get().word();
+      String before = policies.getOrDefault(direction, "none");
+      policies.put(direction, wanted);
+      if (!before.equals(wanted)) {
+        changes.add(
+            Change.of(
+                direction + " policy",
+                before,
+                wanted,
+                guarded(
+                    state,
+                    wanted.equals("allow"),
+                    Command.of("ufw", "default", wanted, direction),
+                    Command.of("ufw", "default", before, direction))));
+      }
+    }
+    String level = policies.getOrDefault("logging", "off");
+    String logging = spec.logging().orElse(level);
+    if (logging.equals("on") ? level.equals("off") : !logging.equals(level)) {
+      policies.put("logging", logging);
+      changes.add(Change.of("logging", level, logging, Step.run("ufw", "logging", logging)));
+    }
+    boolean enabled =
+        spec.state()
+            .filter(wanted -> wanted != Firewall.RELOADED)
+            .map(wanted -> wanted == Firewall.ENABLED)
+            .orElse(state.enabled());
+    if (enabled != state.enabled()) {
+      Command enable = Command.of("ufw", "--force", "enable");
+      Command disable = Command.of("ufw", "disable");
+      List<Step> steps = enabled ? confirmed(enable, disable) : List.of(new Step.Run(disable));
+      changes.add(
+          Change.of(
+              "firewall",
+              state.enabled() ? "enabled" : "disabled",
+              enabled ? "enabled" : "disabled",
+              steps.toArray(Step[]::new)));
+    }
+    if (enabled && spec.state().equals(Optional.of(Firewall.RELOADED))) {
+      changes.add(Change.of("firewall", "enabled", "reloaded", Step.run("ufw", "reload")));
+      return new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES);
+    }
+    return Plan.of(changes, new State(enabled, policies, true));
+  }
+
+  /** A change that may block packets is taken back unless plumb can still connect. */
+  private static Step[] guarded(State state, boolean harmless, Command change, Command undo) {
+    return harmless || !state.enabled()
+        ? new Step[] {new Step.Run(change)}
+        : confirmed(change, undo).toArray(Step[]::new);
+  }
+
+  private static List<Step> confirmed(Command change, Command undo) {
+    return ConfirmedChange.steps(SAVE, change, undo, Duration.ofSeconds(30));
+  }
+}

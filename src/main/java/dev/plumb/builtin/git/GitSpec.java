@@ -1,0 +1,104 @@
+package dev.plumb.builtin.git;
+
+import dev.plumb.module.Arg;
+import dev.plumb.value.RemotePath;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The arguments of module {@code git}. */
+record GitSpec(
+    @Arg(
+            doc =
+                "The repository's URL. A password in it is passed to git, but not stored on the host.",
+            example = "https://git.example.com/app.git",
+            aliases = "name")
+        String repo,
+    @Arg(doc = "The directory of the checkout.", example = "/srv/app") RemotePath dest,
+    @Arg(
+            doc =
+                "A branch, a tag or a commit. A branch is updated in each run. HEAD is the default"
+                    + " branch.",
+            example = "v1.2.0",
+            defaultValue = "HEAD")
+        String version,
+    @Arg(
+            doc =
+                "Whether to discard local changes and commits. By default, they are an error, and so is"
+                    + " an untracked file in the place of a new one. Other untracked files always stay.")
+        boolean force,
+    @Arg(doc = "Whether to update an existing checkout.", defaultValue = "true") boolean update,
+    @Arg(doc = "Whether to create a missing checkout.", defaultValue = "true", aliases = "clone")
+        boolean cloneMissing,
+    @Arg(doc = "The number of commits to fetch. Default: all.", example = "1")
+        Optional<Integer> depth,
+    @Arg(doc = "Whether to fetch only the wanted branch.") boolean singleBranch,
+    @Arg(doc = "Whether to update submodules.", defaultValue = "true") boolean recursive,
+    @Arg(doc = "A reference to fetch in addition.", example = "+refs/pull/*:refs/heads/pr/*")
+        Optional<String> refspec,
+    @Arg(doc = "The name of the remote.", example = "upstream", defaultValue = "origin")
+        String remote,
+    @Arg(doc = "The private key for SSH, on the host.", example = "/root/.ssh/deploy")
+        Optional<RemotePath> keyFile,
+    @Arg(doc = "Whether SSH accepts any host key, also a changed one.") boolean acceptHostkey,
+    @Arg(doc = "Whether SSH accepts the key of a host that it does not know.")
+        boolean acceptNewhostkey,
+    @Arg(doc = "Further options for ssh.", example = "-o ConnectTimeout=10")
+        Optional<String> sshOpts,
+    @Arg(doc = "The git program.", example = "/opt/git/bin/git", defaultValue = "git")
+        String executable) {
+
+  private static final Pattern CREDENTIALS = Pattern.compile("(https?://)([^/@:]*):([^/@]*)@(.*)");
+
+  GitSpec {
+    for (String word : List.of(repo, version, remote, refspec.orElse("x"))) {
+      if (word.isBlank() || word.startsWith("-")) {
+        throw new IllegalArgumentException(
+            "must have names that git does not read as options, but was given \"" + word + "\"");
+      }
+    }
+  }
+
+  /** The URL without a user's password. */
+  String url() {
+    Matcher found = CREDENTIALS.matcher(repo);
+    return found.matches() ? found.group(1) + found.group(4) : repo;
+  }
+
+  boolean isCommit() {
+    return version.matches("[0-9a-f]{7,64}");
+  }
+
+  /** What git and ssh need to log in. Only the same user can read it, unlike arguments. */
+  Map<String, String> environment() {
+    Map<String, String> environment =
+        new TreeMap<>(Map.of("GIT_TERMINAL_PROMPT", "0", "GIT_OPTIONAL_LOCKS", "0"));
+    Matcher found = CREDENTIALS.matcher(repo);
+    if (found.matches()) {
+      environment.put("PLUMB_USER", decoded(found.group(2)));
+      environment.put("PLUMB_PASSWORD", decoded(found.group(3)));
+    }
+    List<String> ssh = new ArrayList<>(List.of("ssh -o BatchMode=yes"));
+    keyFile.ifPresent(
+        key -> ssh.add("-o IdentitiesOnly=yes -i '" + key.value().replace("'", "'\\''") + "'"));
+    if (acceptHostkey) {
+      ssh.add("-o StrictHostKeyChecking=no");
+    } else if (acceptNewhostkey) {
+      ssh.add("-o StrictHostKeyChecking=accept-new");
+    }
+    sshOpts.ifPresent(ssh::add);
+    if (ssh.size() > 1) {
+      environment.put("GIT_SSH_COMMAND", String.join(" ", ssh));
+    }
+    return environment;
+  }
+
+  private static String decoded(String text) {
+    return text.isEmpty() ? "" : URI.create("//" + text + "@host").getUserInfo();
+  }
+}

@@ -1,0 +1,182 @@
+package dev.plumb.builtin.git;
+
+import dev.plumb.host.files.FileErrors;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What is in the directory of a checkout, and what the remote repository has. */
+sealed interface GitState {
+
+  /** The host has no git. */
+  record NoGit() implements GitState {}
+
+  /** The directory has other files in it. */
+  record Occupied() implements GitState {}
+
+  /** Nothing, or an empty directory. */
+  record Missing(Optional<Wanted> wanted) implements GitState {}
+
+  /**
+   * A checkout.
+   *
+   * @param commit empty if a checkout did not finish
+   * @param modified whether files that git tracks were changed
+   * @param unpublished whether there are commits that the remote did not have
+   * @param wanted empty if the task does not update
+   */
+  record Checkout(
+      String commit, String url, boolean modified, boolean unpublished, Optional<Wanted> wanted)
+      implements GitState {}
+
+  /**
+   * The wanted version in the remote repository.
+   *
+   * @param commit for a shortened one, its begin
+   * @param branch empty for a tag or commit
+   */
+  record Wanted(String commit, Optional<String> branch) {}
+
+  /** Passes a password to git without naming it in arguments. */
+  String CREDENTIALS =
+      """
+      run() {
+        if [ "$PLUMB_PASSWORD" ]; then
+          "$git" -c credential.helper= -c credential.helper='!f() { printf "username=%s\\npassword=%s\\n" "$PLUMB_USER" "$PLUMB_PASSWORD"; }; f' "$@"
+        else
+          "$git" "$@"
+        fi
+      }
+      """;
+
+  String QUERY =
+      "# git status\n"
+          + FileErrors.EXISTS
+          + CREDENTIALS
+          + """
+          git=$1 d=$2 url=$3 v=$4 remote=$5 clone=$6 update=$7
+          command -v "$git" >/dev/null || { echo no-git; exit 0; }
+          note=$d/.git/NOTE
+          [ ! -f "$d/.git" ] || note=$("$git" -C "$d" rev-parse --absolute-git-dir)/NOTE || exit 2
+          if [ -d "$d/.git" ] && m=$(ls -A -- "$d/.git") && { [ -z "$m" ] || [ -e "$note" ]; } &&
+            ! "$git" --git-dir="$d/.git" rev-parse --git-dir >/dev/null 2>&1; then
+            # git init was interrupted.
+            echo commit
+          elif exists "$d/.git"; then
+            "$git" -C "$d" rev-parse --git-dir >/dev/null || exit 2
+            c=$("$git" -C "$d" rev-parse -q --verify HEAD)
+            begun= own=
+            if [ -e "$note" ]; then begun=yes && own=$(cat -- "$note") || exit 2; fi
+            if [ "$begun" ]; then echo commit; else echo "commit $c"; fi
+            echo "url $("$git" -C "$d" config --get "remote.$remote.url")"
+            # As in Ansible, a checkout without a wanted version stays on its branch.
+            if [ "$v" = HEAD ] && [ "$c" ] && b=$("$git" -C "$d" symbolic-ref -q --short HEAD); then
+              echo "on $b"
+              v=$b
+            fi
+            if [ "$c" ]; then
+              m=$("$git" -C "$d" status --porcelain --untracked-files=no) || exit 2
+              # Only the step can distinguish the files that it wrote from the work of others.
+              [ -z "$m" ] || [ "$own" ] || echo modified
+              m=$("$git" -C "$d" rev-list -n 1 HEAD --not --remotes --tags --glob=refs/plumb/ $own) || exit 2
+              [ -z "$m" ] || echo unpublished
+            fi
+            [ "$update" = true ] || [ -z "$c" ] || [ "$begun" ] || exit 0
+          elif exists "$d"; then
+            m=$(ls -A -- "$d") || exit 2
+            [ -d "$d" ] && [ -z "$m" ] || { echo occupied; exit 0; }
+            [ "$clone" = true ] || exit 0
+          else
+            [ "$clone" = true ] || exit 0
+          fi
+          run ls-remote --symref -- "$url" HEAD "refs/heads/$v" "refs/tags/$v" "refs/tags/$v^{}" "$v" "$v^{}" "refs/heads/${v#"$remote"/}" || exit 2
+          """
+              .replace("NOTE", GitRecovery.NOTE);
+
+  static Probe<GitState> probe(GitSpec spec) {
+    Command question =
+        Command.shell(
+                QUERY,
+                spec.executable(),
+                spec.dest().value(),
+                spec.url(),
+                spec.version(),
+                spec.remote(),
+                String.valueOf(spec.cloneMissing()),
+                String.valueOf(spec.update()))
+            .withEnvironment(spec.environment())
+            .withTimeout(Duration.ofMinutes(2));
+    return Probe.of(question, answer -> parse(spec, answer));
+  }
+
+  static Reading<GitState> parse(GitSpec spec, Exec.Exited answer) {
+    if (!answer.succeeded()) {
+      return Reading.unreadable("git could not be asked: " + answer.err().strip());
+    }
+    Map<String, String> local = new LinkedHashMap<>();
+    Map<String, String> refs = new LinkedHashMap<>();
+    for (String line : answer.out().lines().toList()) {
+      String[] words = line.split("\t", 2);
+      if (words.length == 2) {
+        // The branch that HEAD stands for comes first.
+        refs.putIfAbsent(words[0].startsWith("ref: ") ? "branch" : words[1], words[0]);
+      } else {
+        String[] fact = line.split(" ", 2);
+        local.put(fact[0], fact.length == 2 ? fact[1] : "");
+      }
+    }
+    if (local.containsKey("no-git") || local.containsKey("occupied")) {
+      return Reading.of(local.containsKey("no-git") ? new NoGit() : new Occupied());
+    }
+    Optional<Wanted> wanted =
+        refs.isEmpty() ? Optional.empty() : wanted(spec, refs, local.getOrDefault("on", ""));
+    return Reading.of(
+        local.containsKey("commit")
+            ? new Checkout(
+                local.getOrDefault("commit", ""),
+                local.getOrDefault("url", ""),
+                local.containsKey("modified"),
+                local.containsKey("unpublished"),
+                wanted)
+            : new Missing(wanted));
+  }
+
+  /**
+   * @param current the branch of the checkout, if any
+   */
+  private static Optional<Wanted> wanted(GitSpec spec, Map<String, String> refs, String current) {
+    boolean isOnRemote = refs.containsKey("refs/heads/" + current);
+    String name = spec.version().equals("HEAD") && isOnRemote ? current : spec.version();
+    if (name.equals("HEAD")) {
+      return Optional.ofNullable(refs.get("HEAD"))
+          .map(
+              commit ->
+                  new Wanted(
+                      commit,
+                      Optional.ofNullable(refs.get("branch"))
+                          .map(ref -> ref.replace("ref: refs/heads/", ""))));
+    }
+    for (String prefix : List.of("", "refs/heads/", spec.remote() + "/")) {
+      if (name.startsWith(prefix)) {
+        String branch = name.substring(prefix.length());
+        String commit = refs.get("refs/heads/" + branch);
+        if (commit != null) {
+          return Optional.of(new Wanted(commit, Optional.of(branch)));
+        }
+      }
+    }
+    String tag = name.startsWith("refs/tags/") ? name : "refs/tags/" + name;
+    // An annotated tag is an object that names its commit.
+    return Optional.ofNullable(refs.get(tag + "^{}"))
+        .or(() -> Optional.ofNullable(refs.get(tag)))
+        .or(() -> spec.isCommit() ? Optional.of(name) : Optional.empty())
+        .or(() -> Optional.of(""))
+        .map(commit -> new Wanted(commit, Optional.empty()));
+  }
+}

@@ -1,0 +1,7 @@
+package dev.plumb.builtin.iptables;
+
+/** The IP version that rules are for. */
+enum IpVersion {
+  IPV4,
+  IPV6
+}

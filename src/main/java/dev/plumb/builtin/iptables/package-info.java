@@ -1,0 +1,9 @@
+/**
+ * Modules {@code iptables} and {@code iptables_chain}, which manage packet filters. Read {@link
+ * dev.plumb.builtin.iptables.IptablesModule} first. May import {@code module} and below, no other
+ * module.
+ */
+@NullMarked
+package dev.plumb.builtin.iptables;
+
+import org.jspecify.annotations.NullMarked;

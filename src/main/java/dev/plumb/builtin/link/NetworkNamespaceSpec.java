@@ -1,0 +1,13 @@
+package dev.plumb.builtin.link;
+
+import dev.plumb.module.Arg;
+import dev.plumb.module.Presence;
+
+record NetworkNamespaceSpec(
+    @Arg(doc = "The namespace's name.", example = "blue") LinkName name,
+    @Arg(doc = "Whether the namespace exists.", example = "absent", defaultValue = "present")
+        Presence state,
+    @Arg(
+            doc = "Whether the namespace is restored at boot, by a unit that plumb installs.",
+            defaultValue = "true")
+        boolean persist) {}

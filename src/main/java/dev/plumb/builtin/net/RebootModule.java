@@ -1,0 +1,115 @@
+package dev.plumb.builtin.net;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import java.time.Duration;
+import java.util.List;
+
+/** Reboots the host and waits until it is back. */
+public final class RebootModule implements TaskModule<RebootModule.Spec, String> {
+
+  record Spec(
+      @Arg(
+              doc = "How long to wait for the host, in seconds.",
+              example = "300",
+              defaultValue = "600")
+          Duration rebootTimeout,
+      @Arg(
+              doc = "The time to wait before the reboot, in seconds.",
+              example = "30",
+              defaultValue = "0")
+          Duration preRebootDelay,
+      @Arg(
+              doc = "The time to wait before connecting again, in seconds.",
+              example = "30",
+              defaultValue = "0")
+          Duration postRebootDelay,
+      @Arg(
+              doc = "A line for sh that must succeed after the reboot.",
+              example = "systemctl is-system-running --wait",
+              defaultValue = "true")
+          String testCommand,
+      @Arg(
+              doc = "The line for sh that reboots the host.",
+              example = "systemctl kexec",
+              defaultValue = "systemctl reboot || reboot")
+          String rebootCommand,
+      @Arg(
+              doc = "The message to users that are logged in.",
+              example = "Back in five minutes",
+              defaultValue = "Reboot initiated by plumb")
+          String msg) {}
+
+  // The answer must arrive before the host goes down.
+  private static final String REBOOT =
+      """
+      # reboot
+      { wall "$3" || :; } </dev/null >/dev/null 2>&1
+      setsid /bin/sh -c 'sleep "$1"; eval "$2"' sh "$1" "$2" </dev/null >/dev/null 2>&1 &
+      """;
+
+  // A connection that still reaches the old system is cut when that goes down, and made again.
+  private static final String IS_BACK =
+      """
+      # wait for the reboot
+      while [ "$(cat /proc/sys/kernel/random/boot_id)" = "$1" ] && [ "$(stat -c %Y /proc/1)" = "$2" ]; do sleep 1; done
+      i=0
+      until /bin/sh -c "$3"; do
+        i=$((i + 1))
+        [ "$i" -lt "$4" ] || exit 1
+        sleep 1
+      done
+      """;
+
+  private static final String QUERY =
+      """
+      # boot id
+      cat /proc/sys/kernel/random/boot_id && stat -c %Y /proc/1
+      """;
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of("reboot", Spec.class, "Reboots the host and waits until it is back.")
+        .with(ModuleTrait.STOPS_HOST);
+  }
+
+  /** The id of the running system, and when its first process started: containers share the id. */
+  @Override
+  public Probe<String> probe(Spec spec) {
+    return Probe.output(Command.shell(QUERY));
+  }
+
+  @Override
+  public Plan<String> plan(Spec spec, String boot) {
+    String[] ids = boot.split("\\s+");
+    long seconds = spec.rebootTimeout().toSeconds();
+    Step reboot =
+        new Step.Run(
+            Command.shell(
+                REBOOT,
+                String.valueOf(spec.preRebootDelay().toSeconds() + 1),
+                spec.rebootCommand(),
+                spec.msg()));
+    Step back =
+        new Step.Reconnect(
+            Command.shell(
+                    IS_BACK,
+                    ids[0],
+                    ids[ids.length - 1],
+                    spec.testCommand(),
+                    String.valueOf(seconds))
+                .withTimeout(spec.rebootTimeout()),
+            spec.preRebootDelay().plus(spec.postRebootDelay()).plusSeconds(3),
+            spec.rebootTimeout());
+    return new Plan.Action<>(
+        List.of(Change.of("system", "running", "rebooted", reboot, back)),
+        Plan.CheckVerdict.CHANGES);
+  }
+}

@@ -1,0 +1,338 @@
+package dev.plumb.builtin.net;
+
+import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.host.files.FileErrors;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.PythonPattern;
+import dev.plumb.value.RemotePath;
+import dev.plumb.value.Value;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.PatternSyntaxException;
+
+/**
+ * Waits until a port accepts connections or a path exists. Changes nothing; when the first probe
+ * finds the condition met, no time is lost.
+ */
+public final class WaitForModule implements TaskModule<WaitForModule.Spec, WaitForModule.State> {
+
+  /** What to wait for. */
+  enum Awaited {
+    STARTED,
+    STOPPED,
+    PRESENT,
+    ABSENT,
+    DRAINED
+  }
+
+  record Spec(
+      @Arg(
+              doc = "The address to connect to, as seen from the host.",
+              example = "192.0.2.10",
+              defaultValue = "127.0.0.1")
+          String host,
+      @Arg(doc = "The TCP port to connect to.", example = "2379") Optional<Integer> port,
+      @Arg(doc = "A path on the host, instead of a port.", example = "/run/docker.sock")
+          Optional<RemotePath> path,
+      @Arg(
+              doc =
+                  "What to wait for: started means that the port accepts connections, stopped that"
+                      + " it does not; present and absent mean the same of the path. drained means"
+                      + " that the port has no open connections.",
+              example = "stopped",
+              defaultValue = "started")
+          Awaited state,
+      @Arg(
+              doc =
+                  "A regular expression that must match the file, or a line that the port sends"
+                      + " first.",
+              example = "^ready")
+          Optional<String> searchRegex,
+      @Arg(
+              doc = "The timeout in seconds; without a port and a path, the time to wait.",
+              example = "60",
+              defaultValue = "300")
+          Duration timeout,
+      @Arg(doc = "The interval between probes, in seconds.", example = "5", defaultValue = "1")
+          Duration sleep,
+      @Arg(
+              doc = "The time before the first probe, in seconds; part of the timeout.",
+              example = "5",
+              defaultValue = "0")
+          Duration delay,
+      @Arg(
+              doc = "The timeout of one connection attempt, in seconds.",
+              example = "2",
+              defaultValue = "5")
+          Duration connectTimeout,
+      @Arg(doc = "The message after a timeout.", example = "etcd did not start")
+          Optional<String> msg) {
+
+    Spec {
+      if (port.isPresent() && path.isPresent()) {
+        throw new IllegalArgumentException("must have either \"port\" or \"path\", not both");
+      }
+      if (port.isEmpty()
+          && (state == Awaited.DRAINED || (path.isEmpty() && !wantsPresent(state)))) {
+        throw new IllegalArgumentException("must have a \"port\" for this state");
+      }
+      if (port.isPresent() && (port.get() < 1 || port.get() > 65535)) {
+        throw new IllegalArgumentException("must have a \"port\" from 1 to 65535");
+      }
+      if (searchRegex.isPresent() && path.isEmpty() && port.isEmpty()) {
+        throw new IllegalArgumentException(
+            "must have a \"path\" or a \"port\" to search for \"search_regex\"");
+      }
+      searchRegex.ifPresent(Spec::validate);
+    }
+
+    private static void validate(String regex) {
+      try {
+        PythonPattern.compile(regex);
+      } catch (PatternSyntaxException e) {
+        throw new IllegalArgumentException(
+            "must have a regular expression as \"search_regex\", but \"%s\" is invalid: %s"
+                .formatted(regex, e.getDescription()),
+            e);
+      }
+    }
+
+    private static boolean wantsPresent(Awaited state) {
+      return state == Awaited.STARTED || state == Awaited.PRESENT;
+    }
+
+    boolean wantsPresent() {
+      return wantsPresent(state);
+    }
+
+    /** Whether the task only lets time pass. */
+    boolean isPause() {
+      return port.isEmpty() && path.isEmpty();
+    }
+
+    /** The condition for a person. */
+    String describe() {
+      String not = wantsPresent() ? "" : "not ";
+      if (isPause()) {
+        return "time to pass";
+      }
+      if (state == Awaited.DRAINED) {
+        return "port %d of %s to have no connections".formatted(port.orElseThrow(), host);
+      }
+      if (port.isPresent() && searchRegex.isPresent() && wantsPresent()) {
+        return "port %d of %s to send a line like %s"
+            .formatted(port.get(), host, searchRegex.get());
+      }
+      return port.isPresent()
+          ? "port %d of %s %sto accept connections".formatted(port.get(), host, not)
+          : searchRegex
+              .map(regex -> "%s %sto contain a line like %s".formatted(path.get(), not, regex))
+              .orElse("%s %sto exist".formatted(path.get(), not));
+    }
+  }
+
+  /** What a probe of the condition finds. */
+  enum State {
+    MET,
+    NOT_MET,
+    /** The host has no program that can open a connection. */
+    NO_PROGRAM
+  }
+
+  /** The status of a probe on a host without a program to connect with. */
+  private static final int NO_PROGRAM = 3;
+
+  private static final String CONNECT =
+      """
+      if command -v timeout >/dev/null 2>&1; then limit="timeout $3"; else limit=; fi
+      r=3
+      if command -v bash >/dev/null 2>&1; then
+        e=$($limit bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$1" "$2" 2>&1)
+        r=$?
+        case $e in *"No such file or directory"*) r=3 ;; esac
+      fi
+      if [ "$r" = 3 ] && command -v python3 >/dev/null 2>&1; then
+        python3 -c 'import socket,sys
+      try: socket.create_connection((sys.argv[1],int(sys.argv[2])),float(sys.argv[3]))
+      except OSError: sys.exit(1)' "$1" "$2" "$3"
+        r=$?
+      fi
+      if [ "$r" = 3 ] && command -v nc >/dev/null 2>&1; then
+        nc -z -w "$3" "$1" "$2" </dev/null >/dev/null 2>&1
+        r=$?
+      fi
+      if [ "$r" = 3 ]; then exit 3; fi
+      if [ "$r" = 0 ]; then found=open; else found=closed; fi
+      [ "$found" = "$4" ]
+      """;
+
+  // $1 path, $2 "there" or "gone"
+  private static final String EXISTS =
+      "# existence:\n"
+          + FileErrors.EXISTS
+          + """
+          # A link counts once its target exists.
+          if exists "$1" && [ -e "$1" ]; then f=there; else f=gone; fi
+          [ "$f" = "$2" ]
+          """;
+
+  // $1 path, $2 "there" or "gone", $3 expression, $4 the same for a grep without -P
+  private static final String MATCHES =
+      "# lines that match:\n"
+          + FileErrors.EXISTS
+          + """
+          f=gone
+          if exists "$1" && [ -e "$1" ]; then
+            [ -f "$1" ] || { echo "$1 is not a regular file" >&2; exit 2; }
+            grep -Pzq -e "(?m)$3" -- "$1" 2>/dev/null
+            s=$?
+            if [ "$s" = 2 ]; then
+              grep -Eq -e "$4" -- "$1"
+              s=$?
+            fi
+            case $s in
+              0) f=there ;;
+              1) ;;
+              *) exit 2 ;;
+            esac
+          fi
+          [ "$f" = "$2" ]
+          """;
+
+  // $1 host, $2 port, $3 timeout, $4 expression, $5 the same for a grep without -P
+  private static final String SENDS =
+      """
+      # the first lines from
+      command -v bash >/dev/null 2>&1 || exit 3
+      if command -v timeout >/dev/null 2>&1; then limit="timeout $3"; else limit=; fi
+      $limit bash -c '
+        exec 3<>"/dev/tcp/$0/$1" || exit 1
+        echo x | grep -Pq . && exec grep -Pq -e "$2" <&3
+        exec grep -Eq -e "$3" <&3' "$1" "$2" "$4" "$5" 2>/dev/null || exit 1
+      """;
+
+  // $1 an expression for addresses, ports and states: established, closing and others
+  private static final String DRAINED =
+      """
+      # connections like
+      ! cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | grep -Eq -e "$1"
+      """;
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(
+        "wait_for",
+        Spec.class,
+        "Waits until a port accepts connections or a path exists, as seen from the host.");
+  }
+
+  @Override
+  public Probe<State> probe(Spec spec) {
+    if (spec.isPause()) {
+      return Probe.constant(State.MET);
+    }
+    return Probe.of(
+        question(spec),
+        answer ->
+            switch (answer.status()) {
+              case 0 -> Reading.of(State.MET);
+              case NO_PROGRAM -> Reading.of(State.NO_PROGRAM);
+              default ->
+                  answer.status() == 1 && answer.err().isBlank()
+                      ? Reading.of(State.NOT_MET)
+                      : Reading.unreadable("The probe failed: " + answer.err());
+            });
+  }
+
+  /** Exits with status 0 when the condition is met. */
+  private static Command question(Spec spec) {
+    if (spec.path().isPresent()) {
+      String path = spec.path().get().value();
+      String wanted = spec.wantsPresent() ? "there" : "gone";
+      return spec.searchRegex()
+          .map(regex -> Command.shell(MATCHES, path, wanted, regex, extended(regex)))
+          .orElseGet(() -> Command.shell(EXISTS, path, wanted));
+    }
+    if (spec.isPause()) {
+      return Command.of("true");
+    }
+    int port = spec.port().orElseThrow();
+    if (spec.state() == Awaited.DRAINED) {
+      return Command.shell(
+          DRAINED,
+          "^ *[0-9]+: %s:%04X [0-9A-F]+:[0-9A-F]{4} 0[1-6] ".formatted(address(spec.host()), port));
+    }
+    String limit = String.valueOf(Math.max(1, spec.connectTimeout().toSeconds()));
+    if (spec.searchRegex().isPresent() && spec.wantsPresent()) {
+      String regex = spec.searchRegex().get();
+      return Command.shell(SENDS, spec.host(), String.valueOf(port), limit, regex, extended(regex));
+    }
+    return Command.shell(
+        CONNECT, spec.host(), String.valueOf(port), limit, spec.wantsPresent() ? "open" : "closed");
+  }
+
+  /** Returns an expression for grep -E that is close enough where grep has no -P. */
+  private static String extended(String regex) {
+    return regex
+        .replace("\\d", "[0-9]")
+        .replace("\\Z", "$")
+        .replaceAll("\\(\\?(:|P<\\w+>)", "(")
+        .replaceAll("\\(\\?[a-zL]+\\)", "");
+  }
+
+  /** Returns an expression for a local address in /proc/net/tcp; any, unless it is an IPv4 one. */
+  private static String address(String host) {
+    if (host.equals("0.0.0.0") || !host.matches("\\d{1,3}(\\.\\d{1,3}){3}")) {
+      return "[0-9A-F]+";
+    }
+    StringBuilder hex = new StringBuilder();
+    for (String part : host.split("\\.")) {
+      hex.insert(0, "%02X".formatted(Integer.parseInt(part)));
+    }
+    return "(0000000000000000FFFF0000)?" + hex;
+  }
+
+  @Override
+  public Plan<State> plan(Spec spec, State state) {
+    return switch (state) {
+      case MET -> spec.delay().isPositive() || spec.isPause() ? await(spec, true) : Plan.inSync();
+      case NOT_MET -> await(spec, false);
+      case NO_PROGRAM ->
+          Plan.blocked(
+              "No program to connect with",
+              "The host needs bash, python3 or nc to try a connection, and has none of them.");
+    };
+  }
+
+  private static Plan<State> await(Spec spec, boolean holdsNow) {
+    Duration delay = spec.isPause() ? spec.delay().plus(spec.timeout()) : spec.delay();
+    return new Plan.Waiting<>(
+        new Step.Await(question(spec), spec.timeout(), spec.sleep(), delay),
+        Diagnostic.error(
+            "Timed out waiting",
+            spec.msg().map(text -> text + "\n").orElse("")
+                + "Waited %d s for %s.".formatted(spec.timeout().toSeconds(), spec.describe())),
+        holdsNow);
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, State state, List<Exec> ran) {
+    Map<String, Value> result = new LinkedHashMap<>();
+    result.put("elapsed", Value.number(0)); // a wait replaces it
+    spec.searchRegex().ifPresent(regex -> result.put("search_regex", Value.text(regex)));
+    spec.port().ifPresent(port -> result.put("port", Value.number(port)));
+    spec.path().ifPresent(path -> result.put("path", Value.text(path.value())));
+    return result;
+  }
+}

@@ -1,0 +1,235 @@
+package dev.plumb.builtin.pkg;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Presence;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.RemotePath;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Manages the signing keys that apt trusts. */
+public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyModule.State> {
+
+  record Spec(
+      @Arg(
+              doc =
+                  "The fingerprint of the key or its last digits. With it, an existing key is not"
+                      + " downloaded again.",
+              example = "9FED2BCBDCD29CDF762678CBAED4B06F473041FA")
+          Optional<String> id,
+      @Arg(doc = "Where the host downloads the key.", example = "https://apt.example.com/key.asc")
+          Optional<String> url,
+      @Arg(
+              doc = "The key itself, in ASCII armor.",
+              example = "'-----BEGIN PGP PUBLIC KEY BLOCK-----'")
+          Optional<String> data,
+      @Arg(doc = "A file on the host with the key.", example = "/root/key.asc")
+          Optional<RemotePath> file,
+      @Arg(doc = "A key server that has the key.", example = "hkps://keyserver.ubuntu.com")
+          Optional<String> keyserver,
+      @Arg(
+              doc = "The file that keeps the key. Default: a file in /etc/apt/trusted.gpg.d.",
+              example = "/etc/apt/trusted.gpg.d/example.gpg")
+          Optional<RemotePath> keyring,
+      @Arg(doc = "Whether apt trusts the key.", example = "absent", defaultValue = "present")
+          Presence state) {
+
+    Spec {
+      id = id.map(text -> text.replace(" ", "").replaceFirst("^0x", "").toUpperCase(Locale.ROOT));
+      if (id.filter(text -> !text.matches("[0-9A-F]{8,40}")).isPresent()) {
+        throw new IllegalArgumentException("must have an \"id\" of 8 to 40 hexadecimal digits");
+      }
+      long sources = Stream.of(url, data, file, keyserver).filter(Optional::isPresent).count();
+      if (state == Presence.PRESENT ? sources != 1 : id.isEmpty() && sources != 1) {
+        throw new IllegalArgumentException(
+            "must have exactly one of \"url\", \"data\", \"file\" and \"keyserver\"");
+      }
+      if (keyserver.isPresent() && id.isEmpty()) {
+        throw new IllegalArgumentException("must have an \"id\" with \"keyserver\"");
+      }
+    }
+  }
+
+  /**
+   * Fingerprints of keys.
+   *
+   * @param trusted those in the keyring of the task, or else all that apt trusts
+   * @param wanted those of the key that the task names
+   */
+  record State(Set<String> trusted, Set<String> wanted) {}
+
+  // The key comes from the standard input, or from the source that the arguments name.
+  private static final String KEY =
+      Gpg.FUNCTIONS
+          + """
+      key() {
+        case $1 in
+          url) curl -fsSL -- "$2" || wget -qO- -- "$2" ;;
+          file) cat -- "$2" ;;
+          *) cat ;;
+        esac
+      }
+      each_keyring() {
+        [ -z "$1" ] || { [ ! -s "$1" ] || "$2" "$1"; return; }
+        ls /etc/apt/trusted.gpg.d >/dev/null || return
+        # apt 3 no longer reads this keyring, and has no setting for it.
+        legacy=/etc/apt/trusted.gpg
+        if [ -s $legacy ] && command -v apt-config >/dev/null; then
+          x=$(apt-config shell x Dir::Etc::trusted) || return
+          [ "$x" ] || legacy=
+        fi
+        for f in $legacy /etc/apt/trusted.gpg.d/*.gpg /etc/apt/trusted.gpg.d/*.asc; do
+          [ ! -s "$f" ] || "$2" "$f" || return
+        done
+      }
+      """;
+
+  // Writes the keys of gpg to a file.
+  private static final String SAVE =
+      PlacementFunctions.ENTER
+          + PlacementFunctions.PLACE
+          + """
+      fill() { case $a in *.asc) gpg --armor --export ;; *) gpg --export ;; esac; }
+      received() { :; }
+      save() (
+        q= v= n= _exit=
+        umask 022
+        visit "${1%/*}" :
+        place "$1" 644 '' '' '' yes $$
+      )
+      """;
+
+  private static final String QUERY =
+      "# keys of apt\n"
+          + KEY
+          + """
+          each_keyring "$3" prints || exit 2
+          echo
+          [ "$1" ] || exit 0
+          k=$(key "$1" "$2" | prints) && [ "$k" ] || { echo "no key could be read from the $1" >&2; exit 2; }
+          printf '%s\\n' "$k"
+          """;
+
+  private static final String ADD =
+      "# add key\n"
+          + SAVE
+          + KEY
+          + """
+          if [ "$1" = keyserver ]; then gpg --keyserver "$2" --recv-keys "$4"; else key "$1" "$2" | gpg --no-autostart --import; fi || exit
+          gpg --list-keys "$4" >/dev/null || no "the $1 does not have the key $4"
+          [ ! -s "$3" ] || gpg --no-autostart --import "$3" || exit
+          save "$3"
+          """;
+
+  private static final String REMOVE =
+      "# remove key\n"
+          + SAVE
+          + KEY
+          + """
+      id=$1
+      remove() {
+        k=$(prints "$1") || return
+        case $k in *"$id"*) ;; *) return 0 ;; esac
+        rm -f "$d"/pubring.*
+        gpg --no-autostart --import "$1" && gpg --no-autostart --yes --delete-keys "$id" && k=$(gpg --list-keys) || return
+        if [ "$k" ]; then save "$1"; else ( enter "$1"; rm -- "./$a" ); fi
+      }
+      each_keyring "$2" remove
+      """;
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of("apt_key", Spec.class, "Manages the signing keys that apt trusts.");
+  }
+
+  @Override
+  public Probe<State> probe(Spec spec) {
+    boolean asks = spec.id().isEmpty();
+    return Probe.of(
+        command(spec, QUERY, asks ? source(spec) : "", ""), answer -> parse(spec, answer));
+  }
+
+  static Reading<State> parse(Spec spec, Exec.Exited answer) {
+    if (!answer.succeeded()) {
+      return Reading.unreadable("The keys of apt could not be read: " + answer.err().strip());
+    }
+    String[] parts = ("\n" + answer.out()).split("\n\n", 2);
+    Set<String> wanted = new TreeSet<>(parts[1].strip().lines().toList());
+    spec.id().ifPresent(wanted::add);
+    return Reading.of(new State(new TreeSet<>(parts[0].strip().lines().toList()), wanted));
+  }
+
+  @Override
+  public Plan<State> plan(Spec spec, State state) {
+    boolean present = state.wanted().stream().allMatch(key -> isTrusted(state, key));
+    String key = state.wanted().iterator().next();
+    if (spec.state() == Presence.PRESENT) {
+      Set<String> after = new TreeSet<>(state.trusted());
+      after.addAll(state.wanted());
+      return present
+          ? Plan.inSync()
+          : Plan.of(
+              List.of(
+                  Change.of(
+                      "key " + key,
+                      "absent",
+                      "present",
+                      new Step.Run(command(spec, ADD, source(spec), key)))),
+              new State(after, state.wanted()));
+    }
+    Step[] found =
+        state.trusted().stream()
+            .filter(trusted -> state.wanted().stream().anyMatch(trusted::endsWith))
+            .map(
+                trusted ->
+                    new Step.Run(
+                        Command.shell(
+                            REMOVE, trusted, spec.keyring().map(RemotePath::value).orElse(""))))
+            .toArray(Step[]::new);
+    if (found.length == 0) {
+      return Plan.inSync();
+    }
+    Set<String> after = new TreeSet<>(state.trusted());
+    after.removeIf(trusted -> state.wanted().stream().anyMatch(trusted::endsWith));
+    return Plan.of(
+        List.of(Change.of("key " + key, "present", "absent", found)),
+        new State(after, state.wanted()));
+  }
+
+  private static boolean isTrusted(State state, String key) {
+    return state.trusted().stream().anyMatch(trusted -> trusted.endsWith(key));
+  }
+
+  private static String source(Spec spec) {
+    return spec.url().isPresent()
+        ? "url"
+        : spec.file().isPresent() ? "file" : spec.keyserver().isPresent() ? "keyserver" : "data";
+  }
+
+  private static Command command(Spec spec, String script, String source, String key) {
+    String name =
+        spec.url().or(() -> spec.file().map(RemotePath::value)).or(spec::keyserver).orElse("");
+    String file =
+        spec.keyring()
+            .map(RemotePath::value)
+            .orElse(key.isEmpty() ? "" : "/etc/apt/trusted.gpg.d/" + key + ".gpg");
+    return Command.shell(script, source, name, file, key)
+        .withInput(Bytes.utf8(spec.data().orElse("")))
+        .withTimeout(Duration.ofMinutes(2));
+  }
+}

@@ -1,0 +1,309 @@
+package dev.plumb.builtin.pkg;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.value.Value;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Installs, upgrades and removes packages of Debian, all packages of a task with one apt-get.
+ *
+ * <p>Package lists are updated only before an installation, or when they are older than the task
+ * allows.
+ */
+public final class AptModule implements TaskModule<AptSpec, AptState> {
+
+  @Override
+  public ModuleInfo<AptSpec> info() {
+    return ModuleInfo.of(
+            "apt",
+            AptSpec.class,
+            "Manages packages of Debian and Ubuntu: installed, at the newest version, or absent.")
+        .with(ModuleTrait.INSTALLS_PACKAGES);
+  }
+
+  @Override
+  public Probe<AptState> probe(AptSpec spec) {
+    Probe<AptState> packages =
+        spec.deb().isPresent()
+            ? AptFile.probe(spec.deb().get())
+            : AptUpgrade.verbs(spec).isEmpty() ? AptProbe.of(spec) : AptUpgrade.probe(spec);
+    return packages.and(
+        AptProbe.interrupted(),
+        (state, interrupted) -> interrupted ? new AptState.Interrupted(state) : state);
+  }
+
+  @Override
+  public Plan<AptState> plan(AptSpec spec, AptState state) {
+    return switch (state) {
+      case AptState.NoDpkg _ ->
+          Plan.failed(
+              "Host does not run Debian",
+              "The module apt needs dpkg and apt-get, and the host has neither.");
+      case AptState.Interrupted(AptState rest) -> planInterrupted(spec, rest);
+      case AptState.Pending pending -> AptUpgrade.plan(spec, pending);
+      case AptState.FileVersion file -> AptFile.plan(spec, file);
+      case AptState.Packages seen -> planSeen(spec, seen);
+    };
+  }
+
+  @Override
+  public Plan<AptState> recheck(AptSpec spec, AptState after) {
+    return plan(
+        spec,
+        switch (after) {
+          case AptState.Packages seen -> seen.justUpdated();
+          case AptState.Pending(var packages, var _) ->
+              new AptState.Pending(packages, Optional.of(Duration.ZERO));
+          case AptState.FileVersion _, AptState.NoDpkg _, AptState.Interrupted _ -> after;
+        });
+  }
+
+  @Override
+  public Map<String, Value> result(AptSpec spec, AptState state, List<Exec> ran) {
+    Map<String, Value> result = output(ran);
+    result.put("cache_updated", Value.bool(spec.updateCache() && !ran.isEmpty()));
+    return result;
+  }
+
+  /** Returns what the steps of a task printed, as a part of its result. */
+  public static Map<String, Value> output(List<Exec> ran) {
+    StringBuilder out = new StringBuilder();
+    StringBuilder err = new StringBuilder();
+    for (Exec ending : ran) {
+      if (ending instanceof Exec.Exited exited) {
+        out.append(exited.out());
+        err.append(exited.err());
+      }
+    }
+    return new HashMap<>(
+        Map.of(
+            "stdout", Value.text(out.toString()),
+            "stdout_lines", Value.lines(out.toString()),
+            "stderr", Value.text(err.toString()),
+            "stderr_lines", Value.lines(err.toString())));
+  }
+
+  private Plan<AptState> planInterrupted(AptSpec spec, AptState rest) {
+    // Last: the other steps recover by themselves, and may bring the lists or the file for that.
+    Change finish = Change.of("dpkg", "interrupted", "finished", AptSteps.finish(spec));
+    // apt-get refuses to simulate a removal until then.
+    AptState state = rest instanceof AptState.Packages seen ? seen.withoutRefusal() : rest;
+    Plan<AptState> plan = plan(spec, state);
+    return switch (plan) {
+      case Plan.InSync<AptState> _ -> Plan.of(List.of(finish), state);
+      case Plan.Needed<AptState>(List<Change> changes, AptState expected) ->
+          Plan.of(Stream.concat(changes.stream(), Stream.of(finish)).toList(), expected);
+      case Plan.Action<AptState>(List<Change> changes, Plan.CheckVerdict verdict) ->
+          new Plan.Action<>(Stream.concat(changes.stream(), Stream.of(finish)).toList(), verdict);
+      case Plan.Waiting<AptState> _, Plan.Blocked<AptState> _, Plan.Refused<AptState> _ -> plan;
+    };
+  }
+
+  private static Plan<AptState> planSeen(AptSpec spec, AptState.Packages seen) {
+    if (spec.packages().isEmpty() && spec.updateCache() && !spec.limitsListsAge()) {
+      return new Plan.Action<>(
+          List.of(lists("as they are", AptSteps.update(spec))), Plan.CheckVerdict.CHANGES);
+    }
+    Set<PackageRequest> requests = new LinkedHashSet<>();
+    for (PackageRequest asked : spec.packages()) {
+      List<PackageRequest> found = asked.expand(seen.packages().keySet()).toList();
+      if (found.isEmpty() && spec.state() != AptSpec.State.ABSENT) {
+        return Plan.blocked(
+            "No such package",
+            "No package in the package lists of the host matches %s. If they are outdated or missing, update them in a task before."
+                .formatted(asked.name()));
+      }
+      requests.addAll(found);
+    }
+    Map<String, PackageState> expected = new HashMap<>(seen.packages());
+    List<String> ask = new ArrayList<>();
+    List<PackageMove> moved = new ArrayList<>();
+    boolean broken = false;
+    for (PackageRequest asked : requests) {
+      PackageState found = found(seen, asked);
+      if (spec.onlyUpgrade() && !(found instanceof PackageState.Installed)) {
+        continue;
+      }
+      Optional<String> candidate = Optional.ofNullable(seen.candidates().get(asked.name()));
+      if (found instanceof PackageState.Unlisted
+          && spec.state() != AptSpec.State.ABSENT
+          && !spec.updateCache()) {
+        return noCandidate(asked);
+      }
+      if (spec.state() == AptSpec.State.LATEST
+          && candidate.isEmpty()
+          && !isInstallableWithoutCandidate(found)
+          && !spec.updateCache()) {
+        return noCandidate(asked);
+      }
+      Optional<PackageState> wanted = wanted(spec, asked, found, candidate);
+      if (wanted.isPresent()) {
+        broken |= found instanceof PackageState.Broken;
+        expected.put(asked.name(), wanted.get());
+        ask.add(spec.state() == AptSpec.State.ABSENT ? asked.name() : asked.toString());
+        moved.add(new PackageMove(asked.name(), word(found), word(wanted.get())));
+      }
+    }
+    if (!ask.isEmpty()) {
+      if (!seen.removal().refusal().isEmpty() && !broken) {
+        return Plan.blocked(
+            "Packages cannot be removed",
+            "apt-get refuses:\n    " + seen.removal().refusal().replace("\n", "\n    "));
+      }
+      for (String other : seen.removal().others()) {
+        moved.add(new PackageMove(other, "installed", "removed"));
+      }
+    }
+    List<Change> changes = changes(spec, seen, names(spec, seen, requests), ask, moved);
+    Optional<Duration> age = changes.isEmpty() ? seen.listsAge() : Optional.of(Duration.ZERO);
+    return Plan.of(changes, new AptState.Packages(expected, seen.candidates(), age));
+  }
+
+  private static boolean isInstallableWithoutCandidate(PackageState found) {
+    return found instanceof PackageState.Installed
+        || found instanceof PackageState.Provided
+        || found instanceof PackageState.Virtual;
+  }
+
+  /** A package that changes its state, for a person. */
+  private record PackageMove(String name, String before, String after) {}
+
+  private static List<Change> changes(
+      AptSpec spec,
+      AptState.Packages seen,
+      List<String> all,
+      List<String> ask,
+      List<PackageMove> moved) {
+    List<Change> changes = new ArrayList<>();
+    boolean old =
+        spec.limitsListsAge()
+            && seen.listsAge().map(age -> age.compareTo(spec.cacheValidTime()) > 0).orElse(true);
+    boolean installs = !ask.isEmpty() && spec.state() != AptSpec.State.ABSENT;
+    if (old) {
+      String before = seen.listsAge().map(AptModule::inWords).orElse("none");
+      List<Step> steps = new ArrayList<>(List.of(AptSteps.update(spec)));
+      if (moved.isEmpty() && spec.state() == AptSpec.State.LATEST && !all.isEmpty()) {
+        // The newest version in the updated lists is not known yet.
+        steps.add(AptSteps.install(spec, all));
+      }
+      changes.add(lists(before, steps.toArray(Step[]::new)));
+    }
+    // Updated lists may have a newer version of any of them.
+    List<String> asked = old && spec.state() == AptSpec.State.LATEST ? all : ask;
+    for (int i = 0; i < moved.size(); i++) {
+      List<Step> steps = new ArrayList<>();
+      // One apt-get installs all of them.
+      if (i == 0) {
+        // Lists that are recent enough for the task are not updated.
+        if (installs && spec.updateCache() && !spec.limitsListsAge()) {
+          steps.addAll(List.of(AptSteps.update(spec)));
+        }
+        steps.add(installs ? AptSteps.install(spec, asked) : AptSteps.remove(spec, ask));
+        if (spec.autoclean()) {
+          steps.add(AptSteps.all(spec, AptUpgrade.AUTOCLEAN));
+        }
+      }
+      PackageMove one = moved.get(i);
+      changes.add(Change.of(one.name(), one.before(), one.after(), steps.toArray(Step[]::new)));
+    }
+    return changes;
+  }
+
+  private static List<String> names(
+      AptSpec spec, AptState.Packages seen, Set<PackageRequest> requests) {
+    return requests.stream()
+        .filter(
+            asked -> !spec.onlyUpgrade() || found(seen, asked) instanceof PackageState.Installed)
+        .map(PackageRequest::toString)
+        .toList();
+  }
+
+  private static PackageState found(AptState.Packages seen, PackageRequest asked) {
+    PackageState found = seen.packages().get(asked.name());
+    return found == null ? new PackageState.NotInstalled() : found;
+  }
+
+  /** The state that the package must change to, if any. */
+  private static Optional<PackageState> wanted(
+      AptSpec spec, PackageRequest asked, PackageState found, Optional<String> candidate) {
+    return switch (spec.state()) {
+      case ABSENT ->
+          switch (found) {
+            case PackageState.NotInstalled _,
+                PackageState.Unlisted _,
+                PackageState.Virtual _,
+                PackageState.Provided _ ->
+                Optional.empty();
+            case PackageState.ConfigFilesLeft _ ->
+                spec.purge() ? Optional.of(new PackageState.NotInstalled()) : Optional.empty();
+            case PackageState.Installed(String version) when !asked.acceptsVersion(version) ->
+                Optional.empty();
+            case PackageState.Broken _, PackageState.Installed _ ->
+                Optional.of(
+                    spec.purge()
+                        ? new PackageState.NotInstalled()
+                        : new PackageState.ConfigFilesLeft());
+          };
+      case PRESENT ->
+          isPresent(asked, found)
+              ? Optional.empty()
+              : Optional.of(new PackageState.Installed(asked.version().orElse("")));
+      case LATEST -> {
+        Optional<String> newest = candidate.filter(asked::acceptsVersion);
+        boolean isNewest =
+            !(found instanceof PackageState.Installed(String version))
+                || newest.map(version::equals).orElse(true);
+        yield isPresent(asked, found) && isNewest
+            ? Optional.empty()
+            : Optional.of(new PackageState.Installed(newest.or(asked::version).orElse("")));
+      }
+    };
+  }
+
+  private static boolean isPresent(PackageRequest asked, PackageState found) {
+    return found instanceof PackageState.Provided
+        ? asked.version().isEmpty()
+        : found instanceof PackageState.Installed(String version) && asked.acceptsVersion(version);
+  }
+
+  private static Plan<AptState> noCandidate(PackageRequest asked) {
+    return Plan.blocked(
+        "No such package",
+        "The package lists of the host do not contain "
+            + asked.name()
+            + ". If they are outdated or missing, add \"update_cache: true\".");
+  }
+
+  private static Change lists(String before, Step... update) {
+    return Change.of("package lists", before, "current", update);
+  }
+
+  private static String word(PackageState state) {
+    return switch (state) {
+      case PackageState.NotInstalled _, PackageState.Unlisted _, PackageState.Virtual _ -> "absent";
+      case PackageState.Provided _ -> "provided";
+      case PackageState.ConfigFilesLeft _ -> "removed";
+      case PackageState.Broken(String how) -> how;
+      case PackageState.Installed(String version) -> version.isEmpty() ? "installed" : version;
+    };
+  }
+
+  private static String inWords(Duration age) {
+    return age.toHours() > 0 ? age.toHours() + " h old" : age.toMinutes() + " min old";
+  }
+}

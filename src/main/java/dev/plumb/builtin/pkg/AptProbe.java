@@ -1,0 +1,305 @@
+package dev.plumb.builtin.pkg;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.plumb.builtin.pkg.AptState.Removal;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Queries dpkg, and apt only for what dpkg does not know. */
+final class AptProbe {
+
+  // dpkg-query sorts its output and reports missing packages on standard error, so it cannot be
+  // merged as it is. The script puts its output into the order of the arguments. Status 1 means
+  // that some package is unknown.
+  private static final String QUERY =
+      """
+      nl='
+      '
+      tab='\t'
+      out=$(dpkg-query --show --showformat='${Package}\\t${db:Status-Abbrev}\\t${Version}\\n' -- "$@" 2>&1)
+      s=$?
+      if [ "$s" -gt 1 ]; then printf '%s\\n' "$out" >&2; exit "$s"; fi
+      out=$nl$out$nl
+      for p; do
+        k=$nl${p%%:*}$tab
+        r="un $tab"
+        case $out in *"$k"*) r=${out#*"$k"}; r=${r%%"$nl"*} ;; esac
+        # dpkg also lists packages that others only mention.
+        case $r in ?n*)
+          if [ -z "$provided" ]; then
+            provided=,$(dpkg-query --show --showformat='${db:Status-Abbrev},${Provides}\\n' \\
+              | sed -n 's/^.i //; s/ ([^)]*)//g; s/ //g; s/^,..*/&,/p')
+          fi
+          k=,${p%%:*},
+          case $provided in
+            *"$k"*) r="up $tab" ;;
+            *) SEARCH ;;
+          esac ;;
+        esac
+        printf '%s\\t%s\\000' "$r" "$p"
+      done
+      """;
+
+  private static final String QUERY_TO_REMOVE = QUERY.replace("SEARCH", ":");
+
+  /** Also searches the package lists for what is to be installed, or for what provides it. */
+  private static final String QUERY_TO_INSTALL =
+      """
+      search() {
+        command -v apt-cache >/dev/null || return 0
+        # What is wrong then, apt-get reports when it installs the package.
+        x=$(apt-cache policy -- "$p" 2>/dev/null) || return 0
+        if [ -z "$x" ]; then r="ux $tab"
+        elif [ "$x" != "${x#*Candidate: (none)}" ]; then
+          x=$(apt-cache showpkg -- "$p" | sed '1,/^Reverse Provides/d')
+          [ -z "$x" ] || r="uv $tab"
+        fi
+      }
+      """
+          + QUERY.replace("SEARCH", "search");
+
+  // Each of our updates touches the directory of the lists, which apt itself does not if nothing is
+  // new. Ubuntu also keeps a stamp. An image has no lists, however new their directory is; a host
+  // without sources needs none.
+  private static final String AGE =
+      """
+      set -- /var/lib/apt/lists/*_Packages*
+      [ -e "$1" ] || [ -z "$(apt-get indextargets --no-release-info 2>/dev/null)" ] || exit 0
+      now=$(date +%s)
+      for f in /var/lib/apt/lists /var/lib/apt/periodic/update-success-stamp; do
+        if t=$(LC_ALL=C LANG=C stat -c %Y "$f" 2>&1); then
+          echo $((now - t))
+        else
+          case $t in
+            *': No such file or directory'*) ;;
+            *) echo "$t" >&2; exit 2 ;;
+          esac
+        fi
+      done
+      """;
+
+  /** Simulates the removal of those of the packages that are installed. */
+  private static final String REMOVAL =
+      """
+      verb=$1 option=$2
+      shift 2
+      names=$(dpkg-query --show --showformat='${binary:Package}/${db:Status-Abbrev}\\n' -- "$@" 2>/dev/null | sed -n 's,/.i.*,,p')
+      [ -z "$names" ] || apt-get -s -q -y "$verb" $option -- $names
+      """;
+
+  /*
+   * dpkg keeps a journal, which is empty after each of its runs. apt runs it several times, last for
+   * triggers; after a script that fails, they stay pending without an interruption. A killed step leaves its
+   * policy. A dpkg in a container works on another database.
+   */
+  private static final String INTERRUPTED =
+      """
+      left() {
+        set -- /var/lib/dpkg/updates/[0-9]*
+        [ -e "$1" ] || grep -qsx '# plumb' /usr/sbin/policy-rc.d || {
+          grep -qs '^Status: .* triggers-pending$' /var/lib/dpkg/status &&
+            ! grep -q -e '^Status: .* half-' -e '^Status: .* unpacked$' /var/lib/dpkg/status
+        }
+      }
+      left || exit 0
+      for p in $(grep -lsx -e dpkg -e apt-get -e apt /proc/[0-9]*/comm); do
+        p=${p%/comm}/root
+        [ -e "$p/" ] && [ ! "$p/var/lib/dpkg" -ef /var/lib/dpkg ] || exit 0
+      done
+      ! left || echo interrupted
+      """;
+
+  private AptProbe() {}
+
+  /** Returns whether the last run of dpkg ended before it was complete. */
+  static Probe<Boolean> interrupted() {
+    return Probe.of(
+        Command.shell(INTERRUPTED),
+        ended ->
+            ended.succeeded()
+                ? Reading.of(ended.out().equals("interrupted\n"))
+                : Reading.unreadable(
+                    "The journal of dpkg could not be read: " + ended.err().strip()));
+  }
+
+  /** Returns the age of the package lists, if there are any. */
+  static Probe<Optional<Duration>> listsAge() {
+    return Probe.of(Command.shell(AGE), AptProbe::age);
+  }
+
+  static Probe<AptState> of(AptSpec spec) {
+    List<PackageRequest> asked = spec.packages();
+    String query = spec.state() == AptSpec.State.ABSENT ? QUERY_TO_REMOVE : QUERY_TO_INSTALL;
+    Probe<List<Optional<Map<String, PackageState>>>> packages =
+        Probe.all(
+            asked.stream()
+                .map(
+                    one ->
+                        one.isPattern()
+                            ? matching(one, spec.state() != AptSpec.State.ABSENT)
+                            : state(one, query)
+                                .map(found -> found.map(state -> Map.of(one.name(), state))))
+                .toList());
+    Probe<Map<String, String>> candidates =
+        spec.state() == AptSpec.State.LATEST && !asked.isEmpty()
+            ? Probe.of(policy(asked), AptProbe::candidates)
+            : Probe.constant(Map.of());
+    Probe<Optional<Duration>> age =
+        spec.limitsListsAge() ? listsAge() : Probe.constant(Optional.empty());
+    return Probe.combine(packages, candidates, age, removal(spec), AptProbe::seen);
+  }
+
+  private static Probe<Removal> removal(AptSpec spec) {
+    if (spec.state() != AptSpec.State.ABSENT || spec.packages().isEmpty()) {
+      return Probe.constant(Removal.ALONE);
+    }
+    List<String> args =
+        new ArrayList<>(
+            List.of(spec.purge() ? "purge" : "remove", spec.autoremove() ? "--auto-remove" : "-q"));
+    spec.packages().forEach(one -> args.add(one.name()));
+    return Probe.of(
+        Command.shell(REMOVAL, args.toArray(String[]::new)),
+        ended -> removal(ended, spec.packages()));
+  }
+
+  private static Reading<Removal> removal(Exec.Exited simulation, List<PackageRequest> requests) {
+    String errors =
+        simulation.err().lines().filter(line -> line.startsWith("E: ")).collect(joining("\n"));
+    return simulation.succeeded() || !errors.isEmpty()
+        ? Reading.of(
+            new Removal(
+                AptUpgrade.packages(simulation).stream()
+                    .filter(one -> requests.stream().noneMatch(asked -> asked.acceptsName(one)))
+                    .toList(),
+                errors))
+        : Reading.unreadable("apt-get -s failed:\n    " + simulation.err().strip());
+  }
+
+  private static Command policy(List<PackageRequest> asked) {
+    List<String> words = new ArrayList<>(List.of("apt-cache", "policy", "--"));
+    asked.forEach(p -> words.add(p.name()));
+    return Command.of(words);
+  }
+
+  private static Probe<Optional<PackageState>> state(PackageRequest asked, String query) {
+    List<String> prefix = List.of("/bin/sh", "-c", query, "sh");
+    // Two architectures of one package are indistinguishable in one query.
+    Command question =
+        asked.name().contains(":")
+            ? Command.shell(query, asked.name())
+            : Command.ofMergeable(prefix, asked.name());
+    return Probe.of(
+        question,
+        ended ->
+            ended.status() == 127
+                ? Reading.of(Optional.empty())
+                : PackageState.parse(ended).map(Optional::of));
+  }
+
+  /** The packages that a pattern stands for: installed ones, and those that apt could install. */
+  private static Probe<Optional<Map<String, PackageState>>> matching(
+      PackageRequest pattern, boolean installs) {
+    Probe<Optional<Map<String, PackageState>>> known =
+        Probe.of(
+            Command.of(
+                "dpkg-query",
+                "--show",
+                "--showformat=${db:Status-Abbrev}\t${Version}\t${Package}\n",
+                "--",
+                pattern.name()),
+            ended -> {
+              boolean none = ended.err().startsWith("dpkg-query: no packages found matching");
+              return ended.status() == 127
+                  ? Reading.of(Optional.empty())
+                  : ended.succeeded() || none
+                      ? Reading.of(Optional.of(states(ended.out())))
+                      : Reading.unreadable("dpkg-query failed:\n    " + ended.err().strip());
+            });
+    return installs
+        ? known.and(
+            Probe.of(policy(List.of(pattern)), AptProbe::candidates),
+            (states, offers) -> states.map(found -> withOffers(found, offers)))
+        : known;
+  }
+
+  private static Map<String, PackageState> states(String lines) {
+    Map<String, PackageState> states = new HashMap<>();
+    for (String line : lines.lines().toList()) {
+      String[] fields = line.split("\t", 3);
+      PackageState state = PackageState.state(fields[0], fields[1]);
+      if (!(state instanceof PackageState.NotInstalled)) {
+        states.put(fields[2], state);
+      }
+    }
+    return states;
+  }
+
+  private static Map<String, PackageState> withOffers(
+      Map<String, PackageState> installed, Map<String, String> offers) {
+    Map<String, PackageState> all = new HashMap<>(installed);
+    offers.keySet().stream()
+        // Packages of other architectures.
+        .filter(name -> !name.contains(":"))
+        .forEach(name -> all.putIfAbsent(name, new PackageState.NotInstalled()));
+    return all;
+  }
+
+  private static AptState seen(
+      List<Optional<Map<String, PackageState>>> states,
+      Map<String, String> offers,
+      Optional<Duration> listsAge,
+      Removal removal) {
+    Map<String, PackageState> packages = new HashMap<>();
+    for (Optional<Map<String, PackageState>> some : states) {
+      if (some.isEmpty()) {
+        return new AptState.NoDpkg();
+      }
+      packages.putAll(some.get());
+    }
+    return new AptState.Packages(packages, offers, listsAge, removal);
+  }
+
+  /** Parses the output of {@code apt-cache policy}. */
+  static Reading<Map<String, String>> candidates(Exec.Exited ended) {
+    if (ended.status() == 127) {
+      return Reading.of(Map.of());
+    }
+    if (!ended.succeeded()) {
+      return Reading.unreadable("apt-cache failed:\n    " + ended.err().strip());
+    }
+    Map<String, String> candidates = new HashMap<>();
+    String name = "";
+    for (String line : ended.out().lines().toList()) {
+      if (!line.startsWith(" ") && line.endsWith(":")) {
+        name = line.substring(0, line.length() - 1);
+      } else if (line.startsWith("  Candidate: ") && !line.endsWith(": (none)")) {
+        candidates.put(name, line.substring("  Candidate: ".length()));
+      }
+    }
+    return Reading.of(candidates);
+  }
+
+  /** The age of the newer one; 0 if the clock was set back. */
+  private static Reading<Optional<Duration>> age(Exec.Exited ended) {
+    if (!ended.succeeded()) {
+      return Reading.unreadable(
+          "The age of apt's package lists could not be read: " + ended.err().strip());
+    }
+    return Reading.of(
+        ended
+            .out()
+            .lines()
+            .filter(line -> line.matches("-?\\d+"))
+            .map(line -> Duration.ofSeconds(Math.max(0, Long.parseLong(line))))
+            .min(Duration::compareTo));
+  }
+}

@@ -1,0 +1,197 @@
+package dev.plumb.builtin.pkg;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.host.files.FileCommands;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Presence;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.Content;
+import dev.plumb.value.FileMode;
+import dev.plumb.value.RemotePath;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** Manages a repository in apt's sources. */
+public final class AptRepositoryModule
+    implements TaskModule<AptRepositoryModule.Spec, Map<RemotePath, String>> {
+
+  record Spec(
+      @Arg(
+              doc = "The repository, as a line of sources.list.",
+              example = "deb https://apt.example.com/debian bookworm main")
+          String repo,
+      @Arg(doc = "Whether apt uses it.", example = "absent", defaultValue = "present")
+          Presence state,
+      @Arg(
+              doc =
+                  "The name of the file in /etc/apt/sources.list.d for a new repository. Default:"
+                      + " made from the URL.",
+              example = "example")
+          Optional<String> filename,
+      @Arg(doc = "The file mode of a new file.", example = "'0644'", defaultValue = "0644")
+          FileMode mode,
+      @Arg(
+              doc = "Whether to update the package lists after a change.",
+              defaultValue = "true",
+              aliases = "update-cache")
+          boolean updateCache) {
+
+    Spec {
+      if (!repo.strip().matches("deb(-src)?\\s+(\\[[^]]*\\]\\s*)?\\S+\\s+\\S+.*")) {
+        throw new IllegalArgumentException(
+            "must have a \"repo\" such as \"deb https://apt.example.com/debian bookworm main\", but"
+                + " was given \""
+                + repo
+                + "\"; names that begin with ppa: are not supported");
+      }
+      if (filename.filter(name -> name.contains("/")).isPresent()) {
+        throw new IllegalArgumentException("must have a \"filename\" without a slash");
+      }
+    }
+
+    /** As in Ansible: the URL without protocol and password, with underscores. */
+    RemotePath file() {
+      String url = repo.replaceAll("\\[[^]]*\\]", " ").strip().split("\\s+")[1];
+      String plain = url.replaceFirst("^\\w+://", "").replaceFirst("^[^/]*@", "");
+      String name = plain.replaceAll("[^A-Za-z0-9]+", " ").strip().replace(' ', '_');
+      return RemotePath.of(
+          "/etc/apt/sources.list.d/"
+              + filename.orElse(name).replaceFirst("\\.list$", "")
+              + ".list");
+    }
+
+    /** An empty file that exists from a change of the repository until the lists are updated. */
+    RemotePath marker() {
+      // Other users can read the name, so it must not depend on a password.
+      String digest = Bytes.utf8(normal(repo).replaceFirst("//[^/ ]*@", "//")).sha256().hex();
+      return RemotePath.of("/var/lib/apt/plumb-pending-" + digest.substring(0, 12));
+    }
+  }
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of("apt_repository", Spec.class, "Manages a repository in apt's sources.");
+  }
+
+  @Override
+  public Probe<Map<RemotePath, String>> probe(Spec spec) {
+    return AptSources.probe(spec.marker());
+  }
+
+  @Override
+  public Plan<Map<RemotePath, String>> plan(Spec spec, Map<RemotePath, String> files) {
+    Map<RemotePath, String> after = new TreeMap<>(files);
+    List<Change> changes = new ArrayList<>();
+    boolean found = hasLine(files, line -> is(spec, line));
+    if (spec.state() == Presence.ABSENT) {
+      changes.addAll(
+          edit(spec, after, "present", "absent", line -> is(spec, line) ? "" : line + "\n"));
+    } else if (!found && hasLine(files, line -> isDisabled(spec, line))) {
+      changes.addAll(
+          edit(
+              spec,
+              after,
+              "commented out",
+              "present",
+              line -> (isDisabled(spec, line) ? uncommented(line) : line) + "\n"));
+    } else if (!found) {
+      String before = files.getOrDefault(spec.file(), "");
+      String text =
+          before
+              + (before.isEmpty() || before.endsWith("\n") ? "" : "\n")
+              + normal(spec.repo())
+              + "\n";
+      after.put(spec.file(), text);
+      changes.add(
+          Change.of("repository", "absent", "present", write(spec, files, text, spec.file())));
+    }
+    if (spec.updateCache() && (!changes.isEmpty() || files.containsKey(spec.marker()))) {
+      addUpdate(changes, spec.marker());
+      after.remove(spec.marker());
+    }
+    return Plan.of(changes, after);
+  }
+
+  /** The marker makes the next run repeat an update that failed or was interrupted. */
+  private static void addUpdate(List<Change> changes, RemotePath marker) {
+    if (!changes.isEmpty()) {
+      Change first = changes.getFirst();
+      List<Step> steps = new ArrayList<>(first.steps());
+      steps.addFirst(Step.Write.of(marker, Content.utf8(""), Optional.of(new FileMode(0644))));
+      changes.set(0, first.as(first.property(), steps));
+    }
+    List<Step> steps = new ArrayList<>(List.of(AptSteps.update(AptSpec.updating())));
+    steps.add(FileCommands.remove(marker, false));
+    changes.add(Change.of("package lists", "as they are", "current", steps.toArray(Step[]::new)));
+  }
+
+  private static boolean hasLine(Map<RemotePath, String> files, Predicate<String> wanted) {
+    return files.values().stream().flatMap(String::lines).anyMatch(wanted);
+  }
+
+  /** Converts the lines of all files; a file of a repository is removed with its last line. */
+  private static List<Change> edit(
+      Spec spec,
+      Map<RemotePath, String> files,
+      String before,
+      String after,
+      UnaryOperator<String> converted) {
+    List<Change> changes = new ArrayList<>();
+    Map<RemotePath, String> old = new TreeMap<>(files);
+    old.forEach(
+        (path, text) -> {
+          String rest = text.lines().map(converted).collect(Collectors.joining());
+          if (rest.lines().toList().equals(text.lines().toList())) {
+            return;
+          }
+          boolean removes = rest.isBlank() && path.value().contains(".d/");
+          files.put(path, rest);
+          if (removes) {
+            files.remove(path);
+          }
+          changes.add(
+              Change.of(
+                  "repository in " + path,
+                  before,
+                  after,
+                  removes ? FileCommands.remove(path, false) : write(spec, old, rest, path)));
+        });
+    return changes;
+  }
+
+  private static Step write(
+      Spec spec, Map<RemotePath, String> files, String text, RemotePath path) {
+    return files.containsKey(path)
+        ? Step.Write.edited(
+            path, Optional.of(Content.utf8(files.getOrDefault(path, ""))), Content.utf8(text))
+        : Step.Write.of(path, Content.utf8(text), Optional.of(spec.mode()));
+  }
+
+  private static boolean isDisabled(Spec spec, String line) {
+    return line.strip().startsWith("#") && is(spec, uncommented(line));
+  }
+
+  private static String uncommented(String line) {
+    return line.replaceFirst("^[\\s#]+", "");
+  }
+
+  private static boolean is(Spec spec, String line) {
+    return normal(line).equals(normal(spec.repo()));
+  }
+
+  /** The line without a comment and with single spaces. */
+  private static String normal(String line) {
+    return line.replaceFirst("\\s#.*$", "").strip().replaceAll("\\s+", " ");
+  }
+}

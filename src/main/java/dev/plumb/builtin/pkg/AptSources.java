@@ -1,0 +1,43 @@
+package dev.plumb.builtin.pkg;
+
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.RemotePath;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The files that list apt's repositories, and the marker of a pending update, by path. */
+final class AptSources {
+
+  private static final String QUERY =
+      """
+      # apt sources
+      ls /etc/apt/sources.list.d >/dev/null || exit
+      for f in /etc/apt/sources.list /etc/apt/sources.list.d/*.list "$1"; do
+        [ -e "$f" ] || continue
+        printf '%s\\0' "$f"
+        cat -- "$f" || exit
+        printf '\\0'
+      done
+      """;
+
+  private AptSources() {}
+
+  static Probe<Map<RemotePath, String>> probe(RemotePath marker) {
+    return Probe.of(Command.shell(QUERY, marker.value()), AptSources::parse);
+  }
+
+  static Reading<Map<RemotePath, String>> parse(Exec.Exited answer) {
+    if (!answer.succeeded()) {
+      return Reading.unreadable("apt's repositories could not be read: " + answer.err().strip());
+    }
+    Map<RemotePath, String> files = new TreeMap<>();
+    String[] parts = answer.out().split("\0", -1);
+    for (int i = 0; i + 1 < parts.length; i += 2) {
+      files.put(RemotePath.of(parts[i]), parts[i + 1]);
+    }
+    return Reading.of(files);
+  }
+}

@@ -1,0 +1,182 @@
+package dev.plumb.builtin.pkg;
+
+import dev.plumb.module.Arg;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+record AptSpec(
+    @Arg(
+            doc =
+                "The packages, each NAME or NAME=VERSION; both may contain * and ?, so php* stands"
+                    + " for all packages whose names begin with php. A virtual package, such as awk, is present if an installed package provides"
+                    + " it. An empty list is allowed.",
+            example = "[etcd-server, docker.io=20.10*]",
+            aliases = {"pkg", "package"})
+        Optional<List<String>> name,
+    @Arg(
+            doc =
+                "The wanted state: present keeps an installed package at its version, latest"
+                    + " upgrades it to the newest version in the host's package lists.",
+            example = "latest",
+            defaultValue = "present")
+        State state,
+    @Arg(
+            doc =
+                "Whether to update the package lists before installing. A task whose packages are"
+                    + " all installed updates nothing.",
+            aliases = {"update-cache"})
+        boolean updateCache,
+    @Arg(
+            doc =
+                "With update_cache: the age of the package lists, in seconds, from which they are"
+                    + " updated in any case. 0 means no limit.",
+            example = "86400",
+            defaultValue = "0")
+        Duration cacheValidTime,
+    @Arg(
+            doc = "A package to install from a file: a path or a URL on the host.",
+            example = "https://packages.example.com/agent_1.2_amd64.deb")
+        Optional<String> deb,
+    @Arg(
+            doc =
+                "Whether to upgrade all packages. yes and safe remove no package, full and dist may"
+                    + " do so.",
+            example = "dist",
+            defaultValue = "no")
+        Upgrade upgrade,
+    @Arg(doc = "With state absent: whether to remove configuration files too.") boolean purge,
+    @Arg(
+            doc =
+                "Whether a removal also removes packages that are no longer needed. Without"
+                    + " \"name\": whether to remove them.")
+        boolean autoremove,
+    @Arg(
+            doc =
+                "Whether to delete downloaded packages that can no longer be downloaded. With"
+                    + " \"name\": only if the task changes packages.")
+        boolean autoclean,
+    @Arg(doc = "Whether to leave out packages that are not installed.") boolean onlyUpgrade,
+    @Arg(
+            doc =
+                "Whether to install recommended packages. Default: the configuration of the host.",
+            example = "false",
+            aliases = "install-recommends")
+        Optional<Boolean> installRecommends,
+    @Arg(
+            doc = "The release to install packages from.",
+            example = "bookworm-backports",
+            aliases = "default-release")
+        Optional<String> defaultRelease,
+    @Arg(doc = "Whether the requested version may be older than the installed one.")
+        boolean allowDowngrade,
+    AptOverrides overrides,
+    @Arg(
+            doc = "The timeout for the lock of another apt, in seconds.",
+            example = "300",
+            defaultValue = "120")
+        Duration lockTimeout) {
+
+  enum State {
+    PRESENT,
+    ABSENT,
+    LATEST
+  }
+
+  /** How to upgrade all packages. */
+  enum Upgrade {
+    NO,
+    FALSE,
+    YES,
+    TRUE,
+    SAFE,
+    FULL,
+    DIST
+  }
+
+  AptSpec {
+    if (name.filter(List.of("*")::equals).isPresent()) {
+      if (state != State.LATEST) {
+        throw new IllegalArgumentException(
+            "must have \"state: latest\" for the name \"*\", which upgrades all packages");
+      }
+      name = Optional.empty();
+      upgrade = Upgrade.YES;
+    }
+    boolean upgrades = upgrade != Upgrade.NO && upgrade != Upgrade.FALSE;
+    if (name.isEmpty() && deb.isEmpty() && !updateCache && !upgrades && !autoremove && !autoclean) {
+      throw new IllegalArgumentException(
+          "must have a \"name\", \"deb\", \"upgrade\", \"autoremove: true\", \"autoclean: true\" or"
+              + " \"update_cache: true\"");
+    }
+    if (Stream.of(name.isPresent(), deb.isPresent(), upgrades).filter(given -> given).count() > 1) {
+      throw new IllegalArgumentException("must have only one of \"name\", \"deb\" and \"upgrade\"");
+    }
+    List<PackageRequest> requests = requests(name.orElse(List.of()));
+    if (requests.stream().map(PackageRequest::name).distinct().count() < requests.size()) {
+      throw new IllegalArgumentException("must not have two versions of a package in \"name\"");
+    }
+  }
+
+  /** Returns the spec of a task that only updates the package lists. */
+  static AptSpec updating() {
+    return of(
+        Optional.empty(),
+        State.PRESENT,
+        true,
+        Duration.ZERO,
+        false,
+        false,
+        Optional.empty(),
+        false);
+  }
+
+  /** Returns the spec of a task of another module. */
+  static AptSpec of(
+      Optional<List<String>> name,
+      State state,
+      boolean updateCache,
+      Duration cacheValidTime,
+      boolean purge,
+      boolean autoremove,
+      Optional<Boolean> installRecommends,
+      boolean allowDowngrade) {
+    return new AptSpec(
+        name,
+        state,
+        updateCache,
+        cacheValidTime,
+        Optional.empty(),
+        Upgrade.NO,
+        purge,
+        autoremove,
+        false,
+        false,
+        installRecommends,
+        Optional.empty(),
+        allowDowngrade,
+        AptOverrides.NONE,
+        Duration.ofMinutes(2));
+  }
+
+  /** The packages; commas separate several in one text, as in Ansible. */
+  List<PackageRequest> packages() {
+    return requests(name.orElse(List.of()));
+  }
+
+  private static List<PackageRequest> requests(List<String> names) {
+    return names.stream()
+        .flatMap(text -> Stream.of(text.split(",")))
+        .filter(text -> !text.isBlank())
+        .map(text -> PackageRequest.of(text.strip()))
+        // Lists of several roles may have a package in common.
+        .distinct()
+        .toList();
+  }
+
+  /** Whether the age of the package lists matters. */
+  boolean limitsListsAge() {
+    return updateCache && cacheValidTime.isPositive();
+  }
+}

@@ -1,0 +1,89 @@
+package dev.plumb.builtin.pkg;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What is known of the packages of a host. */
+sealed interface AptState {
+
+  /** The host does not run Debian. */
+  record NoDpkg() implements AptState {}
+
+  /**
+   * dpkg was interrupted, by a power failure for example.
+   *
+   * @param rest the state of the packages
+   */
+  record Interrupted(AptState rest) implements AptState {}
+
+  /**
+   * What apt-get would do without the names of packages.
+   *
+   * @param packages those that it would upgrade or remove
+   * @param listsAge of the package lists; only if requested and present
+   */
+  record Pending(List<String> packages, Optional<Duration> listsAge) implements AptState {}
+
+  /**
+   * A package in a file.
+   *
+   * @param installed the installed version, or the empty text
+   * @param current whether the installed version is not older
+   */
+  record FileVersion(String name, String version, String installed, boolean current)
+      implements AptState {}
+
+  /**
+   * The requested packages.
+   *
+   * @param packages by name
+   * @param candidates the newest available versions by name; only if requested
+   * @param listsAge of the package lists; only if requested and present
+   * @param removal what a removal of the packages would do; only if requested
+   */
+  record Packages(
+      Map<String, PackageState> packages,
+      Map<String, String> candidates,
+      Optional<Duration> listsAge,
+      Removal removal)
+      implements AptState {
+    public Packages {
+      packages = Map.copyOf(packages);
+      candidates = Map.copyOf(candidates);
+    }
+
+    /** Packages that are not to be removed. */
+    Packages(
+        Map<String, PackageState> packages,
+        Map<String, String> candidates,
+        Optional<Duration> listsAge) {
+      this(packages, candidates, listsAge, Removal.ALONE);
+    }
+
+    Packages withoutRefusal() {
+      return new Packages(packages, candidates, listsAge, new Removal(removal.others(), ""));
+    }
+
+    Packages justUpdated() {
+      return new Packages(packages, candidates, listsAge.map(_ -> Duration.ZERO), removal);
+    }
+  }
+
+  /**
+   * What apt-get would do to remove packages.
+   *
+   * @param others the packages that it would remove as well
+   * @param refusal why it would refuse, or empty
+   */
+  record Removal(List<String> others, String refusal) {
+
+    /** Removes the packages and nothing else. */
+    static final Removal ALONE = new Removal(List.of(), "");
+
+    public Removal {
+      others = List.copyOf(others);
+    }
+  }
+}

@@ -1,0 +1,237 @@
+package dev.plumb.builtin.pkg;
+
+import static java.util.regex.Matcher.quoteReplacement;
+
+import dev.plumb.remote.Cleanup;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Step;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The steps that change packages; none of them prompts. */
+final class AptSteps {
+
+  /** Downloads take long; the timeout only ends what hangs. */
+  private static final Duration LIMIT = Duration.ofMinutes(30);
+
+  /**
+   * Packages of databases create them with the locale of apt-get. In that locale, LANGUAGE would
+   * select the language of the messages.
+   */
+  private static final Map<String, String> QUIET =
+      Map.of(
+          "DEBIAN_FRONTEND",
+          "noninteractive",
+          "DEBIAN_PRIORITY",
+          "critical",
+          "LC_ALL",
+          "C.UTF-8",
+          "LANGUAGE",
+          "");
+
+  /** Without Pattern-Only, apt-get reads an unknown name such as g++ as a regular expression. */
+  private static final List<String> OPTIONS =
+      List.of(
+          "-q",
+          "-y",
+          "-o",
+          "Dpkg::Options::=--force-confdef",
+          "-o",
+          "Dpkg::Options::=--force-confold",
+          "-o",
+          "APT::Cmd::Pattern-Only=true");
+
+  // apt-get has several locks, and an option to wait for only one of them. After an interrupted
+  // dpkg it refuses all work until the unpacked packages are configured, which may need
+  // dependencies that were unpacked in part or not at all. The second attempt reports what remains.
+  private static final String APT_GET =
+      """
+      # apt-get
+      states() { dpkg-query --show --showformat='${db:Status-Abbrev}${binary:Package}=${Version}\\n' | sed -n "$1"; }
+      fix() {
+        apt-get -q -y -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold \\
+          --fix-broken --no-remove --no-install-recommends --reinstall install -- "$@"
+      }
+      # A package that is unpacked in part can only be removed by force, and its file may be gone.
+      discard() {
+        case " $* " in *' remove -- '*) how=--remove ;; *' purge -- '*) how=--purge ;; *) return ;; esac
+        for x in $(states 's/^..R//p'); do
+          case " $* " in *" ${x%%=*} "* | *" ${x%%[:=]*} "*) dpkg $how --force-remove-reinstreq -- "${x%%=*}" && gone="$gone ${x%%=*} ${x%%[:=]*}" ;; esac
+        done
+      }
+      resume() {
+        discard "$@"
+        dpkg --configure -a --force-confdef --force-confold
+        for x in $(states 's/^[rp]H.//p'); do dpkg --remove -- "${x%%=*}"; done
+        x=$(states 's/^iH.//p; s/^i.R//p')
+        # During an upgrade, dpkg still has the old version on record.
+        fix $x || fix $(echo "$x" | sed 's/=.*//')
+      }
+      x=/usr/sbin/policy-rc.d
+      if [ -z "$POLICY_RC_D" ]; then
+        ! grep -qsx '# plumb' $x || rm -f $x
+        [ -e $x ] || [ ! -e $x.plumb ] || mv $x.plumb $x
+      fi
+      exec 3>&1
+      end=$(( $(date +%s) + LOCK_TIMEOUT )) resumed= gone=
+      while err=$(apt-get "$@" 2>&1 >&3); s=$?; [ "$s" != 0 ]; do
+        case $resumed$err in
+          *'Could not get lock'* | *'lock was locked by'*) [ "$(date +%s)" -lt "$end" ] || break; sleep 1; continue ;;
+          resumed*) break ;;
+          *'dpkg was interrupted'* | *'needs to be reinstalled'*) ;;
+          *'Unmet dependencies. Try'* | *'dpkg returned an error'*) [ "$(states '/^.[HU]/p; /^..R/p')" ] || break ;;
+          *) break ;;
+        esac
+        resumed=resumed
+        resume "$@" 2>&1
+        # apt no longer knows a discarded package that came from a file.
+        for x do shift; case "$gone " in *" $x "*) ;; *) set -- "$@" "$x" ;; esac; done
+      done
+      [ -z "$err" ] || printf '%s\\n' "$err" >&2
+      exit "$s"\
+      """;
+
+  /**
+   * Replaces the file that decides whether packages start their services, until the shell ends. A
+   * file that a killed shell left is not kept.
+   */
+  private static final String POLICY =
+      """
+      p=/usr/sbin/policy-rc.d
+      restore() {
+        if [ -e $p.plumb ]; then mv -f $p.plumb $p; elif grep -qsx '# plumb' $p; then rm -f $p; fi
+      }
+      at_exit restore
+      [ ! -e $p ] || [ -e $p.plumb ] || grep -qx '# plumb' $p || mv $p $p.plumb || exit
+      printf '#!/bin/sh\\n# plumb\\nexit %s\\n' "$POLICY_RC_D" >$p && chmod 755 $p || exit
+      """;
+
+  private AptSteps() {}
+
+  /** Without it, apt-get only warns when a repository cannot be read. Older ones ignore it. */
+  private static final String STRICT = "APT::Update::Error-Mode=any";
+
+  /**
+   * apt verifies signatures in temporary files, which it leaves behind on a disk that becomes
+   * read-only. If it cannot write to this directory, it uses /tmp.
+   */
+  private static final Map<String, String> IN_MEMORY = Map.of("TMPDIR", "/dev/shm");
+
+  static Step[] update(AptSpec spec) {
+    Command update = command(spec, APT_GET, List.of("-q", "-o", STRICT, "update"));
+    return new Step[] {
+      new Step.Run(update.withEnvironment(IN_MEMORY)),
+      new Step.Run(Command.of("touch", "-c", "/var/lib/apt/lists"))
+    };
+  }
+
+  /** Updates the package lists as a question that may be repeated. */
+  static Command updateOnce() {
+    return Command.shell(
+            "# apt-get update\napt-get -q -o " + STRICT + " update && touch -c /var/lib/apt/lists")
+        .withEnvironment(IN_MEMORY)
+        .withTimeout(LIMIT);
+  }
+
+  /** Finishes what an interrupted dpkg left. */
+  static Step finish(AptSpec spec) {
+    List<String> words = new ArrayList<>(OPTIONS);
+    words.addAll(List.of("--fix-broken", "--no-remove", "install"));
+    return aptGet(spec, words);
+  }
+
+  static Step install(AptSpec spec, List<String> packages) {
+    List<String> words = new ArrayList<>(OPTIONS);
+    words.addAll(spec.overrides().installOptions());
+    spec.installRecommends()
+        .ifPresent(yes -> words.add(yes ? "--install-recommends" : "--no-install-recommends"));
+    spec.defaultRelease().ifPresent(release -> words.addAll(List.of("-t", release)));
+    if (spec.allowDowngrade()) {
+      words.add("--allow-downgrades");
+    }
+    words.add("install");
+    words.add("--");
+    // apt-get takes a last "+" for an action, unless a package has that name.
+    packages.forEach(one -> words.add(one.endsWith("+") ? one + "+" : one));
+    return aptGet(spec, words);
+  }
+
+  /** Runs a task of apt-get for all packages. */
+  static Step all(AptSpec spec, List<String> verb) {
+    List<String> words = new ArrayList<>(OPTIONS);
+    boolean upgrades = verb.getFirst().endsWith("upgrade");
+    words.addAll(upgrades ? spec.overrides().installOptions() : spec.overrides().options());
+    if (spec.autoremove()) {
+      words.add("--auto-remove");
+    }
+    if (spec.purge()) {
+      words.add("--purge");
+    }
+    words.addAll(verb);
+    return aptGet(spec, words);
+  }
+
+  // The user of apt that reads the file must be able to enter the directory.
+  private static final String INSTALL_FILE =
+      """
+      # install package from
+      f=$1
+      shift
+      case $f in *://*)
+        temporary || exit
+        d=$_tmp
+        chmod 755 "$d"
+        if command -v curl >/dev/null; then curl -fsSL -o "$d/package.deb" -- "$f"; else wget -qO "$d/package.deb" -- "$f"; fi || exit
+        f=$d/package.deb ;;
+      esac
+      set -- "$@" -- "$f"
+      """
+          + APT_GET;
+
+  static Step installFile(AptSpec spec) {
+    List<String> words = new ArrayList<>(List.of(spec.deb().orElseThrow()));
+    words.addAll(OPTIONS);
+    words.addAll(spec.overrides().installOptions());
+    if (spec.allowDowngrade()) {
+      words.add("--allow-downgrades");
+    }
+    // Without it, apt-get would skip a package that is unpacked in part.
+    words.addAll(List.of("--reinstall", "install"));
+    return new Step.Run(command(spec, INSTALL_FILE, words));
+  }
+
+  static Step remove(AptSpec spec, List<String> packages) {
+    List<String> words = new ArrayList<>(OPTIONS);
+    words.addAll(spec.overrides().options());
+    if (spec.autoremove()) {
+      words.add("--auto-remove");
+    }
+    words.add(spec.purge() ? "purge" : "remove");
+    words.add("--");
+    words.addAll(packages);
+    return aptGet(spec, words);
+  }
+
+  private static Step aptGet(AptSpec spec, List<String> words) {
+    return new Step.Run(command(spec, APT_GET, words));
+  }
+
+  private static Command command(AptSpec spec, String script, List<String> words) {
+    return withPolicy(spec, script, words)
+        .withEnvironment(Map.of("LOCK_TIMEOUT", Long.toString(spec.lockTimeout().toSeconds())))
+        .withEnvironment(QUIET)
+        .withTimeout(LIMIT);
+  }
+
+  private static Command withPolicy(AptSpec spec, String script, List<String> words) {
+    String[] args = words.toArray(String[]::new);
+    Optional<String> status = spec.overrides().policyRcD().map(Object::toString);
+    String prelude = Cleanup.FUNCTIONS + (status.isPresent() ? POLICY : "");
+    // The first line is the name of the script.
+    return Command.shell(script.replaceFirst("\n", "\n" + quoteReplacement(prelude)), args)
+        .withEnvironment(status.map(code -> Map.of("POLICY_RC_D", code)).orElse(Map.of()));
+  }
+}

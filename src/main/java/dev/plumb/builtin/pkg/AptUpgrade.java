@@ -1,0 +1,134 @@
+package dev.plumb.builtin.pkg;
+
+import dev.plumb.builtin.pkg.AptState.Pending;
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Upgrades all packages, or removes those and the downloads that are no longer needed. */
+final class AptUpgrade {
+
+  static final List<String> AUTOCLEAN = List.of("autoclean");
+
+  /** How apt-get reports what it would do. */
+  private static final Pattern MOVE = Pattern.compile("(?:Inst|Remv|Purg|Del) (\\S+) .*");
+
+  // As the step, it installs missing dependencies only if an interrupted dpkg left them missing.
+  private static final String SIMULATE =
+      """
+      # apt-get -s
+      for x in /var/lib/dpkg/updates/[0-9]*; do :; done
+      if [ "$1" != autoclean ] && { [ -e "$x" ] || grep -qs -e '^Status: .* half-installed$' -e '^Status: .* unpacked$' /var/lib/dpkg/status; }; then
+        set -- --fix-broken "$@"
+      fi
+      exec apt-get -s -q "$@"
+      """;
+
+  private AptUpgrade() {}
+
+  /** The tasks of apt-get for all packages; empty if the task names packages. */
+  static List<List<String>> verbs(AptSpec spec) {
+    List<List<String>> verbs = new ArrayList<>();
+    switch (spec.upgrade()) {
+      case YES, TRUE, SAFE -> verbs.add(List.of("upgrade", "--with-new-pkgs"));
+      case FULL, DIST -> verbs.add(List.of("dist-upgrade"));
+      case NO, FALSE -> {
+        if (spec.autoremove() && spec.name().isEmpty() && spec.deb().isEmpty()) {
+          verbs.add(List.of("autoremove"));
+        }
+      }
+    }
+    if (spec.autoclean() && spec.name().isEmpty() && spec.deb().isEmpty()) {
+      verbs.add(AUTOCLEAN);
+    }
+    return verbs;
+  }
+
+  static Probe<AptState> probe(AptSpec spec) {
+    List<Probe<Optional<List<String>>>> simulations = new ArrayList<>();
+    for (List<String> verb : verbs(spec)) {
+      List<String> words = new ArrayList<>();
+      if (spec.autoremove() && verb.getFirst().endsWith("upgrade")) {
+        words.add("--auto-remove");
+      }
+      words.addAll(verb);
+      simulations.add(
+          Probe.of(Command.shell(SIMULATE, words.toArray(String[]::new)), AptUpgrade::parse));
+    }
+    return Probe.all(simulations)
+        .and(
+            spec.limitsListsAge() ? AptProbe.listsAge() : Probe.constant(Optional.empty()),
+            (found, age) ->
+                found.stream().anyMatch(Optional::isEmpty)
+                    ? new AptState.NoDpkg()
+                    : new Pending(
+                        found.stream()
+                            .flatMap(Optional::stream)
+                            .flatMap(List::stream)
+                            .distinct()
+                            .toList(),
+                        age));
+  }
+
+  private static Reading<Optional<List<String>>> parse(Exec.Exited simulation) {
+    if (simulation.status() == 127) {
+      return Reading.of(Optional.empty());
+    }
+    return simulation.succeeded()
+        ? Reading.of(Optional.of(packages(simulation)))
+        : Reading.unreadable("apt-get -s failed:\n    " + simulation.err().strip());
+  }
+
+  /** Returns the packages that a simulated apt-get would install, remove or delete. */
+  static List<String> packages(Exec.Exited simulation) {
+    return simulation
+        .out()
+        .lines()
+        .map(MOVE::matcher)
+        .filter(Matcher::matches)
+        .map(move -> move.group(1))
+        .distinct()
+        .toList();
+  }
+
+  static Plan<AptState> plan(AptSpec spec, Pending found) {
+    boolean old =
+        spec.updateCache()
+            && found.listsAge().map(age -> age.compareTo(spec.cacheValidTime()) > 0).orElse(true);
+    if (found.packages().isEmpty()) {
+      // Only current lists show whether there is something to upgrade; the engine then plans again.
+      return old
+          ? new Plan.Waiting<>(
+              new Step.Await(AptSteps.updateOnce(), spec.lockTimeout(), Duration.ofSeconds(1)),
+              Diagnostic.error(
+                  "Package lists cannot be updated",
+                  "To see why, run on the host:\n    apt-get update"),
+              true)
+          : Plan.inSync();
+    }
+    List<Step> steps = new ArrayList<>();
+    if (old) {
+      steps.addAll(List.of(AptSteps.update(spec)));
+    }
+    verbs(spec).forEach(verb -> steps.add(AptSteps.all(spec, verb)));
+    return Plan.of(
+        List.of(
+            Change.of(
+                "packages",
+                String.join(", ", found.packages()),
+                verbs(spec).getFirst().getFirst().startsWith("auto") ? "removed" : "upgraded",
+                steps.toArray(Step[]::new))),
+        new Pending(List.of(), old ? Optional.of(Duration.ZERO) : found.listsAge()));
+  }
+}

@@ -1,0 +1,271 @@
+package dev.plumb.builtin.pkg;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.host.files.FileCommands;
+import dev.plumb.host.files.FileEntry;
+import dev.plumb.host.files.FileOptions;
+import dev.plumb.host.files.Permissions;
+import dev.plumb.host.files.PlacementScript;
+import dev.plumb.host.files.TextFile;
+import dev.plumb.host.files.WriteOptions;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Presence;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.value.Content;
+import dev.plumb.value.FileMode;
+import dev.plumb.value.RemotePath;
+import dev.plumb.value.Value;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Manages a repository in apt's sources, in the format deb822. */
+public final class Deb822RepositoryModule
+    implements TaskModule<Deb822RepositoryModule.Spec, Deb822RepositoryModule.State> {
+
+  record Spec(
+      @Arg(doc = "The name of the repository and of its file.", example = "docker") String name,
+      @Arg(doc = "The types of packages.", example = "[deb, deb-src]", defaultValue = "deb")
+          List<String> types,
+      @Arg(doc = "The URLs.", example = "https://download.docker.com/linux/debian")
+          List<String> uris,
+      @Arg(doc = "The releases; one that ends with a slash is a path.", example = "bookworm")
+          List<String> suites,
+      @Arg(doc = "The components.", example = "[stable]") List<String> components,
+      @Arg(doc = "The architectures. Default: those of the host.", example = "[amd64]")
+          List<String> architectures,
+      @Arg(
+              doc =
+                  "The key that signs the repository: a URL, from which the host downloads it once;"
+                      + " a path on the host; a fingerprint; or the key itself in ASCII armor.",
+              example = "https://download.docker.com/linux/debian/gpg")
+          Optional<String> signedBy,
+      @Arg(doc = "Whether apt uses the repository.", example = "false") Optional<Boolean> enabled,
+      @Arg(doc = "Whether apt trusts the repository without a signature.", example = "false")
+          Optional<Boolean> trusted,
+      @Arg(doc = "The languages of the descriptions of packages.", example = "[en]")
+          List<String> languages,
+      @Arg(doc = "The files that apt downloads.", example = "[Packages]") List<String> targets,
+      Checks checks,
+      @Arg(doc = "Whether the repository exists.", example = "absent", defaultValue = "present")
+          Presence state,
+      @Arg(doc = "The mode of the file.", example = "'0644'", defaultValue = "0644")
+          FileMode mode) {
+
+    /** The arguments about how apt checks the repository, by the fields that they set. */
+    record Checks(
+        @Arg(doc = "Whether apt checks how long the repository is valid.", example = "false")
+            Optional<Boolean> checkValidUntil,
+        @Arg(doc = "Whether apt checks the date of the release.", example = "false")
+            Optional<Boolean> checkDate,
+        @Arg(doc = "How far the date may be in the future, in seconds.", example = "60")
+            Optional<Integer> dateMaxFuture,
+        @Arg(doc = "Whether apt accepts weak hashes and signatures.", example = "false")
+            Optional<Boolean> allowWeak,
+        @Arg(doc = "Whether apt accepts the repository without a signature.", example = "false")
+            Optional<Boolean> allowInsecure,
+        @Arg(doc = "Whether apt accepts that the signature disappears.", example = "false")
+            Optional<Boolean> allowDowngradeToInsecure,
+        @Arg(doc = "Whether apt downloads files by their hashes.", example = "true")
+            Optional<Boolean> byHash,
+        @Arg(doc = "Whether apt downloads differences of the package lists.", example = "false")
+            Optional<Boolean> pdiffs,
+        @Arg(doc = "The path of the file InRelease.", example = "dists/stable/InRelease")
+            Optional<String> inreleasePath) {}
+
+    Spec {
+      if (state == Presence.PRESENT && (uris.isEmpty() || suites.isEmpty())) {
+        throw new IllegalArgumentException("must have \"uris\" and \"suites\"");
+      }
+      if (!file(name).matches("[a-z0-9][a-z0-9._-]*")) {
+        throw new IllegalArgumentException(
+            "must have a \"name\" of letters, digits, dots, dashes and spaces, but was given \""
+                + name
+                + "\"");
+      }
+    }
+
+    private static String file(String name) {
+      return name.strip().toLowerCase(Locale.ROOT).replace(' ', '-').replace('_', '-');
+    }
+
+    RemotePath sources() {
+      return RemotePath.of("/etc/apt/sources.list.d/" + file(name) + ".sources");
+    }
+
+    boolean hasKeyText() {
+      return signedBy.filter(key -> key.contains("-----BEGIN PGP")).isPresent();
+    }
+
+    boolean downloadsKey() {
+      return signedBy.filter(key -> key.matches("(https?|ftp)://\\S+")).isPresent();
+    }
+
+    RemotePath keyring() {
+      return RemotePath.of("/etc/apt/keyrings/" + file(name) + (hasKeyText() ? ".asc" : ".gpg"));
+    }
+
+    /** The file, with its fields in the order of the arguments' names. */
+    String text() {
+      StringBuilder text = new StringBuilder();
+      add(text, "Allow-Downgrade-To-Insecure", checks.allowDowngradeToInsecure());
+      add(text, "Allow-Insecure", checks.allowInsecure());
+      add(text, "Allow-Weak", checks.allowWeak());
+      add(text, "Architectures", architectures);
+      add(text, "By-Hash", checks.byHash());
+      add(text, "Check-Date", checks.checkDate());
+      add(text, "Check-Valid-Until", checks.checkValidUntil());
+      add(text, "Components", components);
+      add(text, "Date-Max-Future", checks.dateMaxFuture().map(String::valueOf).stream().toList());
+      add(text, "Enabled", enabled);
+      add(text, "InRelease-Path", checks.inreleasePath().stream().toList());
+      add(text, "Languages", languages);
+      text.append("X-Repolib-Name: ").append(name).append('\n');
+      add(text, "PDiffs", checks.pdiffs());
+      signedBy.ifPresent(
+          key ->
+              text.append("Signed-By: ")
+                  .append(hasKeyText() || downloadsKey() ? keyring().value() : key)
+                  .append('\n'));
+      add(text, "Suites", suites);
+      add(text, "Targets", targets);
+      add(text, "Trusted", trusted);
+      add(text, "Types", types);
+      add(text, "URIs", uris);
+      return text.toString();
+    }
+
+    private static void add(StringBuilder text, String field, List<String> values) {
+      if (!values.isEmpty()) {
+        text.append(field).append(": ").append(String.join(" ", values)).append('\n');
+      }
+    }
+
+    private static void add(StringBuilder text, String field, Optional<Boolean> value) {
+      value.ifPresent(yes -> add(text, field, List.of(yes ? "yes" : "no")));
+    }
+  }
+
+  /**
+   * The files of the repository.
+   *
+   * @param sources empty if it does not exist
+   * @param key the key in ASCII armor that the task declares, if any
+   * @param keyExists whether there is a keyring for the repository
+   */
+  record State(String sources, String key, boolean keyExists) {}
+
+  // apt reads the kind of a keyring from its name, so a key in ASCII armor is decoded.
+  private static final String HOOKS =
+      """
+      fill() {
+        temporary || exit 1
+        k=$_tmp/key
+        if command -v curl >/dev/null; then curl -fsSL -o "$k" -- "$source"; else wget -qO "$k" -- "$source"; fi || exit 1
+        if grep -q '^-----BEGIN PGP' "$k"; then
+          tr -d '\\r' <"$k" | sed -n '/^$/,/^[=-]/{/^[^=-]/p}' | base64 -d
+        else
+          cat -- "$k"
+        fi
+      }
+      received() { [ -s "$t" ] || no "there is no key at $source"; }
+      """;
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(
+        "deb822_repository",
+        Spec.class,
+        "Manages a repository in apt's sources, in the format deb822.");
+  }
+
+  @Override
+  public Probe<State> probe(Spec spec) {
+    return Probe.combine(
+        TextFile.probe(spec.sources()).map(TextFile::text),
+        spec.hasKeyText() ? TextFile.probe(spec.keyring()).map(TextFile::text) : Probe.constant(""),
+        FileEntry.exists(spec.keyring()),
+        State::new);
+  }
+
+  @Override
+  public Plan<State> plan(Spec spec, State now) {
+    List<Change> changes = new ArrayList<>();
+    if (spec.state() == Presence.ABSENT) {
+      if (!now.sources().isEmpty()) {
+        changes.add(
+            Change.of(
+                "repository", "present", "absent", FileCommands.remove(spec.sources(), false)));
+      }
+      if (now.keyExists()) {
+        changes.add(
+            Change.of("key", "present", "absent", FileCommands.remove(spec.keyring(), false)));
+      }
+      return Plan.of(changes, new State("", "", false));
+    }
+    String key = spec.hasKeyText() ? spec.signedBy().orElseThrow().strip() + "\n" : "";
+    Step folder =
+        FileCommands.makeFolder(spec.keyring().parent(), Permissions.NONE, Optional.empty());
+    if (!key.equals(now.key())) {
+      changes.add(
+          Change.of(
+              "key",
+              now.keyExists() ? "another one" : "absent",
+              "present",
+              folder,
+              write(spec.keyring(), key, new FileMode(0644))));
+    } else if (spec.downloadsKey() && !now.keyExists()) {
+      changes.add(Change.of("key", "absent", "present", folder, download(spec)));
+    }
+    if (!now.sources().equals(spec.text())) {
+      changes.add(
+          Change.of(
+              "repository",
+              now.sources().isEmpty() ? "absent" : "different",
+              "present",
+              write(spec.sources(), spec.text(), spec.mode())));
+    }
+    return Plan.of(
+        changes,
+        new State(spec.text(), key, now.keyExists() || spec.hasKeyText() || spec.downloadsKey()));
+  }
+
+  private static Step write(RemotePath path, String text, FileMode mode) {
+    return Step.Write.of(path, Content.utf8(text), Optional.of(mode));
+  }
+
+  private static Step download(Spec spec) {
+    FileMode mode = new FileMode(0644);
+    FileOptions options =
+        new FileOptions(
+            spec.keyring(),
+            Permissions.NONE,
+            new WriteOptions(false, false),
+            Optional.empty(),
+            false,
+            true);
+    return new Step.Run(
+        PlacementScript.command(
+                "download key", HOOKS, spec.signedBy().orElseThrow(), options, Optional.of(mode))
+            .withTimeout(Duration.ofMinutes(2)));
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, State now, List<Exec> ran) {
+    return Map.of(
+        "dest",
+        Value.text(spec.sources().value()),
+        "key_filename",
+        Value.text(now.keyExists() ? spec.keyring().value() : ""),
+        "repo",
+        Value.text(now.sources()));
+  }
+}

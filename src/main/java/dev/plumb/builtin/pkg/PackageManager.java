@@ -1,0 +1,228 @@
+package dev.plumb.builtin.pkg;
+
+import dev.plumb.builtin.pkg.PackageModule.Found;
+import dev.plumb.builtin.pkg.PackageModule.Installation;
+import dev.plumb.builtin.pkg.PackageModule.Spec;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.CommandBuilder;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** The package managers of distributions other than Debian: what they report, how they change. */
+enum PackageManager {
+  DNF,
+  YUM,
+  ZYPPER,
+  APK,
+  PACMAN;
+
+  /** Downloads take long; the timeout only ends what hangs. */
+  private static final Duration LIMIT = Duration.ofMinutes(30);
+
+  // Each manager has itself installed: if it reports otherwise, it cannot read its database.
+  private static final String QUERY =
+      """
+      # packages
+      state=$1 downgrade=$2 options=$3 m= n=rpm IFS='
+      '
+      shift 3
+      set -f
+      if [ -e /etc/debian_version ]; then m=apt; else
+        for c in dnf yum zypper apk pacman; do
+          if command -v "$c" >/dev/null 2>&1; then m=$c; break; fi
+        done
+      fi
+      printf '%s\\0' "$m"
+      case $m in '' | apt) exit 0 ;; apk) n=apk-tools ;; pacman) n=pacman ;; esac
+      query() {
+        [ "$m" = dnf ] || { echo "only dnf understands \\"$p\\"" >&2; exit 2; }
+        found=$(dnf -q $options repoquery "$@") || exit 2
+        [ "$found" ]
+      }
+      # Sets "$found" to what the manager can be asked for upgrades of.
+      installed() {
+        found=$1
+        case $m:$1 in
+          apk:*) apk info -e -- "$1" >/dev/null ;;
+          pacman:*) if [ "$state" = absent ]; then pacman -Qq | grep -qxF -- "$1"; else pacman -T -- "$1" >/dev/null; fi ;;
+          *' '*) query --installed --qf '%{name}\\n' --whatprovides "$1" && case $1 in *'>'*) ;; *) found= ;; esac ;;
+          *[*?]*) [ "$(rpm -qa -- "$1"; rpm -qa -- "nvra=$1")" ] && has_all "$1" && found=$1 ;;
+          *) rpm -q -- "$1" >/dev/null || { [ "$m:$state" != zypper:absent ] && found=$(rpm -q --qf '%{NAME}\\n' --whatprovides -- "$1"); } ;;
+        esac
+      }
+      has_all() {
+        [ "$m" != dnf ] || [ "$state" = absent ] || ! query --qf '%{name}\\n' "$1" || rpm -q -- $found >/dev/null
+      }
+      newer() {
+        [ "$m:$downgrade" = dnf:false ] && [ "$state" != absent ] || return 1
+        case $1 in
+          *.rpm) found=$(rpm -qp --qf '%{NAME} > %{EVR}' -- "$1") ;;
+          *[*?]*) return 1 ;;
+          *-[0-9]*) query --latest-limit 1 --qf '%{name} > %{evr}\\n' "$1" || return 1 ;;
+          *) return 1 ;;
+        esac
+        set -- $found
+        case $1 in -*) return 1 ;; esac
+        query --installed --whatprovides "$1" "${1%% *}"
+      }
+      outdated() {
+        [ "$1" != '*' ] || set --
+        case $m in
+          apk) u=$(apk version -q -l '<' "$@") || exit 2; [ "$u" ] ;;
+          pacman)
+            # Its status is 1 both without upgrades and without the list of a repository, which update_cache may bring.
+            u=$(pacman -Qu "$@" 2>&1 >/dev/null) && return
+            case $u in *database*) return 0 ;; *) return 1 ;; esac ;;
+          zypper)
+            u=$(zypper -q --non-interactive list-updates) || exit 2
+            case $u in *"| ${1:+$1 }"*) ;; *) return 1 ;; esac ;;
+          *)
+            "$m" -q $options check-update "$@" >/dev/null
+            case $? in 100) return 0 ;; 0) return 1 ;; *) exit 2 ;; esac ;;
+        esac
+      }
+      installed "$n" || { echo "the packages of the host cannot be read" >&2; exit 2; }
+      for p; do
+        q=$p found=$p s=ABSENT
+        case $p in *.rpm) q=$(rpm -qp --queryformat '%{NAME}-%{VERSION}-%{RELEASE}' -- "$p") || exit 2 ;; esac
+        if [ "$q" = '*' ] || installed "$q"; then
+          s=INSTALLED
+          if [ "$state" = latest ] && [ "$p" = "$q" ] && [ "$found" ] && outdated $found; then s=OUTDATED; fi
+        elif newer "$p"; then s=INSTALLED
+        fi
+        printf '%s\\0' "$s"
+      done
+      """;
+
+  static Probe<Found> probe(Spec spec) {
+    List<String> arguments = new ArrayList<>();
+    arguments.add(
+        spec.state().isAbsent() ? "absent" : spec.state().name().toLowerCase(Locale.ROOT));
+    arguments.add(String.valueOf(spec.allowDowngrade()));
+    arguments.add(String.join("\n", selection(spec)));
+    arguments.addAll(spec.names());
+    Command question = Command.shell(QUERY, arguments.toArray(String[]::new)).withTimeout(LIMIT);
+    return Probe.of(question, answer -> parse(spec.names(), answer));
+  }
+
+  static Reading<Found> parse(List<String> names, Exec.Exited answer) {
+    String[] words = answer.out().split("\0");
+    if (!answer.succeeded()) {
+      return Reading.unreadable("The packages could not be queried: " + answer.err().strip());
+    }
+    if (words[0].isEmpty()) {
+      return Reading.of(new Found.NoManager());
+    }
+    if (words[0].equals("apt")) {
+      return Reading.of(new Found.Debian(new AptState.NoDpkg()));
+    }
+    Map<String, Installation> packages = new LinkedHashMap<>();
+    for (int i = 0; i < names.size(); i++) {
+      packages.put(names.get(i), Installation.valueOf(words[i + 1]));
+    }
+    return Reading.of(new Found.Other(valueOf(words[0].toUpperCase(Locale.ROOT)), packages));
+  }
+
+  Step refresh(Spec spec) {
+    return run(
+        switch (this) {
+          case DNF, YUM -> command("-y", "makecache").add(selection(spec));
+          case ZYPPER -> command("--non-interactive", "refresh");
+          case APK -> command("update");
+          case PACMAN -> command("-Sy", "--noconfirm");
+        });
+  }
+
+  Step install(Spec spec, List<String> names) {
+    return run(
+        switch (this) {
+          case DNF, YUM -> options(spec, command("-y", "install"));
+          case ZYPPER ->
+              zypper(spec, "install", "--auto-agree-with-licenses")
+                  .addIf(spec.allowDowngrade(), "--oldpackage")
+                  .addIf(spec.installWeakDeps().equals(no()), "--no-recommends");
+          case APK -> command("add");
+          case PACMAN -> command("-S", "--noconfirm", "--needed");
+        },
+        names);
+  }
+
+  Step upgrade(Spec spec, List<String> names) {
+    boolean all = names.contains("*");
+    return run(
+        switch (this) {
+          case DNF, YUM -> options(spec, command("-y", "upgrade"));
+          case ZYPPER -> zypper(spec, "update", "--auto-agree-with-licenses");
+          case APK -> all ? command("upgrade") : command("add", "--upgrade");
+          case PACMAN -> command(all ? "-Su" : "-S", "--noconfirm");
+        },
+        all ? List.of() : names);
+  }
+
+  Step remove(Spec spec, List<String> names) {
+    return run(
+        switch (this) {
+          case DNF ->
+              command("-y", "remove")
+                  .addIf(!spec.autoremove(), "--setopt=clean_requirements_on_remove=False");
+          case YUM -> command("-y", spec.autoremove() ? "autoremove" : "remove");
+          case ZYPPER ->
+              command("--non-interactive", "remove").addIf(spec.autoremove(), "--clean-deps");
+          case APK -> command("del");
+          case PACMAN -> command(spec.autoremove() ? "-Rs" : "-R", "--noconfirm");
+        },
+        names);
+  }
+
+  private CommandBuilder command(String... words) {
+    return new CommandBuilder(name().toLowerCase(Locale.ROOT)).add(words);
+  }
+
+  private CommandBuilder zypper(Spec spec, String... words) {
+    return command("--non-interactive").addIf(spec.disableGpgCheck(), "--no-gpg-checks").add(words);
+  }
+
+  /** Returns options of dnf and yum, which apply them in their order. */
+  private static String[] selection(Spec spec) {
+    List<String> options = new ArrayList<>();
+    spec.disablerepo().forEach(name -> options.add("--disablerepo=" + name));
+    spec.enablerepo().forEach(name -> options.add("--enablerepo=" + name));
+    spec.exclude().forEach(name -> options.add("--exclude=" + name));
+    return options.toArray(String[]::new);
+  }
+
+  private CommandBuilder options(Spec spec, CommandBuilder command) {
+    boolean hasFiles = spec.names().stream().anyMatch(name -> name.endsWith(".rpm"));
+    return command
+        .add(selection(spec))
+        // By default, dnf verifies only the packages of repositories.
+        .addIf(
+            this == DNF && hasFiles && !spec.disableGpgCheck(), "--setopt=localpkg_gpgcheck=True")
+        .addIf(spec.disableGpgCheck(), "--nogpgcheck")
+        .addIf(
+            this == DNF && spec.installWeakDeps().equals(no()), "--setopt=install_weak_deps=False");
+  }
+
+  private static Optional<Boolean> no() {
+    return Optional.of(false);
+  }
+
+  /** dnf5 before 5.4.3 refuses "--". The spec accepts no name that begins with a dash. */
+  private Step run(CommandBuilder command, List<String> names) {
+    boolean separated = !names.isEmpty() && this != DNF;
+    return run(command.addIf(separated, "--").add(names.toArray(String[]::new)));
+  }
+
+  private static Step run(CommandBuilder command) {
+    return new Step.Run(command.build().withTimeout(LIMIT));
+  }
+}

@@ -1,0 +1,269 @@
+package dev.plumb.builtin.pkg;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.value.Value;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Manages packages with the package manager that the host has; on Debian as {@code apt} does. */
+public final class PackageModule implements TaskModule<PackageModule.Spec, PackageModule.Found> {
+
+  /** The wanted state. */
+  enum State {
+    PRESENT,
+    INSTALLED,
+    LATEST,
+    ABSENT,
+    REMOVED;
+
+    boolean isAbsent() {
+      return this == ABSENT || this == REMOVED;
+    }
+  }
+
+  record Spec(
+      @Arg(
+              doc =
+                  "The packages, as the host's package manager names them. With state latest, *"
+                      + " means all installed packages, except on Debian.",
+              example = "[chrony, curl]",
+              aliases = {"pkg", "package"})
+          Optional<List<String>> name,
+      @Arg(
+              doc =
+                  "The wanted state: present keeps an installed package at its version, latest"
+                      + " upgrades it. installed and removed mean present and absent.",
+              example = "latest",
+              defaultValue = "present")
+          State state,
+      @Arg(
+              doc =
+                  "Whether to update the package lists before installing. A task whose packages are"
+                      + " all installed updates nothing. With state latest, apk and pacman always do, which is a change.",
+              aliases = {"update-cache", "refresh"})
+          boolean updateCache,
+      @Arg(
+              doc = "On Debian: the age of package lists from which they are updated, in seconds.",
+              example = "86400",
+              defaultValue = "0")
+          Duration cacheValidTime,
+      @Arg(doc = "On Debian: whether a removal also removes configuration files.") boolean purge,
+      @Arg(doc = "Whether a removal also removes packages that are no longer needed.")
+          boolean autoremove,
+      @Arg(
+              doc = "Whether the requested version may be older than the installed one.",
+              aliases = "oldpackage")
+          boolean allowDowngrade,
+      @Arg(
+              doc = "Whether to install recommended packages. Default: the host's configuration.",
+              example = "false",
+              aliases = "install_recommends")
+          Optional<Boolean> installWeakDeps,
+      @Arg(doc = "With dnf and yum: repositories to use in addition.", example = "epel")
+          List<String> enablerepo,
+      @Arg(doc = "With dnf and yum: repositories to leave out.", example = "updates")
+          List<String> disablerepo,
+      @Arg(doc = "With dnf and yum: packages to leave out.", example = "kernel*")
+          List<String> exclude,
+      @Arg(doc = "With dnf, yum and zypper: whether to accept packages without valid signatures.")
+          boolean disableGpgCheck,
+      @Arg(
+              doc = "Accepted for Ansible compatibility; ignored: the host decides.",
+              example = "auto",
+              aliases = "use_backend")
+          Optional<String> use) {
+
+    Spec {
+      if (name.isEmpty() && !updateCache) {
+        throw new IllegalArgumentException("must have a \"name\" or \"update_cache: true\"");
+      }
+      for (String one : name.orElse(List.of())) {
+        if (!one.matches("[^-@\\s,][^\\s,]*( (=|[<>]=?) [^\\s,]+)?")) {
+          throw new IllegalArgumentException(
+              "must have names of packages, but was given \"%s\"; groups of packages are not supported"
+                  .formatted(one));
+        }
+      }
+    }
+
+    List<String> names() {
+      return name.orElse(List.of()).stream().distinct().toList();
+    }
+
+    /** The same task for module {@code apt}; its names must be names of Debian packages. */
+    AptSpec apt() {
+      return AptSpec.of(
+          name,
+          state.isAbsent()
+              ? AptSpec.State.ABSENT
+              : state == State.LATEST ? AptSpec.State.LATEST : AptSpec.State.PRESENT,
+          updateCache,
+          cacheValidTime,
+          purge,
+          autoremove,
+          installWeakDeps,
+          allowDowngrade);
+    }
+  }
+
+  /** What is known of a package. */
+  enum Installation {
+    ABSENT,
+    OUTDATED,
+    INSTALLED
+  }
+
+  /** The host's package manager with what it reports of the packages. */
+  sealed interface Found {
+
+    /** On Debian. */
+    record Debian(AptState state) implements Found {}
+
+    /** Elsewhere. */
+    record Other(PackageManager manager, Map<String, Installation> packages) implements Found {}
+
+    /** The host has none that plumb knows. */
+    record NoManager() implements Found {}
+  }
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(
+            "package",
+            Spec.class,
+            "Manages packages with the package manager of the host: apt, dnf, yum, zypper, apk or"
+                + " pacman.")
+        .alias("dnf", "yum", "zypper", "apk", "pacman")
+        .with(ModuleTrait.INSTALLS_PACKAGES);
+  }
+
+  @Override
+  public Probe<Found> probe(Spec spec) {
+    Probe<Found> other = PackageManager.probe(spec);
+    try {
+      return other.and(
+          new AptModule().probe(spec.apt()),
+          (found, apt) -> found instanceof Found.Debian ? new Found.Debian(apt) : found);
+    } catch (IllegalArgumentException _) {
+      // Not the name of a Debian package; the plan reports it if the host runs Debian.
+      return other;
+    }
+  }
+
+  @Override
+  public Plan<Found> plan(Spec spec, Found found) {
+    return switch (found) {
+      case Found.NoManager _ ->
+          Plan.failed(
+              "No package manager",
+              "The host has none of apt-get, dnf, yum, zypper, apk and pacman.");
+      case Found.Debian(AptState state) -> debian(spec, state);
+      case Found.Other(PackageManager manager, Map<String, Installation> packages) ->
+          other(spec, manager, packages);
+    };
+  }
+
+  @Override
+  public Plan<Found> recheck(Spec spec, Found after) {
+    return after instanceof Found.Debian(AptState state)
+        ? new AptModule().recheck(spec.apt(), state).map(Found.Debian::new)
+        : plan(spec, after);
+  }
+
+  private static Plan<Found> debian(Spec spec, AptState state) {
+    try {
+      return new AptModule().plan(spec.apt(), state).map(Found.Debian::new);
+    } catch (IllegalArgumentException e) {
+      return Plan.failed(
+          "Invalid package", "On this host, which runs Debian, a task " + e.getMessage() + ".");
+    }
+  }
+
+  private static Plan<Found> other(
+      Spec spec, PackageManager manager, Map<String, Installation> packages) {
+    if (spec.names().isEmpty() && spec.updateCache()) {
+      return new Plan.Action<>(
+          List.of(Change.of("package lists", "as they are", "current", manager.refresh(spec))),
+          Plan.CheckVerdict.CHANGES);
+    }
+    // These never update their lists by themselves, so the probe saw only old versions.
+    if (isLatest(spec)
+        && spec.updateCache()
+        && (manager == PackageManager.APK || manager == PackageManager.PACMAN)) {
+      return new Plan.Action<>(
+          List.of(
+              Change.of(
+                  "packages",
+                  "as they are",
+                  "latest",
+                  manager.refresh(spec),
+                  manager.upgrade(spec, spec.names()))),
+          Plan.CheckVerdict.CHANGES);
+    }
+    Installation wanted = spec.state().isAbsent() ? Installation.ABSENT : Installation.INSTALLED;
+    Map<String, Installation> expected = new LinkedHashMap<>();
+    List<Change> changes = new ArrayList<>();
+    List<String> missing = new ArrayList<>();
+    List<String> others = new ArrayList<>();
+    for (String name : spec.names()) {
+      Installation now = packages.getOrDefault(name, Installation.ABSENT);
+      boolean same =
+          now == wanted
+              || (now == Installation.OUTDATED && wanted != Installation.ABSENT && !isLatest(spec));
+      expected.put(name, same ? now : wanted);
+      if (!same) {
+        (now == Installation.ABSENT ? missing : others).add(name);
+        if (now == Installation.ABSENT && isLatest(spec) && name.contains("*")) {
+          // Some of its packages may be installed in an older version.
+          others.add(name);
+        }
+        changes.add(
+            Change.of(
+                name,
+                now.name().toLowerCase(Locale.ROOT),
+                isLatest(spec)
+                    ? "latest"
+                    : wanted == Installation.ABSENT ? "absent" : "installed"));
+      }
+    }
+    if (changes.isEmpty()) {
+      return Plan.inSync();
+    }
+    List<Step> steps = new ArrayList<>();
+    if (spec.updateCache() && wanted == Installation.INSTALLED) {
+      steps.add(manager.refresh(spec));
+    }
+    if (!missing.isEmpty()) {
+      steps.add(manager.install(spec, missing));
+    }
+    if (!others.isEmpty()) {
+      steps.add(
+          wanted == Installation.ABSENT
+              ? manager.remove(spec, others)
+              : manager.upgrade(spec, others));
+    }
+    return Plan.of(Change.withSteps(changes, steps), new Found.Other(manager, expected));
+  }
+
+  private static boolean isLatest(Spec spec) {
+    return spec.state() == State.LATEST;
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, Found found, List<Exec> ran) {
+    return AptModule.output(ran);
+  }
+}

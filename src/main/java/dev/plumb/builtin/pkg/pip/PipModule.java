@@ -1,0 +1,260 @@
+package dev.plumb.builtin.pkg.pip;
+
+import dev.plumb.builtin.pkg.AptModule;
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.CommandBuilder;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.value.FileMode;
+import dev.plumb.value.RemotePath;
+import dev.plumb.value.Value;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Manages packages of Python with pip, also in a virtual environment. */
+public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
+
+  /** The wanted state. */
+  enum State {
+    PRESENT,
+    LATEST,
+    FORCEREINSTALL,
+    ABSENT
+  }
+
+  record Spec(
+      @Arg(
+              doc = "The packages, with versions as pip reads them, or URLs.",
+              example = "['docker>=5', requests]")
+          Optional<List<String>> name,
+      @Arg(doc = "The version of a single package.", example = "2.31.0") Optional<String> version,
+      @Arg(
+              doc = "A file on the host that lists the packages.",
+              example = "/srv/app/requirements.txt")
+          Optional<String> requirements,
+      @Arg(doc = "The wanted state.", example = "latest", defaultValue = "present") State state,
+      @Arg(
+              doc = "The virtual environment to install into; created if missing.",
+              example = "/srv/app/venv")
+          Optional<RemotePath> virtualenv,
+      @Arg(
+              doc = "The program that creates it. Default: virtualenv, or else python3 -m venv.",
+              example = "python3.11 -m venv")
+          Optional<String> virtualenvCommand,
+      @Arg(doc = "The Python for a new environment.", example = "python3.11")
+          Optional<String> virtualenvPython,
+      @Arg(doc = "Whether a new environment sees the packages of the system.")
+          boolean virtualenvSitePackages,
+      @Arg(doc = "The pip program, instead of pip3 or that of virtualenv.", example = "pip3.11")
+          Optional<String> executable,
+      @Arg(doc = "Further options for pip install.", example = "--break-system-packages")
+          Optional<String> extraArgs,
+      @Arg(doc = "Whether to install a directory or repository for editing.") boolean editable,
+      @Arg(doc = "The umask for new files.", example = "'0022'") Optional<FileMode> umask,
+      @Arg(doc = "The working directory.", example = "/srv/app", from = Arg.Source.HOST_PATH)
+          Optional<String> chdir) {
+
+    Spec {
+      name = name.map(Spec::withLimits);
+      List<String> names = name.orElse(List.of());
+      if (requirements.isPresent() ? !names.isEmpty() : name.isEmpty()) {
+        throw new IllegalArgumentException("must have either \"name\" or \"requirements\"");
+      }
+      if (version.isPresent() && names.size() != 1) {
+        throw new IllegalArgumentException("must have a single \"name\" with \"version\"");
+      }
+      if (executable.isPresent() && virtualenv.isPresent()) {
+        throw new IllegalArgumentException("must have \"executable\" or \"virtualenv\", not both");
+      }
+      if (names.stream().anyMatch(one -> one.startsWith("-"))) {
+        throw new IllegalArgumentException("must have options in \"extra_args\", not in \"name\"");
+      }
+      if (state == State.ABSENT && requirements.isPresent()) {
+        throw new IllegalArgumentException("must have a \"name\" with state absent");
+      }
+    }
+
+    /** Joins what a list of packages in one text was split into: {@code docker>=5,<7}. */
+    private static List<String> withLimits(List<String> parts) {
+      List<String> packages = new ArrayList<>();
+      for (String part : parts) {
+        if (!packages.isEmpty() && part.matches("\\s*[<>=!~].*")) {
+          packages.add(packages.removeLast() + "," + part);
+        } else {
+          packages.add(part);
+        }
+      }
+      return List.copyOf(packages);
+    }
+
+    /** The packages with their versions. */
+    List<String> packages() {
+      List<String> names = name.orElse(List.of());
+      return version.isPresent() ? List.of(names.getFirst() + "==" + version.get()) : names;
+    }
+
+    String pip() {
+      return virtualenv.map(path -> path + "/bin/pip").or(() -> executable).orElse("");
+    }
+  }
+
+  /** Downloads and compilers take long; the timeout only ends what hangs. */
+  private static final Duration LIMIT = Duration.ofMinutes(30);
+
+  private static final String CREATE =
+      """
+      # virtual environment
+      [ -z "$PLUMB_UMASK" ] || umask "$PLUMB_UMASK"
+      dir=$1 python=$2 site=$3
+      shift 3
+      if [ $# = 0 ]; then
+        if command -v virtualenv >/dev/null; then set -- virtualenv; else set -- "${python:-python3}" -m venv; fi
+      fi
+      case $* in *venv) ;; *) python= ;; esac
+      case $* in *' -m venv') python= ;; esac
+      # After an interrupted creation, these records would keep Python from installing pip.
+      [ -e "$dir/bin/pip" ] || rm -rf -- "$dir"/lib/python*/site-packages/pip-*.dist-info
+      exec "$@" ${python:+-p "$python"} ${site:+--system-site-packages} "$dir"
+      """;
+
+  // The host decides which pip there is.
+  private static final String PIP =
+      """
+      # pip
+      [ -z "$PLUMB_UMASK" ] || umask "$PLUMB_UMASK"
+      pip=$1
+      shift
+      [ "$pip" ] || pip=$(command -v pip3 || command -v pip) || { echo 'there is no pip on the host' >&2; exit 1; }
+      exec "$pip" --disable-pip-version-check --no-input "$@"
+      """;
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(
+            "pip",
+            Spec.class,
+            "Manages packages of Python with pip, also in a virtual environment.")
+        .with(ModuleTrait.INSTALLS_PACKAGES);
+  }
+
+  @Override
+  public Probe<PipState> probe(Spec spec) {
+    return PipState.probe(spec);
+  }
+
+  @Override
+  public Plan<PipState> plan(Spec spec, PipState found) {
+    List<Change> changes = new ArrayList<>();
+    Map<String, String> after = new TreeMap<>(found.installed());
+    if (spec.packages().isEmpty() && spec.requirements().isEmpty() && spec.virtualenv().isEmpty()) {
+      return Plan.inSync();
+    }
+    if (!found.hasPip() && spec.virtualenv().isPresent()) {
+      if (spec.state() == State.ABSENT) {
+        return Plan.inSync();
+      }
+      changes.add(Change.of("virtual environment", "absent", "present", create(spec)));
+    } else if (!found.hasPip()) {
+      return Plan.blocked(PipState.noPip(spec));
+    }
+    if (found.requirements().isEmpty() && spec.requirements().isPresent()) {
+      return Plan.blocked(PipState.noRequirements(spec));
+    }
+    List<PipRequirement> wanted =
+        Stream.concat(spec.packages().stream(), found.requirements().orElse(List.of()).stream())
+            .map(PipRequirement::of)
+            .toList();
+    List<String> moved = new ArrayList<>();
+    boolean certain = spec.state() != State.FORCEREINSTALL;
+    for (PipRequirement one : wanted) {
+      Optional<String> now = Optional.ofNullable(found.installed().get(one.name()));
+      boolean same =
+          spec.state() == State.ABSENT
+              ? now.isEmpty()
+              : now.filter(one::accepts).isPresent()
+                  && spec.state() != State.FORCEREINSTALL
+                  && !(spec.state() == State.LATEST && found.outdated().contains(one.name()));
+      certain &= one.isKnown();
+      if (!same) {
+        moved.add(spec.state() == State.ABSENT ? one.name() : one.text());
+        changes.add(
+            Change.of(
+                one.text(),
+                now.orElse("absent"),
+                spec.state() == State.ABSENT ? "absent" : "installed"));
+        after.put(one.name(), one.exactVersion());
+        if (spec.state() == State.ABSENT) {
+          after.remove(one.name());
+        }
+      }
+    }
+    if (!moved.isEmpty()) {
+      int first = changes.size() - moved.size();
+      List<Change> packages =
+          Change.withSteps(changes.subList(first, changes.size()), List.of(pip(spec, moved)));
+      changes = new ArrayList<>(changes.subList(0, first));
+      changes.addAll(packages);
+    }
+    // Only pip can find out which package a URL installs.
+    return certain || changes.isEmpty()
+        ? Plan.of(changes, new PipState(true, after, Set.of(), found.requirements()))
+        : new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES);
+  }
+
+  private static Step create(Spec spec) {
+    List<String> words = new ArrayList<>();
+    words.add(spec.virtualenv().orElseThrow().value());
+    words.add(spec.virtualenvPython().orElse(""));
+    words.add(spec.virtualenvSitePackages() ? "yes" : "");
+    spec.virtualenvCommand().ifPresent(line -> words.addAll(List.of(line.strip().split("\\s+"))));
+    return run(spec, Command.shell(CREATE, words.toArray(String[]::new)));
+  }
+
+  private static Step pip(Spec spec, List<String> packages) {
+    CommandBuilder pip =
+        new CommandBuilder("/bin/sh", "-c", PIP, "sh")
+            .add(spec.pip(), spec.state() == State.ABSENT ? "uninstall" : "install")
+            .addIf(spec.state() == State.ABSENT, "-y")
+            .addIf(spec.state() == State.LATEST, "--upgrade")
+            .addIf(spec.state() == State.FORCEREINSTALL, "--force-reinstall");
+    spec.extraArgs()
+        .filter(
+            _ -> spec.state() != State.ABSENT || spec.extraArgs().get().contains("break-system"))
+        .ifPresent(line -> pip.add(line.strip().split("\\s+")));
+    if (spec.requirements().isPresent()) {
+      pip.add("-r", spec.requirements().get());
+    } else {
+      packages.forEach(one -> pip.addIf(spec.editable(), "-e").add(one));
+    }
+    return run(spec, pip.build());
+  }
+
+  private static Step run(Spec spec, Command command) {
+    Command limited =
+        command
+            .withTimeout(LIMIT)
+            .withEnvironment(
+                spec.umask()
+                    .map(umask -> Map.of("PLUMB_UMASK", umask.toString()))
+                    .orElse(Map.of()));
+    return new Step.Run(spec.chdir().map(limited::inFolder).orElse(limited));
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, PipState found, List<Exec> ran) {
+    return AptModule.output(ran);
+  }
+}

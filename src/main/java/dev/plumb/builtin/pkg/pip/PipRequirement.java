@@ -1,0 +1,83 @@
+package dev.plumb.builtin.pkg.pip;
+
+import dev.plumb.value.VersionOrder;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A package as pip reads it: {@code docker[ssh]>=5,<7}, or a URL.
+ *
+ * @param name as pip compares it; empty for a URL without a name
+ * @param limits such as {@code >=5}
+ * @param isKnown whether all of it can be compared with what is installed
+ */
+record PipRequirement(String text, String name, List<String> limits, boolean isKnown) {
+
+  private static final Pattern FORMAT =
+      Pattern.compile("([A-Za-z0-9][\\w.-]*)\\s*(?:\\[[^]]*\\])?\\s*((?:[=<>!~].*)?)");
+  private static final Pattern LIMIT = Pattern.compile("(===?|>=|<=|>|<|!=|~=)\\s*([\\w.*+!-]+)");
+  private static final Pattern EGG = Pattern.compile("#egg=([\\w.-]+)");
+
+  static PipRequirement of(String line) {
+    String text = line.strip();
+    Matcher found = FORMAT.matcher(text);
+    if (found.matches()) {
+      List<String> limits =
+          Arrays.stream(found.group(2).split(","))
+              .map(String::strip)
+              .filter(l -> !l.isEmpty())
+              .toList();
+      boolean known = limits.stream().allMatch(limit -> LIMIT.matcher(limit).matches());
+      return new PipRequirement(text, normal(found.group(1)), known ? limits : List.of(), known);
+    }
+    Matcher egg = EGG.matcher(text);
+    return new PipRequirement(text, egg.find() ? normal(egg.group(1)) : "", List.of(), false);
+  }
+
+  /** Returns the name as pip compares it. */
+  static String normal(String name) {
+    return name.toLowerCase(Locale.ROOT).replaceAll("[-_.]+", "-");
+  }
+
+  /** The version that an exact limit names; empty without one. */
+  String exactVersion() {
+    return limits.stream()
+        .filter(limit -> limit.startsWith("=="))
+        .map(limit -> limit.replaceFirst("===?\\s*", ""))
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Whether an installed version, empty if any, meets all limits. */
+  boolean accepts(String version) {
+    return isKnown
+        && (version.isEmpty() || limits.stream().allMatch(limit -> accepts(limit, version)));
+  }
+
+  private static boolean accepts(String limit, String version) {
+    Matcher parts = LIMIT.matcher(limit);
+    if (!parts.matches()) {
+      return false;
+    }
+    String wanted = parts.group(2);
+    if (wanted.endsWith(".*")) {
+      boolean begins = (version + ".").startsWith(wanted.substring(0, wanted.length() - 1));
+      return parts.group(1).equals("!=") != begins;
+    }
+    int order =
+        VersionOrder.compare(version.toLowerCase(Locale.ROOT), wanted.toLowerCase(Locale.ROOT));
+    return switch (parts.group(1)) {
+      case "==", "===" -> order == 0;
+      case "!=" -> order != 0;
+      case ">=" -> order >= 0;
+      case "<=" -> order <= 0;
+      case ">" -> order > 0;
+      case "<" -> order < 0;
+      // ~=2.1.3 means at least 2.1.3, and 2.1.
+      default -> order >= 0 && (version + ".").startsWith(wanted.replaceFirst("[^.]+$", ""));
+    };
+  }
+}

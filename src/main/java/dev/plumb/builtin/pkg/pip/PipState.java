@@ -1,0 +1,124 @@
+package dev.plumb.builtin.pkg.pip;
+
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.host.files.FileErrors;
+import dev.plumb.json.JsonReader;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.Value;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What pip reports.
+ *
+ * @param installed versions by name
+ * @param outdated names of packages with a newer version; only if the task asks for the latest
+ * @param requirements the lines of the file, if the task names one and it exists
+ */
+record PipState(
+    boolean hasPip,
+    Map<String, String> installed,
+    Set<String> outdated,
+    Optional<List<String>> requirements) {
+
+  private static final Pattern INDEX_OPTION =
+      Pattern.compile(
+          "(?<!\\S)(--no-index|--pre|(-i|-f|--(extra-)?index-url|--find-links)[\\s=]+\\S+)(?!\\S)");
+
+  private static final String QUERY =
+      "# packages of Python\n"
+          + FileErrors.EXISTS
+          + """
+          pip=$1 latest=$2 file=$3
+          shift 3
+          export PYTHONDONTWRITEBYTECODE=1
+          if [ "$file" ] && is_file "$file"; then echo file; cat -- "$file" || exit 2; fi
+          printf '\\0'
+          [ "$pip" ] || pip=$(command -v pip3 || command -v pip) || exit 0
+          command -v "$pip" >/dev/null || exit 0
+          "$pip" --disable-pip-version-check --no-cache-dir list --format=json || exit 2
+          printf '\\0'
+          [ "$latest" = true ] || exit 0
+          "$pip" --disable-pip-version-check --no-cache-dir list --outdated --format=json "$@" || exit 2
+          """;
+
+  static Probe<PipState> probe(PipModule.Spec spec) {
+    List<String> words = new ArrayList<>();
+    words.add(spec.pip());
+    words.add(String.valueOf(spec.state() == PipModule.State.LATEST));
+    words.add(spec.requirements().orElse(""));
+    // The newest version is that of the same index that the package comes from.
+    words.addAll(
+        INDEX_OPTION
+            .matcher(spec.extraArgs().orElse(""))
+            .results()
+            .flatMap(option -> Stream.of(option.group().strip().split("\\s+")))
+            .toList());
+    Command question =
+        Command.shell(QUERY, words.toArray(String[]::new)).withTimeout(Duration.ofMinutes(5));
+    return Probe.of(spec.chdir().map(question::inFolder).orElse(question), PipState::parse);
+  }
+
+  static Reading<PipState> parse(Exec.Exited answer) {
+    String[] parts = answer.out().split("\0", 3);
+    if (!answer.succeeded()) {
+      return Reading.unreadable("pip could not be asked: " + answer.err().strip());
+    }
+    Optional<List<String>> file =
+        parts[0].isEmpty()
+            ? Optional.empty()
+            : Optional.of(
+                parts[0]
+                    .lines()
+                    .skip(1)
+                    .map(line -> line.replaceFirst("(^|\\s+)#.*$", "").strip())
+                    .filter(line -> !line.isEmpty())
+                    .toList());
+    if (parts.length < 2 || parts[1].isBlank()) {
+      return Reading.of(new PipState(false, Map.of(), Set.of(), file));
+    }
+    return Reading.of(
+        new PipState(
+            true,
+            versions(parts[1]),
+            parts.length < 3 || parts[2].isBlank() ? Set.of() : versions(parts[2]).keySet(),
+            file));
+  }
+
+  private static Map<String, String> versions(String json) {
+    Map<String, String> versions = new TreeMap<>();
+    if (JsonReader.read(json).orElse(Value.nothing()) instanceof Value.Items items) {
+      for (Value item : items.list()) {
+        if (item instanceof Value.Entries entry) {
+          versions.put(
+              PipRequirement.normal(entry.get("name").orElse(Value.text("")).toString()),
+              entry.get("version").orElse(Value.text("")).toString());
+        }
+      }
+    }
+    return versions;
+  }
+
+  static Diagnostic noPip(PipModule.Spec spec) {
+    return Diagnostic.error(
+        "No pip on the host",
+        "There is no program %s on the host. Install the package python3-pip in an earlier task."
+            .formatted(spec.pip().isEmpty() ? "pip3" : spec.pip()));
+  }
+
+  static Diagnostic noRequirements(PipModule.Spec spec) {
+    return Diagnostic.error(
+        "File does not exist",
+        "There is no file %s on the host.".formatted(spec.requirements().orElseThrow()));
+  }
+}

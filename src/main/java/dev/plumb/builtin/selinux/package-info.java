@@ -1,0 +1,5 @@
+/** SELinux: its mode and its booleans. */
+@NullMarked
+package dev.plumb.builtin.selinux;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,114 @@
+package dev.plumb.builtin.service;
+
+import dev.plumb.host.systemd.UnitName;
+import dev.plumb.module.Arg;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Step;
+import dev.plumb.value.RemotePath;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+record ServiceSpec(
+    @Arg(
+            doc =
+                "The unit; .service is added when it has no type. Without other arguments, the task only returns its status.",
+            example = "etcd",
+            aliases = {"unit", "service"})
+        Optional<NamedUnit> name,
+    @Arg(
+            doc =
+                "The state of the unit: started and stopped hold permanently; restarted and"
+                    + " reloaded are done whenever the task runs, so they belong in"
+                    + " handlers.",
+            example = "started")
+        Optional<State> state,
+    @Arg(doc = "Whether it starts at boot. Left as found when absent.", example = "true")
+        Optional<Boolean> enabled,
+    @Arg(doc = "Whether it can be started at all. Left as found when absent.", example = "false")
+        Optional<Boolean> masked,
+    @Arg(
+            doc =
+                "Whether systemd reloads its files when they changed since it last did. It"
+                    + " always does before a start or restart.",
+            aliases = "daemon-reload")
+        boolean daemonReload,
+    @Arg(
+            doc =
+                "Files the unit reads when it starts. A running unit is restarted when one of them"
+                    + " changed after it was started, no matter by what; no notify is needed."
+                    + " Name no file that the unit itself writes.",
+            example = "[/etc/etcd/etcd.conf, /etc/systemd/system/etcd.service]")
+        List<RemotePath> restartWhenNewer,
+    @Arg(
+            doc = "With state restarted: the time between stopping and starting, in seconds.",
+            example = "5",
+            defaultValue = "0")
+        Duration sleep,
+    @Arg(
+            doc = "Accepted for Ansible compatibility; ignored: the host decides.",
+            example = "systemd")
+        Optional<String> use,
+    @Arg(
+            doc =
+                "For an init script without the action status: the service runs if the command line of a process contains this text. Not used with systemd.",
+            example = "/usr/sbin/agent")
+        Optional<String> pattern,
+    @Arg(
+            doc = "With OpenRC: the runlevel that \"enabled\" refers to.",
+            example = "boot",
+            defaultValue = "default")
+        String runlevel) {
+
+  /**
+   * A unit as a task names it.
+   *
+   * @param written what results return, as in Ansible
+   */
+  record NamedUnit(String written, UnitName unit) {
+
+    public static NamedUnit of(String written) {
+      return new NamedUnit(written, UnitName.of(written));
+    }
+  }
+
+  /** What a unit can be asked to do. */
+  enum State {
+    STARTED,
+    STOPPED,
+    RESTARTED,
+    RELOADED
+  }
+
+  ServiceSpec {
+    boolean asksAUnit =
+        state.isPresent()
+            || enabled.isPresent()
+            || masked.isPresent()
+            || !restartWhenNewer.isEmpty();
+    if (name.isEmpty() && (asksAUnit || !daemonReload)) {
+      throw new IllegalArgumentException(
+          "must have a \"name\" (only \"daemon_reload: true\" can do without)");
+    }
+    if (!runlevel.matches("\\w[\\w.-]*")) {
+      throw new IllegalArgumentException(
+          "must have a \"runlevel\" such as default or boot, but was given \"%s\""
+              .formatted(runlevel));
+    }
+    if (masked.orElse(false)
+        && (enabled.orElse(false)
+            || state.filter(s -> s != State.STOPPED).isPresent()
+            || !restartWhenNewer.isEmpty())) {
+      throw new IllegalArgumentException("must not mask a unit that is to be started or enabled");
+    }
+  }
+
+  /** Returns the step that waits for {@link #sleep}. */
+  Step pause() {
+    return new Step.Await(Command.of("true"), sleep.plusSeconds(30), Duration.ofSeconds(1), sleep);
+  }
+
+  Optional<UnitName> unit() {
+    return name.map(NamedUnit::unit);
+  }
+}

@@ -1,0 +1,73 @@
+package dev.plumb.builtin.system;
+
+import dev.plumb.change.Plan;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Presence;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.CommandBuilder;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import java.util.Optional;
+
+/** Enables and disables modules of Apache on Debian and its relatives. */
+public final class Apache2ModuleModule implements TaskModule<Apache2ModuleModule.Spec, Boolean> {
+
+  record Spec(
+      @Arg(doc = "The module.", example = "rewrite") String name,
+      @Arg(doc = "Whether Apache loads it.", example = "absent", defaultValue = "present")
+          Presence state,
+      @Arg(doc = "Whether to disable a module that Debian's configuration needs.") boolean force,
+      @Arg(doc = "Accepted for Ansible compatibility; ignored.", example = "php_module")
+          Optional<String> identifier,
+      @Arg(doc = "Accepted for Ansible compatibility; ignored.") boolean ignoreConfigcheck) {
+
+    Spec {
+      if (!name.matches("[\\w.-]+")) {
+        throw new IllegalArgumentException(
+            "must have the \"name\" of a module, but was given \"" + name + "\"");
+      }
+    }
+  }
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(
+        "apache2_module",
+        Spec.class,
+        "Enables and disables modules of Apache on Debian and Ubuntu.");
+  }
+
+  @Override
+  public Probe<Boolean> probe(Spec spec) {
+    return Probe.of(
+        Command.of("a2query", "-q", "-m", spec.name()),
+        answer ->
+            switch (answer.status()) {
+              case 0 -> Reading.of(true);
+              // 1: there is no such module; 32: it is disabled, 33: by the administrator.
+              case 1, 32, 33 ->
+                  answer.err().isBlank()
+                      ? Reading.of(false)
+                      : Reading.unreadable("a2query failed: " + answer.err().strip());
+              default ->
+                  Reading.unreadable(
+                      "a2query ended with status %d: %s"
+                          .formatted(answer.status(), answer.err().strip()));
+            });
+  }
+
+  @Override
+  public Plan<Boolean> plan(Spec spec, Boolean enabled) {
+    boolean wanted = spec.state() == Presence.PRESENT;
+    return Plan.converge(
+        "enabled",
+        enabled,
+        wanted,
+        new CommandBuilder(wanted ? "a2enmod" : "a2dismod")
+            .addIf(spec.force(), "--force")
+            .add("--quiet", spec.name())
+            .step());
+  }
+}

@@ -1,0 +1,241 @@
+package dev.plumb.builtin.system;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.host.files.FileCommands;
+import dev.plumb.host.files.FileErrors;
+import dev.plumb.host.files.FileOptions;
+import dev.plumb.host.files.FileProblems;
+import dev.plumb.host.files.Permissions;
+import dev.plumb.host.files.PlacementScript;
+import dev.plumb.host.files.WriteOptions;
+import dev.plumb.host.lockout.ConfirmedChange;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Presence;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.Content;
+import dev.plumb.value.FileMode;
+import dev.plumb.value.RemotePath;
+import dev.plumb.value.UserName;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Manages the SSH keys that a user can log in with. */
+public final class AuthorizedKeyModule
+    implements TaskModule<AuthorizedKeyModule.Spec, AuthorizedKeyModule.Found> {
+
+  private static final FileMode MODE = FileMode.of("0600");
+
+  private static final Pattern KEY =
+      Pattern.compile(
+          "(?:^|.*\\s)((?:ssh|ecdsa|sk-ssh|sk-ecdsa)-\\S+)\\s+([A-Za-z0-9+/]+=*)(?:\\s+(.*))?");
+
+  record Spec(
+      @Arg(doc = "The user.", example = "deploy") UserName user,
+      @Arg(doc = "The public keys, one on each line.", example = "${file('files/deploy.pub')}")
+          String key,
+      @Arg(doc = "Whether the keys are accepted.", example = "absent", defaultValue = "present")
+          Presence state,
+      @Arg(doc = "Whether to remove all other keys.") boolean exclusive,
+      @Arg(doc = "Options before the keys.", example = "no-port-forwarding,from=\"192.0.2.0/24\"")
+          Optional<String> keyOptions,
+      @Arg(doc = "The comment behind the keys. Default: that of each key.", example = "deploy@ci")
+          Optional<String> comment,
+      @Arg(
+              doc = "The file. Default: .ssh/authorized_keys in the user's home.",
+              example = "/etc/ssh/keys/deploy")
+          Optional<RemotePath> path,
+      @Arg(doc = "Whether to create and protect the directory of the file.", defaultValue = "true")
+          boolean manageDir) {
+
+    Spec {
+      if (key.lines().noneMatch(line -> !isComment(line))) {
+        throw new IllegalArgumentException("must have a \"key\"");
+      }
+      for (String line : key.lines().toList()) {
+        if (!isComment(line) && !KEY.matcher(line.strip()).matches()) {
+          throw new IllegalArgumentException(
+              "must have public keys such as \"ssh-ed25519 AAAA... name\"; URLs are not supported");
+        }
+      }
+    }
+
+    /** The lines for the file. */
+    List<String> lines() {
+      return key.lines().filter(line -> !isComment(line)).map(line -> line(line.strip())).toList();
+    }
+
+    private String line(String given) {
+      Matcher found = KEY.matcher(given);
+      if (!found.matches() || (keyOptions.isEmpty() && comment.isEmpty())) {
+        return given;
+      }
+      String before = keyOptions.orElse(given.substring(0, found.start(1)).strip());
+      String after = comment.orElse(found.group(3) == null ? "" : found.group(3));
+      return (before + " " + found.group(1) + " " + found.group(2) + " " + after).strip();
+    }
+  }
+
+  private static boolean isComment(String line) {
+    return line.isBlank() || line.strip().startsWith("#");
+  }
+
+  /**
+   * The user's keys.
+   *
+   * @param path empty if the host has no such user
+   * @param group the user's group
+   * @param folder whether the file's directory exists
+   */
+  record Found(Optional<RemotePath> path, String group, boolean folder, Bytes keys) {}
+
+  private static final String QUERY =
+      "# authorized keys\n"
+          + PlacementFunctions.ENTER
+          + FileErrors.EXISTS
+          + """
+          e=$(getent passwd -- "$1")
+          case $? in 0) ;; 2) exit 0 ;; *) exit 2 ;; esac
+          g=${e#*:*:*:} g=${g%%:*} h=${e%:*} h=${h##*:}
+          p=${2:-$h/.ssh/authorized_keys}
+          if exists "${p%/*}"; then d=true; else d=false; fi
+          printf '%s\\n%s\\n%s\\n' "$p" "$g" "$d"
+          exists "$p" || exit 0
+          contents "$p"
+          """;
+
+  private static final String SAVE =
+      "# authorized keys, for the way back\n" + PlacementFunctions.ENTER + "contents \"$1\"\n";
+
+  private static final String FILL =
+      """
+      fill() { cat; }
+      received() { :; }
+      """;
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(
+        "authorized_key", Spec.class, "Manages the SSH keys that a user can log in with.");
+  }
+
+  @Override
+  public Probe<Found> probe(Spec spec) {
+    String path = spec.path().map(RemotePath::value).orElse("");
+    return ConfirmedChange.afterTrial(
+        Probe.of(Command.shell(QUERY, spec.user().value(), path), AuthorizedKeyModule::parse));
+  }
+
+  static Reading<Found> parse(Exec.Exited answer) {
+    if (!answer.succeeded()) {
+      return Reading.unreadable("The keys could not be read: " + answer.err().strip());
+    }
+    List<String> lines = answer.stdout().lines();
+    return Reading.of(
+        lines.size() < 3
+            ? new Found(Optional.empty(), "", false, Bytes.EMPTY)
+            : new Found(
+                Optional.of(RemotePath.of(lines.get(0))),
+                lines.get(1),
+                lines.get(2).equals("true"),
+                Bytes.ofLines(lines.subList(3, lines.size()))));
+  }
+
+  @Override
+  public Plan<Found> plan(Spec spec, Found found) {
+    if (found.path().isEmpty()) {
+      return Plan.blocked("No such user", "The host has no user %s.".formatted(spec.user()));
+    }
+    List<String> before = found.keys().lines();
+    List<String> after = edited(spec, before);
+    if (after.equals(before)) {
+      return Plan.inSync();
+    }
+    RemotePath path = found.path().get();
+    if (!found.folder() && !spec.manageDir()) {
+      return Plan.blocked(FileProblems.missingFolder(path));
+    }
+    List<Change> changes = new ArrayList<>();
+    Permissions owner =
+        new Permissions(
+            Optional.empty(), Optional.of(spec.user()), Optional.of(UserName.of(found.group())));
+    if (!found.folder() && spec.manageDir()) {
+      changes.add(
+          Change.of(
+              "directory",
+              "absent",
+              "present",
+              FileCommands.makeFolder(path.parent(), owner, Optional.of(FileMode.of("0700")))));
+    }
+    boolean removes = !after.containsAll(before.stream().filter(line -> !isComment(line)).toList());
+    Bytes text = Bytes.ofLines(after);
+    List<Step> steps = removes ? confirmed(path, owner, text) : List.of(write(path, owner, text));
+    changes.add(Change.of("keys", count(before), count(after), steps.toArray(Step[]::new)));
+    return Plan.of(changes, new Found(found.path(), found.group(), true, text));
+  }
+
+  private static List<String> edited(Spec spec, List<String> before) {
+    List<String> wanted = spec.lines().stream().map(Bytes::line).toList();
+    List<String> after = new ArrayList<>();
+    List<String> missing = new ArrayList<>(wanted);
+    for (String line : before) {
+      Optional<String> same =
+          wanted.stream().filter(one -> data(one).equals(data(line))).findFirst();
+      if (same.isEmpty()) {
+        if (!spec.exclusive() || spec.state() == Presence.ABSENT || isComment(line)) {
+          after.add(line);
+        }
+      } else if (spec.state() == Presence.PRESENT && missing.remove(same.get())) {
+        after.add(same.get());
+      }
+    }
+    if (spec.state() == Presence.PRESENT) {
+      after.addAll(missing.stream().distinct().toList());
+    }
+    return after;
+  }
+
+  /** The key itself, which two lines may have in common. */
+  private static String data(String line) {
+    Matcher found = KEY.matcher(line.strip());
+    return !isComment(line) && found.matches() ? found.group(2) : line;
+  }
+
+  private static String count(List<String> lines) {
+    return String.valueOf(lines.stream().filter(line -> !isComment(line)).count());
+  }
+
+  private static Step write(RemotePath path, Permissions owner, Bytes text) {
+    return new Step.Write(
+        path,
+        new Content.Inline(text),
+        Optional.of(MODE),
+        owner.owner(),
+        owner.group(),
+        Optional.empty(),
+        false,
+        false);
+  }
+
+  /** A removed key may be the one that plumb logs in with: then the host takes the change back. */
+  private static List<Step> confirmed(RemotePath path, Permissions owner, Bytes text) {
+    FileOptions options =
+        new FileOptions(
+            path, owner, new WriteOptions(false, false), Optional.empty(), false, false);
+    Command fill = PlacementScript.command("authorized keys", FILL, "", options, Optional.of(MODE));
+    return ConfirmedChange.steps(
+        Command.shell(SAVE, path.value()), fill.withInput(text), fill, Duration.ofSeconds(30));
+  }
+}

@@ -1,0 +1,89 @@
+package dev.plumb.builtin.system;
+
+import dev.plumb.value.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The lines of a crontab, as in {@link Bytes#lines()}. Lines that plumb does not manage are kept
+ * byte for byte.
+ */
+record Crontab(List<String> lines) {
+
+  private static final String MARKER = "#plumb: ";
+  private static final String ANSIBLE_MARKER = "#Ansible: ";
+
+  Crontab {
+    lines = List.copyOf(lines);
+  }
+
+  static Crontab of(Bytes text) {
+    return new Crontab(text.lines());
+  }
+
+  /** Empty, or ending with the newline that cron requires. */
+  Bytes text() {
+    return Bytes.ofLines(lines);
+  }
+
+  /** The line of the job, if present. */
+  Optional<String> job(String name) {
+    int marker = marker(name);
+    return marker >= 0 && isJob(marker + 1) ? Optional.of(lines.get(marker + 1)) : Optional.empty();
+  }
+
+  /** The table with the line as the job of that name, or without the job. */
+  Crontab withJob(String name, Optional<String> line) {
+    List<String> changed = new ArrayList<>(lines);
+    int marker = marker(name);
+    if (marker >= 0 && isJob(marker + 1)) {
+      changed.remove(marker + 1);
+    }
+    if (marker >= 0 && line.isEmpty()) {
+      changed.remove(marker);
+    } else if (line.isPresent()) {
+      if (marker < 0) {
+        changed.add(Bytes.line(MARKER + name));
+        marker = changed.size() - 1;
+      }
+      changed.add(marker + 1, Bytes.line(line.get()));
+    }
+    return new Crontab(changed);
+  }
+
+  /** The line above the job. Jobs of Ansible have its marker, and keep it. */
+  private int marker(String name) {
+    int marker = lines.indexOf(Bytes.line(MARKER + name));
+    return marker < 0 ? lines.indexOf(Bytes.line(ANSIBLE_MARKER + name)) : marker;
+  }
+
+  /** A job may have been removed without its marker: another marker is no job. */
+  private boolean isJob(int index) {
+    return index < lines.size()
+        && !lines.get(index).startsWith(MARKER)
+        && !lines.get(index).startsWith(ANSIBLE_MARKER);
+  }
+
+  /** The line that sets a variable, if any. */
+  Optional<String> variable(String name) {
+    return lines.stream().filter(line -> sets(line, name)).findFirst();
+  }
+
+  /** The table with that assignment, or without one. New ones go to the top: they hold below. */
+  Crontab withVariable(String name, Optional<String> assignment) {
+    List<String> changed = new ArrayList<>(lines);
+    if (assignment.isEmpty()) {
+      changed.removeIf(line -> sets(line, name));
+    } else if (variable(name).isPresent()) {
+      changed.set(lines.indexOf(variable(name).get()), Bytes.line(assignment.get()));
+    } else {
+      changed.addFirst(Bytes.line(assignment.get()));
+    }
+    return new Crontab(changed);
+  }
+
+  private static boolean sets(String line, String name) {
+    return line.startsWith(name) && line.substring(name.length()).stripLeading().startsWith("=");
+  }
+}

@@ -1,0 +1,166 @@
+package dev.plumb.builtin.system;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Presence;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.CommandBuilder;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.UserName;
+import dev.plumb.value.Value;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Manages groups. */
+public final class GroupModule implements TaskModule<GroupModule.Spec, GroupModule.State> {
+
+  record Spec(
+      @Arg(doc = "The name of the group.", example = "etcd") UserName name,
+      @Arg(doc = "The group ID. Left unchanged by default.", example = "900") Optional<Integer> gid,
+      @Arg(doc = "Whether another group may have the same ID.") boolean nonUnique,
+      @Arg(doc = "Whether a new group gets an ID from the range of system groups.") boolean system,
+      @Arg(
+              doc =
+                  "Accepted for Ansible compatibility: only groups in the files of the host are"
+                      + " changed in any case.")
+          boolean local,
+      @Arg(doc = "Whether the group must exist.", example = "absent", defaultValue = "present")
+          Presence state) {
+    Spec {
+      UserSpec.requireName(name);
+    }
+  }
+
+  sealed interface State {
+    record Absent() implements State {}
+
+    /**
+     * @param gid empty only in the expected state, when the host chooses the ID
+     */
+    record Present(Optional<Integer> gid) implements State {}
+
+    /** Another group has the requested ID. */
+    record TakenId(String owner) implements State {}
+
+    /** The group must be absent, but is the primary one of a user. */
+    record Primary(String user) implements State {}
+  }
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of("group", Spec.class, "Manages groups.");
+  }
+
+  @Override
+  public Probe<State> probe(Spec spec) {
+    Probe<State> group =
+        Probe.of(
+            new CommandBuilder("getent", "group", spec.name().value())
+                .add(uniqueId(spec).map(String::valueOf).stream().toArray(String[]::new))
+                .build(),
+            getent -> parse(spec, getent));
+    return spec.state() == Presence.ABSENT
+        ? group.and(Probe.output("cat", "/etc/passwd"), GroupModule::withUsers)
+        : group;
+  }
+
+  private static State withUsers(State group, String passwd) {
+    String gid =
+        group instanceof State.Present(Optional<Integer> id) ? id.orElseThrow().toString() : "none";
+    return passwd
+        .lines()
+        .map(line -> line.split(":"))
+        .filter(fields -> fields.length > 3 && fields[3].equals(gid))
+        .<State>map(fields -> new State.Primary(fields[0]))
+        .findFirst()
+        .orElse(group);
+  }
+
+  private static Optional<Integer> uniqueId(Spec spec) {
+    return spec.gid().filter(_ -> spec.state() == Presence.PRESENT && !spec.nonUnique());
+  }
+
+  static Reading<State> parse(Spec spec, Exec.Exited getent) {
+    if (!getent.succeeded() && !UserProbe.isNotFound(getent)) {
+      return UserProbe.unreadable("the group", getent);
+    }
+    State found = new State.Absent();
+    for (String line : getent.out().lines().toList()) {
+      String[] fields = line.split(":", -1);
+      if (fields.length < 3 || !fields[2].matches("\\d+")) {
+        return UserProbe.unreadable("the group", getent);
+      }
+      if (!fields[0].equals(spec.name().value())) {
+        return Reading.of(new State.TakenId(fields[0]));
+      }
+      found = new State.Present(Optional.of(Integer.valueOf(fields[2])));
+    }
+    return Reading.of(found);
+  }
+
+  @Override
+  public Plan<State> plan(Spec spec, State state) {
+    String name = spec.name().value();
+    State wanted =
+        spec.state() == Presence.ABSENT ? new State.Absent() : new State.Present(spec.gid());
+    return switch (state) {
+      case State.TakenId(String owner) ->
+          Plan.blocked(UserProbe.takenId("group", spec.gid().orElseThrow(), owner));
+      case State.Primary(String user) ->
+          Plan.blocked(
+              "Group in use",
+              "The group %s is the primary group of the user %s. Remove or change the user first."
+                  .formatted(name, user));
+      case State.Absent _ when spec.state() == Presence.ABSENT -> Plan.inSync();
+      case State.Absent _ ->
+          Plan.of(List.of(Change.of("group", "absent", "present", add(spec))), wanted);
+      case State.Present _ when spec.state() == Presence.ABSENT ->
+          Plan.of(
+              List.of(
+                  Change.of(
+                      "group",
+                      "present",
+                      "absent",
+                      new CommandBuilder("groupdel", "--", name).uninterruptedStep())),
+              wanted);
+      case State.Present(Optional<Integer> gid) ->
+          Plan.converge(
+                  "gid",
+                  gid,
+                  spec.gid().or(() -> gid),
+                  new CommandBuilder("groupmod")
+                      .option("-g", spec.gid())
+                      .addIf(spec.nonUnique(), "-o")
+                      .add("--", name)
+                      .uninterruptedStep())
+              .map(State.Present::new);
+    };
+  }
+
+  private static Step add(Spec spec) {
+    return new CommandBuilder("groupadd")
+        .addIf(spec.system(), "-r")
+        .option("-g", spec.gid())
+        .addIf(spec.nonUnique(), "-o")
+        .add("--", spec.name().value())
+        .uninterruptedStep();
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, State state, List<Exec> ran) {
+    Map<String, Value> result = new LinkedHashMap<>();
+    result.put("name", Value.text(spec.name().value()));
+    result.put("state", Value.text(state instanceof State.Present ? "present" : "absent"));
+    if (state instanceof State.Present(Optional<Integer> gid)) {
+      gid.ifPresent(number -> result.put("gid", Value.number(number)));
+    }
+    return result;
+  }
+}

@@ -1,0 +1,95 @@
+package dev.plumb.builtin.system;
+
+import dev.plumb.module.Arg;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.UserName;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The arguments for a user's own SSH key, and how it is found and created. */
+record SshKeyOptions(
+    @Arg(
+            doc =
+                "Whether the user has an SSH key. A missing one is created without a passphrase; an"
+                    + " existing one is kept.")
+        boolean generateSshKey,
+    @Arg(
+            doc =
+                "The file of the private key, relative to the home directory. Default: .ssh/id_ and the type.",
+            example = ".ssh/deploy")
+        Optional<String> sshKeyFile,
+    @Arg(doc = "The type of a new key.", example = "ed25519", defaultValue = "rsa")
+        String sshKeyType,
+    @Arg(doc = "The size of a new key. Default: that of ssh-keygen.", example = "4096")
+        Optional<Integer> sshKeyBits,
+    @Arg(doc = "The comment of a new key. Default: the user and the host.", example = "backups")
+        Optional<String> sshKeyComment) {
+
+  /** The key, as it is reported: its public part may be missing. */
+  record Key(String file, String publicKey, String fingerprint) {}
+
+  // The user runs these scripts: root must not follow links in a directory of the user.
+  private static final String FIND =
+      """
+      # SSH key of
+      getent passwd "$1" >/dev/null || { [ $? = 2 ] && exit 0; }
+      su -s /bin/sh "$1" -c '
+      cd 2>/dev/null || exit 0
+      [ -e "$KEY" ] || [ -e "$KEY.pub" ] || exit 0
+      [ -e "$KEY.pub" ] || [ ! -e "$KEY.plumb-new.pub" ] || exit 0
+      case $KEY in /*) echo "$KEY" ;; *) echo "$HOME/$KEY" ;; esac
+      if [ -e "$KEY.pub" ]; then head -n 1 -- "$KEY.pub"; else echo; fi
+      ssh-keygen -l -f "$KEY" </dev/null'
+      """;
+
+  private static final String CREATE =
+      """
+      # create SSH key of
+      su -s /bin/sh "$1" -c '
+      umask 077
+      cd && mkdir -p -- "$(dirname -- "$KEY")" || exit
+      new=$KEY.plumb-new
+      # An interrupted run may have moved only the first file.
+      if [ -e "$KEY" ]; then [ ! -e "$KEY.pub" ] && exec mv -- "$new.pub" "$KEY.pub"; exit; fi
+      rm -f -- "$new" "$new.pub"
+      set -- -q -t "$TYPE" -N "" -f "$new"
+      [ -z "$BITS" ] || set -- "$@" -b "$BITS"
+      [ -z "$COMMENT" ] || set -- "$@" -C "$COMMENT"
+      ssh-keygen "$@" </dev/null && mv -- "$new" "$KEY" && mv -- "$new.pub" "$KEY.pub"'
+      """;
+
+  private String file() {
+    return sshKeyFile.orElse(".ssh/id_" + sshKeyType);
+  }
+
+  Probe<Optional<Key>> probe(UserName user) {
+    if (!generateSshKey) {
+      return Probe.constant(Optional.empty());
+    }
+    return Probe.output(Command.shell(FIND, user.value()).withEnvironment(Map.of("KEY", file())))
+        .flatMap(
+            out -> {
+              List<String> lines = out.lines().toList();
+              return lines.isEmpty()
+                  ? Reading.of(Optional.empty())
+                  : lines.size() == 3
+                      ? Reading.of(Optional.of(new Key(lines.get(0), lines.get(1), lines.get(2))))
+                      : Reading.unreadable("The SSH key of the user could not be read: " + out);
+            });
+  }
+
+  Step create(UserName user) {
+    return new Step.Run(
+        Command.shell(CREATE, user.value())
+            .withEnvironment(
+                Map.of(
+                    "KEY", file(),
+                    "TYPE", sshKeyType,
+                    "BITS", sshKeyBits.map(String::valueOf).orElse(""),
+                    "COMMENT", sshKeyComment.orElse(""))));
+  }
+}

@@ -1,0 +1,130 @@
+package dev.plumb.builtin.system;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.host.files.FileCommands;
+import dev.plumb.host.files.FileEntry;
+import dev.plumb.host.files.FileOptions;
+import dev.plumb.host.files.FilePlacement;
+import dev.plumb.host.files.Permissions;
+import dev.plumb.host.files.TargetFile;
+import dev.plumb.host.files.ValidationCommand;
+import dev.plumb.host.files.WriteOptions;
+import dev.plumb.module.Arg;
+import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Presence;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Command;
+import dev.plumb.state.Probe;
+import dev.plumb.value.Content;
+import dev.plumb.value.FileMode;
+import dev.plumb.value.ModeChange;
+import dev.plumb.value.RemotePath;
+import java.util.List;
+import java.util.Optional;
+
+/** Manages a rule of sudo in a separate file. */
+public final class SudoersModule
+    implements TaskModule<SudoersModule.Spec, TargetFile>, ChangesFiles<SudoersModule.Spec> {
+
+  record Spec(
+      @Arg(doc = "The name of the file.", example = "deploy-restarts") String name,
+      @Arg(doc = "The commands, with absolute paths.", example = "[/usr/bin/systemctl restart app]")
+          List<String> commands,
+      @Arg(doc = "The user who may run them.", example = "deploy") Optional<String> user,
+      @Arg(doc = "The group whose members may run them, instead.", example = "operators")
+          Optional<String> group,
+      @Arg(doc = "The user that the commands run as. Default: root.", example = "app")
+          Optional<String> runas,
+      @Arg(doc = "The host that the rule is for.", example = "web1", defaultValue = "ALL")
+          String host,
+      @Arg(doc = "Whether sudo asks for no password.", defaultValue = "true") boolean nopassword,
+      @Arg(doc = "Whether the environment of the user can be kept.") boolean setenv,
+      @Arg(doc = "Whether the commands must not start others.") boolean noexec,
+      @Arg(
+              doc = "The directory of the file.",
+              example = "/usr/local/etc/sudoers.d",
+              defaultValue = "/etc/sudoers.d")
+          RemotePath sudoersPath,
+      @Arg(doc = "Whether the rule exists.", example = "absent", defaultValue = "present")
+          Presence state) {
+
+    Spec {
+      // sudo ignores other files.
+      if (!name.matches("[^/.~\\s]+")) {
+        throw new IllegalArgumentException(
+            "must have a \"name\" without dots, slashes and spaces, or sudo ignores the file");
+      }
+      if (state == Presence.PRESENT
+          && (commands.isEmpty() || user.isPresent() == group.isPresent())) {
+        throw new IllegalArgumentException(
+            "must have \"commands\", and either \"user\" or \"group\"");
+      }
+      if ((commands + host + user + group + runas).contains("\n")) {
+        throw new IllegalArgumentException("must have values without line breaks");
+      }
+    }
+
+    private String line() {
+      return "%s %s=%s%s%s%s %s\n"
+          .formatted(
+              user.orElseGet(() -> "%" + group.orElse("")),
+              host,
+              runas.map(other -> "(" + other + ")").orElse(""),
+              noexec ? "NOEXEC:" : "",
+              nopassword ? "NOPASSWD:" : "",
+              setenv ? "SETENV:" : "",
+              String.join(", ", commands));
+    }
+
+    /** A file that sudo cannot read would disable it for everybody. */
+    FilePlacement placement() {
+      FileOptions options =
+          new FileOptions(
+              sudoersPath.child(name),
+              new Permissions(
+                  Optional.of(ModeChange.to(new FileMode(0440))),
+                  Optional.empty(),
+                  Optional.empty()),
+              new WriteOptions(false, false),
+              Optional.of(new ValidationCommand(Command.of("visudo", "-cf", "%s"))),
+              false,
+              false);
+      return new FilePlacement(
+          options, new FilePlacement.FromController(Content.utf8(line()), Optional.empty()), true);
+    }
+  }
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of("sudoers", Spec.class, "Manages a rule of sudo in a separate file.");
+  }
+
+  @Override
+  public Probe<TargetFile> probe(Spec spec) {
+    return TargetFile.probe(spec.sudoersPath().child(spec.name()), false);
+  }
+
+  @Override
+  public List<ChangedPath> targets(Spec spec) {
+    return List.of(spec.placement().options().target(Optional.empty()));
+  }
+
+  @Override
+  public Plan<TargetFile> plan(Spec spec, TargetFile found) {
+    if (spec.state() == Presence.PRESENT) {
+      return spec.placement().plan(found);
+    }
+    return found.entry() instanceof FileEntry.Present
+        ? Plan.of(
+            List.of(
+                Change.of(
+                    "rule",
+                    "present",
+                    "absent",
+                    FileCommands.remove(spec.sudoersPath().child(spec.name()), false))),
+            new TargetFile(new FileEntry.Missing(), found.folder(), Optional.empty()))
+        : Plan.inSync();
+  }
+}

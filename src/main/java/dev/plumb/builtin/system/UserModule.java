@@ -1,0 +1,333 @@
+package dev.plumb.builtin.system;
+
+import dev.plumb.builtin.system.UserSpec.UpdatePassword;
+import dev.plumb.builtin.system.UserState.Password;
+import dev.plumb.builtin.system.UserState.Present;
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.change.Property;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Presence;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.CommandBuilder;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.RemotePath;
+import dev.plumb.value.Secret;
+import dev.plumb.value.Value;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Manages users. A property that the task does not mention is left unchanged. */
+public final class UserModule implements TaskModule<UserSpec, UserState> {
+
+  private static final Password NO_PASSWORD = new Password.Hash(Secret.of(""), true);
+  private static final Optional<SshKeyOptions.Key> NEW_KEY =
+      Optional.of(new SshKeyOptions.Key("", "", ""));
+
+  private static final String CREATE_HOME =
+      "# create home directory of\n"
+          + PlacementFunctions.ENTER
+          + UnfinishedUser.FUNCTIONS
+          + """
+      IFS=: read -r _ _ uid gid _ home _ <<E
+      $(getent passwd "$1")
+      E
+      [ "$home" ] || no "the user $1 has no home directory"
+      [ ! -e "$home" ] || exit 0
+      mode=$(mode_for "$(setting UMASK)") noted=
+      [ -e "$note" ] || { noted=yes && begin - "$mode"; }
+      visit "$(dirname -- "$home")" :
+      a=$(basename -- "$home")
+      ( umask 077; mkdir -- "./$a" ) || exit
+      into "$a"
+      [ -O . ] && [ -z "$(ls -A)" ] || swapped "$home"
+      set -e
+      [ ! -d "$2" ] || cp -R -- "$2/." .
+      chmod "$mode" .
+      chown -R "$uid:$gid" .
+      [ -z "$noted" ] || rm -f "$note"
+      """;
+
+  @Override
+  public ModuleInfo<UserSpec> info() {
+    return ModuleInfo.of("user", UserSpec.class, "Manages users.");
+  }
+
+  @Override
+  public Probe<UserState> probe(UserSpec spec) {
+    return UserProbe.of(spec);
+  }
+
+  @Override
+  public Plan<UserState> plan(UserSpec spec, UserState state) {
+    boolean absent = spec.state() == Presence.ABSENT;
+    return switch (state) {
+      case UserState.MissingGroups groups ->
+          Plan.blocked(
+              "No such group",
+              "The user %s must belong to groups that do not exist: %s."
+                  .formatted(spec.name(), String.join(", ", groups.missing())));
+      case UserState.TakenId(String owner) ->
+          Plan.blocked(UserProbe.takenId("user", spec.uid().orElseThrow(), owner));
+      case UserState.Absent _ when absent -> Plan.inSync();
+      case UserState.Absent found ->
+          Plan.of(
+              List.of(Change.of("user", "absent", "present", add(spec, found))), expected(spec));
+      case Present _ when absent ->
+          Plan.of(
+              List.of(Change.of("user", "present", "absent", delete(spec))),
+              new UserState.Absent(false));
+      case Present found -> converge(spec, found, spec.updatePassword() == UpdatePassword.ALWAYS);
+      case UserState.Unfinished _ when absent ->
+          Plan.of(
+              List.of(
+                  Change.of("user", "present", "absent", delete(spec), UnfinishedUser.end(spec))),
+              new UserState.Absent(false));
+      case UserState.Unfinished(Present found) -> finish(spec, found);
+    };
+  }
+
+  private static Plan<UserState> finish(UserSpec spec, Present seen) {
+    // The entry in /etc/shadow may be missing.
+    Present found =
+        seen.password() instanceof Password.Hidden ? seen.withPassword(NO_PASSWORD) : seen;
+    boolean setsPassword =
+        spec.updatePassword() == UpdatePassword.ALWAYS
+            || found.password().hash().reveal().isEmpty();
+    List<Change> changes = new ArrayList<>();
+    List<Step> steps = new ArrayList<>(List.of(UnfinishedUser.finish(spec)));
+    changes.add(Change.of("user", "incomplete", "present"));
+    UserState expected = found;
+    if (converge(spec, found, setsPassword)
+        instanceof Plan.Needed<UserState>(List<Change> more, UserState wanted)) {
+      more.forEach(change -> steps.addAll(change.steps()));
+      more.forEach(
+          change -> changes.add(Change.of(change.property(), change.before(), change.after())));
+      expected = wanted;
+    }
+    steps.add(UnfinishedUser.end(spec));
+    return Plan.of(Change.withSteps(changes, steps), expected);
+  }
+
+  private static UserState expected(UserSpec spec) {
+    String primary = spec.group().orElse(spec.name()).value();
+    Set<String> others = new TreeSet<>(spec.otherGroups().orElse(Set.of()));
+    others.remove(primary);
+    return new Present(
+        spec.uid(),
+        Optional.empty(),
+        primary,
+        true,
+        others,
+        spec.comment().orElse(""),
+        spec.home().map(RemotePath::value).orElse(""),
+        spec.shell().map(RemotePath::value).orElse(""),
+        password(spec, NO_PASSWORD, true),
+        spec.expiry(Optional.empty()),
+        true,
+        spec.ageing().appliedTo(PasswordAgeing.NONE),
+        NEW_KEY);
+  }
+
+  private static Plan<UserState> converge(UserSpec spec, Present found, boolean setsPassword) {
+    boolean asksForLogin =
+        spec.passwordLock().isPresent()
+            || spec.expires().isPresent()
+            || spec.ageing().isDeclared()
+            || (spec.password().isPresent() && spec.updatePassword() == UpdatePassword.ALWAYS);
+    if (asksForLogin && found.password() instanceof Password.Hidden) {
+      return Plan.failed(
+          "Password is unreadable",
+          "Only root may read the password of %s. Add \"become: true\" to the task."
+              .formatted(spec.name()));
+    }
+    String group = found.isInGroup() ? found.primaryGroup() : spec.group().orElseThrow().value();
+    Set<String> groups = new TreeSet<>(spec.otherGroups().orElse(found.groups()));
+    if (spec.append()) {
+      groups.addAll(found.groups());
+    }
+    // The primary group is listed once, as the primary one.
+    groups.remove(group);
+    String home = spec.home().map(RemotePath::value).orElse(found.home());
+    boolean movesHome = spec.moveHome() && !home.equals(found.home());
+    Password password = password(spec, found.password(), setsPassword);
+    Present wanted =
+        new Present(
+            spec.uid().or(found::uid),
+            found.gid(),
+            group,
+            true,
+            groups,
+            spec.comment().orElse(found.comment()),
+            home,
+            spec.shell().map(RemotePath::value).orElse(found.shell()),
+            password,
+            spec.expiry(found.expiry()),
+            true,
+            spec.ageing().appliedTo(found.ageing()),
+            spec.sshKey().generateSshKey() ? found.key().or(() -> NEW_KEY) : found.key());
+    return Plan.converge(
+            found,
+            wanted,
+            Property.of(
+                "uid",
+                Present::uid,
+                new CommandBuilder("usermod")
+                    .option("-u", spec.uid())
+                    .addIf(spec.nonUnique(), "-o")
+                    .add("--", spec.name().value())
+                    .uninterruptedStep()),
+            Property.of("group", Present::primaryGroup, modify(spec, "-g", group)),
+            Property.of("groups", Present::groups, modify(spec, "-G", String.join(",", groups))),
+            Property.of("comment", Present::comment, modify(spec, "-c", wanted.comment())),
+            Property.of("home", Present::home, home(spec, home)),
+            Property.of("shell", Present::shell, modify(spec, "-s", wanted.shell())),
+            Property.of("password", p -> p.password().hash(), setPassword(spec, password)),
+            Property.of(
+                "locked",
+                p -> p.password().locked(),
+                modify(spec, password.locked() ? "-L" : "-U")),
+            Property.of(
+                "expires",
+                Present::expiry,
+                modify(spec, "-e", wanted.expiry().map(LocalDate::toString).orElse(""))),
+            Property.of("password ageing", Present::ageing, spec.ageing().set(spec.name())),
+            Property.of("home directory", p -> p.hasHome() || movesHome, createHome(spec)),
+            Property.of("SSH key", p -> p.key().isPresent(), spec.sshKey().create(spec.name())))
+        .map(state -> state);
+  }
+
+  /** The password that the user must have. As in Ansible, a hash is the same if it is locked. */
+  private static Password password(UserSpec spec, Password found, boolean update) {
+    if (!(found instanceof Password.Hash(Secret hash, boolean locked))) {
+      return found;
+    }
+    Optional<Password.Hash> other =
+        spec.password()
+            .filter(_ -> update)
+            .map(Password.Hash::of)
+            .filter(wanted -> !wanted.hash().equals(hash));
+    Secret wanted = other.map(Password.Hash::hash).orElse(hash);
+    return new Password.Hash(
+        wanted,
+        // Without a hash there is nothing to unlock.
+        wanted.reveal().isEmpty()
+            || spec.passwordLock().orElse(other.map(Password.Hash::locked).orElse(locked)));
+  }
+
+  private static Step[] add(UserSpec spec, UserState.Absent found) {
+    List<Step> steps = new ArrayList<>(List.of(UnfinishedUser.begin(spec)));
+    String expiry = spec.expiry(Optional.empty()).map(LocalDate::toString).orElse("");
+    steps.add(
+        new CommandBuilder("useradd")
+            .option("-u", spec.uid())
+            .addIf(spec.nonUnique(), "-o")
+            .option("-g", spec.group())
+            // useradd would create a group of the user's name, and fail if it exists.
+            .addIf(spec.group().isEmpty() && found.ownGroup(), "-N")
+            .option(
+                "-G", spec.otherGroups().filter(g -> !g.isEmpty()).map(g -> String.join(",", g)))
+            .option("-c", spec.comment())
+            .option("-d", spec.home())
+            .option("-s", spec.shell())
+            .addIf(!expiry.isEmpty(), "-e", expiry)
+            .addIf(spec.system(), "-r")
+            .add(spec.createHome() ? "-m" : "-M")
+            .addIf(
+                spec.createHome() && !spec.skeleton().value().equals("/etc/skel"),
+                "-k",
+                spec.skeleton().value())
+            .addIf(spec.umask().isPresent(), "-K", "UMASK=" + spec.umask().orElse(""))
+            .add("--", spec.name().value())
+            .uninterruptedStep());
+    if (spec.system() && !expiry.isEmpty()) {
+      // useradd ignores it for system users.
+      steps.add(modify(spec, "-e", expiry));
+    }
+    if (spec.password().isPresent()) {
+      steps.add(setPassword(spec, password(spec, NO_PASSWORD, true)));
+    }
+    if (spec.ageing().isDeclared()) {
+      steps.add(spec.ageing().set(spec.name()));
+    }
+    if (spec.sshKey().generateSshKey()) {
+      steps.add(spec.sshKey().create(spec.name()));
+    }
+    steps.add(UnfinishedUser.end(spec));
+    return steps.toArray(Step[]::new);
+  }
+
+  private static Step modify(UserSpec spec, String... options) {
+    return new CommandBuilder("usermod")
+        .add(options)
+        .add("--", spec.name().value())
+        .uninterruptedStep();
+  }
+
+  private static Step[] home(UserSpec spec, String home) {
+    if (!spec.moveHome()) {
+      return new Step[] {modify(spec, "-d", home)};
+    }
+    Step move = modify(spec, "-d", home, "-m");
+    // usermod moves nothing when the old directory does not exist.
+    return spec.createHome() ? new Step[] {move, createHome(spec)} : new Step[] {move};
+  }
+
+  private static Step createHome(UserSpec spec) {
+    return new Step.Run(Command.shell(CREATE_HOME, spec.name().value(), spec.skeleton().value()));
+  }
+
+  /** By standard input: a list of processes must not show the hash. */
+  private static Step setPassword(UserSpec spec, Password password) {
+    String lock = password.locked() ? "!" : "";
+    String line = spec.name() + ":" + lock + password.hash().reveal() + "\n";
+    return new Step.Run(Command.of("chpasswd", "-e").withInput(Bytes.utf8(line)).uninterrupted());
+  }
+
+  private static Step delete(UserSpec spec) {
+    return new CommandBuilder("userdel")
+        .addIf(spec.force(), "-f")
+        .addIf(spec.remove(), "-r")
+        .add("--", spec.name().value())
+        .uninterruptedStep();
+  }
+
+  @Override
+  public Map<String, Value> result(UserSpec spec, UserState state, List<Exec> ran) {
+    if (state instanceof UserState.Unfinished(Present user)) {
+      return result(spec, user, ran);
+    }
+    Map<String, Value> result = new LinkedHashMap<>();
+    result.put("name", Value.text(spec.name().value()));
+    result.put("state", Value.text(state instanceof Present ? "present" : "absent"));
+    if (state instanceof Present found) {
+      found.uid().ifPresent(uid -> result.put("uid", Value.number(uid)));
+      found.gid().ifPresent(gid -> result.put("group", Value.number(gid)));
+      spec.groups().ifPresent(g -> result.put("groups", Value.text(String.join(",", g))));
+      result.put("append", Value.bool(spec.append()));
+      result.put("home", Value.text(found.home()));
+      result.put("shell", Value.text(found.shell()));
+      result.put("comment", Value.text(found.comment()));
+      found
+          .key()
+          .ifPresent(
+              key -> {
+                result.put("ssh_key_file", Value.text(key.file()));
+                result.put("ssh_public_key", Value.text(key.publicKey()));
+                result.put("ssh_fingerprint", Value.text(key.fingerprint()));
+              });
+    }
+    return result;
+  }
+}

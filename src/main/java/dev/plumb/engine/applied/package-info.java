@@ -1,5 +1,0 @@
-/** What was last applied on each host, so that a check distinguishes drift from pending changes. */
-@NullMarked
-package dev.plumb.engine.applied;
-
-import org.jspecify.annotations.NullMarked;

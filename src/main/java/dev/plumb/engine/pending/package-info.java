@@ -1,5 +1,0 @@
-/** Which files earlier tasks of a check would change, and which later tasks that affects. */
-@NullMarked
-package dev.plumb.engine.pending;
-
-import org.jspecify.annotations.NullMarked;

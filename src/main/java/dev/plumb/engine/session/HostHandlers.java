@@ -1,0 +1,90 @@
+package dev.plumb.engine.session;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.remote.RunAs;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The notified handlers of a host, and the markers that name them there. */
+public final class HostHandlers {
+
+  /** Handlers to run at the end of the play, each with the users whose markers name it. */
+  private final Map<TaskInstance, Set<RunAs>> notified = new HashMap<>();
+
+  /** Handlers that ran and whose markers are still on the host. */
+  private final Map<TaskInstance, Set<RunAs>> handled = new HashMap<>();
+
+  /** For each handler that a handler notified, all that led to it. */
+  private final Map<TaskInstance, Set<TaskInstance>> causes = new HashMap<>();
+
+  private final Set<String> ownMarkers = new HashSet<>();
+
+  /**
+   * Notifies a handler.
+   *
+   * @param cause the task that does so. Handlers that notify each other in a cycle run once.
+   */
+  public void notify(TaskInstance handler, RunAs as, TaskInstance cause) {
+    Set<TaskInstance> earlier = new HashSet<>(causes.getOrDefault(cause, Set.of()));
+    earlier.add(cause);
+    if (!earlier.contains(handler)) {
+      causes.computeIfAbsent(handler, _ -> new HashSet<>()).addAll(earlier);
+      restore(handler, as);
+    }
+  }
+
+  /** Notifies a handler that an earlier run left pending. */
+  public void restore(TaskInstance handler, RunAs as) {
+    notified.computeIfAbsent(handler, _ -> new LinkedHashSet<>()).add(as);
+  }
+
+  /** Notifies a handler in a check, for a task of which only an apply shows whether it does. */
+  public void notifyPossibly(TaskInstance handler) {
+    if (!handled.containsKey(handler)) {
+      notified.computeIfAbsent(handler, _ -> new LinkedHashSet<>());
+    }
+  }
+
+  public boolean isNotified(TaskInstance handler) {
+    return notified.containsKey(handler);
+  }
+
+  /** Records that a notified handler runs now; it may be notified again. */
+  public void start(TaskInstance handler) {
+    handled
+        .computeIfAbsent(handler, _ -> new LinkedHashSet<>())
+        .addAll(requireNonNull(notified.remove(handler)));
+  }
+
+  /** Returns whether a handler runs in a check although an apply may not notify it. */
+  public boolean isPossible(TaskInstance handler) {
+    return handled.containsKey(handler) && handled.get(handler).isEmpty();
+  }
+
+  /** Returns whether a handler ran, even if it failed, and its markers are still on the host. */
+  public boolean isHandled(TaskInstance handler) {
+    return handled.containsKey(handler);
+  }
+
+  /** Forgets that a handler ran; returns the users whose markers to remove. */
+  public Set<RunAs> clearHandled(TaskInstance handler) {
+    causes.remove(handler);
+    Set<RunAs> users = handled.remove(handler);
+    return users == null ? Set.of() : users;
+  }
+
+  public void addOwnMarkers(List<String> names) {
+    ownMarkers.addAll(names);
+  }
+
+  /** Returns whether this run, not an earlier one, left a marker. */
+  public boolean isOwnMarker(String name) {
+    return ownMarkers.contains(name);
+  }
+}

@@ -1,0 +1,337 @@
+package dev.plumb.engine.session;
+
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.predict.PendingChanges;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.RemoteHost;
+import dev.plumb.remote.Reply;
+import dev.plumb.remote.Request;
+import dev.plumb.remote.RunAs;
+import dev.plumb.remote.Step;
+import dev.plumb.remote.UnreachableException;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.HostName;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+
+/**
+ * The session with one host: sends probes and steps, many in one round trip, and caches the probes
+ * of upcoming tasks. Any thread may call it, and waits while another does: tasks of several hosts
+ * may be delegated to one.
+ */
+public final class HostSession {
+
+  private final HostName host;
+  private final PendingChanges pendingChanges;
+  private final RemoteHost remote;
+  private final boolean local;
+
+  private final StepRunner runner;
+  private final HostLock lock;
+  private final AtomicInteger globalStepCount;
+  private final SlowHosts slowHosts;
+  private final ProbeCache<CallKey> cached = new ProbeCache<>();
+  private final EarlyChanges early = new EarlyChanges();
+  private final PiggybackedProbes piggybacked = new PiggybackedProbes();
+
+  /**
+   * The results of steps, and of the probe after them.
+   *
+   * @param grouped whether changes of other calls in the same request may be why these failed or
+   *     did not last
+   */
+  public record StepResults<T>(List<Exec> steps, Optional<Reading<T>> reading, boolean grouped) {}
+
+  /**
+   * @param local whether the host is the control machine
+   * @param globalStepCount how often steps ran on any host of the run; a probe of a cluster module
+   *     is valid until the next one
+   */
+  HostSession(
+      HostName host,
+      RemoteHost remote,
+      boolean local,
+      PendingChanges pendingChanges,
+      StepRunner runner,
+      AtomicInteger globalStepCount,
+      HostLock.Settings lock,
+      SlowHosts slowHosts) {
+    this.host = host;
+    this.remote = remote;
+    this.local = local;
+    this.pendingChanges = pendingChanges;
+    this.runner = runner;
+    this.lock = new HostLock(host, remote, runner, lock);
+    this.globalStepCount = globalStepCount;
+    this.slowHosts = slowHosts;
+  }
+
+  /** Returns whether the host is the control machine. */
+  public boolean isLocal() {
+    return local;
+  }
+
+  public int roundTrips() {
+    return remote.roundTrips();
+  }
+
+  public void close() {
+    remote.close();
+  }
+
+  /** Ends the connection, and discards what was probed with the permissions of its login. */
+  public synchronized void reset() {
+    runner.connections().close(remote);
+    invalidate();
+  }
+
+  /** Returns what earlier tasks of a check would change. */
+  public PendingChanges pendingChanges() {
+    return pendingChanges;
+  }
+
+  /** Adds a probe to the next request of its user. */
+  public synchronized void piggyback(RunAs as, Probe<?> probe) {
+    piggybacked.add(as, probe);
+  }
+
+  /** Discards the reading of a piggybacked probe. */
+  public synchronized void discardPiggybacked(RunAs as) {
+    piggybacked.discard(as);
+  }
+
+  /** Returns the reading of a piggybacked probe; sends it now if it was not sent yet. */
+  public synchronized Reading<?> piggybacked(RunAs as, Probe<?> probe) {
+    return piggybacked.reading(as).orElseGet(() -> piggybacked.read(as, query(as, probe)));
+  }
+
+  public synchronized boolean isCached(ModuleCall<?, ?> call) {
+    return cached.contains(new CallKey(call), validSince(call));
+  }
+
+  /** Returns the cached state of an upcoming call, if it could be read. */
+  @SuppressWarnings("unchecked") // The key holds an equal call, so the reading is of its type.
+  public synchronized <S extends Record, T> Optional<T> cachedState(ModuleCall<S, T> call) {
+    return cached.peek(new CallKey(call)).orElse(null) instanceof Reading.Observed<?>(Object state)
+        ? Optional.of((T) state)
+        : Optional.empty();
+  }
+
+  /** Returns whether a change of the task was made in the request of an earlier one. */
+  public synchronized boolean hasEarlyChange(TaskInstance instance) {
+    return early.contains(instance);
+  }
+
+  private int validSince(ModuleCall<?, ?> call) {
+    return call.dependsOnOtherHosts() ? globalStepCount.get() : 0;
+  }
+
+  /** Invalidates the cache, after a step of a cluster module. */
+  public synchronized void invalidate() {
+    cached.invalidate(0);
+  }
+
+  /**
+   * Returns the state that a call probes, from the cache or together with upcoming calls.
+   *
+   * @param ahead the calls to probe as well
+   */
+  @SuppressWarnings("unchecked") // The key holds an equal call, so the reading is of its type.
+  public synchronized <S extends Record, T> Reading<T> probe(
+      ModuleCall<S, T> call, UpcomingCalls ahead) {
+    runner.setStreamUser(host, remote, call.runAs());
+    if (!call.hasQuestions()) {
+      return call.probe().read(List.of());
+    }
+    Optional<Object> planned = early.plannedState(call);
+    if (planned.isPresent()) {
+      return Reading.of((T) planned.get());
+    }
+    return probe(call, ahead, validSince(call));
+  }
+
+  @SuppressWarnings("unchecked") // As above.
+  private <S extends Record, T> Reading<T> probe(
+      ModuleCall<S, T> call, UpcomingCalls ahead, int since) {
+    Optional<Reading<?>> known = cached.take(new CallKey(call), since);
+    if (known.isPresent()) {
+      return (Reading<T>) known.get();
+    }
+    List<ModuleCall<?, ?>> calls = new ArrayList<>();
+    calls.add(call);
+    calls.addAll(ahead.calls(cached.window(), Optional.empty()));
+    try {
+      query(calls);
+    } catch (UnreachableException e) {
+      calls.removeIf(other -> !other.runAs().equals(call.runAs()));
+      if (!e.isOnlyForUser()) {
+        throw e;
+      }
+      // The user of a later task may not exist yet.
+      query(calls);
+    }
+    return (Reading<T>) cached.take(new CallKey(call), 0).orElseThrow();
+  }
+
+  private void query(List<ModuleCall<?, ?>> calls) {
+    Map<RunAs, ProbeBatch> byUser = new LinkedHashMap<>();
+    calls.forEach(call -> byUser.computeIfAbsent(call.runAs(), _ -> new ProbeBatch()).add(call));
+    List<Request> requests = new ArrayList<>();
+    byUser.forEach(
+        (as, asked) -> {
+          List<Command> questions = new ArrayList<>(asked.questions());
+          piggybacked.pending(as).ifPresent(probe -> questions.addAll(probe.questions()));
+          requests.add(Request.ask(as, questions));
+        });
+    int asOf = globalStepCount.get();
+    List<Reply> replies = sendWithRetry(requests);
+    int next = 0;
+    for (Map.Entry<RunAs, ProbeBatch> entry : byUser.entrySet()) {
+      List<Exec> endings = replies.get(next++).answers();
+      int used = entry.getValue().read(endings, cached, asOf);
+      RunAs as = entry.getKey();
+      piggybacked
+          .pending(as)
+          .ifPresent(
+              probe -> piggybacked.read(as, probe.read(endings.subList(used, endings.size()))));
+    }
+  }
+
+  /**
+   * Runs steps and, in the same round trip, probes the call again and the upcoming calls.
+   *
+   * @param lookAfter whether to probe the call again
+   * @param more finds changes of upcoming calls to make in the same request; {@link #probe} and
+   *     this method then return what they planned on and how they ended
+   * @throws HostLockedException if another run changes the host, or did so after it was probed;
+   *     none of the steps ran
+   */
+  public synchronized <S extends Record, T> StepResults<T> execute(
+      ModuleCall<S, T> call,
+      List<Step> steps,
+      boolean lookAfter,
+      UpcomingCalls ahead,
+      Supplier<List<EarlyChange<?, ?>>> more) {
+    Optional<List<Exec>> ended = early.take(host, call, steps);
+    if (ended.isPresent()) {
+      return results(call, steps, ended.get(), lookAfter, ahead, true);
+    }
+    List<EarlyChange<?, ?>> changes = more.get();
+    cached.invalidate(changes.size());
+    ProbeBatch asked = new ProbeBatch();
+    if (lookAfter) {
+      asked.add(call);
+    }
+    ahead.calls(cached.window(), Optional.of(call.runAs())).forEach(asked::add);
+    List<Command> questions = asked.questions();
+    List<Step> all = new ArrayList<>(steps);
+    changes.forEach(change -> all.addAll(change.steps()));
+    // These steps count as run before the probes that follow them; steps of others that end
+    // meanwhile do not.
+    int asOf = globalStepCount.get() + 1;
+    runner.setStreamUser(host, remote, call.runAs());
+    Reply reply;
+    try {
+      Request request = new Request(call.runAs(), all, questions);
+      boolean locks =
+          !call.instance().task().neverChanges()
+              && !all.stream().allMatch(Step::leavesHostUnchanged);
+      reply = locks ? locked(() -> lock.run(request)) : runner.run(remote, request);
+    } finally {
+      globalStepCount.incrementAndGet();
+    }
+    List<Exec> answers =
+        isLost(List.of(reply))
+            ? sendWithRetry(List.of(Request.ask(call.runAs(), questions))).getFirst().answers()
+            : reply.answers();
+    // Without answers if a step failed.
+    if (answers.size() == questions.size()) {
+      asked.read(answers, cached, asOf);
+    }
+    List<Exec> own = early.add(changes, reply.steps(), steps.size());
+    return results(call, steps, own, lookAfter, ahead, !changes.isEmpty());
+  }
+
+  private <S extends Record, T> StepResults<T> results(
+      ModuleCall<S, T> call,
+      List<Step> steps,
+      List<Exec> ended,
+      boolean lookAfter,
+      UpcomingCalls ahead,
+      boolean grouped) {
+    boolean probed = lookAfter && StepFailure.allSucceeded(steps, ended);
+    return new StepResults<>(
+        ended, probed ? Optional.of(probe(call, ahead, 0)) : Optional.empty(), grouped);
+  }
+
+  /** Runs steps of plumb's own bookkeeping, which leave the cache valid and depend on no probe. */
+  public synchronized List<Exec> executeBookkeeping(RunAs as, List<Step> steps) {
+    Request request = new Request(as, steps, List.of());
+    try {
+      return locked(() -> lock.run(request)).steps();
+    } catch (HostLockedException.OutdatedProbesException _) {
+      return locked(() -> lock.run(request)).steps();
+    }
+  }
+
+  /**
+   * Locks the host before a change that depends on the state of several hosts.
+   *
+   * @throws HostLockedException as {@link #execute} does
+   */
+  public synchronized void lock(RunAs as) {
+    locked(
+        () -> {
+          lock.acquire(as);
+          return new Reply(List.of(), List.of());
+        });
+  }
+
+  /** Discards all probes if another run changed the host after them. */
+  private Reply locked(Supplier<Reply> work) {
+    try {
+      return work.get();
+    } catch (HostLockedException e) {
+      cached.invalidate(0);
+      piggybacked.clear();
+      throw e;
+    }
+  }
+
+  /** Probes without caching. */
+  public synchronized <T> Reading<T> query(RunAs as, Probe<T> probe) {
+    return probe.read(
+        sendWithRetry(List.of(Request.ask(as, probe.questions()))).getFirst().answers());
+  }
+
+  /** Probes are safe to repeat: retries once over a new connection. */
+  private List<Reply> sendWithRetry(List<Request> questions) {
+    List<Reply> replies = slowHosts.await(host, () -> runner.send(remote, questions));
+    if (!isLost(replies) || runner.isInterrupted()) {
+      return replies;
+    }
+    replies = slowHosts.await(host, () -> runner.send(remote, questions));
+    if (isLost(replies) && !runner.isInterrupted()) {
+      throw new UnreachableException(
+          Diagnostic.error(
+              "Connection lost",
+              "The connection to %s was lost twice while it was probed.".formatted(host)));
+    }
+    return replies;
+  }
+
+  private static boolean isLost(List<Reply> replies) {
+    return replies.stream()
+        .flatMap(reply -> reply.answers().stream())
+        .anyMatch(Exec.Lost.class::isInstance);
+  }
+}

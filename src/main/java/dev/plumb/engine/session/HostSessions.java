@@ -1,0 +1,181 @@
+package dev.plumb.engine.session;
+
+import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.predict.PendingChanges;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.vars.ConnectionVars;
+import dev.plumb.engine.vars.HostVars;
+import dev.plumb.engine.vars.RunVars;
+import dev.plumb.playbook.Play;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.RemoteHost;
+import dev.plumb.remote.Reply;
+import dev.plumb.remote.Request;
+import dev.plumb.remote.RunAs;
+import dev.plumb.remote.StreamedProcess;
+import dev.plumb.remote.Target;
+import dev.plumb.remote.UnreachableException;
+import dev.plumb.value.HostName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** The sessions with the hosts of a run and with those that tasks are delegated to. Any thread. */
+public final class HostSessions {
+
+  /** How long a host may take to answer a probe before it is reported. */
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  private final RunVars vars;
+  private final ConnectionVars connectionVars;
+  private final Connector connector;
+  private final StepRunner runner;
+
+  private final HostLock.Settings lock;
+  private final SlowHosts slowHosts;
+  private final AtomicInteger globalStepCount = new AtomicInteger();
+  private final Map<HostName, HostSession> forFacts = new ConcurrentHashMap<>();
+  private final Map<List<Object>, PendingChanges> pendingByMachine = new ConcurrentHashMap<>();
+  private final Map<Target, HostSession> byTarget = new ConcurrentHashMap<>();
+  private final Map<HostName, Object> delegationLocks = new ConcurrentHashMap<>();
+  private final Queue<HostSession> opened = new ConcurrentLinkedQueue<>();
+
+  public HostSessions(
+      RunVars vars,
+      ConnectionVars connectionVars,
+      Connector connector,
+      HostExecutor executor,
+      Interruption interruption,
+      HostLock.Settings lock) {
+    this.vars = vars;
+    this.connectionVars = connectionVars;
+    this.connector = connector;
+    this.runner = new StepRunner(connector, executor, interruption);
+
+    this.lock = lock;
+    this.slowHosts = new SlowHosts(lock.waiting(), PATIENCE);
+  }
+
+  /**
+   * Returns the session that the variables of a host lead to in a play. A host with invalid
+   * connection variables is unreachable.
+   */
+  public HostSession session(HostName host, Play play) {
+    try {
+      return open(host, play);
+    } catch (BadInputException e) {
+      return invalid(host, e);
+    }
+  }
+
+  /** Returns the session for a task that has its own connection variables. */
+  public HostSession session(ModuleCall<?, ?> call, HostName host) {
+    TaskInstance instance = call.instance();
+    try {
+      return to(
+          connectionVars.target(
+              vars.host(host), instance.play(), Optional.of(instance.task()), call.loopVars()));
+    } catch (BadInputException e) {
+      return invalid(host, e);
+    }
+  }
+
+  /**
+   * Returns the session that the variables of a host lead to in a play.
+   *
+   * @throws BadInputException when a connection variable is invalid
+   */
+  public HostSession open(HostName host, Play play) {
+    Target target = connectionVars.target(vars.host(host), play, Optional.empty(), Map.of());
+    if (target.kind() == Target.Kind.SSH) {
+      vars.host(host).loginUser(target.login().user().orElse(""));
+    }
+    return to(target);
+  }
+
+  /**
+   * Sets the session of the last play that gathers facts; returns whether it was another before.
+   */
+  public boolean useForFacts(HostName host, HostSession session) {
+    HostSession before = forFacts.put(host, session);
+    return before != null && !before.equals(session);
+  }
+
+  /** Returns where facts are gathered: a play that only uses them may have another connection. */
+  public HostSession forFacts(HostName host, Play play) {
+    return Optional.ofNullable(forFacts.get(host)).orElseGet(() -> session(host, play));
+  }
+
+  private HostSession to(Target target) {
+    String machine = target.kind() == Target.Kind.LOCAL ? "" : target.address();
+    PendingChanges pending =
+        pendingByMachine.computeIfAbsent(
+            List.of(target.host(), target.kind(), machine), _ -> new PendingChanges());
+    return byTarget.computeIfAbsent(
+        target,
+        _ ->
+            create(
+                target.host(), connector.to(target), target.kind() == Target.Kind.LOCAL, pending));
+  }
+
+  private HostSession invalid(HostName host, BadInputException reason) {
+    return create(
+        host, new InvalidHost(reason.diagnostics().getFirst()), false, new PendingChanges());
+  }
+
+  private HostSession create(
+      HostName host, RemoteHost remote, boolean local, PendingChanges pending) {
+    HostSession session =
+        new HostSession(host, remote, local, pending, runner, globalStepCount, lock, slowHosts);
+    opened.add(session);
+    return session;
+  }
+
+  /**
+   * Returns the monitor of the tasks that are delegated to a host. It is not that of a session,
+   * which gathering facts takes after that of the host's variables.
+   */
+  public Object delegationLock(HostName host) {
+    return delegationLocks.computeIfAbsent(host, _ -> new Object());
+  }
+
+  public HostVars vars(HostName host) {
+    return vars.host(host);
+  }
+
+  public void closeAll() {
+    opened.forEach(HostSession::close);
+  }
+
+  /** A host that is unreachable because of its variables. */
+  private record InvalidHost(Diagnostic reason) implements RemoteHost {
+
+    @Override
+    public List<Reply> send(List<Request> requests) {
+      throw new UnreachableException(reason);
+    }
+
+    @Override
+    public StreamedProcess stream(RunAs as, Command command) {
+      throw new UnreachableException(reason);
+    }
+
+    @Override
+    public int roundTrips() {
+      return 0;
+    }
+
+    @Override
+    public void abort() {}
+
+    @Override
+    public void close() {}
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * Projects of Docker Compose: module {@code docker_compose_v2}. Read {@link
- * dev.plumb.module.docker.compose.ComposeProject} first.
- */
-@NullMarked
-package dev.plumb.module.docker.compose;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Module {@code etcd_certificates}, which keeps the CA and the certificates of an etcd cluster on
- * its hosts. Read {@link dev.plumb.module.etcd.tls.EtcdCertificatesModule} first.
- */
-@NullMarked
-package dev.plumb.module.etcd.tls;
-
-import org.jspecify.annotations.NullMarked;

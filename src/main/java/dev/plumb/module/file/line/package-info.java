@@ -1,5 +1,0 @@
-/** Parts of text files: lines, blocks, options, and files made of fragments. */
-@NullMarked
-package dev.plumb.module.file.line;
-
-import org.jspecify.annotations.NullMarked;

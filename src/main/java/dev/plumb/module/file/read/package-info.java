@@ -1,5 +1,0 @@
-/** Reading files of a host: modules {@code find}, {@code slurp}, and {@code tempfile}. */
-@NullMarked
-package dev.plumb.module.file.read;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Module {@code cluster_secret}: a secret that the hosts of a cluster share. May import {@code
- * module} and below, no other module.
- */
-@NullMarked
-package dev.plumb.module.secret;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,86 @@
+package dev.plumb.transport.shell;
+
+import dev.plumb.remote.BecomeOptions;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The command that starts a {@link ShellLoop} as another user.
+ *
+ * <p>Like the loop, the texts pass through any login shell. Their arguments are the user for sudo,
+ * the user, the loop, the greeting, and the prompt that sudo prints.
+ */
+public final class BecomeCommand {
+
+  private static final String SHELL = " -- /bin/sh -c \"$3\" sh \"$4\" \"$SSH_CONNECTION\" 2>&1; ";
+
+  private static final String SU =
+      "exec su %s -s /bin/sh -c \"$3\" -- \"$2\" sh \"$4\" \"$SSH_CONNECTION\" 2>&1; ";
+
+  /** The prompt of su in the C locale. */
+  private static final String SU_PROMPT = "Password: ";
+
+  private static final Pattern THROUGH_SHELL =
+      Pattern.compile(" (-[A-Za-z]*[is]|--login|--shell|--via-shell)");
+
+  private BecomeCommand() {}
+
+  /** Returns the text that the program prints when it asks for a password. */
+  public static String prompt(BecomeOptions become, String nonce) {
+    return become.method() == BecomeOptions.Method.SU ? SU_PROMPT : nonce;
+  }
+
+  /**
+   * Returns the command. Ansible's default flags for sudo are implied.
+   *
+   * @param prompt what sudo prints when it asks for a password
+   */
+  public static List<String> of(BecomeOptions become, String user, String greeting, String prompt) {
+    String name = become.method().toString();
+    String flags = become.flags().replaceAll("(?<!\\S)-[HSn]+(?!\\S)", "").strip();
+    String program = become.program().orElse(name);
+    String start =
+        switch (become.method()) {
+          // Where sudo is missing and the login is root, su needs no password.
+          case SUDO ->
+              (become.password().isPresent() ? "-S -p \"$5\"" : "-n")
+                  + " -H %s -u \"$1\"".formatted(flags)
+                  + SHELL;
+          case SU -> "";
+          case DOAS -> "-n %s -u \"$2\"".formatted(flags) + SHELL;
+          case RUN0 -> "--no-ask-password %s --user=\"$2\"".formatted(flags) + SHELL;
+        };
+    String line =
+        "if command -v %s >/dev/null 2>&1; then LC_ALL=C; export LC_ALL; %s fi; "
+                .formatted(
+                    program.split(" ", 2)[0],
+                    start.isEmpty()
+                        ? SU.formatted(flags).replace("exec su", "exec " + program)
+                        : "exec " + program + " " + start)
+            + (become.method() == BecomeOptions.Method.SUDO
+                ? "if [ \"$(id -u)\" = 0 ]; then " + SU.formatted("") + "fi; "
+                : "")
+            + "echo \"%s: command not found\"; exit 1".formatted(name);
+    return List.of(
+        "/bin/sh", "-c", line, "sh", forSudo(user), user, loop(become), greeting, prompt);
+  }
+
+  /**
+   * With -i or -s, sudo passes the command through the user's shell and escapes all but "$". So the
+   * loop is then encoded.
+   */
+  private static String loop(BecomeOptions become) {
+    String options = become.program().orElse("") + " " + become.flags();
+    if (become.method() == BecomeOptions.Method.SU || !THROUGH_SHELL.matcher(options).find()) {
+      return ShellLoop.LOOP;
+    }
+    byte[] text = ShellLoop.LOOP.getBytes(StandardCharsets.UTF_8);
+    return "eval \"`echo %s | base64 -d`\"".formatted(Base64.getEncoder().encodeToString(text));
+  }
+
+  private static String forSudo(String user) {
+    return user.chars().allMatch(c -> c >= '0' && c <= '9') ? "#" + user : user;
+  }
+}

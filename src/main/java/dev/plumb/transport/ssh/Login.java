@@ -1,0 +1,194 @@
+package dev.plumb.transport.ssh;
+
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.remote.UnreachableException;
+import dev.plumb.value.Secret;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import net.schmizz.sshj.Service;
+import net.schmizz.sshj.common.SSHRuntimeException;
+import net.schmizz.sshj.transport.TransportException;
+import net.schmizz.sshj.userauth.UserAuth;
+import net.schmizz.sshj.userauth.UserAuthException;
+import net.schmizz.sshj.userauth.method.AuthKeyboardInteractive;
+import net.schmizz.sshj.userauth.method.AuthMethod;
+import net.schmizz.sshj.userauth.method.AuthPassword;
+import net.schmizz.sshj.userauth.method.PasswordResponseProvider;
+import net.schmizz.sshj.userauth.password.PasswordFinder;
+import net.schmizz.sshj.userauth.password.PasswordUtils;
+import org.jspecify.annotations.Nullable;
+
+/** One login: tries keys, then the password. */
+final class Login {
+
+  /** Hosts ask in their own language. The first question with a hidden answer is the password. */
+  private static final Pattern ANY_PROMPT = Pattern.compile(".*", Pattern.DOTALL);
+
+  /** sshd ends the connection with the sixth failure (MaxAuthTries). */
+  private static final int MAX_FAILURES = 5;
+
+  private final SmallClient client;
+  private final @Nullable EarlyLogin early;
+  private final UserAuth auth;
+  private final SshSettings settings;
+  private final Identities identities;
+  private final List<String> tried = new ArrayList<>();
+  private final List<Identity> rsaKeys = new ArrayList<>();
+
+  /**
+   * @param early null for a host that gets each request after the answer to the previous one
+   */
+  Login(
+      SmallClient client, @Nullable EarlyLogin early, SshSettings settings, Identities identities) {
+    this.client = client;
+    this.early = early;
+    this.auth = early == null ? client.getUserAuth() : early;
+    this.settings = settings;
+    this.identities = identities;
+  }
+
+  /**
+   * Logs in.
+   *
+   * @throws UnreachableException if the host accepts none of the methods
+   * @throws KeyFile.LockedException if the host accepts a key that must be unlocked first
+   * @throws TransportException if the connection is lost
+   */
+  void run() throws TransportException, KeyFile.LockedException {
+    List<String> rsa = RsaSignatures.of(settings.options(), client.isOpenSsh());
+    if (!tryKeys(rsa.getFirst())
+        && !tryPassword()
+        && !tryRsaKeysAgain(rsa.subList(1, rsa.size()))) {
+      throw new UnreachableException(refused());
+    }
+  }
+
+  private boolean tryKeys(String rsaAlgorithm) throws TransportException, KeyFile.LockedException {
+    Set<ByteBuffer> offered = new HashSet<>();
+    Iterator<Identity> keys = identities.inOrder();
+    while (accepts("publickey") && keys.hasNext()) {
+      Identity key = keys.next();
+      try {
+        if (!offered.add(ByteBuffer.wrap(key.publicKey()))) {
+          continue;
+        }
+        if (attempt(key.description(), new PublicKeyLogin(key, rsaAlgorithm, early))) {
+          return true;
+        }
+        if (PublicKeyLogin.type(key.publicKey()).startsWith("ssh-rsa")) {
+          rsaKeys.add(key);
+        }
+      } catch (KeyFile.LockedException e) {
+        throw e;
+      } catch (IOException e) {
+        tried.add(key.description() + ": " + e.getMessage());
+      }
+    }
+    return false;
+  }
+
+  /** A host rejects an algorithm that it lacks like a key that it does not accept. */
+  private boolean tryRsaKeysAgain(List<String> algorithms)
+      throws TransportException, KeyFile.LockedException {
+    for (String algorithm : algorithms) {
+      for (Identity key : rsaKeys) {
+        if (tried.size() < MAX_FAILURES
+            && accepts("publickey")
+            && attempt(
+                key.description() + " with " + algorithm,
+                new PublicKeyLogin(key, algorithm, early))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private boolean tryPassword() throws TransportException, KeyFile.LockedException {
+    Optional<Secret> password = settings.password();
+    return password.isPresent()
+        && ((accepts("password") && attempt("password", new AuthPassword(finder(password.get()))))
+            || (accepts("keyboard-interactive")
+                && attempt(
+                    "password (keyboard-interactive)",
+                    new AuthKeyboardInteractive(
+                        new PasswordResponseProvider(finder(password.get()), ANY_PROMPT)))));
+  }
+
+  private static PasswordFinder finder(Secret password) {
+    return PasswordUtils.createOneOff(password.reveal().toCharArray());
+  }
+
+  /** Returns whether the host may accept a method. It names them when it rejects the first one. */
+  private boolean accepts(String method) {
+    Collection<String> accepted = auth.getAllowedMethods();
+    return (accepted.isEmpty() || accepted.contains(method)) && settings.allows(method);
+  }
+
+  private boolean attempt(String description, AuthMethod method)
+      throws TransportException, KeyFile.LockedException {
+    String cause = "";
+    if (!client.isConnected()) {
+      throw new IllegalStateException("not connected");
+    }
+    try {
+      if (auth.authenticate(
+          settings.user(),
+          (Service) client.getConnection(),
+          method,
+          client.getTransport().getTimeoutMs())) {
+        return true;
+      }
+    } catch (UserAuthException e) {
+      for (Throwable t = e; t != null; t = t.getCause()) {
+        if (t instanceof KeyFile.LockedException locked) {
+          throw locked;
+        }
+        cause = ": " + t.getMessage();
+      }
+      if (!client.isConnected()) {
+        throw new TransportException(
+            cause.isEmpty() ? String.valueOf(e.getMessage()) : cause.substring(2), e);
+      }
+    } catch (SSHRuntimeException e) {
+      cause = ": " + e.getMessage();
+    }
+    tried.add(description + cause);
+    return false;
+  }
+
+  private Diagnostic refused() {
+    StringBuilder detail = new StringBuilder();
+    detail
+        .append(settings.label())
+        .append(" rejected the login of ")
+        .append(settings.user())
+        .append(".");
+    if (tried.isEmpty()) {
+      detail.append(" No key and no password is available.");
+    } else {
+      detail.append(" These methods were tried:");
+      tried.forEach(way -> detail.append("\n    ").append(way));
+    }
+    if (!identities.unusable().isEmpty()) {
+      detail.append("\nThese keys cannot be used:");
+      identities.unusable().forEach(key -> detail.append("\n    ").append(key));
+    }
+    String accepted = String.join(", ", auth.getAllowedMethods());
+    if (!accepted.isEmpty()) {
+      detail.append("\nThe host accepts: ").append(accepted).append(".");
+    }
+    detail.append(
+        "\nCheck ansible_user and ansible_ssh_private_key_file, and that the public key is in"
+            + " ~/.ssh/authorized_keys of that user.");
+    return Diagnostic.error("Login not accepted", detail.toString());
+  }
+}

@@ -1,0 +1,53 @@
+package dev.plumb.transport.ssh;
+
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+
+/** Runs an action when nothing has progressed for a while, unless stopped before. */
+final class Watchdog {
+
+  /** A host that sends a little now and then does not delay the action for ever. */
+  private static final int MAX_PERIODS = 6;
+
+  private final Runnable onTimeout;
+  private final IntSupplier progress;
+  private final CountDownLatch stopped = new CountDownLatch(1);
+  private volatile boolean hasFired;
+
+  /**
+   * @param progress a number that changes when there is progress
+   */
+  Watchdog(Runnable onTimeout, IntSupplier progress) {
+    this.onTimeout = onTimeout;
+    this.progress = progress;
+  }
+
+  void start(long millis) {
+    Thread.ofPlatform().daemon().name("plumb-guard").start(() -> watch(millis));
+  }
+
+  private void watch(long millis) {
+    try {
+      int before = -1;
+      for (int i = 0; i < MAX_PERIODS && before != progress.getAsInt(); i++) {
+        before = progress.getAsInt();
+        if (stopped.await(millis, TimeUnit.MILLISECONDS)) {
+          return;
+        }
+      }
+      hasFired = true;
+      onTimeout.run();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  boolean hasFired() {
+    return hasFired;
+  }
+
+  void stop() {
+    stopped.countDown();
+  }
+}

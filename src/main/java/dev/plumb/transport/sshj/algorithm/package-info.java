@@ -1,8 +1,0 @@
-/**
- * The algorithms of SSH that plumb offers, and those that sshj lacks or has slowly. Start with
- * {@link dev.plumb.transport.sshj.algorithm.Algorithms}. May import {@code remote.ssh} and below.
- */
-@NullMarked
-package dev.plumb.transport.sshj.algorithm;
-
-import org.jspecify.annotations.NullMarked;

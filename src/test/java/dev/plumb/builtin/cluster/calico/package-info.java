@@ -1,0 +1,4 @@
+@NullMarked
+package dev.plumb.builtin.cluster.calico;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.plumb.builtin.cluster.weave;
+
+import org.jspecify.annotations.NullMarked;

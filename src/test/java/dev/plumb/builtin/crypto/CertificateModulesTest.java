@@ -1,0 +1,139 @@
+package dev.plumb.builtin.crypto;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.plumb.module.LocalModuleRunner;
+import dev.plumb.module.ModuleHarness;
+import dev.plumb.remote.CommandBuilder;
+import dev.plumb.remote.Exec;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CertificateModulesTest {
+
+  private static final String INVALID = "Invalid arguments: The module x509_certificate must have ";
+
+  private final ModuleHarness<OpensslCsrModule.Spec, DerivedFile.Found> request =
+      ModuleHarness.of(new OpensslCsrModule()).withReadOnly("/bin/sh");
+  private final ModuleHarness<X509CertificateModule.Spec, DerivedFile.Found> certificate =
+      ModuleHarness.of(new X509CertificateModule()).withReadOnly("/bin/sh");
+
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void makeKeys() {
+    for (String name : new String[] {"web", "ca", "other"}) {
+      openssl(
+          "genpkey",
+          "-algorithm",
+          "EC",
+          "-pkeyopt",
+          "ec_paramgen_curve:P-256",
+          "-out",
+          folder + "/" + name + ".key");
+    }
+  }
+
+  private static String openssl(String... words) {
+    Exec.Exited ended =
+        (Exec.Exited) LocalModuleRunner.run(new CommandBuilder("openssl").add(words).build());
+    assertThat(ended.status()).as(ended.err()).isZero();
+    return ended.out();
+  }
+
+  private String task(String text) {
+    return text.replace("DIR", folder.toString());
+  }
+
+  private void request(String text) {
+    LocalModuleRunner.in(folder).apply(request, task(text));
+  }
+
+  private void certificate(String text) {
+    LocalModuleRunner.in(folder).apply(certificate, task(text));
+  }
+
+  private String text(String kind, String name) {
+    return openssl(kind, "-noout", "-text", "-in", folder + "/" + name);
+  }
+
+  @Test
+  void requestsACertificate() {
+    request(
+        "{path: DIR/web.csr, privatekey_path: DIR/web.key, common_name: www.example.com,"
+            + " organization_name: 'Müller & Söhne #1 $x', country_name: NL, key_usage: [digitalSignature],"
+            + " extended_key_usage: [serverAuth], key_usage_critical: true}");
+
+    assertThat(text("req", "web.csr"))
+        .contains("C = NL, O = M\\C3\\BCller & S\\C3\\B6hne #1 $x, CN = www.example.com")
+        .contains("DNS:www.example.com", "TLS Web Server Authentication", "Key Usage: critical");
+  }
+
+  @Test
+  void replacesARequestThatDiffers() {
+    request("{path: DIR/web.csr, privatekey_path: DIR/web.key, common_name: a}");
+
+    for (String change :
+        new String[] {
+          "privatekey_path: DIR/web.key, common_name: b",
+          "privatekey_path: DIR/web.key, common_name: a, subject_alt_name: ['IP:192.0.2.1']",
+          "privatekey_path: DIR/other.key, common_name: a"
+        }) {
+      String task = task("{path: DIR/web.csr, " + change + "}");
+      request
+          .plan(task, LocalModuleRunner.probe(request, request.read(task)))
+          .needs(
+              "content: outdated -> new\n  run certificate request %s %s\n"
+                  .formatted(folder + "/web.csr", folder + "/web.csr"));
+    }
+  }
+
+  @Test
+  void needsTheKeyFirst() {
+    String task = task("{path: DIR/web.csr, privatekey_path: DIR/none.key, common_name: a}");
+    request
+        .plan(task, LocalModuleRunner.probe(request, request.read(task)))
+        .isBlocked("File does not exist")
+        .fixableByEarlierTask();
+  }
+
+  @Test
+  void signsByItsOwnKeyOrAnAuthority() {
+    request(
+        "{path: DIR/ca.csr, privatekey_path: DIR/ca.key, common_name: Authority,"
+            + " basic_constraints: ['CA:TRUE'], basic_constraints_critical: true,"
+            + " use_common_name_for_san: false}");
+    certificate(
+        "{path: DIR/ca.crt, csr_path: DIR/ca.csr, provider: selfsigned, privatekey_path: DIR/ca.key}");
+    request("{path: DIR/web.csr, privatekey_path: DIR/web.key, common_name: www.example.com}");
+    certificate(
+        "{path: DIR/web.crt, csr_path: DIR/web.csr, provider: ownca, ownca_path: DIR/ca.crt,"
+            + " ownca_privatekey_path: DIR/ca.key, ownca_not_after: +8w3d, mode: '0640'}");
+
+    assertThat(openssl("verify", "-CAfile", folder + "/ca.crt", folder + "/web.crt"))
+        .endsWith("web.crt: OK\n");
+    assertThat(text("x509", "web.crt")).contains("DNS:www.example.com", "Issuer: CN = Authority");
+    request("{path: DIR/web.csr, privatekey_path: DIR/other.key, common_name: www.example.com}");
+    String task =
+        task(
+            "{path: DIR/web.crt, csr_path: DIR/web.csr, provider: ownca, ownca_path: DIR/ca.crt,"
+                + " ownca_privatekey_path: DIR/ca.key}");
+    assertThat(LocalModuleRunner.probe(certificate, certificate.read(task)).content())
+        .isEqualTo(DerivedFile.Comparison.DIFFERENT);
+  }
+
+  @Test
+  void rejectsIncompleteProviders() {
+    certificate.rejects(
+        "{path: /a, csr_path: /b, provider: ownca}",
+        INVALID
+            + "\"privatekey_path\" with the provider selfsigned, and \"ownca_path\" and"
+            + " \"ownca_privatekey_path\" with ownca.");
+    certificate.rejects(
+        "{path: /a, csr_path: /b, provider: selfsigned, privatekey_path: /k, selfsigned_not_after: 2030}",
+        INVALID
+            + "a period of weeks and days such as \"+52w\" or \"+365d\", but was given \"2030\".");
+  }
+}

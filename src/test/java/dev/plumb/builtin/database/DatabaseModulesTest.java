@@ -1,0 +1,151 @@
+package dev.plumb.builtin.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.plumb.builtin.database.PostgresqlDbModule.Database;
+import dev.plumb.builtin.database.PostgresqlUserModule.DatabaseRole;
+import dev.plumb.change.Plan;
+import dev.plumb.module.ModuleHarness;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Reading;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+class DatabaseModulesTest {
+
+  private final ModuleHarness<PostgresqlDbModule.Spec, Optional<Database>> database =
+      ModuleHarness.of(new PostgresqlDbModule()).withReadOnly("psql");
+  private final ModuleHarness<PostgresqlUserModule.Spec, Optional<DatabaseRole>> user =
+      ModuleHarness.of(new PostgresqlUserModule()).withReadOnly("psql");
+  private final ModuleHarness<MysqlDbModule.Spec, Boolean> mysql =
+      ModuleHarness.of(new MysqlDbModule()).withReadOnly("mysql");
+
+  /** The statements that a plan sends to the client. */
+  private static String sql(Plan<?> plan) {
+    StringBuilder sql = new StringBuilder();
+    for (var change : ((Plan.Needed<?>) plan).changes()) {
+      change.steps().forEach(step -> sql.append(((Step.Run) step).command().input().utf8()));
+    }
+    return sql.toString();
+  }
+
+  @Test
+  void createsADatabase() {
+    assertThat(
+            sql(
+                database
+                    .plan(
+                        "{name: a\"b, owner: app, encoding: UTF-8, template: template0}",
+                        Optional.empty())
+                    .plan()))
+        .isEqualTo(
+            "CREATE DATABASE \"a\"\"b\" OWNER \"app\" TEMPLATE \"template0\" ENCODING 'UTF-8';\n");
+  }
+
+  @Test
+  void changesTheOwnerButNeverTheEncoding() {
+    Optional<Database> found =
+        Optional.of(new Database("postgres", "UTF8", "C.UTF-8", "C.UTF-8", -1));
+    assertThat(sql(database.plan("{name: a, owner: app, encoding: utf-8}", found).plan()))
+        .isEqualTo("ALTER DATABASE \"a\" OWNER TO \"app\";\n");
+    database.plan("{name: a, encoding: LATIN1}", found).isBlocked("Database has another encoding");
+    assertThat(sql(database.plan("{name: a, state: absent}", found).plan()))
+        .isEqualTo("DROP DATABASE \"a\";\n");
+  }
+
+  @Test
+  void readsADatabase() {
+    assertThat(
+            database
+                .module()
+                .probe(database.read("name: a"))
+                .read(List.of(Exec.Exited.of(0, "app|UTF8|C|C|-1\n", ""))))
+        .isEqualTo(Reading.of(Optional.of(new Database("app", "UTF8", "C", "C", -1))));
+  }
+
+  /** The values are those of the example in RFC 7677. */
+  @Test
+  void comparesPasswords() {
+    assertThat(
+            PostgresPassword.matches(
+                "pencil",
+                "user",
+                "SCRAM-SHA-256$4096:W22ZaJ0SNY7soEsUEjb6gQ==$WG5d8oPm3OtcPnkdi4Uo7BkeZkBFzpcXkuLmtbsT4qY=:wfPLwcE6nTWhTAmQ7tl2KeoiWGPlZqQxSrmfPwDl2dU="))
+        .isTrue();
+    assertThat(
+            PostgresPassword.matches("secret", "app", "md5" + "4de9ee4cd1ae1a39a4f8a4e3fd0d3e9b"))
+        .isFalse();
+  }
+
+  @Test
+  void createsAUserWithoutShowingThePassword() {
+    Plan<Optional<DatabaseRole>> plan =
+        user.plan("{name: app, password: p'w, role_attr_flags: CREATEDB}", Optional.empty()).plan();
+
+    assertThat(sql(plan))
+        .isEqualTo(
+            "CREATE ROLE \"app\" WITH CREATEDB LOGIN CONNECTION LIMIT -1 PASSWORD 'p''w';\n");
+    assertThat(plan.toString()).doesNotContain("p'w");
+  }
+
+  @Test
+  void changesOnlyWhatDiffers() {
+    DatabaseRole role =
+        new DatabaseRole(new TreeSet<>(List.of("INHERIT", "LOGIN", "CREATEDB")), -1, true);
+    user.plan("{name: app, password: x, role_attr_flags: CREATEDB}", Optional.of(role)).isInSync();
+    assertThat(sql(user.plan("{name: app, role_attr_flags: NOCREATEDB}", Optional.of(role)).plan()))
+        .isEqualTo("ALTER ROLE \"app\" WITH NOCREATEDB CONNECTION LIMIT -1;\n");
+    user.rejects(
+        "{name: app, role_attr_flags: ADMIN}",
+        "Invalid arguments: The module postgresql_user must have flags such as CREATEDB or"
+            + " NOCREATEDB, but was given \"ADMIN\".");
+  }
+
+  @Test
+  void prefersTheSocketOfTheHost() {
+    String login = "{name: a, login_host: %s, login_unix_socket: /run/x}";
+    assertThat(database.read(login.formatted("localhost")).login().psql("a", "").words())
+        .containsSequence("-h", "/run/x");
+    assertThat(database.read(login.formatted("db.example.org")).login().psql("a", "").words())
+        .containsSequence("-h", "db.example.org");
+    assertThat(mysql.read(login.formatted("localhost")).login().options())
+        .containsExactly("--default-character-set=utf8mb4", "--socket=/run/x");
+  }
+
+  @Test
+  void createsADatabaseOfMysql() {
+    assertThat(sql(mysql.plan("{name: app, encoding: utf8mb4}", false).plan()))
+        .isEqualTo("CREATE DATABASE `app` CHARACTER SET utf8mb4;\n");
+    mysql.plan("name: app", true).isInSync();
+  }
+
+  @Test
+  void dumpsAndImportsADatabaseOfMysql() {
+    mysql
+        .plan("{name: app, state: dump, target: /b/app.sql.gz, login_user: root}", true)
+        .acts(
+            Plan.CheckVerdict.CHANGES,
+            """
+            dump: as it is -> written
+              run dump database to /b/app.sql.gz --default-character-set=utf8mb4 --user=root -- app
+            """);
+    mysql.plan("{name: app, state: dump, target: /b/app.sql}", false).isBlocked("No such database");
+    mysql
+        .plan("{name: app, state: import, target: /b/app.sql}", false)
+        .acts(
+            Plan.CheckVerdict.CHANGES,
+            """
+            database exists: no -> yes
+              run mysql --batch --skip-column-names --raw --default-character-set=utf8mb4
+            content: as it is -> imported
+              run import database from /b/app.sql --default-character-set=utf8mb4 --one-database -- app
+            """);
+    mysql.rejects(
+        "{name: app, state: dump}",
+        "Invalid arguments: The module mysql_db must have a \"target\" with the states dump and"
+            + " import: a file on the host.");
+  }
+}

@@ -1,0 +1,159 @@
+package dev.plumb.builtin.disk;
+
+import dev.plumb.change.Plan.CheckVerdict;
+import dev.plumb.module.ModuleHarness;
+import dev.plumb.value.Bytes;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class DiskModulesTest {
+
+  private static final String DATA = "{path: /srv/my data, src: /dev/vdb, fstype: ext4, state: ";
+
+  private final ModuleHarness<MountModule.Spec, MountModule.Found> mount =
+      ModuleHarness.of(new MountModule());
+  private final ModuleHarness<FilesystemModule.Spec, String> filesystem =
+      ModuleHarness.of(new FilesystemModule()).withReadOnly("/bin/sh");
+
+  private static MountModule.Found found(String fstab, boolean mounted) {
+    return new MountModule.Found(
+        Bytes.utf8(fstab), mounted ? Optional.of("/dev/vdb ext4") : Optional.empty(), true);
+  }
+
+  @Test
+  void listsAndMounts() {
+    mount
+        .plan(
+            DATA + "mounted}", new MountModule.Found(Bytes.utf8("# x\n"), Optional.empty(), false))
+        .needs(
+            """
+            directory: absent -> present
+              run mkdir /srv/my data
+            line in /etc/fstab: absent -> /dev/vdb /srv/my\\040data ext4 defaults 0 0
+              write /etc/fstab
+                |# x
+                |/dev/vdb /srv/my\\040data ext4 defaults 0 0
+            mounted: no -> yes
+              run mount /srv/my data
+            """);
+  }
+
+  @Test
+  void isInSyncWithOtherSpaces() {
+    mount
+        .plan(DATA + "mounted}", found("/dev/vdb\t/srv/my\\040data  ext4 defaults 0 0\n", true))
+        .isInSync();
+  }
+
+  @Test
+  void keepsNoautoOnce() {
+    String line = "/dev/vdb /srv/my\\040data ext4 noauto,ro 0 0\n";
+
+    mount.plan(DATA + "present, boot: false, opts: 'noauto,ro'}", found(line, false)).isInSync();
+  }
+
+  @Test
+  void removesOnlyTheLine() {
+    mount
+        .plan(
+            "{path: /srv/my data, state: absent_from_fstab}",
+            found("a\n/dev/vdb /srv/my\\040data ext4\n", true))
+        .needs(
+            """
+            line in /etc/fstab: another one -> absent
+              write /etc/fstab
+                |a
+            """);
+  }
+
+  @Test
+  void makesNoDirectoryForALineAlone() {
+    mount
+        .plan(
+            "{path: /srv/a, src: /dev/vdb, fstype: ext4, state: present}",
+            new MountModule.Found(Bytes.utf8(""), Optional.empty(), false))
+        .needs(
+            """
+            line in /etc/fstab: absent -> /dev/vdb /srv/a ext4 defaults 0 0
+              write /etc/fstab
+                |/dev/vdb /srv/a ext4 defaults 0 0
+            """);
+  }
+
+  @Test
+  void unmountsButKeepsTheLine() {
+    mount
+        .plan("{path: /srv/my data, state: unmounted}", found("a\n", true))
+        .needs(
+            """
+            mounted: yes -> no
+              run umount /srv/my data
+            """);
+  }
+
+  @Test
+  void removesAMountPointOnlyIfItIsEmpty() {
+    mount
+        .plan(
+            "{path: /srv/my data, state: absent}",
+            found("x /srv/my\\040data ext4 ro 0 0\ny /y ext4 ro 0 0\n", false))
+        .needs(
+            """
+            line in /etc/fstab: another one -> absent
+              write /etc/fstab
+                |y /y ext4 ro 0 0
+            directory: present -> absent
+              run rmdir /srv/my data
+            """);
+    mount.rejects(
+        "{path: /, state: unmounted}",
+        "Invalid arguments: The module mount must not unmount the root of the host.");
+  }
+
+  @Test
+  void mountsAgain() {
+    mount
+        .plan("{path: /srv, state: remounted}", found("", true))
+        .acts(
+            CheckVerdict.CHANGES,
+            """
+            mount point: mounted -> remounted
+              run mount -o remount /srv
+            """);
+  }
+
+  @Test
+  void neverDestroysAFileSystemUnasked() {
+    filesystem
+        .plan("{dev: /dev/vdb, fstype: ext4}", "")
+        .needs(
+            """
+            file system: none -> ext4
+              run mkfs -t ext4 -F /dev/vdb
+            """);
+    filesystem.plan("{dev: /dev/vdb, fstype: ext4}", "ext4").isInSync();
+    filesystem.plan("{dev: /dev/vdb, fstype: ext4}", "xfs").isRefused("Device is in use");
+    filesystem
+        .plan("{dev: /dev/vdb, fstype: ext4, force: true}", "partitions")
+        .isRefused("Device is in use");
+    filesystem
+        .plan("{dev: /dev/vdb, fstype: xfs, force: true}", "ext4")
+        .needs(
+            """
+            file system: ext4 -> xfs
+              run mkfs -t xfs -f /dev/vdb
+            """);
+    filesystem
+        .plan("{dev: /dev/vdb, fstype: ext4}", "missing")
+        .isBlocked("Device does not exist")
+        .fixableByEarlierTask();
+  }
+
+  @Test
+  void removesAFileSystemButNoPartitions() {
+    String task = "{dev: /dev/vdb, state: absent}";
+    filesystem.plan(task, "xfs").needs("file system: xfs -> none\n  run wipefs --all /dev/vdb\n");
+    filesystem.plan(task, "missing").isInSync();
+    filesystem.plan(task, "partitions").isRefused("Device is in use");
+  }
+}

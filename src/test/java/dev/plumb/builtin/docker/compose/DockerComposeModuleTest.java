@@ -1,0 +1,131 @@
+package dev.plumb.builtin.docker.compose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.plumb.builtin.docker.compose.ComposeProject.Container;
+import dev.plumb.builtin.docker.compose.ComposeProject.Known;
+import dev.plumb.builtin.docker.compose.ComposeProject.Service;
+import dev.plumb.module.ModuleHarness;
+import dev.plumb.remote.Exec;
+import dev.plumb.state.Reading;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class DockerComposeModuleTest {
+
+  private final ModuleHarness<ComposeSpec, ComposeProject> compose =
+      ModuleHarness.of(new DockerComposeModule());
+
+  private static final Container WEB = new Container("1", "web", "a1", "Up");
+  private static final Container JOB = new Container("2", "job", "b2", "Exited (0)");
+
+  private static Known project(Container... containers) {
+    return new Known(
+        new TreeMap<>(Map.of("web", new Service("a1", 1), "job", new Service("b2", 1))),
+        List.of(containers),
+        containers.length == 0 ? 0 : 1);
+  }
+
+  @Test
+  void startsWhatDoesNotRunWithTheSettingsOfTheFiles() {
+    compose
+        .plan("project_src: /srv/web", project())
+        .needs(
+            """
+            job: absent -> running
+              run docker compose --project-directory /srv/web up --detach --
+            web: absent -> running
+            """);
+    compose
+        .plan(
+            "{project_src: /srv/web, services: [web], remove_orphans: true}",
+            project(
+                new Container("1", "web", "old", "Up"), JOB, new Container("3", "gone", "c", "Up")))
+        .needs(
+            """
+            gone: not in the files -> absent
+              run docker compose --project-directory /srv/web up --detach --remove-orphans -- web
+            web: other settings -> running
+            """);
+    compose.plan("{project_src: /srv/web, services: [web]}", project(WEB)).isInSync();
+    compose
+        .plan("{project_src: /srv/web, services: [web], scale: {web: 2}}", project(WEB))
+        .needs(
+            """
+            web: 1 of 2 -> running
+              run docker compose --project-directory /srv/web up --detach --scale web=2 -- web
+            """);
+  }
+
+  @Test
+  void acceptsAfterwardsThatAContainerHasDoneItsWork() {
+    DockerComposeModule module = new DockerComposeModule();
+    ComposeSpec spec = compose.read("project_src: /srv/web");
+
+    assertThat(module.plan(spec, project(WEB, JOB)).toString()).contains("job");
+    assertThat(module.recheck(spec, project(WEB, JOB)).toString()).doesNotContain("job");
+  }
+
+  @Test
+  void stopsAndRemoves() {
+    compose
+        .plan("{project_src: /srv/web, state: stopped, timeout: 5}", project(WEB, JOB))
+        .needs(
+            """
+            web: running -> stopped
+              run docker compose --project-directory /srv/web up --no-start --timeout 5 --
+              run docker compose --project-directory /srv/web stop --timeout 5 --
+            """);
+    compose
+        .plan("{project_src: /srv/web, state: absent, remove_volumes: true}", project(WEB))
+        .needs(
+            """
+            project: present -> absent
+              run docker compose --project-directory /srv/web down --volumes
+            """);
+    compose.plan("{project_src: /srv/web, state: absent}", project()).isInSync();
+  }
+
+  @Test
+  void needsComposeAndReadableFiles() {
+    compose
+        .plan("project_src: /srv/web", new ComposeProject.NoCompose())
+        .isBlocked("Docker Compose is not installed")
+        .fixableByEarlierTask();
+    compose
+        .plan("project_src: /srv/web", new ComposeProject.Invalid("no configuration file provided"))
+        .isBlocked("Project cannot be read")
+        .fixableByEarlierTask();
+    compose.rejects(
+        "definition: {services: {}}",
+        "Invalid arguments: The module docker_compose_v2 needs \"project_name\" beside"
+            + " \"definition\".");
+  }
+
+  @Test
+  void readsTheAnswerOfComposeAndDocker() {
+    String answer =
+        """
+        {"name": "web", "services": {"job": {"deploy": {"replicas": 2}}, "web": {"image": "x"}}}
+        \0job b2
+        web a1
+        \0web 1 web a1 Up 3 seconds
+        other 7 web a1 Up 3 seconds
+        web 2 job b2 Exited (0) 1 second ago
+        \0web
+        other
+        """;
+
+    assertThat(ComposeProject.parse(Exec.Exited.of(0, answer, "")))
+        .isEqualTo(
+            Reading.of(
+                new Known(
+                    new TreeMap<>(Map.of("web", new Service("a1", 1), "job", new Service("b2", 2))),
+                    List.of(WEB, JOB),
+                    1)));
+    assertThat(ComposeProject.parse(Exec.Exited.of(126, "", "")))
+        .isEqualTo(Reading.of(new ComposeProject.NoCompose()));
+  }
+}

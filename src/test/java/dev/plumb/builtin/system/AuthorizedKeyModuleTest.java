@@ -1,0 +1,79 @@
+package dev.plumb.builtin.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.plumb.builtin.system.AuthorizedKeyModule.Found;
+import dev.plumb.change.Plan;
+import dev.plumb.module.ModuleHarness;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Reading;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.RemotePath;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class AuthorizedKeyModuleTest {
+
+  private static final RemotePath FILE = RemotePath.of("/home/u/.ssh/authorized_keys");
+
+  private final ModuleHarness<AuthorizedKeyModule.Spec, Found> keys =
+      ModuleHarness.of(new AuthorizedKeyModule()).withReadOnly("/bin/sh");
+
+  private static Found found(boolean folder, String text) {
+    return new Found(Optional.of(FILE), "1000", folder, Bytes.utf8(text));
+  }
+
+  @Test
+  void addsAKeyAndTheDirectory() {
+    keys.plan("{user: u, key: ssh-ed25519 AAAA x}", found(false, ""))
+        .needs(
+            """
+            directory: absent -> present
+              run mkdir /home/u/.ssh
+            keys: 0 -> 1
+              write /home/u/.ssh/authorized_keys
+                |ssh-ed25519 AAAA x
+            """);
+  }
+
+  @Test
+  void comparesKeysWithoutTheirComments() {
+    keys.plan("{user: u, key: ssh-ed25519 AAAA x}", found(true, "# me\nssh-ed25519 AAAA x\n"))
+        .isInSync();
+    Plan<Found> plan =
+        keys.plan(
+                "{user: u, key: ssh-ed25519 AAAA x, key_options: no-pty}",
+                found(true, "ssh-rsa BBBB\nssh-ed25519 AAAA old\n"))
+            .plan();
+    assertThat(((Plan.Needed<Found>) plan).expected().keys().utf8())
+        .isEqualTo("ssh-rsa BBBB\nno-pty ssh-ed25519 AAAA x\n");
+    keys.plan("{user: u, key: ssh-ed25519 CCCC x, state: absent}", found(true, "ssh-rsa BBBB\n"))
+        .isInSync();
+  }
+
+  /** The removed key may be the one that plumb logs in with. */
+  @Test
+  void confirmsARemovalOverANewConnection() {
+    Plan<Found> plan =
+        keys.plan(
+                "{user: u, key: ssh-ed25519 AAAA x, exclusive: true}",
+                found(true, "ssh-rsa BBBB y\n# kept\n"))
+            .plan();
+
+    Plan.Needed<Found> needed = (Plan.Needed<Found>) plan;
+    assertThat(needed.changes().getFirst().steps()).last().isInstanceOf(Step.Reconnect.class);
+    assertThat(needed.expected().keys().utf8()).isEqualTo("# kept\nssh-ed25519 AAAA x\n");
+  }
+
+  @Test
+  void readsKeys() {
+    assertThat(
+            AuthorizedKeyModule.parse(
+                Exec.Exited.of(0, FILE + "\n1000\ntrue\nssh-rsa BBBB y\n", "")))
+        .isEqualTo(Reading.of(found(true, "ssh-rsa BBBB y\n")));
+    keys.plan("{user: u, key: ssh-rsa BBBB}", new Found(Optional.empty(), "", false, Bytes.EMPTY))
+        .isBlocked("No such user")
+        .fixableByEarlierTask();
+  }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.plumb.module.calico;
-
-import org.jspecify.annotations.NullMarked;

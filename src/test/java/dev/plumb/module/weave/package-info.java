@@ -1,4 +1,0 @@
-@NullMarked
-package dev.plumb.module.weave;
-
-import org.jspecify.annotations.NullMarked;
