@@ -15,7 +15,12 @@ public record Place(SourceText source, int line, int column, int length) {
 
   /** Returns the place without the text around it, which is then in no message. */
   public Place withoutText() {
-    return new Place(SourceText.hidden(source.name(), ""), line, column, length);
+    return new Place(SourceText.hidden(source.name(), "").in(language()), line, column, length);
+  }
+
+  /** Returns the language of a template or condition that is written here. */
+  public Language language() {
+    return source.language();
   }
 
   public boolean known() {

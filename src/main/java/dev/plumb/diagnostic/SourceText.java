@@ -16,21 +16,32 @@ public final class SourceText {
   private final String name;
   private final String text;
   private final boolean hidden;
+  private final Language language;
   private volatile @Nullable List<String> lines;
 
   public SourceText(String name, String text) {
-    this(name, text, false);
+    this(name, text, false, Language.FREEMARKER);
   }
 
-  private SourceText(String name, String text, boolean hidden) {
+  private SourceText(String name, String text, boolean hidden, Language language) {
     this.name = Objects.requireNonNull(name, "name");
     this.text = Objects.requireNonNull(text, "text");
     this.hidden = hidden;
+    this.language = language;
   }
 
   /** A text that was encrypted, whose lines are never shown. */
   public static SourceText hidden(String name, String text) {
-    return new SourceText(name, text, true);
+    return new SourceText(name, text, true, Language.FREEMARKER);
+  }
+
+  /** Returns the same text with its templates and conditions in a language. */
+  public SourceText in(Language other) {
+    return other == language ? this : new SourceText(name, text, hidden, other);
+  }
+
+  public Language language() {
+    return language;
   }
 
   public boolean isHidden() {
@@ -67,6 +78,7 @@ public final class SourceText {
     return this == other
         || (other instanceof SourceText that
             && hidden == that.hidden
+            && language == that.language
             && name.equals(that.name)
             && text.equals(that.text));
   }

@@ -167,7 +167,8 @@ final class PreRenderer {
     }
 
     private static boolean setsComputedNames(TaskInstance task) {
-      return task.variablesSet().stream().anyMatch(name -> name.contains("${"));
+      return task.variablesSet().stream()
+          .anyMatch(task.task().location().place().language()::hasInterpolation);
     }
 
     private void include(ModuleCall<?, ?> call) {

@@ -182,7 +182,7 @@ public final class ArgReader<S extends Record> {
         .flatMap(arg -> names.find(arg, entries).stream())
         .flatMap(
             value -> value instanceof Value.Items items ? items.list().stream() : Stream.of(value))
-        .filter(value -> !value.toString().contains("${"))
+        .filter(value -> !value.place().language().hasInterpolation(value.toString()))
         .toList();
   }
 
@@ -206,7 +206,8 @@ public final class ArgReader<S extends Record> {
   /** Renders the names of variables to set, which may contain templates. */
   private Value.Entries renderNames(Value.Entries entries, ArgContext context) {
     if (args.stream().noneMatch(Argument::rest)
-        || entries.map().keySet().stream().noneMatch(name -> name.contains("${"))) {
+        || entries.map().keySet().stream()
+            .noneMatch(name -> entries.keyPlace(name).language().hasInterpolation(name))) {
       return entries;
     }
     Map<String, Value> named = new LinkedHashMap<>();

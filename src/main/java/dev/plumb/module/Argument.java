@@ -5,6 +5,7 @@ import static dev.plumb.module.ArgConversion.describe;
 import static dev.plumb.module.ArgConversion.each;
 import static dev.plumb.module.ArgConversion.text;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.FileSource;
@@ -225,9 +226,18 @@ public final class Argument {
     if (unwrapped() == Expression.class) {
       String text = text(raw);
       // Ansible prints the same text for what is not defined.
+      Language language = raw.place().language();
+      String named =
+          language == Language.JINJA2 && language.hasInterpolation(text)
+              ? text(context.render(raw))
+              : text;
+      String orMissing = language == Language.JINJA2 ? "(%s) | default('%s')" : "(%s)!'%s'";
       Value.Text template =
-          new Value.Text("${(" + text + ")!'VARIABLE IS NOT DEFINED!'}", true, raw.place());
-      return asDeclared(List.of(new Expression(text, context.render(template))));
+          new Value.Text(
+              language.interpolate(orMissing.formatted(named, "VARIABLE IS NOT DEFINED!")),
+              true,
+              raw.place());
+      return asDeclared(List.of(new Expression(named, context.render(template))));
     }
     if (unwrapped() instanceof Class<?> c && ArgReader.isGroup(c)) {
       // Its parts are rendered one by one: files and templates may be among them.
@@ -309,7 +319,7 @@ public final class Argument {
   /** Returns the first word of a command line, without its quotes. */
   static Value program(Value line) {
     String word = program(line.toString());
-    boolean template = word.contains("${") || word.contains("<#");
+    boolean template = line.place().language().isTemplate(word);
     return new Value.Text(word, template && LiteralContext.hasTemplate(line), line.place());
   }
 

@@ -43,7 +43,11 @@ final class HostPaths {
     String path = text.text().startsWith("/") ? text.text() : context.absolutePath(text.text());
     int last = (path + "/").lastIndexOf("/../");
     if (last >= 0
-        && parents(path) <= parents(written.toString().replaceAll("\\$\\{[^}]*}|<#[^>]*>", "x"))) {
+        && parents(path)
+            <= parents(
+                written
+                    .toString()
+                    .replaceAll(written.place().language().interpolation() + "|<#[^>]*>", "x"))) {
       path =
           context.resolve(path.substring(0, last + 3))
               + path.substring(Math.min(last + 4, path.length()));

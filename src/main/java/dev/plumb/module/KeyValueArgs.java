@@ -1,6 +1,7 @@
 package dev.plumb.module;
 
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.PastedSpaces;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.PythonPattern;
@@ -13,12 +14,10 @@ import java.util.regex.Pattern;
 /** Reads {@code path=/srv mode=0755 owner="a b"}, the short form of arguments. */
 public final class KeyValueArgs {
 
-  private static final Pattern WORD =
-      Pattern.compile(
-          "\\s*((?:[A-Za-z_]|\\$\\{[^}]*\\})(?:\\$\\{[^}]*\\}|[\\w-])*)="
-              + "(\"(?:\\$\\{[^}]*\\}|\\\\.|[^\"])*\"|'(?:\\$\\{[^}]*\\}|\\\\.|[^'])*'"
-              + "|(?:\\$\\{[^}]*\\}|\\S)*+)",
-          Pattern.DOTALL);
+  /** A pair, in which @ stands for an interpolation. */
+  private static final String WORD =
+      "\\s*((?:[A-Za-z_]|@)(?:@|[\\w-])*)="
+          + "(\"(?:@|\\\\.|[^\"])*\"|'(?:@|\\\\.|[^'])*'|(?:@|\\S)*+)";
 
   private static final Pattern ESCAPE = Pattern.compile("\\\\[\\\\'\"bfnrt]");
 
@@ -28,7 +27,10 @@ public final class KeyValueArgs {
   public static Value.Entries parse(Value.Text text, Diagnostics problems) {
     Map<String, Value> pairs = new LinkedHashMap<>();
     Map<String, Place> places = new LinkedHashMap<>();
-    Matcher matcher = WORD.matcher(text.text());
+    Language language = text.place().language();
+    Matcher matcher =
+        Pattern.compile(WORD.replace("@", language.interpolation()), Pattern.DOTALL)
+            .matcher(text.text());
     int end = 0;
     while (end < text.text().length() && isAt(matcher.region(end, text.text().length()))) {
       String value = matcher.group(2);
@@ -45,7 +47,7 @@ public final class KeyValueArgs {
           matcher.group(1),
           new Value.Text(
               withoutEscapes(quoted ? value.substring(1, value.length() - 1) : value),
-              text.template() && value.contains("${"),
+              text.template() && language.hasInterpolation(value),
               text.place()));
       places.put(matcher.group(1), text.place());
       end = matcher.end();

@@ -57,7 +57,7 @@ final class LiteralContext implements ArgContext {
     return given instanceof Value.Text text
         && text.template()
         && args.stream().noneMatch(Argument::freeForm)
-        && text.text().strip().matches("\\$\\{[^}]*\\}");
+        && text.text().strip().matches(text.place().language().interpolation());
   }
 
   static boolean hasTemplate(Value value) {
@@ -66,7 +66,10 @@ final class LiteralContext implements ArgContext {
       case Value.Items items -> items.list().stream().anyMatch(LiteralContext::hasTemplate);
       case Value.Entries entries ->
           entries.map().entrySet().stream()
-              .anyMatch(entry -> entry.getKey().contains("${") || hasTemplate(entry.getValue()));
+              .anyMatch(
+                  entry ->
+                      entries.place().language().hasInterpolation(entry.getKey())
+                          || hasTemplate(entry.getValue()));
       case Value.Num _, Value.Bool _, Value.Null _, Value.Unknown _ -> false;
     };
   }

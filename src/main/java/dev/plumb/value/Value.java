@@ -26,9 +26,9 @@ public sealed interface Value {
   /**
    * A text.
    *
-   * @param template whether it may contain {@code ${...}} to render. True only for text from
-   *     playbooks and inventories, never for output of hosts or programs, so output cannot run as a
-   *     template.
+   * @param template whether it may contain a template, in the language of its place. True only for
+   *     text from playbooks and inventories, never for output of hosts or programs, so output
+   *     cannot run as a template.
    */
   record Text(String text, boolean template, Place place) implements Value {
     @Override
@@ -236,8 +236,7 @@ public sealed interface Value {
 
   /** Returns a text of a playbook or an inventory, which may contain templates. */
   static Text written(String text, Place place) {
-    boolean template =
-        text.contains("${") || text.contains("<#") || !JinjaExpression.in(text).isEmpty();
+    boolean template = place.language().isTemplate(text) || !JinjaExpression.in(text).isEmpty();
     return new Text(text, template, place);
   }
 

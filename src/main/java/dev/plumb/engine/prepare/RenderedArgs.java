@@ -69,7 +69,10 @@ record RenderedArgs(
   public Content template(String name, Place place) {
     return Content.utf8(
         templates.renderFile(
-            files.template(local(name), instance.task(), instance.play(), place), scope));
+            files
+                .template(local(name), instance.task(), instance.play(), place)
+                .in(place.language()),
+            scope));
   }
 
   /** Expands {@code ~} in a path of the control machine. */

@@ -197,7 +197,9 @@ public final class StaticChecks {
   }
 
   private static boolean isTemplate(Value name) {
-    return name instanceof Value.Text text && text.template() && text.text().contains("${");
+    return name instanceof Value.Text text
+        && text.template()
+        && text.place().language().hasInterpolation(text.text());
   }
 
   private static String writtenName(TaskInstance handler) {
