@@ -112,11 +112,35 @@ public final class DocCommand implements Subcommand<Optional<String>> {
     out.println("Arguments");
     List<Argument> args = module.argReader().args();
     describe(args, "  ", out);
+    describe(ModuleManual.of(module.name()), out);
     out.println();
     out.println("Examples");
     for (String example : ModuleExamples.of(module)) {
       out.println();
       out.print(example.indent(2));
+    }
+  }
+
+  private static void describe(ModuleManual manual, PrintStream out) {
+    if (!manual.returns().isEmpty()) {
+      out.println();
+      out.println("Returned keys");
+    }
+    manual
+        .returns()
+        .forEach(
+            (keys, doc) -> {
+              out.println();
+              wrap(keys, "  ", out);
+              wrap(doc, "      ", out);
+            });
+    if (!manual.allDifferences().isEmpty()) {
+      out.println();
+      out.println("Differences from Ansible");
+    }
+    for (String difference : manual.allDifferences()) {
+      out.println();
+      wrap(difference, "  ", out);
     }
   }
 

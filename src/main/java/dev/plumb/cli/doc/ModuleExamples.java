@@ -8,23 +8,14 @@ import dev.plumb.module.Argument;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.playbook.yaml.YamlReader;
 import dev.plumb.value.Value;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-/**
- * Examples of tasks: typical ones from {@code examples.yml}, and some that are composed of the
- * examples of their arguments so that the module accepts them.
- */
+/** Examples of tasks: from a {@link ModuleManual}, or composed of the examples of arguments. */
 final class ModuleExamples {
 
   /** A few modules need so many arguments beside the required ones. */
@@ -52,28 +43,14 @@ final class ModuleExamples {
             .toList();
   }
 
-  /** Returns typical tasks or a short one, and one with every argument that can be added to it. */
+  /** Returns the examples of the module's manual, or else the shortest valid task. */
   static List<String> of(PlumbModule<?, ?> module) {
-    ModuleExamples examples = new ModuleExamples(module);
-    List<Argument> few = examples.few();
-    List<String> typical = typical(module.name());
-    return Stream.concat(
-            typical.isEmpty() ? Stream.of(examples.yaml(few)) : typical.stream(),
-            Stream.of(examples.yaml(examples.many(few))))
-        .distinct()
-        .toList();
-  }
-
-  private static List<String> typical(String module) {
-    try (InputStream file =
-        Objects.requireNonNull(ModuleExamples.class.getResourceAsStream("examples.yml"))) {
-      return Stream.of(new String(file.readAllBytes(), StandardCharsets.UTF_8).split("\n\n"))
-          .filter(task -> task.contains("\n  " + module + ":\n"))
-          .map(task -> task.stripTrailing() + "\n")
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    List<String> written = ModuleManual.of(module.name()).examples();
+    if (!written.isEmpty()) {
+      return written;
     }
+    ModuleExamples examples = new ModuleExamples(module);
+    return List.of(examples.yaml(examples.few()));
   }
 
   /** Returns the required arguments, and as few more as the module needs with them. */
@@ -95,15 +72,6 @@ final class ModuleExamples {
             .map(arg -> add(number - 1, with(chosen, arg)))
             .flatMap(Optional::stream)
             .findFirst();
-  }
-
-  private List<Argument> many(List<Argument> few) {
-    List<Argument> chosen = few;
-    for (Argument arg : args) {
-      List<Argument> more = with(chosen, arg);
-      chosen = accepts(more) ? more : chosen;
-    }
-    return chosen;
   }
 
   /** Returns the arguments and one more in the order of the module. */

@@ -32,7 +32,20 @@ final class ModulePage {
                               : arg.defaultValue().map(value -> "`" + value + "`").orElse(""),
                           cell(arg.doc()))));
     }
-    return page.append("\n```yaml\n")
+    ModuleManual manual = ModuleManual.of(module.name());
+    if (!manual.returns().isEmpty()) {
+      page.append("\n## Returned keys\n\n| key | |\n| --- | --- |\n");
+      manual
+          .returns()
+          .forEach(
+              (keys, doc) ->
+                  page.append("| %s | %s |\n".formatted(ModuleManual.code(keys), cell(doc))));
+    }
+    if (!manual.allDifferences().isEmpty()) {
+      page.append("\n## Differences from Ansible\n\n");
+      manual.allDifferences().forEach(sentence -> page.append("- ").append(sentence).append('\n'));
+    }
+    return page.append("\n## Examples\n\n```yaml\n")
         .append(String.join("\n", ModuleExamples.of(module)))
         .append("```\n")
         .toString();

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,11 +41,13 @@ class ModuleExamplesTest {
     assertThat(problems).isEmpty();
   }
 
-  /** Also finds a typical task whose module is misspelled, so that no page shows it. */
+  /** No page would show a manual whose name is misspelled. */
   @Test
-  void typicalTasksHaveKnownModules() throws IOException {
-    Path file = Path.of("src/main/resources/dev/plumb/cli/doc/examples.yml");
-    assertThat(problems(Files.readString(file))).isEmpty();
+  void belongToKnownModules() throws IOException {
+    try (Stream<Path> files = Files.list(Path.of("src/main/resources/dev/plumb/cli/doc/modules"))) {
+      assertThat(files.map(file -> file.getFileName().toString()))
+          .isSubsetOf(Modules.all().stream().map(module -> module.name() + ".yml").toList());
+    }
   }
 
   private List<String> problems(String tasks) throws IOException {

@@ -1,0 +1,16 @@
+examples: |
+  - name: install packages
+    apt:
+      name: [nginx, curl]
+
+  - name: remove a package and its configuration files
+    apt:
+      name: apache2
+      state: absent
+      purge: true
+
+  - name: upgrade all packages, with package lists that are at most an hour old
+    apt:
+      upgrade: safe
+      update_cache: true
+      cache_valid_time: 3600

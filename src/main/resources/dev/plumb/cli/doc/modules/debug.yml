@@ -1,0 +1,4 @@
+examples: |
+  - name: show a value
+    debug:
+      msg: "${inventory_hostname} has ${ansible_facts.memtotal_mb} MB of memory"

@@ -1,0 +1,5 @@
+examples: |
+  - name: group of the application
+    group:
+      name: app
+      system: true

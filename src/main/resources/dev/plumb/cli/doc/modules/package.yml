@@ -1,0 +1,4 @@
+examples: |
+  - name: install packages with the package manager of the host
+    package:
+      name: [git, rsync]

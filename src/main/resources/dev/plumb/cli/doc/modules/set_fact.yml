@@ -1,0 +1,4 @@
+examples: |
+  - name: use a variable in later tasks
+    set_fact:
+      release_dir: /srv/app/releases/${version}

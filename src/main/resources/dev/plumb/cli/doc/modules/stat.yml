@@ -1,0 +1,5 @@
+examples: |
+  - name: does a file exist?
+    stat:
+      path: /etc/app/disabled
+    register: disabled
