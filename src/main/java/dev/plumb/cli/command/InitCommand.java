@@ -3,23 +3,34 @@ package dev.plumb.cli.command;
 import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.process.ExitStatus;
 import dev.plumb.cli.process.ProcessEnvironment;
+import dev.plumb.diagnostic.BadInputException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** {@code plumb init}: writes a project into a directory. */
-public final class InitCommand implements Subcommand<Path> {
+/** {@code plumb init}: writes a project or a role into a directory. */
+public final class InitCommand implements Subcommand<InitCommand.Options> {
+
+  /**
+   * The options of the command.
+   *
+   * @param role the role to add to the project in the directory
+   */
+  public record Options(Path directory, boolean cluster, Optional<String> role) {}
 
   @Override
   public Usage usage() {
-    return new Usage("init", "Write an editable copy of the cluster's project.");
+    return new Usage("init", "Write a new project, or add a role to one.");
   }
 
   @Override
   public void declare(CommandSpec spec) {
-    Flags.positional(spec, "0..1", "DIRECTORY", "Where to write it (default: here).");
+    Flags.positional(spec, "0..1", "DIRECTORY", "Directory of the project (default: here).");
+    Flags.value(spec, "NAME", "Add only a role, in roles/NAME.", "--role");
     Flags.flag(spec, "Write the playbooks, templates and inventory of the cluster.", "--cluster");
   }
 
@@ -30,30 +41,79 @@ public final class InitCommand implements Subcommand<Path> {
   }
 
   @Override
-  public Path options(ParseResult given, ProcessEnvironment environment) {
-    if (!Flags.has(given, "--cluster")) {
-      throw new ParameterException(
-          given.commandSpec().commandLine(), "Missing required option: '--cluster'");
+  public Options options(ParseResult given, ProcessEnvironment environment) {
+    Optional<String> role = Flags.text(given, "--role");
+    if (role.isPresent() && Flags.has(given, "--cluster")) {
+      throw Flags.invalid("--role", "cannot be combined with --cluster");
     }
-    return Path.of(Flags.positionals(given).stream().findFirst().orElse("."));
+    // The name is also the prefix of the role's variables.
+    if (role.isPresent() && !role.get().matches("[A-Za-z][A-Za-z0-9_-]*")) {
+      throw Flags.invalid(
+          "--role",
+          "must be a name of letters, digits, - and _ that starts with a letter, but is \"%s\""
+              .formatted(role.get()));
+    }
+    return new Options(
+        Path.of(Flags.positionals(given).stream().findFirst().orElse(".")),
+        Flags.has(given, "--cluster"),
+        role);
   }
 
   @Override
-  public int run(Path directory, ProcessEnvironment environment) {
-    int files =
-        ClusterProject.shippedWith(environment.home())
-            .writeTo(environment.workingDirectory().resolve(directory).normalize());
-    environment
-        .out()
-        .print(
-            """
-            Wrote %d files to %s. Next, in that directory:
-                1. Edit inventory/hosts.yml: your hosts, the login, and the sources of the programs.
-                2. plumb up -C    shows what would change
-                3. plumb up       brings up the cluster
-            cluster.md there is the manual.
-            """
-                .formatted(files, directory));
+  public int run(Options options, ProcessEnvironment environment) {
+    Path target = environment.workingDirectory().resolve(options.directory()).normalize();
+    String next;
+    if (options.cluster()) {
+      next = writeCluster(target, options.directory(), environment.home());
+    } else if (options.role().isPresent()) {
+      next = writeRole(target, options.directory(), options.role().get());
+    } else {
+      next = writeProject(target, options.directory());
+    }
+    environment.out().print(next);
     return ExitStatus.DONE.number();
+  }
+
+  private static String writeProject(Path target, Path shown) {
+    boolean hasGitignore =
+        Files.exists(target.resolve(StarterProject.GITIGNORE), LinkOption.NOFOLLOW_LINKS);
+    int files = StarterProject.project(!hasGitignore).writeTo(target);
+    return """
+        Wrote %d files to %s. Next, in that directory:
+            plumb check site.yml     shows what would change: one file in your home directory
+            plumb apply site.yml     makes the changes
+            plumb test roles/%s   tests the role on a disposable host
+        Then put your hosts into inventory/hosts.yml.
+        """
+            .formatted(files, shown, StarterProject.ROLE)
+        + (hasGitignore ? "Add " + StarterProject.SCHEMA + " to your .gitignore.\n" : "");
+  }
+
+  private static String writeRole(Path target, Path shown, String name) {
+    Path role = Path.of("roles", name);
+    if (Files.exists(target.resolve(role), LinkOption.NOFOLLOW_LINKS)) {
+      throw new BadInputException(
+          "Role exists", target.resolve(role) + " exists. Give the new role another name.");
+    }
+    int files =
+        StarterProject.role(name, Files.exists(target.resolve(StarterProject.SCHEMA)))
+            .writeTo(target);
+    return """
+    Wrote %1$d files to %2$s. Add %3$s to the roles of a play, or test it:
+        plumb test %2$s
+    """
+        .formatted(files, shown.resolve(role).normalize(), name);
+  }
+
+  private static String writeCluster(Path target, Path shown, Optional<Path> home) {
+    int files = ClusterProject.shippedWith(home).writeTo(target);
+    return """
+    Wrote %d files to %s. Next, in that directory:
+        1. Edit inventory/hosts.yml: your hosts, the login, and the sources of the programs.
+        2. plumb up -C    shows what would change
+        3. plumb up       brings up the cluster
+    cluster.md there is the manual.
+    """
+        .formatted(files, shown);
   }
 }

@@ -61,7 +61,8 @@ public final class SchemaCommand implements Subcommand<Boolean> {
     return ExitStatus.DONE.number();
   }
 
-  static Value schema(List<PlumbModule<?, ?>> modules) {
+  /** Returns the schema of playbooks that use these modules. */
+  public static Value schema(List<PlumbModule<?, ?>> modules) {
     Value plays =
         object(
             "type",

@@ -9,8 +9,11 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class InitCommandTest {
 
@@ -40,6 +43,57 @@ class InitCommandTest {
                 "up", project.resolve("playbooks/cluster.yml").toString(), "-C", "--syntax-check"))
         .as(output())
         .isZero();
+  }
+
+  @Test
+  void writesAProjectThatLintsAndAppliesWithAnAddedRole() throws IOException {
+    assertThat(plumb("init", folder.toString())).as(output()).isZero();
+    assertThat(plumb("init", folder.toString(), "--role", "web-app")).as(output()).isZero();
+    Path site = folder.resolve("site.yml");
+    Files.writeString(site, "    - web-app\n", StandardOpenOption.APPEND);
+    Files.writeString(
+        Files.createDirectory(folder.resolve("group_vars")).resolve("all.yml"),
+        "hello_directory: %1$s/one\nweb_app_directory: %1$s/two\n".formatted(folder));
+    String hosts = folder.resolve("inventory/hosts.yml").toString();
+
+    assertThat(plumb("lint", "--strict", site.toString(), "-i", hosts)).as(output()).isZero();
+    assertThat(InProcess.taskStatuses(folder, "apply").values()).contains("changed");
+
+    assertThat(InProcess.taskStatuses(folder, "check").values()).containsOnly("ok");
+    assertThat(folder.resolve("two/app.conf")).content().contains("greeting = Hello");
+    assertThat(folder.resolve("plumb.schema.json")).content().contains("plumb playbook");
+    assertThat(folder.resolve("roles/web-app/tasks/main.yml"))
+        .content()
+        .startsWith("# yaml-language-server: $schema=../../../plumb.schema.json\n");
+  }
+
+  @Test
+  void keepsAnExistingGitignore() throws IOException {
+    Files.writeString(folder.resolve(".gitignore"), "*.log\n");
+
+    assertThat(plumb("init", folder.toString())).isZero();
+
+    assertThat(folder.resolve(".gitignore")).hasContent("*.log\n");
+    assertThat(output()).contains("Add plumb.schema.json to your .gitignore.");
+  }
+
+  @Test
+  void addsNothingToAnExistingRole() throws IOException {
+    Path role = Files.createDirectories(folder.resolve("roles/web"));
+
+    assertThat(plumb("init", folder.toString(), "--role", "web")).isEqualTo(5);
+
+    assertThat(output()).contains("Role exists");
+    assertThat(role).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "../web", "a b", "1st", "a.b"})
+  void rejectsARoleNameThatCannotStartAVariableName(String name) {
+    assertThat(plumb("init", folder.toString(), "--role", name)).isEqualTo(5);
+
+    assertThat(output()).contains("The option --role must be a name");
+    assertThat(folder).isEmptyDirectory();
   }
 
   @Test

@@ -1,0 +1,76 @@
+package dev.plumb.cli.command;
+
+import dev.plumb.catalog.Modules;
+import dev.plumb.cli.doc.SchemaCommand;
+import dev.plumb.json.JsonWriter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+
+/** The files of a small working project, and of a new role. */
+final class StarterProject {
+
+  static final String ROLE = "hello";
+  static final String SCHEMA = "plumb.schema.json";
+  static final String GITIGNORE = ".gitignore";
+
+  private static final List<String> ROLE_FILES =
+      List.of(
+          "defaults/main.yml",
+          "tasks/main.yml",
+          "handlers/main.yml",
+          "templates/app.conf.ftl",
+          "tests/verify.yml");
+
+  private StarterProject() {}
+
+  /**
+   * Returns a project with one role.
+   *
+   * @param withGitignore false for a directory that has its own
+   */
+  static ProjectFiles project(boolean withGitignore) {
+    ProjectFiles files = role(ROLE, true);
+    files.add("plumb.yml", read("project/plumb.yml", ROLE));
+    files.add("inventory/hosts.yml", read("project/inventory/hosts.yml", ROLE));
+    files.add("site.yml", schemaHint("") + read("project/site.yml", ROLE));
+    files.add(SCHEMA, JsonWriter.readable(SchemaCommand.schema(Modules.all())) + "\n");
+    if (withGitignore) {
+      files.add(GITIGNORE, read("project/gitignore", ROLE));
+    }
+    return files;
+  }
+
+  /**
+   * Returns the files of a role, relative to its project.
+   *
+   * @param hasSchema whether the project has a schema for editors
+   */
+  static ProjectFiles role(String name, boolean hasSchema) {
+    ProjectFiles files = new ProjectFiles();
+    for (String file : ROLE_FILES) {
+      boolean hasTasks = file.endsWith(".yml") && !file.startsWith("defaults/");
+      files.add(
+          "roles/" + name + "/" + file,
+          (hasSchema && hasTasks ? schemaHint("../../../") : "") + read("role/" + file, name));
+    }
+    return files;
+  }
+
+  private static String schemaHint(String pathToProject) {
+    return "# yaml-language-server: $schema=" + pathToProject + SCHEMA + "\n";
+  }
+
+  private static String read(String file, String role) {
+    try (InputStream in = StarterProject.class.getResourceAsStream("starter/" + file)) {
+      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
+          .replace("@ROLE@", role)
+          .replace("@PREFIX@", role.replace('-', '_'));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,3 @@
+# Defaults for the options of plumb's commands.
+inventory: inventory/hosts.yml
+diff: true

@@ -1,0 +1,5 @@
+- name: Site
+  hosts: all
+  # become: true
+  roles:
+    - @ROLE@

@@ -1,0 +1,3 @@
+# Managed by plumb.
+greeting = ${@PREFIX@_greeting}
+host = ${inventory_hostname}
