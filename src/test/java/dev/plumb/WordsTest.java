@@ -2,153 +2,104 @@ package dev.plumb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.plumb.Prose.Passage;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Rejects words and phrases that violate the rules in CONTRIBUTING.md, "How we write". */
+/** Messages and user pages use the field's terms: "How we write" in CONTRIBUTING.md. */
 class WordsTest {
 
-  /** A phrase that never occurs, and what to write instead. */
-  private record Rule(Pattern phrase, String instead) {
-    /** Leaves out names of shell variables and of functions. */
-    static Rule of(String phrase, String instead) {
-      return new Rule(
-          Pattern.compile("(?<![$\\w{-])(?:" + phrase + ")\\b(?![=(])", Pattern.CASE_INSENSITIVE),
-          instead);
-    }
+  /** Private words, and the standard term for each. */
+  private static final Map<Pattern, String> TERMS =
+      Map.of(
+          word("an? (?:empty )?text(?! (?:file|editor|block|diff|format))|texts"), "string",
+          word("truth values?"), "boolean",
+          word("whole numbers?"), "integer",
+          word("folders?"), "directory",
+          word("wanted (?:state|value|version)s?"), "desired",
+          word("line end|(?:CRLF|LF|its|the) line ends(?! (?:with|in|within)\\b)"), "line ending",
+          word("signs? of life"), "heartbeat",
+          word("on trial"), "provisional",
+          word("far hosts?"), "high-latency host",
+          word("for ever"), "forever");
+
+  /** Comments, text blocks, strings and characters. */
+  private static final Pattern JAVA_TOKEN =
+      Pattern.compile(
+          "(?s)//[^\\n]*|/\\*.*?\\*/|\"\"\".*?\"\"\"|\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:\\\\.|[^'])'");
+
+  private static final Pattern MARKDOWN_CODE =
+      Pattern.compile("(?s)```.*?```|`[^`]*`|\\]\\([^)]*\\)");
+  private static final Pattern SHELL_COMMENT = Pattern.compile("(?m)^[ \"]*#.*");
+
+  /** Matches between spaces only, which excludes the names of variables and functions. */
+  private static Pattern word(String phrase) {
+    return Pattern.compile(
+        "(?<![^\\s(])(?:" + phrase + ")(?=[.,;:)]?(?:\\s|\"|$))", Pattern.CASE_INSENSITIVE);
   }
 
-  private static final List<Rule> EVERYWHERE =
-      List.of(
-          Rule.of("shall", "must"),
-          Rule.of("tells?|telling|told", "report, print, return, distinguish"),
-          Rule.of("says?|(?<!case )said(?! in)", "report, state, contain, declare"),
-          Rule.of("anew", "again, re-create"),
-          Rule.of("in vain", "without success, timed out"),
-          Rule.of("loudly", "with a warning"),
-          Rule.of("in silence", "silently"),
-          Rule.of("puts? (?:\\w+ )?right", "repair"),
-          Rule.of(
-              "(?:of|on) (?:its|their|his|our|your|one's) own", "its own X, separate, dedicated"),
-          Rule.of("(?:is|are|was|were) none", "does not exist, is not a"),
-          Rule.of("the way in", "proxy, entry point"),
-          Rule.of("(?:as )?whom", "user"),
-          Rule.of("(?:in )?so many words", "explicitly"),
-          Rule.of("for [\\w' ]{1,20} sake|for the sake of", "for compatibility with"),
-          Rule.of("whoever", "the caller, the user"),
-          Rule.of(
-              "(?:stands?|stood)"
-                  + " (?:in|at|on|beside|above|below|under|behind|before|after|here|there"
-                  + "|alone|apart|together|around|within|between|as|still)",
-              "is"),
-          Rule.of("(?:bring|brings|brought) (?:\\w+ )?about", "cause"),
-          Rule.of("(?:makes?|made|making) (?:\\w+ )?good", "repair, complete"),
-          Rule.of("(?:hosts?|task|play) at hand", "current"),
-          Rule.of("(?:a|the|failed|this|one|no|first|every|each) looks?", "probe, check"),
-          Rule.of("look(?:s|ed|ing)? (?:at|for)", "probe, check, read, search"),
-          Rule.of("taken for|takes? it for", "treated as"),
-          Rule.of("turn comes?|turns come", "when the task runs"),
-          Rule.of("of ours", "plumb's"),
-          Rule.of("goes on|go on", "continues"),
-          Rule.of("lies? (?:in|beside|there|on)", "is"),
-          Rule.of("(?:is|are) there(?: again| already)?(?= ?[.,;:)]|$)", "exists"),
-          Rule.of("it takes", "requires, accepts"),
-          Rule.of("once more|over and over", "again, repeatedly"),
-          Rule.of("besides", "also"),
-          Rule.of("what (?:\\w+ ){1,3}is", "the X"),
-          Rule.of("all (?:that|else that) (?:is|are|it)", "everything, all X"),
-          Rule.of("(?:as it|what it) should be", "in sync, as declared"));
+  private static List<String> privateWords(String prose) {
+    List<String> found = new ArrayList<>();
+    TERMS.forEach(
+        (word, term) ->
+            word.matcher(prose)
+                .results()
+                .forEach(match -> found.add("\"" + match.group() + "\": write " + term)));
+    return found;
+  }
 
-  /** For texts that users read. */
-  private static final List<Rule> IN_MESSAGES =
-      List.of(
-          Rule.of("folders?", "directory"),
-          Rule.of("(?:this|the) machine", "the control machine, the host"));
+  private static String messages(String java) {
+    List<String> literals =
+        JAVA_TOKEN
+            .matcher(java)
+            .results()
+            .map(MatchResult::group)
+            // A single word is a name.
+            .filter(token -> token.startsWith("\"") && token.contains(" "))
+            .map(literal -> literal.substring(1))
+            .toList();
+    return SHELL_COMMENT.matcher(String.join("\n", literals)).replaceAll("");
+  }
+
+  private static List<Path> files(String root, String extension) throws IOException {
+    try (Stream<Path> files = Files.walk(Path.of(root))) {
+      return files.filter(file -> file.toString().endsWith(extension)).sorted().toList();
+    }
+  }
 
   @Test
-  void allProseFollowsTheRules() throws IOException {
-    List<String> violations = new ArrayList<>();
-    for (String root :
-        List.of(
-            "README.md",
-            "CONTRIBUTING.md",
-            "CHANGELOG.md",
-            "docs",
-            "src/main/java",
-            "src/test/java",
-            "src/build",
-            "playbooks",
-            "inventory",
-            "templates",
-            "lab",
-            "bench",
-            "plumb",
-            ".ci",
-            "pom.xml")) {
-      try (Stream<Path> files = Files.walk(Path.of(root))) {
-        for (Path file : (Iterable<Path>) files.filter(Files::isRegularFile).sorted()::iterator) {
-          check(file, violations);
-        }
-      }
-    }
-    assertThat(String.join("\n", violations)).isEmpty();
+  void findsPrivateWordsInLiteralsOnly() {
+    String java = "f(\"a text\", \"folder\", \"a text file, $folder\"); // a whole number";
+
+    assertThat(privateWords(messages(java))).containsExactly("\"a text\": write string");
   }
 
-  private static void check(Path file, List<String> violations) throws IOException {
-    String name = String.valueOf(file.getFileName());
-    // These quote the phrases.
-    if (name.equals("WordsTest.java") || name.equals("EarlierWording.java")) {
-      return;
+  @Test
+  void messagesUseStandardTerms() throws IOException {
+    List<String> found = new ArrayList<>();
+    for (Path file : files("src/main/java", ".java")) {
+      privateWords(messages(Files.readString(file))).forEach(one -> found.add(file + ": " + one));
     }
-    String source;
-    try {
-      source = Files.readString(file);
-    } catch (CharacterCodingException _) {
-      return; // an image
-    }
-    Prose prose =
-        name.endsWith(".java")
-            ? file.startsWith("src/test") ? Prose.ofTest(source) : Prose.ofJava(source)
-            : name.endsWith(".md")
-                ? Prose.ofMarkdown(source)
-                : source.startsWith("#!") || name.matches(".*\\.(py|sh)")
-                    ? Prose.ofScript(source)
-                    : Prose.ofText(source);
-    for (Passage passage : prose.messages()) {
-      check(file, passage, IN_MESSAGES, violations);
-    }
-    for (Passage passage :
-        Stream.of(prose.messages(), prose.comments()).flatMap(List::stream).toList()) {
-      check(file, passage, EVERYWHERE, violations);
-    }
+    assertThat(found).isEmpty();
   }
 
-  private static void check(Path file, Passage passage, List<Rule> rules, List<String> violations) {
-    for (Rule rule : rules) {
-      Matcher match = rule.phrase().matcher(passage.text());
-      while (match.find()) {
-        String text = passage.text();
-        String around =
-            text.substring(
-                Math.max(0, match.start() - 40), Math.min(text.length(), match.end() + 30));
-        violations.add(
-            "%s:%d: \"%s\" in \"%s\". Write: %s"
-                .formatted(
-                    file,
-                    passage.line(),
-                    match.group(),
-                    around.replaceAll("\\s+", " "),
-                    rule.instead()));
-      }
+  @Test
+  void userPagesUseStandardTerms() throws IOException {
+    List<Path> pages = new ArrayList<>(files("docs", ".md"));
+    pages.removeIf(page -> page.startsWith("docs/adr") || page.endsWith("architecture.md"));
+    pages.addAll(List.of(Path.of("README.md"), Path.of("CHANGELOG.md")));
+    List<String> found = new ArrayList<>();
+    for (Path page : pages) {
+      String prose = MARKDOWN_CODE.matcher(Files.readString(page)).replaceAll("");
+      privateWords(prose).forEach(one -> found.add(page + ": " + one));
     }
+    assertThat(found).isEmpty();
   }
 }

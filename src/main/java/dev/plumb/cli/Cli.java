@@ -79,7 +79,7 @@ public final class Cli {
           "adhoc", "To run one task: plumb run PATTERN -m MODULE -a ARGS",
           "console", "To run one task: plumb run PATTERN -m MODULE -a ARGS",
           "galaxy",
-              "plumb installs no roles. Put them into the directory roles beside the playbook.",
+              "plumb installs no roles. Put them into the directory roles next to the playbook.",
           "pull", "To manage the control machine: plumb apply PLAYBOOK -c local",
           "config", "Defaults are in plumb.yml: see README.md");
 
@@ -126,7 +126,7 @@ public final class Cli {
       // The JVM has replaced the bytes that it could not decode.
       if (args[i].indexOf('\uFFFD') >= 0) {
         throw new BadInputException(
-            "Not a text",
+            "Invalid text",
             "Argument %d of the command line has bytes that are no text in the locale. Use UTF-8."
                 .formatted(i + 1));
       }

@@ -113,7 +113,7 @@ public final class Converter {
           .filter(_ -> known || text.matches("(?s).*\\{[{%#].*") || hasFreeMarker(text));
     } catch (TextDecoder.NotTextException e) {
       if (known) {
-        throw new BadInputException("Not a text", "The file \"" + file + "\" " + e.getMessage());
+        throw new BadInputException("Invalid text", "The file \"" + file + "\" " + e.getMessage());
       }
       return Optional.empty();
     }

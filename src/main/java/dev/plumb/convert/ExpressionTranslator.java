@@ -30,7 +30,7 @@ final class ExpressionTranslator {
   static final String NOT_BOOLEAN =
       "the value is neither a boolean nor a number such as 2.0, which Python writes as True and"
           + " 2.0";
-  static final String NO_POINT = "a whole number may be 3 instead of 3.0";
+  static final String NO_POINT = "an integer may be 3 instead of 3.0";
 
   private static final Set<String> RESERVED =
       Set.of("gt", "gte", "lt", "lte", "in", "as", "using", "true", "false");
@@ -221,7 +221,7 @@ final class ExpressionTranslator {
   private String key(Expr key) {
     Code code = translate(key);
     if (code.type() == ValueKind.NUMBER) {
-      throw new Untranslatable("The keys of FreeMarker's mappings are texts.");
+      throw new Untranslatable("The keys of FreeMarker's mappings are strings.");
     }
     return code.operand();
   }

@@ -69,7 +69,7 @@ final class FormatTranslator {
   Code round(Code value, Expr.Args args) {
     Expr method = args.get(1, "method").orElse(new Expr.Str("common"));
     if (!args.get(0, "precision").orElse(new Expr.Numeral("0")).equals(new Expr.Numeral("0"))) {
-      throw new Untranslatable("Round to a text with the function format.");
+      throw new Untranslatable("Round to a string with the function format.");
     }
     translator.conditions().add(ExpressionTranslator.NO_POINT);
     if (method.equals(new Expr.Str("common"))) {

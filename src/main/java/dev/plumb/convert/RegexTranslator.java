@@ -47,7 +47,7 @@ final class RegexTranslator {
               "regex_findall(%s, %s)".formatted(value.text(), regex(args, 1, "", "")),
               ValueKind.LIST);
       default -> {
-        translator.conditions().add("an empty text may stand for \"no match\"");
+        translator.conditions().add("an empty string may stand for \"no match\"");
         int groups = groups(args.list().getFirst());
         if (args.list().size() == 2 && args.list().getLast().equals(new Expr.Str("\\1"))) {
           // A list of the first group.

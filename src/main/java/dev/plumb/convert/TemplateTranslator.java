@@ -66,7 +66,7 @@ final class TemplateTranslator {
     String printed = text.replaceAll("(?s)\\{%.*?%}", "").strip();
     if (printed.matches("(?s)(\\s*(True|False))+|\\[.*]|\\{\\s*['\"].*}")) {
       throw new Untranslatable(
-          "Ansible turns this text into a truth value, a list or a mapping. Write one expression instead, such as ${list?map(x -> x.name)}.");
+          "Ansible turns this text into a boolean, a list or a mapping. Write one expression instead, such as ${list?map(x -> x.name)}.");
     }
     return translate(text);
   }
@@ -97,7 +97,7 @@ final class TemplateTranslator {
       }
     }
     if (TemplateLexer.isEndUncertain(pieces)) {
-      addCondition("the template writes a text that ends with one line break");
+      addCondition("the template writes a string that ends with one line break");
     }
     if (!blocks.isEmpty()) {
       throw new Untranslatable("A block is never closed. Convert the complete template.");

@@ -102,7 +102,7 @@ final class TestTranslator {
     }
     if (!equality && (a.type() == ValueKind.TEXT || b.type() == ValueKind.TEXT)) {
       throw new Untranslatable(
-          "FreeMarker does not order texts. Compare versions with version(%s, %s, %s)."
+          "FreeMarker does not order strings. Compare versions with version(%s, %s, %s)."
               .formatted(a.text(), translator.text(operator).text(), b.text()));
     }
     Code compared =

@@ -61,7 +61,7 @@ public final class PastedSpaces {
     return Diagnostic.error(
         "Invisible character",
         place,
-        "This is %s (U+%04X), which does not indent or separate. Remove it, or type a normal space. If it belongs to a text, quote the text."
+        "This is %s (U+%04X), which does not indent or separate. Remove it, or type a normal space. If it belongs to a string, quote the text."
             .formatted(name, (int) c));
   }
 }

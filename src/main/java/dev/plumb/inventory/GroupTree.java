@@ -91,7 +91,7 @@ final class GroupTree {
         problems.addError(
             "Invalid group priority",
             written.place(),
-            "\"%s\" must be a whole number, but was \"%s\".".formatted(PRIORITY, written));
+            "\"%s\" must be an integer, but was \"%s\".".formatted(PRIORITY, written));
       }
     }
   }

@@ -71,7 +71,7 @@ public final class LocalProgram {
           "it has a byte order mark or is UTF-16. Save it as UTF-8 without a byte order mark");
     }
     return text.matches("(?s)#![^\n]*\r.*")
-        ? Optional.of("it has CRLF line ends. Save it with LF line ends")
+        ? Optional.of("it has CRLF line endings. Save it with LF line endings")
         : Optional.empty();
   }
 

@@ -71,7 +71,7 @@ public final class Lint {
                 warn(
                     LintRule.CRLF_TEMPLATE,
                     place,
-                    "The template %s has CRLF line ends, and the file on the host gets them too. Save it with LF, or state the line end:\n    newline_sequence: \"\\n\""
+                    "The template %s has CRLF line endings, and the file on the host gets them too. Save it with LF, or state the line ending:\n    newline_sequence: \"\\n\""
                         .formatted(file)));
     List<Play> plays = playbooks.stream().flatMap(each -> each.plays().stream()).toList();
     usage
@@ -124,7 +124,7 @@ public final class Lint {
         warn(
             LintRule.SHADOWED_VARIABLE,
             play.vars().keyPlace(name),
-            "The role \"%s\" does not see this value: its own vars set \"%s\" as well and take precedence over those of the play. Move it to the defaults of the role, or rename it."
+            "The role \"%s\" does not see this value: its own vars set \"%s\" as well and take precedence over the variables of the play. Move it to the defaults of the role, or rename it."
                 .formatted(role.name(), name));
       }
     }

@@ -14,7 +14,7 @@ import java.util.Optional;
 public enum LintRule {
   CHANGED_MEANING("Meaning has changed"),
   COMMAND_INSTEAD_OF_MODULE("Command instead of module"),
-  CRLF_TEMPLATE("Template with CRLF line ends"),
+  CRLF_TEMPLATE("Template with CRLF line endings"),
   JINJA("Jinja2 expression"),
   LITERAL_SECRET("Secret in plain text"),
   MISSING_MODE("Missing mode"),

@@ -202,12 +202,12 @@ final class ArgConversion {
         return describe(inner);
       }
       return (generic.getRawType() == List.class ? "a list of " : "a mapping to ")
-          + describe(inner).replaceFirst("^an? ", "");
+          + describe(inner).replaceFirst("^an? (\\w+)$", "$1s").replaceFirst("^an? ", "");
     }
     return switch (type) {
       case Class<?> c when c == boolean.class || c == Boolean.class -> "true or false";
-      case Class<?> c when c == int.class || c == long.class -> "a whole number";
-      case Class<?> c when c == Integer.class || c == Long.class -> "a whole number";
+      case Class<?> c when c == int.class || c == long.class -> "an integer";
+      case Class<?> c when c == Integer.class || c == Long.class -> "an integer";
       case Class<?> c when c == Duration.class -> "a time in seconds";
       case Class<?> c when c == Value.Entries.class || c == ArgContext.ByVariable.class ->
           "a mapping";
@@ -218,7 +218,7 @@ final class ArgConversion {
               .map(constant -> ((Enum<?>) constant).name().toLowerCase(Locale.ROOT))
               .collect(Collectors.joining(", ", "one of ", ""));
       case Class<?> c when ArgReader.isGroup(c) -> "a mapping";
-      default -> "a text";
+      default -> "a string";
     };
   }
 }

@@ -69,7 +69,7 @@ final class KeywordList {
       connection | local runs the tasks on the control machine; same as delegate_to: localhost. | local
       notify | Handlers to run when the task changed something, by name or by a topic they listen to. | restart etcd
       [task]
-      action | The module and its arguments, as a text or as a mapping with module. | copy src=a dest=/srv/a
+      action | The module and its arguments, as a string or as a mapping with module. | copy src=a dest=/srv/a
       local_action | Same as action, delegated to localhost. | {module: command, cmd: uptime}
       args | Further arguments for a command line. | {chdir: /srv}
       register | The variable that stores the result. | answer

@@ -31,7 +31,7 @@ public final class EqualResults {
               found ->
                   hosts.size() > 1 && name(result).matcher(found.detail()).find()
                       ? found.withDetail(
-                          "%s\n\nThis is the error of %s. Those of the other hosts name them instead."
+                          "%s\n\nThis is the error of %s. The errors of the other hosts name them instead."
                               .formatted(found.detail(), result.host()))
                       : found);
     }

@@ -185,7 +185,7 @@ final class RenderErrors {
           .formatted(
               name,
               name.equals("bool")
-                  ? " Omit it: conditions accept the texts \"true\" and \"false\"."
+                  ? " Omit it: conditions accept the strings \"true\" and \"false\"."
                   : "");
     }
     String problem = "There is no variable \"" + name + "\".";
@@ -244,7 +244,7 @@ final class RenderErrors {
               kinds,
               kinds.matches(".*(list|mapping).*")
                   ? "To test whether such values are equal, write contains([x], y)."
-                  : "Convert one of them: x?number converts a text to a number, x?c a number to a text.");
+                  : "Convert one of them: x?number converts a string to a number, x?c a number to a string.");
     }
     Matcher wrong = WRONG_TYPE.matcher(message);
     if (wrong.find()) {
@@ -270,7 +270,7 @@ final class RenderErrors {
   static String kind(String freeMarkers) {
     String words = freeMarkers.strip();
     if (words.contains("string") || words.contains("template output")) {
-      return "a text";
+      return "a string";
     }
     if (words.contains("hash")) {
       return "a mapping";

@@ -145,7 +145,7 @@ final class TemplateCompiler {
     } catch (ParseException e) {
       throw e;
     } catch (IOException e) {
-      throw new UncheckedIOException("A text cannot fail to be read. This is a bug in plumb.", e);
+      throw new UncheckedIOException("A string cannot fail to be read. This is a bug in plumb.", e);
     }
   }
 

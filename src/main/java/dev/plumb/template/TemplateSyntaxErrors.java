@@ -96,7 +96,7 @@ final class TemplateSyntaxErrors {
       String text = written.text();
       boolean isText = !Interpolation.isWhole(text) && !text.matches("(?s).*[=<>?!&|].*");
       return "An expression is written without \"${\" and \"}\". "
-          + (isText ? "A text in it is quoted:\n    '\"" + text + "\"'" : "Remove them.");
+          + (isText ? "A string in it is quoted:\n    '\"" + text + "\"'" : "Remove them.");
     }
     Matcher encountered = ENCOUNTERED.matcher(message);
     if (encountered.matches()) {

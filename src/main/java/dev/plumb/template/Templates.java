@@ -221,6 +221,6 @@ public final class Templates {
     return new BadInputException(
         "Invalid expression",
         place,
-        "An expression must be a text such as \"x == 1\", but was " + value.kind() + ".");
+        "An expression must be a string such as \"x == 1\", but was " + value.kind() + ".");
   }
 }

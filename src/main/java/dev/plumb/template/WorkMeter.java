@@ -59,7 +59,7 @@ final class WorkMeter implements TemplateGuard.Meter {
   @Override
   public void padding(long length) {
     if (length > BoundedWriter.MAX_LENGTH) {
-      throw new ExceededException("It pads a text to more than 16 million characters.");
+      throw new ExceededException("It pads a string to more than 16 million characters.");
     }
   }
 

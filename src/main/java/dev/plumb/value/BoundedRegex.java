@@ -34,7 +34,7 @@ public final class BoundedRegex {
       if (--left < 0) {
         throw new BadInputException(
             "Pattern too slow",
-            "A pattern needs more than 200 million steps for a text of %d characters. Avoid repetitions that can match the same text in several ways, such as (.*a)+, and a leading .* in a search."
+            "A pattern needs more than 200 million steps for a string of %d characters. Avoid repetitions that can match the same text in several ways, such as (.*a)+, and a leading .* in a search."
                 .formatted(text.length()));
       }
       return text.charAt(index);

@@ -345,7 +345,7 @@ public sealed interface Value {
   /** Returns the name of this kind of value for messages: {@code "a list"}. */
   default String kind() {
     return switch (this) {
-      case Text _ -> "a text";
+      case Text _ -> "a string";
       case Num _ -> "a number";
       case Bool _ -> "true or false";
       case Null _ -> "nothing";

@@ -77,7 +77,7 @@ final class ArgumentReader {
     if (type == null) {
       fields.invalid(
           given.place(),
-          "\"type\" of %s must be one of %s, or a list of the texts to choose from, but is \"%s\".",
+          "\"type\" of %s must be one of %s, or a list of the strings to choose from, but is \"%s\".",
           fields.subject(),
           String.join(", ", TYPES.keySet()),
           given);

@@ -80,7 +80,7 @@ record Environment(Templates templates, Map<String, Value> values) implements Sc
       throw new BadInputException(
           "Invalid value in a module",
           template.place(),
-          "This must be a text, but is " + value.kind() + ".");
+          "This must be a string, but is " + value.kind() + ".");
     }
     return value.toString();
   }

@@ -54,7 +54,7 @@ record ModuleFields(Value.Entries entries, String what, Diagnostics problems, Te
   }
 
   Optional<Value> scalar(String key) {
-    return value(key).filter(value -> value.isScalar() || wrongType(key, "a text", value));
+    return value(key).filter(value -> value.isScalar() || wrongType(key, "a string", value));
   }
 
   Optional<Value> required(String key) {

@@ -258,7 +258,7 @@ class DynamicPlaybooksTest {
             """);
 
     assertThat(told)
-        .contains("\"ansible_port\" must be a whole number from 1 to 65535, but is \"70000\".")
+        .contains("\"ansible_port\" must be an integer from 1 to 65535, but is \"70000\".")
         .containsPattern("bad +: .* unreachable=1")
         .containsPattern("good +: ok=1 .* failed=0\n")
         .endsWith("status 4\n");
@@ -270,9 +270,9 @@ class DynamicPlaybooksTest {
       quoteCharacter = '`',
       textBlock =
           """
-          ansible_port: 70000 | "ansible_port" must be a whole number from 1 to 65535, but is "70000".
-          ansible_port: -1 | "ansible_port" must be a whole number from 1 to 65535, but is "-1".
-          ansible_timeout: 9999999 | "ansible_ssh_timeout" must be a whole number from 1 to 86400
+          ansible_port: 70000 | "ansible_port" must be an integer from 1 to 65535, but is "70000".
+          ansible_port: -1 | "ansible_port" must be an integer from 1 to 65535, but is "-1".
+          ansible_timeout: 9999999 | "ansible_ssh_timeout" must be an integer from 1 to 86400
           ansible_connection: winrm | value of "ansible_connection": "winrm". It must be ssh, local, chroot, docker, nspawn or podman.
           ansible_connection: sssh | value of "ansible_connection": "sssh". It must be ssh
           ansible_host: "" | "ansible_host" must be a name or an address, but is "".

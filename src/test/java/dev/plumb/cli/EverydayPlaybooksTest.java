@@ -505,8 +505,7 @@ class EverydayPlaybooksTest {
         """;
 
     assertThat(plumb("apply", playbook.formatted("1"))).endsWith("status 0\n");
-    assertThat(plumb("apply", playbook.formatted("big")))
-        .contains("must be a whole number", "ok=3");
+    assertThat(plumb("apply", playbook.formatted("big"))).contains("must be an integer", "ok=3");
   }
 
   @Test

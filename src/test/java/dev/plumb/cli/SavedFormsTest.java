@@ -96,7 +96,7 @@ class SavedFormsTest {
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CLEAN")
   void namesWhyAProgramOfTheControlMachineCannotStart(SavedForm form) throws IOException {
     String program = project.program("program.sh", form.of("#!/bin/sh\necho '{}'\n"));
-    String cause = form == SavedForm.CRLF ? "CRLF line ends" : "byte order mark or is UTF-16";
+    String cause = form == SavedForm.CRLF ? "CRLF line endings" : "byte order mark or is UTF-16";
 
     assertThat(project.plumb("inventory", "list", "-i", program)).isEqualTo(5);
     assertThat(project.output()).contains(cause);

@@ -362,7 +362,7 @@ class InventoryLoaderTest {
                 8 | "bad name": {hosts: {d: }}
                 9 | e: text
                   |    ^^^^
-                The group "e" must be a mapping with hosts, children or vars, but was a text.
+                The group "e" must be a mapping with hosts, children or vars, but was a string.
               """);
     }
 

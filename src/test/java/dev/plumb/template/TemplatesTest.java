@@ -317,7 +317,7 @@ class TemplatesTest {
     @Test
     void rejectsNonExpressions() {
       assertThat(printed(() -> templates.holds(value("[a]"), scope())))
-          .contains("An expression must be a text such as \"x == 1\", but was a list.");
+          .contains("An expression must be a string such as \"x == 1\", but was a list.");
     }
   }
 }

@@ -95,7 +95,7 @@ class ModuleFileTest {
     assertThat(problems(Map.of("thing.yml", GOOD.replace("wanted: true", wanted))))
         .containsExactly(
             """
-            thing.yml:9:14 Invalid expression: An expression is written without "${" and "}". A text in it is quoted:
+            thing.yml:9:14 Invalid expression: An expression is written without "${" and "}". A string in it is quoted:
                 '"${name} on"'\
             """);
   }

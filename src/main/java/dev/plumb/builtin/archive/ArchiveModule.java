@@ -55,7 +55,7 @@ public final class ArchiveModule
       @Arg(doc = "The archive.", example = "/var/backups/app.tar.gz") RemotePath dest,
       @Arg(doc = "The format.", example = "zip", defaultValue = "gz") Format format,
       @Arg(
-              doc = "Paths to leave out. Names may contain * and ?.",
+              doc = "Paths to omit. Names may contain * and ?.",
               example = "[/srv/app/cache]",
               aliases = "exclude")
           List<RemotePath> excludePath,

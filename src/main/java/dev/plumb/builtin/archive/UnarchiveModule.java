@@ -34,7 +34,7 @@ public final class UnarchiveModule
   record Spec(
       @Arg(
               doc =
-                  "The archive: tar with any compression, or zip. A file beside the playbook; with"
+                  "The archive: tar with any compression, or zip. A file next to the playbook; with"
                       + " remote_src a path on the host.",
               example = "app.tar.gz",
               from = Arg.Source.FILE,
@@ -45,7 +45,7 @@ public final class UnarchiveModule
       @Arg(doc = "The opposite of remote_src.", defaultValue = "true") boolean copy,
       @Arg(doc = "A path on the host. Nothing is unpacked if it exists.", example = "/opt/app/bin")
           Optional<RemotePath> creates,
-      @Arg(doc = "Entries to leave out.", example = "[docs]") List<String> exclude,
+      @Arg(doc = "Entries to omit.", example = "[docs]") List<String> exclude,
       @Arg(doc = "The only entries to unpack.", example = "[app/bin]") List<String> include,
       @Arg(doc = "Further options for tar or unzip.", example = "['--strip-components=1']")
           List<String> extraOpts,

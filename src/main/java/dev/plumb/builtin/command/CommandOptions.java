@@ -47,7 +47,7 @@ record CommandOptions(
     @Arg(doc = "Whether a newline is added to stdin.", defaultValue = "true")
         boolean stdinAddNewline,
     @Arg(
-            doc = "Whether the result has no line ends at the end of stdout and stderr.",
+            doc = "Whether the result has no line endings at the end of stdout and stderr.",
             defaultValue = "true")
         boolean stripEmptyEnds,
     @Arg(doc = "Accepted for Ansible compatibility; ignored.") boolean warn) {

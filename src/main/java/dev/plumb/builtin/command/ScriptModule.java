@@ -23,7 +23,7 @@ public final class ScriptModule implements InvocationModule<ScriptModule.Spec> {
   record Spec(
       @Arg(
               doc =
-                  "The script, beside the playbook or in the role's files, and its arguments. It"
+                  "The script, next to the playbook or in the role's files, and its arguments. It"
                       + " needs a first line such as #!/bin/sh, or an executable.",
               example = "install.sh --quiet",
               from = Arg.Source.PROGRAM,

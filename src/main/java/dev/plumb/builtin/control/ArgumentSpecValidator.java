@@ -128,14 +128,14 @@ final class ArgumentSpecValidator {
 
   private static String words(String type) {
     return switch (type) {
-      case "int" -> "a whole number";
+      case "int" -> "an integer";
       case "float" -> "a number";
       case "bool" -> "true or false";
       case "list" -> "a list";
       case "dict" -> "a mapping";
       case "path" -> "a path";
       case "raw" -> "any value";
-      default -> "a text";
+      default -> "a string";
     };
   }
 

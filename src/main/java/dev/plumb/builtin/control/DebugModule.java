@@ -16,7 +16,7 @@ import java.util.Optional;
 public final class DebugModule implements ControlModule<DebugModule.Spec> {
 
   record Spec(
-      @Arg(doc = "The message: a text, or any value.", example = "etcd is at ${etcd_version}")
+      @Arg(doc = "The message: a string, or any value.", example = "etcd is at ${etcd_version}")
           Optional<Value> msg,
       @Arg(doc = "A variable or an expression to print.", example = "etcd_version")
           Optional<Expression> var,
@@ -35,7 +35,7 @@ public final class DebugModule implements ControlModule<DebugModule.Spec> {
 
   @Override
   public ModuleInfo<Spec> info() {
-    return ModuleInfo.of("debug", Spec.class, "Prints a text or the value of a variable.")
+    return ModuleInfo.of("debug", Spec.class, "Prints a string or the value of a variable.")
         .with(ModuleTrait.PRINTS_MESSAGE, ModuleTrait.NAMES_VARIABLES);
   }
 

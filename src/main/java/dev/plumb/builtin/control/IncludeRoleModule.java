@@ -24,7 +24,7 @@ public final class IncludeRoleModule implements ControlModule<IncludeRoleModule.
           boolean rolespecValidate,
       @Arg(
               doc =
-                  "Keywords for the tasks of the role. Those beside the module, except for"
+                  "Keywords for the tasks of the role. Those next to the module, except for"
                       + " \"vars\", then apply only to the include itself.",
               example = "{tags: [install]}")
           Optional<Value.Entries> apply) {}

@@ -20,7 +20,7 @@ public final class IncludeTasksModule implements ControlModule<IncludeTasksModul
           String file,
       @Arg(
               doc =
-                  "Keywords for the included tasks. Those beside the module, except for \"vars\","
+                  "Keywords for the included tasks. Those next to the module, except for \"vars\","
                       + " then apply only to the include itself.",
               example = "{tags: [install]}")
           Optional<Value.Entries> apply) {}

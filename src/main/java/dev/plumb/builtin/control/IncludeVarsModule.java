@@ -32,7 +32,7 @@ public final class IncludeVarsModule implements ControlModule<IncludeVarsModule.
               doc = "Only files of \"dir\" whose names contain a match of this regular expression.",
               example = "'\\.yml$'")
           Optional<String> filesMatching,
-      @Arg(doc = "Names of files of \"dir\" to leave out.", example = "[secrets.yml]")
+      @Arg(doc = "Names of files of \"dir\" to omit.", example = "[secrets.yml]")
           List<String> ignoreFiles,
       @Arg(
               doc = "The number of levels of \"dir\" to read; 0 for all.",
@@ -44,7 +44,7 @@ public final class IncludeVarsModule implements ControlModule<IncludeVarsModule.
                   "The extensions of the files to read from \"dir\". Default: yaml, yml and json.",
               example = "[yml, '']")
           Optional<List<String>> extensions,
-      @Arg(doc = "Whether files with other extensions are left out; otherwise they are an error.")
+      @Arg(doc = "Whether files with other extensions are omitted; otherwise they are an error.")
           boolean ignoreUnknownExtensions,
       @Arg(
               doc = "What happens to existing mappings of the same names.",

@@ -12,7 +12,7 @@ public final class SetStatsModule implements ControlModule<SetStatsModule.Spec> 
 
   record Spec(
       @Arg(doc = "The statistics and their values.", example = "{upgraded: 3}") Value.Entries data,
-      @Arg(doc = "Whether the values are those of the host, not of the run.") boolean perHost,
+      @Arg(doc = "Whether the values belong to the host, not to the run.") boolean perHost,
       @Arg(
               doc = "Whether values are added to earlier ones instead of replacing them.",
               defaultValue = "true")

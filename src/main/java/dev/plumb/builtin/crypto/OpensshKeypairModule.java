@@ -46,11 +46,11 @@ public final class OpensshKeypairModule
 
   record Spec(
       @Arg(
-              doc = "The file of the private key; that of the public key has .pub at the end.",
+              doc = "The file of the private key; the public key's file has .pub at the end.",
               example = "/root/.ssh/id_ed25519")
           RemotePath path,
       @Arg(doc = "The type of the key.", example = "ed25519", defaultValue = "rsa") KeyType type,
-      @Arg(doc = "Its size in bits. Default: that of ssh-keygen.", example = "4096")
+      @Arg(doc = "Its size in bits. Default: ssh-keygen's default.", example = "4096")
           Optional<Integer> size,
       @Arg(doc = "The comment of a new key.", example = "backups") Optional<String> comment,
       @Arg(doc = "Whether to replace an existing key. Always a change.") boolean force,

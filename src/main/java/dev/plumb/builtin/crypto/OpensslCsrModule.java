@@ -53,7 +53,7 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
               aliases = {"extKeyUsage", "extendedKeyUsage"})
           List<String> extendedKeyUsage,
       @Arg(
-              doc = "Whether the certificate is that of an authority.",
+              doc = "Whether the certificate belongs to a certificate authority.",
               example = "['CA:TRUE']",
               aliases = "basicConstraints")
           List<String> basicConstraints,

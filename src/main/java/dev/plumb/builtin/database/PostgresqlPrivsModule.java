@@ -91,7 +91,7 @@ public final class PostgresqlPrivsModule
       @Arg(doc = "The role to work as after the connection.", example = "owner")
           Optional<String> sessionRole,
       @Arg(
-              doc = "Whether a role that does not exist is an error; else it is left out.",
+              doc = "Whether a role that does not exist is an error; else it is omitted.",
               example = "false",
               defaultValue = "true")
           boolean failOnRole,

@@ -52,7 +52,7 @@ public final class FilesystemModule implements TaskModule<FilesystemModule.Spec,
       @Arg(
               doc =
                   "Whether to destroy another file system on the device. A device with partitions"
-                      + " is refused all the same.")
+                      + " is refused anyway.")
           boolean force,
       @Arg(doc = "Options for mkfs.", example = "-L data") Optional<String> opts) {
     Spec {

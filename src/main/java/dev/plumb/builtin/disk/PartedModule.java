@@ -181,7 +181,7 @@ public final class PartedModule implements TaskModule<PartedModule.Spec, PartedM
               ? create(spec, disk)
               : Plan.refused(
                   "Device is in use",
-                  "%s has %s. A new partition table would destroy it. To have one all the same, run:\n    wipefs --all %s"
+                  "%s has %s. A new partition table would destroy it. To have one anyway, run:\n    wipefs --all %s"
                       .formatted(
                           spec.device(),
                           disk.table().equals("loop")

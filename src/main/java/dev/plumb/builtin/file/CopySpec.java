@@ -24,7 +24,7 @@ record CopySpec(
             example = "/etc/etcd/etcd.conf")
         Destination dest,
     @Arg(
-            doc = "The file to copy: beside the playbook or in the role's files.",
+            doc = "The file to copy: next to the playbook or in the role's files.",
             example = "etcd.conf",
             from = Arg.Source.FILE,
             onHostWhen = "remote_src",
@@ -34,7 +34,7 @@ record CopySpec(
         boolean decrypt,
     @Arg(doc = "The content of the file, instead of src.", example = "'ok'")
         Optional<Content> content,
-    @Arg(doc = "Whether src is a path on the host, and not one beside the playbook.")
+    @Arg(doc = "Whether src is a path on the host, and not one next to the playbook.")
         boolean remoteSrc,
     CopiedPermissions access,
     @Arg(

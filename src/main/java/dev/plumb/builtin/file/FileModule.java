@@ -223,7 +223,7 @@ public final class FileModule implements TaskModule<FileSpec, FileFound>, Change
         "Link leads nowhere",
         """
         There is no %s on the host for %s to lead to. A task before this one can make it; to make \
-        the link all the same, set:
+        the link anyway, set:
             force: true\
         """
             .formatted(spec.linkTarget(), spec.path()));

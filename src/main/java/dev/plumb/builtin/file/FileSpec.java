@@ -19,7 +19,7 @@ record FileSpec(
     @Arg(
             doc =
                 "The kind of entry. A missing directory is created with its parents."
-                    + " When left out, whatever is there keeps its kind, and must be there.",
+                    + " When omitted, whatever is there keeps its kind, and must be there.",
             example = "directory")
         Optional<State> state,
     @Arg(

@@ -48,14 +48,14 @@ public final class SynchronizeModule
   record Spec(
       @Arg(
               doc =
-                  "The file or directory beside the playbook or in the role's files. With a slash"
+                  "The file or directory next to the playbook or in the role's files. With a slash"
                       + " at the end, only the contents of the directory are meant.",
               example = "site/",
               from = Arg.Source.FILE)
           FileSource src,
       @Arg(doc = "The path on the host.", example = "/srv/site") Destination dest,
       @Arg(doc = "Whether to remove files that src does not have.") boolean delete,
-      @Arg(doc = "Whether to leave out files and directories that the host does not have.")
+      @Arg(doc = "Whether to omit files and directories that the host does not have.")
           boolean existingOnly,
       @Arg(doc = "Whether to copy what links in src lead to, instead of the links.")
           boolean copyLinks,
@@ -63,7 +63,7 @@ public final class SynchronizeModule
           Mode mode,
       @Arg(
               doc =
-                  "Options of rsync. --exclude=PATTERN leaves out files; others are errors, except"
+                  "Options of rsync. --exclude=PATTERN omits files; others are errors, except"
                       + " for those without an effect on the files.",
               example = "['--exclude=.git']")
           List<String> rsyncOpts,

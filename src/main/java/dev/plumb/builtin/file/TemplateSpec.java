@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 /** What module {@code template} is asked for. */
 record TemplateSpec(
     @Arg(
-            doc = "The template: beside the playbook or in the role's templates.",
+            doc = "The template: next to the playbook or in the role's templates.",
             example = "etcd.service.ftl",
             from = Arg.Source.TEMPLATE)
         FileSource src,
@@ -38,7 +38,7 @@ record TemplateSpec(
         boolean follow,
     @Arg(
             doc =
-                "The line end of the file: \\n, \\r\\n or \\r. By default, those of the template stay; a script that begins with #! gets \\n.",
+                "The line ending of the file: \\n, \\r\\n or \\r. By default, the template's line endings stay; a script that begins with #! gets \\n.",
             example = "'\\r\\n'")
         Optional<String> newlineSequence,
     @Arg(

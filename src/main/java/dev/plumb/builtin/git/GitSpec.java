@@ -37,7 +37,7 @@ record GitSpec(
         boolean cloneMissing,
     @Arg(doc = "The number of commits to fetch. Default: all.", example = "1")
         Optional<Integer> depth,
-    @Arg(doc = "Whether to fetch only the wanted branch.") boolean singleBranch,
+    @Arg(doc = "Whether to fetch only the desired branch.") boolean singleBranch,
     @Arg(doc = "Whether to update submodules.", defaultValue = "true") boolean recursive,
     @Arg(doc = "A reference to fetch in addition.", example = "+refs/pull/*:refs/heads/pr/*")
         Optional<String> refspec,

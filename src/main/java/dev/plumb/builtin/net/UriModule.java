@@ -40,7 +40,7 @@ public final class UriModule implements TaskModule<UriModule.Spec, UriState> {
           List<Integer> statusCode,
       @Arg(
               doc =
-                  "The body: a text, with body_format json any value, or with form-urlencoded a"
+                  "The body: a string, with body_format json any value, or with form-urlencoded a"
                       + " mapping or a list of pairs. A list as a value repeats its key.",
               example = "{target: \"http://192.0.2.7:8888\"}")
           Optional<Value> body,
@@ -79,7 +79,7 @@ public final class UriModule implements TaskModule<UriModule.Spec, UriState> {
               defaultValue = "true")
           boolean forceBasicAuth,
       @Arg(
-              doc = "The redirects to follow: all, none, or safe for those of GET and HEAD.",
+              doc = "The redirects to follow: all, none, or safe for redirects of GET and HEAD.",
               example = "none",
               defaultValue = "safe")
           Redirects followRedirects) {
@@ -118,7 +118,7 @@ public final class UriModule implements TaskModule<UriModule.Spec, UriState> {
       }
       if (body.isPresent() && bodyFormat == Format.FORM_URLENCODED && !isFormable(body.get())) {
         throw new IllegalArgumentException(
-            "must have a mapping, a list of pairs or a text as \"body\" when \"body_format\" is"
+            "must have a mapping, a list of pairs or a string as \"body\" when \"body_format\" is"
                 + " form-urlencoded");
       }
     }

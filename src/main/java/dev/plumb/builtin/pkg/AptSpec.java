@@ -17,7 +17,7 @@ record AptSpec(
         Optional<List<String>> name,
     @Arg(
             doc =
-                "The wanted state: present keeps an installed package at its version, latest"
+                "The desired state: present keeps an installed package at its version, latest"
                     + " upgrades it to the newest version in the host's package lists.",
             example = "latest",
             defaultValue = "present")
@@ -57,7 +57,7 @@ record AptSpec(
                 "Whether to delete downloaded packages that can no longer be downloaded. With"
                     + " \"name\": only if the task changes packages.")
         boolean autoclean,
-    @Arg(doc = "Whether to leave out packages that are not installed.") boolean onlyUpgrade,
+    @Arg(doc = "Whether to omit packages that are not installed.") boolean onlyUpgrade,
     @Arg(
             doc =
                 "Whether to install recommended packages. Default: the configuration of the host.",

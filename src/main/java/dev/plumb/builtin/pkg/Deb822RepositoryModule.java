@@ -40,7 +40,7 @@ public final class Deb822RepositoryModule
       @Arg(doc = "The releases; one that ends with a slash is a path.", example = "bookworm")
           List<String> suites,
       @Arg(doc = "The components.", example = "[stable]") List<String> components,
-      @Arg(doc = "The architectures. Default: those of the host.", example = "[amd64]")
+      @Arg(doc = "The architectures. Default: the host's architectures.", example = "[amd64]")
           List<String> architectures,
       @Arg(
               doc =

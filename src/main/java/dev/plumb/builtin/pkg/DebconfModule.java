@@ -27,7 +27,7 @@ public final class DebconfModule implements TaskModule<DebconfModule.Spec, Debco
           String question,
       @Arg(doc = "The type of the answer.", example = "select") String vtype,
       @Arg(doc = "The answer.", example = "Europe", aliases = "answer") String value,
-      @Arg(doc = "Whether the question is asked again all the same.") boolean unseen) {
+      @Arg(doc = "Whether the question is asked again anyway.") boolean unseen) {
 
     Spec {
       if (!(name + question + vtype).matches("[\\w./+:-]+") || value.contains("\n")) {

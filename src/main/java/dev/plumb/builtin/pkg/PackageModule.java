@@ -44,7 +44,7 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
           Optional<List<String>> name,
       @Arg(
               doc =
-                  "The wanted state: present keeps an installed package at its version, latest"
+                  "The desired state: present keeps an installed package at its version, latest"
                       + " upgrades it. installed and removed mean present and absent.",
               example = "latest",
               defaultValue = "present")
@@ -74,10 +74,9 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
           Optional<Boolean> installWeakDeps,
       @Arg(doc = "With dnf and yum: repositories to use in addition.", example = "epel")
           List<String> enablerepo,
-      @Arg(doc = "With dnf and yum: repositories to leave out.", example = "updates")
+      @Arg(doc = "With dnf and yum: repositories to omit.", example = "updates")
           List<String> disablerepo,
-      @Arg(doc = "With dnf and yum: packages to leave out.", example = "kernel*")
-          List<String> exclude,
+      @Arg(doc = "With dnf and yum: packages to omit.", example = "kernel*") List<String> exclude,
       @Arg(doc = "With dnf, yum and zypper: whether to accept packages without valid signatures.")
           boolean disableGpgCheck,
       @Arg(

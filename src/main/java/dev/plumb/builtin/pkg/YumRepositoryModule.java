@@ -22,7 +22,7 @@ public final class YumRepositoryModule implements TextFileModule<YumRepositoryMo
 
   record Spec(
       @Arg(doc = "The id of the repository.", example = "epel") String name,
-      @Arg(doc = "Its name for people. Required for state present.", example = "EPEL")
+      @Arg(doc = "Its human-readable name. Required for state present.", example = "EPEL")
           Optional<String> description,
       @Arg(doc = "Whether it exists.", example = "absent", defaultValue = "present") Presence state,
       @Arg(
@@ -46,9 +46,9 @@ public final class YumRepositoryModule implements TextFileModule<YumRepositoryMo
       @Arg(doc = "The priority; 99 is the lowest.", example = "10") Optional<Integer> priority,
       @Arg(doc = "Whether an unreachable repository is ignored.", example = "true")
           Optional<Boolean> skipIfUnavailable,
-      @Arg(doc = "Whether its packages may replace those of modules.", example = "true")
+      @Arg(doc = "Whether its packages may replace packages of modules.", example = "true")
           Optional<Boolean> moduleHotfixes,
-      @Arg(doc = "Packages to leave out.", example = "[kernel*]") List<String> exclude,
+      @Arg(doc = "Packages to omit.", example = "[kernel*]") List<String> exclude,
       @Arg(doc = "The only packages to use.", example = "[nginx*]") List<String> includepkgs,
       @Arg(doc = "Whether to check certificates.", example = "true") Optional<Boolean> sslverify,
       @Arg(doc = "The file with certificates of authorities.", example = "/etc/pki/ca.pem")

@@ -48,7 +48,8 @@ public final class AlternativesModule
               example = "/usr/bin/editor")
           Optional<RemotePath> link,
       @Arg(
-              doc = "The priority of the path. Default: that of an existing path, otherwise 50.",
+              doc =
+                  "The priority of the path. Default: the priority of an existing path, otherwise 50.",
               example = "100")
           Optional<Integer> priority,
       @Arg(

@@ -51,7 +51,9 @@ public final class AuthorizedKeyModule
       @Arg(doc = "Whether to remove all other keys.") boolean exclusive,
       @Arg(doc = "Options before the keys.", example = "no-port-forwarding,from=\"192.0.2.0/24\"")
           Optional<String> keyOptions,
-      @Arg(doc = "The comment behind the keys. Default: that of each key.", example = "deploy@ci")
+      @Arg(
+              doc = "The comment after the keys. Default: each key's own comment.",
+              example = "deploy@ci")
           Optional<String> comment,
       @Arg(
               doc = "The file. Default: .ssh/authorized_keys in the user's home.",

@@ -24,7 +24,7 @@ record SshKeyOptions(
         Optional<String> sshKeyFile,
     @Arg(doc = "The type of a new key.", example = "ed25519", defaultValue = "rsa")
         String sshKeyType,
-    @Arg(doc = "The size of a new key. Default: that of ssh-keygen.", example = "4096")
+    @Arg(doc = "The size of a new key. Default: ssh-keygen's default.", example = "4096")
         Optional<Integer> sshKeyBits,
     @Arg(doc = "The comment of a new key. Default: the user and the host.", example = "backups")
         Optional<String> sshKeyComment) {

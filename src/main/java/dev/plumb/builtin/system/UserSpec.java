@@ -88,7 +88,7 @@ record UserSpec(
 
   UserSpec {
     if (comment.isPresent() && comment.get().matches("(?s).*[:\\n].*")) {
-      throw new IllegalArgumentException("must have a \"comment\" without \":\" and line ends");
+      throw new IllegalArgumentException("must have a \"comment\" without \":\" and line endings");
     }
     if (password.isPresent() && !password.get().reveal().matches(HASH)) {
       throw new IllegalArgumentException(

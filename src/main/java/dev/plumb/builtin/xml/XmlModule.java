@@ -76,7 +76,7 @@ public final class XmlModule implements FileEditModule<XmlModule.Spec> {
           Optional<String> attribute,
       @Arg(
               doc =
-                  "Elements to add, in every run: names, or mappings of a name to a text or to"
+                  "Elements to add, in every run: names, or mappings of a name to a string or to"
                       + " attributes; the attribute _ is a list of children.",
               example = "[{Valve: {className: org.example.Valve}}]")
           List<Value> addChildren,
@@ -89,7 +89,7 @@ public final class XmlModule implements FileEditModule<XmlModule.Spec> {
       @Arg(doc = "Whether add_children adds after the last selected element, not in each.")
           boolean insertafter,
       @Arg(
-              doc = "How children are written: yaml, or xml for texts such as \"<a b='1'/>\".",
+              doc = "How children are written: yaml, or xml for strings such as \"<a b='1'/>\".",
               example = "xml",
               defaultValue = "yaml")
           InputType inputType,
@@ -99,7 +99,7 @@ public final class XmlModule implements FileEditModule<XmlModule.Spec> {
           Optional<PrintedContent> content,
       @Arg(doc = "Whether to indent the file when it changes; without xpath, in any case.")
           boolean prettyPrint,
-      @Arg(doc = "Whether a changed file has texts instead of sections of CDATA.")
+      @Arg(doc = "Whether a changed file has strings instead of sections of CDATA.")
           boolean stripCdataTags,
       WriteOptions write,
       FileLabels labels)

@@ -43,7 +43,7 @@ final class ClusterProject {
   private static BadInputException incomplete(String cause) {
     return new BadInputException(
         "Cluster project not found",
-        "The files of the cluster belong beside the launcher, but %s. Install plumb again."
+        "The files of the cluster belong next to the launcher, but %s. Install plumb again."
             .formatted(cause));
   }
 }

@@ -39,7 +39,7 @@ public final class ConvertCommand implements Subcommand<ConvertCommand.Options> 
   public Usage usage() {
     return new Usage(
         "convert",
-        "Translate Ansible's playbooks, roles and Jinja2 templates; report what needs a person.");
+        "Translate Ansible's playbooks, roles and Jinja2 templates; report what needs manual work.");
   }
 
   @Override

@@ -60,7 +60,7 @@ public final class LabScript {
                 () ->
                     new BadInputException(
                         "Lab script not found",
-                        "The script lab/lab exists neither in the working directory nor beside"
+                        "The script lab/lab exists neither in the working directory nor next to"
                             + " plumb. The sources and the tar file of plumb contain it."));
     List<String> command = new ArrayList<>();
     command.add(environment.workingDirectory().resolve(script).toString());

@@ -70,7 +70,7 @@ public final class VaultCommand implements Subcommand<VaultCommand.Options> {
         spec,
         "1..*",
         "VERB FILE",
-        "create, encrypt, decrypt, view, edit or rekey, and files; or encrypt-string and a text"
+        "create, encrypt, decrypt, view, edit or rekey, and files; or encrypt-string and a string"
             + " (default: standard input).");
     VaultDecryption.declare(spec);
     Flags.value(spec, "ID", "ID of the password to encrypt with.", "--encrypt-vault-id");

@@ -36,8 +36,7 @@ public record ReportOptions(
 
   /** Declares the options of a check. */
   public static void declareDifferences(CommandSpec spec) {
-    Flags.flag(
-        spec, "Leave out changes of the playbook that were not applied yet.", "--drift-only");
+    Flags.flag(spec, "Omit changes of the playbook that were not applied yet.", "--drift-only");
     Flags.values(spec, "TASK", "Ignore the differences of a task; * matches any text.", "--ignore");
   }
 

@@ -44,7 +44,7 @@ final class DifferenceFilter implements EventSink {
   @Override
   public void accept(Event event) {
     if (event instanceof Event.RunEnded) {
-      warn("Drift ignored", "--ignore leaves out the results of these tasks", ignored);
+      warn("Drift ignored", "--ignore omits the results of these tasks", ignored);
       warn("Drift unknown", "A check cannot find out whether these tasks have drift", unknown);
     }
     next.accept(

@@ -95,7 +95,7 @@ final class LoopSequence {
       return given.containsKey(name) ? Long.decode(decimal(given.get(name))) : absent;
     } catch (NumberFormatException e) {
       throw Loops.invalid(
-          loop, "has \"%s=%s\", which is not a whole number".formatted(name, given.get(name)));
+          loop, "has \"%s=%s\", which is not an integer".formatted(name, given.get(name)));
     }
   }
 

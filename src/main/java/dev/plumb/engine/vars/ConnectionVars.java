@@ -208,7 +208,7 @@ public final class ConnectionVars {
                 if (!text.matches("0*[1-9][0-9]{0,5}") || Integer.parseInt(text) > most) {
                   throw invalid(
                       value,
-                      "\"%s\" must be a whole number from 1 to %d, but is \"%s\"."
+                      "\"%s\" must be an integer from 1 to %d, but is \"%s\"."
                           .formatted(names[0], most, value));
                 }
                 return Integer.parseInt(text);
@@ -229,7 +229,7 @@ public final class ConnectionVars {
       if (!retries.toString().matches("\\d{1,4}")) {
         throw invalid(
             retries,
-            "\"ansible_ssh_retries\" must be a whole number from 0 to 9999, but is \"%s\"."
+            "\"ansible_ssh_retries\" must be an integer from 0 to 9999, but is \"%s\"."
                 .formatted(retries));
       }
       int attempts = Integer.parseInt(retries.toString()) + 1;

@@ -126,7 +126,7 @@ public sealed interface DockerInspection {
             "Docker is not installed",
             "There is no program \"docker\" on the host. Install docker first.")
         : Diagnostic.error(
-            "dockerd does not run",
+            "dockerd is not running",
             "docker is installed, but its daemon does not answer. Start it first:\n"
                 + "    systemctl start docker");
   }

@@ -10,8 +10,8 @@ import java.util.Optional;
 public record CopiedPermissions(
     @Arg(
             doc =
-                "Permissions, in octal digits or in words of chmod, or preserve for those of src."
-                    + " An existing file keeps its own when left out.",
+                "Permissions, in octal digits or in words of chmod, or preserve for the mode of src."
+                    + " An existing file keeps its own when omitted.",
             example = "'0644'")
         Optional<ModeChange.Copied> mode,
     @Arg(doc = "The user that owns it.", example = "root") Optional<UserName> owner,

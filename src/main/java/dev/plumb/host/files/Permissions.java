@@ -15,7 +15,7 @@ public record Permissions(
     @Arg(
             doc =
                 "Permissions, in octal digits or in words of chmod. An existing file keeps its own"
-                    + " when left out.",
+                    + " when omitted.",
             example = "'0644'")
         Optional<ModeChange> mode,
     @Arg(doc = "The user that owns it.", example = "root") Optional<UserName> owner,

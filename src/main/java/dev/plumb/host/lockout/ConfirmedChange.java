@@ -119,7 +119,7 @@ public final class ConfirmedChange {
         else
           read -r began <"$d/began" && read -r now x </proc/uptime || exit
           [ $((${now%.*} - began)) -gt 600 ] || exit AGAIN
-          echo "The change has not ended within 10 minutes. The host takes it back when it ends." >&2
+          echo "The change has not ended within 10 minutes. The host rolls it back when it ends." >&2
           exit 1
         fi
       fi
@@ -141,7 +141,7 @@ public final class ConfirmedChange {
       i=0
       while watched && [ ! -e "$d/confirmed" ]; do
         if [ $i -ge "$2" ]; then
-          echo "An unconfirmed change of an earlier run is on trial, and the host will take it back. Run plumb again then." >&2
+          echo "An unconfirmed change of an earlier run is pending, and the host will roll it back. Run plumb again then." >&2
           exit 1
         fi
         sleep 1

@@ -7,8 +7,8 @@ import java.time.Duration;
 public record LockoutOptions(
     @Arg(
             doc =
-                "Whether a change that would cut plumb's own connection is tried all the same. The"
-                    + " host then takes it back by itself unless plumb can still connect.")
+                "Whether a change that would cut plumb's own connection is tried anyway. The"
+                    + " host then rolls it back unless plumb can still connect.")
         boolean allowLockoutRisk,
     @Arg(
             doc = "How long the host waits before it reverts such a change.",

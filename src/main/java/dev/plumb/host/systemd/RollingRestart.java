@@ -83,7 +83,7 @@ public record RollingRestart<T>(
           "Restart would end the service",
           """
           The %s on %s must be restarted (%s: %s -> %s), and only %d of the others serve; %d are required. \
-          Repair the others first, or run with all hosts: one that --limit leaves out is not counted.\
+          Repair the others first, or run with all hosts: one that --limit omits is not counted.\
           """
               .formatted(
                   label,

@@ -98,7 +98,7 @@ final class Fields {
 
   /** Returns a text that may contain templates; numbers and booleans are converted. */
   Optional<Value> text(String key) {
-    return value(key).filter(value -> value.isScalar() || reportWrongType(key, "a text", value));
+    return value(key).filter(value -> value.isScalar() || reportWrongType(key, "a string", value));
   }
 
   /** Returns a text that is needed before the run. */
@@ -161,7 +161,8 @@ final class Fields {
   List<Value> texts(String key) {
     return asList(key).stream()
         .filter(
-            value -> value.isScalar() || reportWrongType(key, "a text or a list of texts", value))
+            value ->
+                value.isScalar() || reportWrongType(key, "a string or a list of strings", value))
         .toList();
   }
 

@@ -110,7 +110,7 @@ final class TaskListReader {
             .addError(
                 "Misplaced import",
                 entries.keyPlace(key),
-                "\"import_playbook\" is only valid at the top level of a playbook, beside the"
+                "\"import_playbook\" is only valid at the top level of a playbook, next to the"
                     + " plays. To import tasks, use \"import_tasks\".");
         return List.of();
       }

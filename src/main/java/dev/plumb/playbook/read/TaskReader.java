@@ -204,7 +204,7 @@ final class TaskReader {
       fields.reportError(
           "Defaults not applicable",
           fields.keyPlace(key),
-          "\"module_defaults\" has arguments for \"%s\", which cannot be combined with a text. Write all arguments as a mapping under \"%s\"."
+          "\"module_defaults\" has arguments for \"%s\", which cannot be combined with a string. Write all arguments as a mapping under \"%s\"."
               .formatted(shortName(key), key));
       return given;
     }
@@ -314,9 +314,9 @@ final class TaskReader {
                             key,
                             switch (form) {
                               case DICT -> "a mapping, or a template that yields one";
-                              case SEQUENCE -> "a text such as \"start=1 end=5\"";
+                              case SEQUENCE -> "a string such as \"start=1 end=5\"";
                               case FILEGLOB, FIRST_FOUND, INVENTORY_HOSTNAMES ->
-                                  "a text or a list of texts";
+                                  "a string or a list of strings";
                               default ->
                                   "a list, or a template that yields one such as \"${users}\"";
                             },

@@ -61,7 +61,7 @@ final class VarsDirectory {
     } catch (PatternSyntaxException e) {
       report(loading, asked, "\"files_matching\" is not a regular expression: " + matching);
     } catch (NumberFormatException e) {
-      report(loading, asked, "\"depth\" must be a whole number, but was " + args.get("depth"));
+      report(loading, asked, "\"depth\" must be an integer, but was " + args.get("depth"));
     }
     return new Found(vars, read);
   }

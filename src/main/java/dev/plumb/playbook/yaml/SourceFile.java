@@ -46,7 +46,7 @@ public final class SourceFile {
     } catch (BadInputException e) {
       problems.addAll(e.diagnostics());
     } catch (TextDecoder.NotTextException e) {
-      problems.addError("Not a text", whole, "The file \"" + name + "\" " + e.getMessage());
+      problems.addError("Invalid text", whole, "The file \"" + name + "\" " + e.getMessage());
     } catch (IOException _) {
       problems.add(notRead(file, name, asked));
     }

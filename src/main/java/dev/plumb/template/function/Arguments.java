@@ -16,7 +16,7 @@ final class Arguments {
     if (value instanceof Value.Num number && number.number().stripTrailingZeros().scale() <= 0) {
       return number.number().intValueExact();
     }
-    throw new IllegalArgumentException("\"" + value + "\" is not a whole number.");
+    throw new IllegalArgumentException("\"" + value + "\" is not an integer.");
   }
 
   static List<Value> list(Value value) {

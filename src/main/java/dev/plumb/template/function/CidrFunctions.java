@@ -70,7 +70,7 @@ public final class CidrFunctions {
               (args, _) -> AddressQuery.answer(args, 128)),
           new ExpressionFunction(
               "ipwrap(address)",
-              "Puts an IPv6 address in brackets, as URLs need it; returns other texts as they are. Of"
+              "Puts an IPv6 address in brackets, as URLs need it; returns other strings as they are. Of"
                   + " a list, it does so for each item.",
               "ipwrap('fd00::1')",
               "\"[fd00::1]\"",
@@ -105,7 +105,7 @@ public final class CidrFunctions {
 
   static String host(IpNetwork network, Value number) {
     if (!(number instanceof Value.Num n)) {
-      throw new IllegalArgumentException("\"" + number + "\" is not a whole number.");
+      throw new IllegalArgumentException("\"" + number + "\" is not an integer.");
     }
     BigInteger size = network.size();
     BigInteger offset = n.number().toBigInteger();

@@ -32,8 +32,8 @@ public final class ControllerFunctions {
           new ExpressionFunction(
               "file(path, [default])",
               "Returns the text of a file on the control machine without trailing whitespace."
-                  + " A relative path is searched in the role, beside the file of the task and"
-                  + " beside the playbook, in each first in the directory files. Without a default"
+                  + " A relative path is searched in the role, next to the file of the task and"
+                  + " next to the playbook, in each first in the directory files. Without a default"
                   + " the file must exist.",
               "file('motd')",
               "",
@@ -102,7 +102,7 @@ public final class ControllerFunctions {
               "first_found(names, kind = 'files')",
               "Returns the path of the first file that exists on the control machine. Searches"
                   + " as file does, in directories with the name of the kind. Accepts names, or a"
-                  + " mapping with files, paths and skip; skip: true returns an empty text if none"
+                  + " mapping with files, paths and skip; skip: true returns an empty string if none"
                   + " exists.",
               "first_found(['debian.yml', 'default.yml'])",
               "",

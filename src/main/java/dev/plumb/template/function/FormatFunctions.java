@@ -64,14 +64,14 @@ public final class FormatFunctions {
               (args, _) -> Value.text(indent(args))),
           new ExpressionFunction(
               "end_line(text)",
-              "Adds a line break to a text that does not end with one. An empty text stays empty.",
+              "Adds a line break to a string that does not end with one. An empty string stays empty.",
               "end_line('include a.conf')",
               "\"include a.conf\\n\"",
               (args, _) ->
                   Value.text(args.getFirst().toString().replaceFirst("(?<=[^\\n])\\z", "\n"))),
           new ExpressionFunction(
               "comment(text, style = 'plain', [parts])",
-              "Makes a text a comment: plain (#), c (//), cblock, erlang (%) or xml. The mapping"
+              "Makes a string a comment: plain (#), c (//), cblock, erlang (%) or xml. The mapping"
                   + " replaces parts of the style: beginning, prefix, decoration (of each line),"
                   + " postfix, end, and prefix_count and postfix_count.",
               "comment('Managed', 'plain', {'prefix': '', 'postfix': ''})",
@@ -79,20 +79,20 @@ public final class FormatFunctions {
               (args, _) -> Value.text(CommentLayout.of(args).apply(args.getFirst().toString()))),
           new ExpressionFunction(
               "format(pattern, ...)",
-              "Inserts values into a text for %s, %d, %f and %x, as in Python.",
+              "Inserts values into a string for %s, %d, %f and %x, as in Python.",
               "format('%s-%03d', 'node', 7)",
               "\"node-007\"",
               (args, _) -> Value.text(format(args))),
           new ExpressionFunction(
               "str_format(pattern, ...)",
-              "Inserts values into a text for {}, {0} and {:<8}, as str.format in Python. For"
+              "Inserts values into a string for {}, {0} and {:<8}, as str.format in Python. For"
                   + " {name}, the last argument is a mapping.",
               "str_format('{:<6}|{:03d}', 'node', 7)",
               "\"node  |007\"",
               (args, _) -> Value.text(PythonFormat.format(args))),
           new ExpressionFunction(
               "regex_escape(text)",
-              "Escapes a text, so that a regular expression finds it as it is.",
+              "Escapes a string, so that a regular expression finds it as it is.",
               "regex_escape('a.b')",
               "\"a\\\\.b\"",
               (args, _) ->
@@ -102,7 +102,7 @@ public final class FormatFunctions {
                           .replaceAll("[\\s#$&()*+.?\\[\\\\\\]^{|}~-]", "\\\\$0"))),
           new ExpressionFunction(
               "to_uuid(text)",
-              "Returns the UUID that Ansible derives from a text.",
+              "Returns the UUID that Ansible derives from a string.",
               "to_uuid('plumb')?length",
               "36",
               (args, _) -> Value.text(uuid(args.getFirst().toString()))),

@@ -108,7 +108,7 @@ public final class ListFunctions {
           new ExpressionFunction(
               "random(value, start = 0, step = 1, [seed])",
               "Returns an item of a list, or a number from start to below the value. A seed always"
-                  + " yields the same choice, that of Ansible; without one, each call makes"
+                  + " yields the same choice as in Ansible; without one, each call makes"
                   + " another.",
               "random(60, 0, 1, 'node1')",
               "36",
@@ -266,7 +266,7 @@ public final class ListFunctions {
             case Value.Num _, Value.Bool _ -> value;
             default ->
                 throw new IllegalArgumentException(
-                    "It sorts texts and numbers, but not %s.".formatted(value.describe()));
+                    "It sorts strings and numbers, but not %s.".formatted(value.describe()));
           };
         };
     return Value.list(

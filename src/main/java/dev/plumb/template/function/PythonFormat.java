@@ -56,7 +56,7 @@ final class PythonFormat {
 
   private static String formatted(Value value, String specification) {
     if (value instanceof Value.Items || value instanceof Value.Entries) {
-      throw new IllegalArgumentException("Join a list or mapping to a text first.");
+      throw new IllegalArgumentException("Join a list or mapping to a string first.");
     }
     Matcher options = SPECIFICATION.matcher(specification);
     if (!options.matches()) {

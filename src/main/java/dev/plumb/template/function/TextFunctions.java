@@ -28,7 +28,7 @@ public final class TextFunctions {
       List.of(
           new ExpressionFunction(
               "hash(text, algorithm = 'sha256')",
-              "Returns the digest of a text in hexadecimal: md5, sha1, sha256, sha384 or sha512.",
+              "Returns the digest of a string in hexadecimal: md5, sha1, sha256, sha384 or sha512.",
               "hash('plumb')",
               "\"7b8a3f1af073c9b72ea0631011b870e4cd2938bede9fadadccdf876136c0bb1c\"",
               (args, _) -> hash(args)),
@@ -43,13 +43,13 @@ public final class TextFunctions {
               (args, _) -> ShaCrypt.hash(args)),
           new ExpressionFunction(
               "b64encode(text)",
-              "Encodes a text in base64.",
+              "Encodes a string in base64.",
               "b64encode('plumb')",
               "\"cGx1bWI=\"",
               (args, _) -> Value.text(Base64.getEncoder().encodeToString(bytes(args.get(0))))),
           new ExpressionFunction(
               "b64decode(text)",
-              "Decodes base64 to a text.",
+              "Decodes base64 to a string.",
               "b64decode('cGx1bWI=')",
               "\"plumb\"",
               (args, _) ->
@@ -64,7 +64,7 @@ public final class TextFunctions {
                   search(args, matcher -> Value.text(matcher.find() ? match(matcher) : ""))),
           new ExpressionFunction(
               "regex_found(text, regex)",
-              "Returns whether a regular expression matches a part of a text.",
+              "Returns whether a regular expression matches a part of a string.",
               "regex_found('etcd-3.4', '\\\\d')",
               "true",
               (args, _) -> search(args, matcher -> Value.bool(matcher.find()))),
@@ -114,7 +114,7 @@ public final class TextFunctions {
               (args, _) -> version(args)),
           new ExpressionFunction(
               "quote(text)",
-              "Quotes a text as one shell word.",
+              "Quotes a string as one shell word.",
               "quote('it is')",
               "\"'it is'\"",
               (args, _) -> {

@@ -52,7 +52,7 @@ public final class TimeFunctions {
           new ExpressionFunction(
               "strftime(format, [second], utc = false)",
               "Formats a time, which is given in seconds since 1970, with the directives of Python."
-                  + " The time zone is that of the control machine, or UTC. The current time is"
+                  + " It uses the control machine's time zone, or UTC. The current time is"
                   + " ansible_date_time.epoch.",
               "strftime('%Y-%m-%d %H:%M', 1700000000, true)",
               "\"2023-11-14 22:13\"",

@@ -15,7 +15,7 @@ public final class ValueFunctions {
       List.of(
           new ExpressionFunction(
               "bool(value)",
-              "Converts a value to true or false. True are true, 1 and the texts yes, on, 1 and"
+              "Converts a value to true or false. True are true, 1 and the strings yes, on, 1 and"
                   + " true, in any case.",
               "bool('yes')",
               "true",
@@ -28,7 +28,7 @@ public final class ValueFunctions {
               (args, _) -> Value.bool(isTruthy(args.getFirst()))),
           new ExpressionFunction(
               "int(value, otherwise = 0)",
-              "Converts a value to a whole number, without its fraction. Returns the second argument"
+              "Converts a value to an integer, without its fraction. Returns the second argument"
                   + " if that fails.",
               "int('42')",
               "42",
@@ -49,13 +49,13 @@ public final class ValueFunctions {
                       .orElse(Value.number(0))),
           new ExpressionFunction(
               "length(value)",
-              "Returns the number of characters of a text, items of a list or keys of a mapping.",
+              "Returns the number of characters of a string, items of a list or keys of a mapping.",
               "length({'a': 1, 'b': 2})",
               "2",
               (args, _) -> Value.number(length(args.getFirst()))),
           new ExpressionFunction(
               "contains(container, value)",
-              "Returns whether a text contains another text, a list an item, or a mapping a key.",
+              "Returns whether a string contains another string, a list an item, or a mapping a key.",
               "contains(['a', 'b'], 'b')",
               "true",
               (args, _) -> Value.bool(contains(args.get(0), args.get(1)))),
@@ -129,7 +129,7 @@ public final class ValueFunctions {
       case Value.Entries entries -> entries.map().size();
       default ->
           throw new IllegalArgumentException(
-              "The argument must be a text, a list or a mapping, but was " + value.kind() + ".");
+              "The argument must be a string, a list or a mapping, but was " + value.kind() + ".");
     };
   }
 

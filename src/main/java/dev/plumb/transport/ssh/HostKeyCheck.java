@@ -32,7 +32,7 @@ final class HostKeyCheck implements HostKeyVerifier {
       Diagnostic.warning(
           "Host keys are not checked",
           Place.NONE,
-          "Any machine on the way can pose as a host and receive its secrets. To store the key of a"
+          "Any machine on the network path can pose as a host and receive its secrets. To store the key of a"
               + " new host and check it from then on:\n    --host-keys accept-new");
 
   private static final long HOST_CERTIFICATE = 2;

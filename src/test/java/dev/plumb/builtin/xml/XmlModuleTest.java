@@ -58,14 +58,14 @@ class XmlModuleTest {
       quoteCharacter = '~',
       textBlock =
           """
-          sets a text                    | xpath: /a/b, value: x                             | <a><b>y</b> <b/></a>          | <a><b>x</b> <b>x</b></a>
+          sets a string                    | xpath: /a/b, value: x                             | <a><b>y</b> <b/></a>          | <a><b>x</b> <b>x</b></a>
           leaves the same text           | xpath: /a/b, value: x                             | <a><b>x</b></a>               | <a><b>x</b></a>
           keeps CDATA with the same text | xpath: /a/b, value: x<                            | <a><b><![CDATA[x<]]></b></a>  | <a><b><![CDATA[x<]]></b></a>
           creates elements               | xpath: /a/b/c, value: x                           | <a/>                          | <a><b><c>x</c></b></a>
           creates without a value        | xpath: /a/b                                       | <a/>                          | <a><b/></a>
           creates what conditions name   | xpath: "/a/b[@c='1' and d='2']"                   | <a><b c="0"/></a>             | <a><b c="0"/><b c="1"><d>2</d></b></a>
           does not create twice          | xpath: "/a/b[@c='1' and d='2']"                   | <a><b c="1"><d>2</d></b></a>  | <a><b c="1"><d>2</d></b></a>
-          creates an element with a text | xpath: "/a/b/text()='2'"                          | <a><b>1</b></a>               | <a><b>1</b><b>2</b></a>
+          creates an element with a string | xpath: "/a/b/text()='2'"                          | <a><b>1</b></a>               | <a><b>1</b><b>2</b></a>
           sets an attribute              | xpath: /a, attribute: y, value: "<&\\">"          | <a z="2" b=""/>               | <a z="2" b="" y="&lt;&amp;&quot;&gt;"/>
           sets an attribute by its path  | xpath: /a/@z, value: 1                            | <a z="2" b=""/>               | <a z="1" b=""/>
           creates an attribute           | xpath: /a/@c                                      | <a z="2"/>                    | <a z="2" c=""/>

@@ -26,7 +26,7 @@ class ExitStatusTest {
           task failed,               APPLY, 1, 0, 1, 0, false, 3
           host unreachable,          APPLY, 0, 0, 0, 0, true,  4
           refused,                   APPLY, 0, 0, 0, 1, false, 6
-          unreachable beside drift,  CHECK, 1, 0, 0, 0, true,  4
+          unreachable next to drift,  CHECK, 1, 0, 0, 0, true,  4
           refused and unreachable,   CHECK, 1, 1, 0, 1, true,  6
           everything at once,        CHECK, 1, 1, 1, 1, true,  3
           """)

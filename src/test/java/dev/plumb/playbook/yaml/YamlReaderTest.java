@@ -64,34 +64,34 @@ class YamlReaderTest {
             yes            | true or false | true
             Off            | true or false | false
             TRUE           | true or false | true
-            y              | a text        | y
-            'yes'          | a text        | yes
+            y              | a string        | y
+            'yes'          | a string        | yes
             ~              | nothing       | null
             Null           | nothing       | null
-            ''             | a text        | ``
+            ''             | a string        | ``
             12             | a number      | 12
             -1_000         | a number      | -1000
             0644           | a number      | 420
-            '0644'         | a text        | 0644
-            0o644          | a text        | 0o644
+            '0644'         | a string        | 0644
+            0o644          | a string        | 0o644
             0x1F           | a number      | 31
             0b101          | a number      | 5
-            08             | a text        | 08
+            08             | a string        | 08
             0              | a number      | 0
             1.50           | a number      | 1.50
             1.             | a number      | 1.0
             .5             | a number      | 0.5
             1.5e+3         | a number      | 1500
-            1e3            | a text        | 1e3
-            .inf           | a text        | .inf
-            2222:22        | a text        | 2222:22
-            192.0.2.1      | a text        | 192.0.2.1
-            2026-01-02     | a text        | 2026-01-02
+            1e3            | a string        | 1e3
+            .inf           | a string        | .inf
+            2222:22        | a string        | 2222:22
+            192.0.2.1      | a string        | 192.0.2.1
+            2026-01-02     | a string        | 2026-01-02
             -              | nothing       | null
-            !!str 12       | a text        | 12
+            !!str 12       | a string        | 12
             !!int '12'     | a number      | 12
-            ! 12           | a text        | 12
-            !unsafe ${x}   | a text        | ${x}
+            ! 12           | a string        | 12
+            !unsafe ${x}   | a string        | ${x}
             """)
     void resolvesScalarsAsAnsible(String written, String kind, String value) {
       Value read = at(read("k: " + (written.equals("-") ? "" : written)), "k");
@@ -265,7 +265,7 @@ class YamlReaderTest {
       Files.write(latin1, "a: \u00e9".getBytes(StandardCharsets.ISO_8859_1));
       assertThat(problem(latin1))
           .isEqualTo(
-              "Not a text: The file \"x.yml\" is not UTF-8 text: line 1 has the byte 0xE9. Save it as UTF-8.");
+              "Invalid text: The file \"x.yml\" is not UTF-8 text: line 1 has the byte 0xE9. Save it as UTF-8.");
     }
 
     @Test

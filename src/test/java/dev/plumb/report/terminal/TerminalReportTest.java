@@ -307,7 +307,7 @@ class TerminalReportTest {
 
               web1 (10.0.0.1, port 22) refused the connection.
 
-              This is the error of web1. Those of the other hosts name them instead.
+              This is the error of web1. The errors of the other hosts name them instead.
 
             """);
   }

@@ -49,7 +49,7 @@ final class PoolProbe {
         echo '=== networks'
         # Socket activation would start a stopped dockerd.
         if ! systemctl is-active --quiet docker.service; then
-          echo 'dockerd does not run.'
+          echo 'dockerd is not running.'
         elif networks=$(docker network ls --filter driver=calico --quiet --no-trunc 2>&1); then
           if test -n "$networks"; then docker network inspect $networks 2>&1; else echo '[]'; fi
         else

@@ -59,7 +59,7 @@ record EtcdSpec(
         Presence state,
     @Arg(
             doc =
-                "The names of all wanted members (default: those of the task's hosts)."
+                "The names of all desired members (default: the task's hosts)."
                     + " Keeps a run on a subset of hosts (--limit) from treating the others as"
                     + " removed.",
             example = "[node0, node1, node2]")

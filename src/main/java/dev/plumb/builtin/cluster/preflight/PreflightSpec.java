@@ -43,7 +43,8 @@ record PreflightSpec(
             example = "[{url: 'https://example.org/tool', dest: /usr/local/bin/tool}]")
         List<Download> downloads,
     @Arg(
-            doc = "Further problems as texts, computed by expressions. Empty texts are ignored.",
+            doc =
+                "Further problems as strings, computed by expressions. Empty strings are ignored.",
             example = "['etcd_token is not set.']")
         List<String> problems,
     @Arg(
@@ -95,7 +96,7 @@ record PreflightSpec(
         @Canonical.Added
         Optional<String> alternative,
     @Arg(
-            doc = "Texts to report as a warning. Empty texts are ignored.",
+            doc = "Strings to report as a warning. Empty strings are ignored.",
             example = "['etcd_tls is not set.']")
         @Canonical.Added
         List<String> warnings) {
@@ -127,7 +128,7 @@ record PreflightSpec(
               doc = "The digest of the complete file: algorithm, colon, digits.",
               example = "sha1:6fcf9dfbd479ed82697fee719b9f8c610a11ff2a")
           Optional<String> checksum,
-      @Arg(doc = "A text that the complete file contains.", example = "'\"version\": \"5.3.0\"'")
+      @Arg(doc = "A string that the complete file contains.", example = "'\"version\": \"5.3.0\"'")
           Optional<String> holds) {
 
     Download {

@@ -14,7 +14,7 @@ record ClusterSecretSpec(
     @Arg(
             doc =
                 "The secret (default: the one that most hosts have, or else 64 random hexadecimal"
-                    + " digits). An empty text selects the default.",
+                    + " digits). An empty string selects the default.",
             example = "correct-horse-battery-staple")
         Optional<Secret> value,
     @Arg(

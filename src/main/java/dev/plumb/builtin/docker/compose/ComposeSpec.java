@@ -102,7 +102,7 @@ record ComposeSpec(
       throw new IllegalArgumentException("needs either \"project_src\" or \"definition\"");
     }
     if (definition.isPresent() && projectName.isEmpty()) {
-      throw new IllegalArgumentException("needs \"project_name\" beside \"definition\"");
+      throw new IllegalArgumentException("needs \"project_name\" with \"definition\"");
     }
     if (definition.isPresent() && !files.isEmpty()) {
       throw new IllegalArgumentException("takes \"files\" only with \"project_src\"");
@@ -114,7 +114,7 @@ record ComposeSpec(
         (service, number) -> {
           if (!number.matches("\\d{1,4}")) {
             throw new IllegalArgumentException(
-                "needs whole numbers in \"scale\", but was given \"%s\" for %s"
+                "needs integers in \"scale\", but was given \"%s\" for %s"
                     .formatted(number, service));
           }
         });

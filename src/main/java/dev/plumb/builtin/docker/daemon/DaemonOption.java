@@ -24,8 +24,8 @@ record DaemonOption(String key, String flag, String letter, Kind kind, boolean r
   /** The type of a value. Some numbers and sizes are texts: dockerd reads {@code "64M"}. */
   enum Kind {
     BOOL("true or false"),
-    NUMBER("a whole number"),
-    TEXT("a text"),
+    NUMBER("an integer"),
+    TEXT("a string"),
     LIST("a list"),
     MAP("a mapping");
 

@@ -37,7 +37,7 @@ public final class DockerImagePullModule
               defaultValue = "always")
           Pull pull,
       @Arg(
-              doc = "The platform of the image. Default: that of the host.",
+              doc = "The platform of the image. Default: the host's platform.",
               example = "linux/arm64/v8")
           Optional<String> platform) {
 

@@ -85,7 +85,7 @@ record GetUrlSpec(
           }
         });
     if (urlPassword.isPresent() && urlUsername.isEmpty()) {
-      throw new IllegalArgumentException("needs \"url_username\" beside \"url_password\"");
+      throw new IllegalArgumentException("needs \"url_username\" with \"url_password\"");
     }
   }
 

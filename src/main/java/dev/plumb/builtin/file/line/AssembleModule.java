@@ -43,7 +43,7 @@ public final class AssembleModule
   record Spec(
       @Arg(
               doc =
-                  "The directory with the fragments: on the host, or with remote_src: false beside"
+                  "The directory with the fragments: on the host, or with remote_src: false next to"
                       + " the playbook.",
               example = "/etc/app/conf.d",
               from = Arg.Source.FILE,
@@ -51,10 +51,11 @@ public final class AssembleModule
           FileSource src,
       @Arg(doc = "Whether src is a path on the host.", defaultValue = "true") boolean remoteSrc,
       @Arg(doc = "The file to keep.", example = "/etc/app/app.conf") RemotePath dest,
-      @Arg(doc = "A text between two fragments.", example = "'# next'") Optional<String> delimiter,
+      @Arg(doc = "A string between two fragments.", example = "'# next'")
+          Optional<String> delimiter,
       @Arg(doc = "An expression; only files whose names it finds are used.", example = "'\\.conf$'")
           Optional<LinePattern> regexp,
-      @Arg(doc = "Whether to leave out files whose names begin with a dot.") boolean ignoreHidden,
+      @Arg(doc = "Whether to omit files whose names begin with a dot.") boolean ignoreHidden,
       Permissions access,
       WriteOptions write,
       ValidationCommand.Option validation,

@@ -67,7 +67,7 @@ public final class BlockInFileModule implements TextFileModule<BlockInFileModule
     Spec {
       if (!marker.contains("{mark}") || marker.contains("\n") || markerBegin.equals(markerEnd)) {
         throw new IllegalArgumentException(
-            "must have a \"marker\" of one line with {mark} in it, and different texts for both"
+            "must have a \"marker\" of one line with {mark} in it, and different strings for both"
                 + " marks: the block could not be found again");
       }
       if (insertafter.isPresent() && insertbefore.isPresent()) {

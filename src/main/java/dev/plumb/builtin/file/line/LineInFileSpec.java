@@ -30,7 +30,7 @@ record LineInFileSpec(
             example = "'^ETCD_ENABLE_V2='",
             aliases = "regex")
         Optional<LinePattern> regexp,
-    @Arg(doc = "A text in place of regexp, found as it is.", example = "ETCD_ENABLE_V2=")
+    @Arg(doc = "A string in place of regexp, found as it is.", example = "ETCD_ENABLE_V2=")
         Optional<String> searchString,
     @Arg(doc = "Whether the line must exist.", example = "absent", defaultValue = "present")
         Presence state,

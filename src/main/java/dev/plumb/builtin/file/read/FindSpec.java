@@ -27,7 +27,7 @@ record FindSpec(
             example = "['*.log']",
             aliases = "pattern")
         List<String> patterns,
-    @Arg(doc = "Patterns for names to leave out.", example = "['*.gz']", aliases = "exclude")
+    @Arg(doc = "Patterns for names to omit.", example = "['*.gz']", aliases = "exclude")
         List<String> excludes,
     @Arg(doc = "Whether patterns are regular expressions that match from the begin of a name.")
         boolean useRegex,

@@ -45,7 +45,7 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
               doc = "A file on the host that lists the packages.",
               example = "/srv/app/requirements.txt")
           Optional<String> requirements,
-      @Arg(doc = "The wanted state.", example = "latest", defaultValue = "present") State state,
+      @Arg(doc = "The desired state.", example = "latest", defaultValue = "present") State state,
       @Arg(
               doc = "The virtual environment to install into; created if missing.",
               example = "/srv/app/venv")
@@ -58,7 +58,7 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
           Optional<String> virtualenvPython,
       @Arg(doc = "Whether a new environment sees the packages of the system.")
           boolean virtualenvSitePackages,
-      @Arg(doc = "The pip program, instead of pip3 or that of virtualenv.", example = "pip3.11")
+      @Arg(doc = "The pip program, instead of pip3 or the pip of virtualenv.", example = "pip3.11")
           Optional<String> executable,
       @Arg(doc = "Further options for pip install.", example = "--break-system-packages")
           Optional<String> extraArgs,

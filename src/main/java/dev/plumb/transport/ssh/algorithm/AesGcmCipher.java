@@ -70,7 +70,7 @@ final class AesGcmCipher implements Cipher {
   @Override
   public void update(byte[] data, int offset, int length) {
     if (!cipher.crypt(nonce.array(), data, offset - LENGTH_SIZE, LENGTH_SIZE, length)) {
-      throw new SSHRuntimeException("a packet was changed on its way");
+      throw new SSHRuntimeException("MAC verification failed");
     }
     nonce.putLong(COUNTER, nonce.getLong(COUNTER) + 1);
   }

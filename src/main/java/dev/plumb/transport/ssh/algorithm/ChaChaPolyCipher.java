@@ -95,7 +95,7 @@ final class ChaChaPolyCipher implements Cipher {
     byte[] tag = cipher.tag(sequence, data, start, LENGTH_SIZE + length);
     System.arraycopy(plainLength, 0, data, start, LENGTH_SIZE);
     if (!MessageDigest.isEqual(tag, Arrays.copyOfRange(data, end, end + tag.length))) {
-      throw new SSHRuntimeException("a packet was changed on its way");
+      throw new SSHRuntimeException("MAC verification failed");
     }
     cipher.crypt(sequence, data, offset, length);
   }

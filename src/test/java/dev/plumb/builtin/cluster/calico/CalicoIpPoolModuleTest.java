@@ -117,7 +117,7 @@ class CalicoIpPoolModuleTest {
               Map.of(),
               false,
               List.of(),
-              Optional.of("dockerd does not run."));
+              Optional.of("dockerd is not running."));
       both("cidr: 192.0.2.0/24, only: true", silent).plan().isInSync();
       both("cidr: 198.51.100.0/24, state: absent", silent).plan().isInSync();
       both("cidr: 192.0.2.0/24, state: absent", silent)
@@ -335,14 +335,14 @@ class CalicoIpPoolModuleTest {
               === addresses
               []
               === networks
-              dockerd does not run.
+              dockerd is not running.
               === end
               """;
       assertThat(PoolProbe.read(Exec.Exited.of(0, out, "")))
           .isInstanceOfSatisfying(
               Pools.class,
               found -> {
-                assertThat(found.silent()).contains("dockerd does not run.");
+                assertThat(found.silent()).contains("dockerd is not running.");
                 assertThat(found.isolated()).containsExactly("node0");
               });
     }

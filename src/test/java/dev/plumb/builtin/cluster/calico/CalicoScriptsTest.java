@@ -54,7 +54,7 @@ class CalicoScriptsTest {
     assertThat(lookForPools("only: true")).endsWith("=== networks\n[]\n=== end\n");
     assertThat(lookForPools("only: false")).endsWith("=== networks\n[]\n=== end\n");
     assertThat(lookForPools("state: absent"))
-        .endsWith("=== networks\ndockerd does not run.\n=== end\n");
+        .endsWith("=== networks\ndockerd is not running.\n=== end\n");
   }
 
   @Test

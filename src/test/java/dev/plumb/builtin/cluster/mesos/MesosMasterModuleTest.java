@@ -261,7 +261,7 @@ class MesosMasterModuleTest {
           .withDetail(
               "The Mesos master on a must be restarted (cluster: not set -> x), and only 1 of the"
                   + " others serve; 2 are required. Repair the others first, or run with all hosts:"
-                  + " one that --limit leaves out is not counted.");
+                  + " one that --limit omits is not counted.");
     }
 
     @Test

@@ -201,7 +201,7 @@ class WeaveModuleTest {
       weave.plan(ARGS, new NoProgram()).isBlocked("weave is not installed").fixableByEarlierTask();
       weave
           .plan(ARGS, new DockerUnavailable(new DockerInspection.Stopped()))
-          .isBlocked("dockerd does not run")
+          .isBlocked("dockerd is not running")
           .fixableByEarlierTask();
       weave.plan(with("state: absent"), new NoProgram()).isInSync();
       weave

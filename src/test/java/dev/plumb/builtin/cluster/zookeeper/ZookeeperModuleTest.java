@@ -153,7 +153,7 @@ class ZookeeperModuleTest {
           .withDetail(
               "The ZooKeeper server on a must be restarted (settings: different -> as declared),"
                   + " and only 1 of the others serve; 2 are required. Repair the others first, or"
-                  + " run with all hosts: one that --limit leaves out is not counted.");
+                  + " run with all hosts: one that --limit omits is not counted.");
     }
 
     @Test

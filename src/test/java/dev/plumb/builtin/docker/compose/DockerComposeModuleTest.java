@@ -100,7 +100,7 @@ class DockerComposeModuleTest {
         .fixableByEarlierTask();
     compose.rejects(
         "definition: {services: {}}",
-        "Invalid arguments: The module docker_compose_v2 needs \"project_name\" beside"
+        "Invalid arguments: The module docker_compose_v2 needs \"project_name\" with"
             + " \"definition\".");
   }
 

@@ -443,7 +443,7 @@ class DockerContainerModuleTest {
           .fixableByEarlierTask();
       container
           .plan(spec(""), new ContainerState.Unavailable(new DockerInspection.Stopped()))
-          .isBlocked("dockerd does not run")
+          .isBlocked("dockerd is not running")
           .fixableByEarlierTask();
     }
   }

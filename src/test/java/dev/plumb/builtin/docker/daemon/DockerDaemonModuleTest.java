@@ -517,7 +517,7 @@ class DockerDaemonModuleTest {
       daemon.rejects(
           "settings: {debug: 'true'}",
           "Invalid arguments: The module docker_daemon must have \"debug\" in \"settings\" as true"
-              + " or false, but was given a text.");
+              + " or false, but was given a string.");
       daemon.rejects(
           "flags: {features: {buildkit: true}}",
           "Invalid arguments: The module docker_daemon must not have \"features\" in \"flags\":"

@@ -351,7 +351,7 @@ class DockerImageModuleTest {
           .host("node0", BUILD, base())
           .host("node1", BUILD, new ImageState.Unavailable(new DockerInspection.Stopped()))
           .plan()
-          .isBlocked("dockerd does not run")
+          .isBlocked("dockerd is not running")
           .withDetail(
               "On node1: docker is installed, but its daemon does not answer. Start it first:\n"
                   + "    systemctl start docker")

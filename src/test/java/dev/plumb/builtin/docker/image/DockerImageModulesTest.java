@@ -60,7 +60,7 @@ class DockerImageModulesTest {
     @Test
     void isBlockedWithoutDocker() {
       pull.plan("name: app", new OneImage.Unavailable(new DockerInspection.Stopped()))
-          .isBlocked("dockerd does not run")
+          .isBlocked("dockerd is not running")
           .fixableByEarlierTask();
     }
 

@@ -150,7 +150,7 @@ class DockerSwarmModuleTest {
     void doesNotTakeAStoppedDockerForAWipedOne() {
       all(MANAGER, OUTSIDE, new SwarmState.Unavailable(new DockerInspection.Stopped(), true))
           .plan()
-          .isBlocked("dockerd does not run");
+          .isBlocked("dockerd is not running");
     }
 
     @Test

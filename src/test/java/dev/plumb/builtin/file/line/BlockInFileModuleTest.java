@@ -90,6 +90,6 @@ class BlockInFileModuleTest {
     blockinfile.rejects(
         "{path: /f, block: a, marker: '# x'}",
         "Invalid arguments: The module blockinfile must have a \"marker\" of one line with {mark}"
-            + " in it, and different texts for both marks: the block could not be found again.");
+            + " in it, and different strings for both marks: the block could not be found again.");
   }
 }

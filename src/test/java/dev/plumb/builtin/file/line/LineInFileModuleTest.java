@@ -49,7 +49,7 @@ class LineInFileModuleTest {
             finds the end of a line with CRLF  | {line: k=2, regexp: '^k=1$'}            | k=1;   | k=2;
             appends when nothing is found      | {line: k=2, regexp: '^k='}              | a,     | a,k=2,
             finds the line though regexp fails | {line: x, regexp: '^y'}                 | x,a,   | x,a,
-            finds a text as it is              | {line: k=2, search_string: 'k.'}        | k1,k.3,| k1,k=2,
+            finds a string as it is              | {line: k=2, search_string: 'k.'}        | k1,k.3,| k1,k=2,
             inserts after the last found       | {line: x, insertafter: '^a'}            | a,a,b, | a,a,x,b,
             inserts after the first found      | {line: x, insertafter: '^a', firstmatch: true}| a,a,b, | a,x,a,b,
             appends when there is no such place| {line: x, insertafter: '^z'}            | a,b,   | a,b,x,

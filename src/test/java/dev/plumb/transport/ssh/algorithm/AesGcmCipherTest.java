@@ -63,7 +63,7 @@ class AesGcmCipherTest {
 
     assertThatThrownBy(() -> transfer(sender, receiver, true))
         .isInstanceOf(SSHRuntimeException.class)
-        .hasMessage("a packet was changed on its way");
+        .hasMessage("MAC verification failed");
   }
 
   private static Cipher sshj() {
