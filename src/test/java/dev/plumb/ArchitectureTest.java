@@ -356,13 +356,42 @@ class ArchitectureTest {
               "value",
               "diagnostic"),
           row(
-              "cli.process",
+              "process",
               "Streams, environment, signals, exit status of the process",
+              "transport",
               "report",
               "engine..",
               "remote",
               "value",
               "diagnostic"),
+          row(
+              "savedplan",
+              "Saved plans: their file, their key, and the comparison with a run",
+              "process",
+              "report",
+              "engine..",
+              "inventory",
+              "playbook",
+              "module",
+              "host.*",
+              "change",
+              "state",
+              "remote",
+              "json",
+              "value",
+              "diagnostic"),
+          row(
+              "history",
+              "Past runs, recorded below the working directory",
+              "process",
+              "report",
+              "engine",
+              "engine.event",
+              "playbook",
+              "json",
+              "value",
+              "diagnostic"),
+          row("warm", "The process that stays after a run with --warm", "process", "remote"),
           row("cli.*", "Options, commands, documentation, runs", "*.."),
           row("cli", "Finds the command and runs it", "*.."));
 
@@ -490,12 +519,12 @@ class ArchitectureTest {
           .that(
               not(
                   named(
-                      "dev.plumb.cli.process.ProcessEnvironment",
-                      "dev.plumb.cli.process.ProcessEnvironment$ConsolePrompter",
+                      "dev.plumb.process.ProcessEnvironment",
+                      "dev.plumb.process.ProcessEnvironment$ConsolePrompter",
                       // The main classes of other processes.
                       "dev.plumb.cli.startup.TrainingSshServer",
                       // It passes on what the warm process has masked.
-                      "dev.plumb.cli.warm.WarmClient")))
+                      "dev.plumb.warm.WarmClient")))
           .should()
           .accessField(System.class, "in")
           .orShould()

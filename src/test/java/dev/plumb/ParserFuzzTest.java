@@ -3,7 +3,6 @@ package dev.plumb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.catalog.Modules;
-import dev.plumb.cli.process.PrivateFiles;
 import dev.plumb.convert.Converter;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
@@ -11,6 +10,7 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.inventory.Inventory;
 import dev.plumb.inventory.InventoryLoader;
 import dev.plumb.module.ModuleRegistry;
+import dev.plumb.process.PrivateFiles;
 import dev.plumb.report.DiagnosticPrinter;
 import dev.plumb.report.TextStyle;
 import dev.plumb.value.Bytes;

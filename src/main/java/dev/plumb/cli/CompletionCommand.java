@@ -2,8 +2,8 @@ package dev.plumb.cli;
 
 import dev.plumb.cli.command.Subcommand;
 import dev.plumb.cli.option.Flags;
-import dev.plumb.cli.process.ExitStatus;
-import dev.plumb.cli.process.ProcessEnvironment;
+import dev.plumb.process.ExitStatus;
+import dev.plumb.process.ProcessEnvironment;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;

@@ -2,10 +2,10 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.plumb.cli.process.TestEnvironments;
 import dev.plumb.json.JsonReader;
 import dev.plumb.lab.LabHosts;
 import dev.plumb.lab.OnTheLab;
+import dev.plumb.process.TestEnvironments;
 import dev.plumb.value.Value;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

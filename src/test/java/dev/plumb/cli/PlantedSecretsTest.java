@@ -2,8 +2,8 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.plumb.cli.process.ProcessEnvironment;
-import dev.plumb.cli.process.Prompter;
+import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.process.Prompter;
 import dev.plumb.template.Functions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

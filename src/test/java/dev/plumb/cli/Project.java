@@ -1,6 +1,6 @@
 package dev.plumb.cli;
 
-import dev.plumb.cli.process.ProcessEnvironment;
+import dev.plumb.process.ProcessEnvironment;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

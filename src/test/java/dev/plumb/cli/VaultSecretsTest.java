@@ -2,9 +2,9 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.plumb.cli.process.ProcessEnvironment;
-import dev.plumb.cli.process.Prompter;
-import dev.plumb.cli.process.TestEnvironments;
+import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.process.Prompter;
+import dev.plumb.process.TestEnvironments;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -2,7 +2,6 @@ package dev.plumb.convert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.plumb.cli.process.TestEnvironments;
 import dev.plumb.cli.run.LocalControllerAccess;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
@@ -10,6 +9,7 @@ import dev.plumb.diagnostic.SourceText;
 import dev.plumb.json.JsonReader;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.playbook.yaml.YamlReader;
+import dev.plumb.process.TestEnvironments;
 import dev.plumb.template.Scope;
 import dev.plumb.template.Templates;
 import dev.plumb.template.function.ControllerAccess;

@@ -3,8 +3,8 @@ package dev.plumb.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.cli.Main;
-import dev.plumb.cli.process.ExitStatus;
-import dev.plumb.cli.process.PlumbProcess;
+import dev.plumb.process.ExitStatus;
+import dev.plumb.process.PlumbProcess;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

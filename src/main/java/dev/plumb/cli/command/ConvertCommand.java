@@ -2,8 +2,6 @@ package dev.plumb.cli.command;
 
 import dev.plumb.catalog.Modules;
 import dev.plumb.cli.option.Flags;
-import dev.plumb.cli.process.ExitStatus;
-import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.convert.Converter;
 import dev.plumb.convert.Finding;
 import dev.plumb.convert.Finding.Subject;
@@ -11,6 +9,8 @@ import dev.plumb.convert.Finding.Verdict;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.module.ModuleRegistry;
+import dev.plumb.process.ExitStatus;
+import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.value.Value;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,14 +2,14 @@ package dev.plumb.cli.command;
 
 import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.option.HostOptions;
-import dev.plumb.cli.process.ExitStatus;
-import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.cli.run.Inventories;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.playbook.yaml.Decryption;
+import dev.plumb.process.ExitStatus;
+import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

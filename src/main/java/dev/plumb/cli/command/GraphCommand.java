@@ -1,8 +1,8 @@
 package dev.plumb.cli.command;
 
 import dev.plumb.cli.option.Flags;
-import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.engine.RunOptions.Mode;
+import dev.plumb.process.ProcessEnvironment;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,8 +1,8 @@
 package dev.plumb.cli.command;
 
 import dev.plumb.cli.option.Flags;
-import dev.plumb.cli.process.ExitStatus;
-import dev.plumb.cli.process.ProcessEnvironment;
+import dev.plumb.process.ExitStatus;
+import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.diagnostic.BadInputException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,7 +1,7 @@
 package dev.plumb.cli.command;
 
 import dev.plumb.cli.option.Flags;
-import dev.plumb.cli.process.ProcessEnvironment;
+import dev.plumb.process.ProcessEnvironment;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;

@@ -1,9 +1,9 @@
 package dev.plumb.cli.command;
 
-import dev.plumb.cli.process.ExitStatus;
-import dev.plumb.cli.process.ProcessEnvironment;
-import dev.plumb.cli.process.Signals;
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.process.ExitStatus;
+import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.process.Signals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package dev.plumb.cli.command;
 import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.ReportFile;
-import dev.plumb.cli.plan.PlanUse;
-import dev.plumb.cli.plan.PlannedRun;
-import dev.plumb.cli.process.ProcessEnvironment;
+import dev.plumb.cli.run.SavedPlans;
 import dev.plumb.engine.RunOptions.Mode;
+import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.savedplan.PlanUse;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
@@ -58,8 +58,8 @@ public final class PlanCommand extends PlaybookCommand {
 
   @Override
   public int run(Options options, ProcessEnvironment environment) {
-    return options.plan().orElseThrow() instanceof PlanUse.Show(Path file)
-        ? PlannedRun.show(file, options.reporting(), environment)
+    return options.plan().orElseThrow() instanceof PlanUse.Show show
+        ? SavedPlans.show(show, options.reporting(), environment)
         : super.run(options, environment);
   }
 }

@@ -1,20 +1,15 @@
 package dev.plumb.cli.command;
 
-import dev.plumb.cli.history.RunHistory;
 import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.cli.option.RunWords;
-import dev.plumb.cli.plan.PlanUse;
-import dev.plumb.cli.plan.PlannedRun;
-import dev.plumb.cli.process.ExitStatus;
-import dev.plumb.cli.process.ParallelRead;
-import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.cli.run.Inventories;
 import dev.plumb.cli.run.LocalControllerAccess;
 import dev.plumb.cli.run.PlaybookListing;
 import dev.plumb.cli.run.PlaybookRunner;
 import dev.plumb.cli.run.RunModules;
+import dev.plumb.cli.run.SavedPlans;
 import dev.plumb.cli.run.StartAtTask;
 import dev.plumb.cli.run.TaskConfirmation;
 import dev.plumb.cli.run.VarsPrompts;
@@ -23,10 +18,15 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.RunOptions.Mode;
+import dev.plumb.history.RunHistory;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.playbook.yaml.Decryption;
+import dev.plumb.process.ExitStatus;
+import dev.plumb.process.ParallelRead;
+import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.savedplan.PlanUse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -134,7 +134,8 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
       }
       return plan.isPresent()
           ? RunWords.withoutRepeated(plan.get().arguments(environment), given)
-          : new RunHistory(environment).wordsToResume(resumed.get(), given);
+          : new RunHistory(environment)
+              .wordsToResume(resumed.get(), recorded -> RunWords.withoutRepeated(recorded, given));
     }
 
     private static Optional<PlanUse.Apply> plan(ParseResult given) {
@@ -305,7 +306,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
             hosts, options.reporting(), options.confirmTasks(), modules, environment);
     return options
         .plan()
-        .map(use -> new PlannedRun(runner, playbooks, inventory).run(use))
+        .map(use -> new SavedPlans(runner).run(use, playbooks, inventory))
         .orElseGet(() -> runner.run(playbooks, read.second()));
   }
 

@@ -1,16 +1,16 @@
 package dev.plumb.cli.command;
 
-import dev.plumb.cli.history.RecordedRun;
-import dev.plumb.cli.history.Repetitions;
-import dev.plumb.cli.history.RunHistory;
 import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.option.ReportOptions;
-import dev.plumb.cli.process.ExitStatus;
-import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.cli.run.PastRun;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.engine.event.Event;
+import dev.plumb.history.RecordedRun;
+import dev.plumb.history.Repetitions;
+import dev.plumb.history.RunHistory;
+import dev.plumb.process.ExitStatus;
+import dev.plumb.process.ProcessEnvironment;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;

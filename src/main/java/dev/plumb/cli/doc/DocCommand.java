@@ -2,8 +2,6 @@ package dev.plumb.cli.doc;
 
 import dev.plumb.cli.command.Subcommand;
 import dev.plumb.cli.option.Flags;
-import dev.plumb.cli.process.ExitStatus;
-import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.cli.run.RunModules;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.DidYouMean;
@@ -11,6 +9,8 @@ import dev.plumb.module.Argument;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.playbook.Keyword;
 import dev.plumb.playbook.PlaybookKeywords;
+import dev.plumb.process.ExitStatus;
+import dev.plumb.process.ProcessEnvironment;
 import java.io.PrintStream;
 import java.util.Comparator;
 import java.util.List;

@@ -4,13 +4,13 @@ import static dev.plumb.value.Value.object;
 
 import dev.plumb.cli.command.Subcommand;
 import dev.plumb.cli.option.Flags;
-import dev.plumb.cli.process.ExitStatus;
-import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.cli.run.RunModules;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.module.Argument;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.playbook.PlaybookKeywords;
+import dev.plumb.process.ExitStatus;
+import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,10 +2,10 @@ package dev.plumb.cli.fleet;
 
 import dev.plumb.cli.command.PlaybookCommand;
 import dev.plumb.cli.option.ReportOptions;
-import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.fleet.LostRun;
 import dev.plumb.fleet.Unit;
 import dev.plumb.fleet.key.FleetMember;
+import dev.plumb.process.ProcessEnvironment;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;

@@ -2,8 +2,6 @@ package dev.plumb.cli.fleet;
 
 import dev.plumb.cli.command.PlaybookCommand;
 import dev.plumb.cli.option.HostOptions;
-import dev.plumb.cli.process.ProcessEnvironment;
-import dev.plumb.cli.process.Prompter;
 import dev.plumb.cli.run.Inventories;
 import dev.plumb.cli.run.RunModules;
 import dev.plumb.cli.run.VarsPrompts;
@@ -21,6 +19,8 @@ import dev.plumb.inventory.LiveInventory;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Playbook;
+import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.process.Prompter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,14 +2,14 @@ package dev.plumb.cli.fleet;
 
 import dev.plumb.cli.command.Subcommand;
 import dev.plumb.cli.option.Flags;
-import dev.plumb.cli.process.ExitStatus;
-import dev.plumb.cli.process.ProcessEnvironment;
-import dev.plumb.cli.process.Signals;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.fleet.BrokerLostException;
 import dev.plumb.fleet.Worker;
 import dev.plumb.fleet.key.FleetMember;
+import dev.plumb.process.ExitStatus;
+import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.process.Signals;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.plumb.cli.option;
 
-import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.module.KeyValueArgs;
 import dev.plumb.playbook.yaml.Decryption;
+import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.plumb.cli.option;
 
-import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.engine.prepare.TagFilter;
 import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.engine.vars.LockOptions;
+import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.remote.LoginOptions;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Value;

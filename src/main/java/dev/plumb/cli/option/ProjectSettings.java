@@ -1,16 +1,14 @@
 package dev.plumb.cli.option;
 
-import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.playbook.yaml.Decryption;
-import dev.plumb.transport.ControlMachine;
-import dev.plumb.value.FileTrust;
+import dev.plumb.process.PrivateFiles;
+import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.value.Value;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -148,7 +146,8 @@ public final class ProjectSettings {
       Place place,
       ProcessEnvironment environment,
       List<Diagnostic> warnings) {
-    Optional<String> doubt = Files.exists(file) ? doubt(file, environment) : Optional.empty();
+    Optional<String> doubt =
+        Files.exists(file) ? PrivateFiles.doubt(file, environment) : Optional.empty();
     doubt.ifPresent(
         why ->
             warnings.add(
@@ -158,19 +157,6 @@ public final class ProjectSettings {
                     "\"%s\" is ignored, because it could make plumb run programs of other users. %s"
                         .formatted(setting, why))));
     return doubt.isEmpty();
-  }
-
-  /** Returns why a file is not safe: users other than the one who runs plumb can write it. */
-  static Optional<String> doubt(Path file, ProcessEnvironment environment) {
-    try {
-      return FileTrust.doubt(
-          file,
-          List.of(
-              ControlMachine.local().user(),
-              environment.variables().getOrDefault("SUDO_USER", "root")));
-    } catch (IOException e) {
-      return Optional.of(file + " cannot be examined: " + e.getMessage() + ".");
-    }
   }
 
   /**

@@ -1,7 +1,7 @@
 package dev.plumb.cli.option;
 
-import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.process.ProcessEnvironment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;

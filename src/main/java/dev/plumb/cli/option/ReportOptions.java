@@ -1,7 +1,7 @@
 package dev.plumb.cli.option;
 
-import dev.plumb.cli.process.ColorMode;
-import dev.plumb.cli.process.ProcessEnvironment;
+import dev.plumb.process.ColorMode;
+import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.report.terminal.AdHocReport;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,12 @@
 package dev.plumb.cli.option;
 
-import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.PastedSpaces;
 import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.engine.event.Event;
+import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.process.ProjectDirectory;
 import dev.plumb.value.HostName;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.plumb.cli.option;
 
-import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.playbook.yaml.Decryption;
+import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
 import dev.plumb.vault.Vault;

@@ -1,9 +1,9 @@
 package dev.plumb.cli.option;
 
-import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.inventory.LocalProgram;
+import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Secret;
 import dev.plumb.vault.VaultPassword;

@@ -1,12 +1,12 @@
 package dev.plumb.cli.run;
 
 import dev.plumb.cli.option.ProjectSettings;
-import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.diagnostic.TextDecoder;
+import dev.plumb.process.ProcessEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,6 @@ package dev.plumb.cli.run;
 
 import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.VaultPasswords;
-import dev.plumb.cli.process.ProcessEnvironment;
-import dev.plumb.cli.process.Prompter;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
@@ -26,6 +24,8 @@ import dev.plumb.inventory.LiveInventory;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.playbook.Playbook;
+import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.process.Prompter;
 import dev.plumb.value.Digits;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Sha256;

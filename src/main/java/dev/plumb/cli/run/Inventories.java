@@ -1,7 +1,6 @@
 package dev.plumb.cli.run;
 
 import dev.plumb.cli.option.HostOptions;
-import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.inventory.Inventory;
 import dev.plumb.inventory.InventoryListing;
@@ -9,6 +8,7 @@ import dev.plumb.inventory.InventoryLoader;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.playbook.yaml.Decryption;
+import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;

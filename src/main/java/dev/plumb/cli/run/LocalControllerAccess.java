@@ -1,7 +1,5 @@
 package dev.plumb.cli.run;
 
-import dev.plumb.cli.process.PrivateFiles;
-import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Ciphertext;
 import dev.plumb.diagnostic.InputFile;
@@ -9,6 +7,8 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.inventory.LocalProgram;
 import dev.plumb.playbook.yaml.Decryption;
+import dev.plumb.process.PrivateFiles;
+import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.template.function.ControllerAccess;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Redaction;

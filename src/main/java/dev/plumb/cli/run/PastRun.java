@@ -1,12 +1,12 @@
 package dev.plumb.cli.run;
 
 import dev.plumb.cli.option.ReportOptions;
-import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
+import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.report.EqualResults;
 import dev.plumb.report.ReviewOrder;
 import dev.plumb.report.terminal.HostLabel;

@@ -1,7 +1,7 @@
 package dev.plumb.cli.run;
 
-import dev.plumb.cli.process.Prompter;
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.process.Prompter;
 import java.util.Locale;
 import java.util.function.Predicate;
 

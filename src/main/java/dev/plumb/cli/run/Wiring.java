@@ -2,7 +2,6 @@ package dev.plumb.cli.run;
 
 import dev.plumb.builtin.facts.SetupModule;
 import dev.plumb.catalog.Modules;
-import dev.plumb.cli.process.ProcessEnvironment;
 import dev.plumb.convert.Converter;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
@@ -17,6 +16,7 @@ import dev.plumb.module.ModuleRegistry;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.playbook.read.PlaybookLoader;
 import dev.plumb.playbook.yaml.Decryption;
+import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.remote.RemoteHost;
 import dev.plumb.remote.Target;
 import dev.plumb.template.Templates;

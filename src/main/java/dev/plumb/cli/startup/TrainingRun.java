@@ -1,8 +1,8 @@
 package dev.plumb.cli.startup;
 
-import dev.plumb.cli.process.ExitStatus;
-import dev.plumb.cli.process.PrivateFiles;
-import dev.plumb.cli.process.ProcessEnvironment;
+import dev.plumb.process.ExitStatus;
+import dev.plumb.process.PrivateFiles;
+import dev.plumb.process.ProcessEnvironment;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

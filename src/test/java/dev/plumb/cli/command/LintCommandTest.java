@@ -3,8 +3,8 @@ package dev.plumb.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.cli.Cli;
-import dev.plumb.cli.process.TestEnvironments;
 import dev.plumb.json.JsonReader;
+import dev.plumb.process.TestEnvironments;
 import dev.plumb.value.Value;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,12 +3,12 @@ package dev.plumb.cli.doc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.catalog.Modules;
-import dev.plumb.cli.process.TestEnvironments;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.playbook.yaml.Decryption;
+import dev.plumb.process.TestEnvironments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.plumb.cli.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.plumb.cli.process.Prompter;
+import dev.plumb.process.Prompter;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
 import dev.plumb.vault.Vault;

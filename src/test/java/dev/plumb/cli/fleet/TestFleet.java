@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.plumb.cli.Cli;
 import dev.plumb.cli.Main;
-import dev.plumb.cli.process.PlumbProcess;
-import dev.plumb.cli.process.ProcessEnvironment;
-import dev.plumb.cli.process.Prompter;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.fleet.Worker;
 import dev.plumb.fleet.key.FleetMember;
+import dev.plumb.process.PlumbProcess;
+import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.process.Prompter;
 import dev.plumb.transport.ssh.OpenSshServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

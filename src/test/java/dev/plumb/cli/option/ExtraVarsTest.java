@@ -3,9 +3,9 @@ package dev.plumb.cli.option;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.plumb.cli.process.TestEnvironments;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.playbook.yaml.Decryption;
+import dev.plumb.process.TestEnvironments;
 import dev.plumb.value.Value;
 import java.io.IOException;
 import java.io.OutputStream;

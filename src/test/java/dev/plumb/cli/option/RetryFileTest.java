@@ -3,11 +3,11 @@ package dev.plumb.cli.option;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.plumb.cli.process.ProcessEnvironment;
-import dev.plumb.cli.process.TestEnvironments;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.HostSummary;
+import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.process.TestEnvironments;
 import dev.plumb.value.HostName;
 import java.io.PrintStream;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package dev.plumb.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.plumb.cli.process.TestEnvironments;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.process.TestEnvironments;
 import dev.plumb.value.Value;
 import java.io.OutputStream;
 import java.io.PrintStream;

@@ -2,9 +2,9 @@ package dev.plumb.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.plumb.cli.process.Prompter;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.playbook.read.PlaybookLoader;
+import dev.plumb.process.Prompter;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Value;
 import java.io.IOException;

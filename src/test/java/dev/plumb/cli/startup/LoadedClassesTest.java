@@ -3,7 +3,7 @@ package dev.plumb.cli.startup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.cli.Main;
-import dev.plumb.cli.process.PlumbProcess;
+import dev.plumb.process.PlumbProcess;
 import dev.plumb.transport.ssh.OpenSshServer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

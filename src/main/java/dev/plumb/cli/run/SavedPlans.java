@@ -1,0 +1,87 @@
+package dev.plumb.cli.run;
+
+import dev.plumb.builtin.facts.SetupModule;
+import dev.plumb.cli.option.ReportOptions;
+import dev.plumb.engine.RunOptions;
+import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.EventSink;
+import dev.plumb.engine.task.ChangeReview;
+import dev.plumb.inventory.LiveInventory;
+import dev.plumb.module.ModuleRegistry;
+import dev.plumb.module.TaskModule;
+import dev.plumb.playbook.Playbook;
+import dev.plumb.process.ExitStatus;
+import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.savedplan.PlanRunner;
+import dev.plumb.savedplan.PlanUse;
+import dev.plumb.savedplan.PlannedRun;
+import dev.plumb.value.HostName;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Saves, applies and shows plans with the options and reports of the command line. */
+public record SavedPlans(PlaybookRunner runner) implements PlanRunner {
+
+  /** Does with a plan what the command asks for, and returns the exit status. */
+  public int run(PlanUse use, List<Playbook> playbooks, Supplier<LiveInventory> inventory) {
+    PlannedRun run = new PlannedRun(this, playbooks, inventory);
+    return switch (use) {
+      case PlanUse.Save save -> run.save(save);
+      case PlanUse.Apply apply -> run.apply(apply);
+      case PlanUse.Show show -> show(show, runner.reporting(), environment());
+    };
+  }
+
+  @Override
+  public int run(List<Playbook> playbooks, LiveInventory inventory, ChangeReview review) {
+    return runner.run(playbooks, inventory, review, List.of());
+  }
+
+  /** Prints a plan, also one that can no longer be applied. */
+  public static int show(
+      PlanUse.Show plan, ReportOptions reporting, ProcessEnvironment environment) {
+    PastRun.report(plan.events(environment), reporting, environment);
+    return ExitStatus.DONE.number();
+  }
+
+  @Override
+  public RunOptions options() {
+    return runner.hosts().run();
+  }
+
+  @Override
+  public ProcessEnvironment environment() {
+    return runner.environment();
+  }
+
+  @Override
+  public int check(
+      List<Playbook> playbooks,
+      LiveInventory inventory,
+      ChangeReview review,
+      List<EventSink> recorders) {
+    return runner.with(runner.hosts().forPlan()).run(playbooks, inventory, review, recorders);
+  }
+
+  @Override
+  public Event.RunEnded checkSilently(
+      List<Playbook> playbooks, LiveInventory inventory, ChangeReview review) {
+    return runner.with(runner.hosts().forPlan()).runSilently(playbooks, inventory, _ -> {}, review);
+  }
+
+  @Override
+  public Event.RunEnded runSilently(
+      TaskModule<?, ?> module,
+      String arguments,
+      List<HostName> hosts,
+      LiveInventory inventory,
+      EventSink recorder) {
+    ModuleRegistry modules = new ModuleRegistry(List.of(new SetupModule(), module));
+    String pattern = hosts.stream().map(HostName::value).collect(Collectors.joining(","));
+    Playbook playbook = SingleTask.playbook(pattern, module.info().name(), arguments, modules, "");
+    return runner
+        .with(modules)
+        .runSilently(List.of(playbook), inventory, recorder, ChangeReview.NONE);
+  }
+}

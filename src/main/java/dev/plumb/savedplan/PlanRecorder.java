@@ -1,0 +1,220 @@
+package dev.plumb.savedplan;
+
+import dev.plumb.change.Change;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.SourceText;
+import dev.plumb.engine.RunOptions;
+import dev.plumb.engine.event.Status;
+import dev.plumb.engine.event.TaskResult;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.task.ChangeReview;
+import dev.plumb.engine.vars.ConnectionOptions;
+import dev.plumb.inventory.Inventory;
+import dev.plumb.playbook.Block;
+import dev.plumb.playbook.Play;
+import dev.plumb.playbook.Playbook;
+import dev.plumb.playbook.Task;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.Canonical;
+import dev.plumb.value.HostName;
+import dev.plumb.value.Sha256;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Stream;
+
+/**
+ * Records what a check depends on and what it finds, each by a name for people and a keyed digest.
+ * Two checks with equal records would change the same. Thread-safe.
+ */
+final class PlanRecorder implements ChangeReview {
+
+  /** A file of tasks may be included several times: with other variables, or in a rescue. */
+  private record TaskOnHost(HostName host, Place task, String inclusion) {
+    static TaskOnHost of(HostName host, Task task) {
+      List<Block.Part> parts = task.location().blocks().stream().map(Block.Position::part).toList();
+      return new TaskOnHost(
+          host,
+          task.location().place(),
+          Canonical.text(List.of(task.inherited().vars(), task.inherited().params(), parts)));
+    }
+  }
+
+  /** The calls of a task on a host, by the digests of their declarations. */
+  private static final class Calls {
+    private final Set<String> planned = new HashSet<>();
+    private final Set<String> inSync = new HashSet<>();
+    private boolean hasUnknownArguments;
+
+    private boolean mayChange() {
+      return hasUnknownArguments || !planned.isEmpty();
+    }
+
+    private boolean permits(String declaration) {
+      return planned.contains(declaration)
+          || (hasUnknownArguments && !inSync.contains(declaration));
+    }
+  }
+
+  private final PlanKey key;
+  private final TreeMap<String, String> digests = new TreeMap<>();
+  private final Map<TaskOnHost, Calls> tasks = new HashMap<>();
+  private boolean hasUnknown;
+
+  PlanRecorder(PlanKey key) {
+    this.key = key;
+  }
+
+  /** Records what is known before the run. */
+  synchronized void inputs(List<Playbook> playbooks, Inventory inventory, RunOptions options) {
+    digests.put("the variables of the command line", digest(options.extraVars()));
+    digests.put("the options of the command line", digest(selection(options)));
+    digests.put("the groups of the inventory", digest(inventory.groups()));
+    inventory
+        .vars()
+        .forEach((host, vars) -> digests.put("the inventory variables of " + host, digest(vars)));
+    for (Playbook playbook : playbooks) {
+      for (Play play : playbook.plays()) {
+        Stream.of(play.vars(), play.roleDefaults(), play.roleVars())
+            .flatMap(vars -> vars.map().values().stream())
+            .forEach(value -> source(value.place()));
+        source(play.place());
+        Stream.concat(play.tasks().stream(), play.handlers().stream())
+            .map(Task::location)
+            .forEach(location -> source(location.place()));
+        digests.merge(
+            "the variables of the play \"" + play.name() + "\"",
+            digest(play.vars()),
+            (one, other) -> key.digest(one + other));
+      }
+    }
+  }
+
+  /** The options that select hosts and tasks, and the users that run them. */
+  private static List<Object> selection(RunOptions options) {
+    ConnectionOptions connection = options.connection();
+    return List.of(
+        options.limit(),
+        options.tags(),
+        options.forceHandlers(),
+        connection.local(),
+        connection.user(),
+        connection.become(),
+        connection.becomeUser());
+  }
+
+  private void source(Place place) {
+    SourceText source = place.source();
+    if (!source.text().isEmpty()) {
+      // As for a file that a task copies, which may be the same one.
+      digests.computeIfAbsent(
+          "the file " + source.name(), _ -> digest(Bytes.utf8(source.text()).sha256()));
+    }
+  }
+
+  private String digest(Object value) {
+    return key.digest(Canonical.text(value));
+  }
+
+  @Override
+  public synchronized void read(String file, Sha256 content) {
+    digests.put("the file " + file, digest(content));
+  }
+
+  @Override
+  public boolean needsAllFiles() {
+    return true;
+  }
+
+  @Override
+  public synchronized void ended(
+      Task task, TaskResult result, List<Change> changes, Optional<List<Object>> declaration) {
+    source(result.place());
+    // Those of include_vars are in another file.
+    task.args().forEachScalar(value -> source(value.place()));
+    Calls calls = tasks.computeIfAbsent(TaskOnHost.of(result.host(), task), _ -> new Calls());
+    Optional<String> declared = declaration.map(this::digest);
+    if (result.status() == Status.OK) {
+      declared.ifPresent(calls.inSync::add);
+    }
+    if (result.status() == Status.OK || result.status() == Status.SKIPPED) {
+      return;
+    }
+    declared.ifPresentOrElse(calls.planned::add, () -> calls.hasUnknownArguments = true);
+    String name =
+        "the task \"%s\" on %s%s"
+            .formatted(
+                result.task(),
+                result.host(),
+                result.item().map(item -> " (item " + item + ")").orElse(""));
+    String unique = name;
+    for (int i = 2; digests.containsKey(unique); i++) {
+      unique = name + ", run " + i;
+    }
+    digests.put(unique, result.status() + " " + digest(List.of(changes, declared)));
+    hasUnknown |= result.status() == Status.UNKNOWN;
+  }
+
+  /** Returns the digests by what they are of. Of results only those that are not ok. */
+  synchronized Map<String, String> digests() {
+    return new TreeMap<>(digests);
+  }
+
+  /** Returns the hosts with a task that changes them, or may do so. */
+  synchronized List<HostName> changedHosts() {
+    return tasks.entrySet().stream()
+        .filter(task -> task.getValue().mayChange())
+        .map(task -> task.getKey().host())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /**
+   * Returns a review that permits only the changes recorded here, as long as their files are the
+   * same. A task whose changes are unknown may lead to tasks that the check did not reach, such as
+   * those of a rescue.
+   */
+  synchronized ChangeReview permitting() {
+    Map<TaskOnHost, Calls> reached = Map.copyOf(tasks);
+    Map<String, String> recorded = digests();
+    boolean more = hasUnknown;
+    return new ChangeReview() {
+      private final Set<String> moved = new ConcurrentSkipListSet<>();
+
+      @Override
+      public void read(String file, Sha256 content) {
+        if (!recorded.getOrDefault("the file " + file, digest(content)).equals(digest(content))) {
+          moved.add(file);
+        }
+      }
+
+      @Override
+      public Optional<Diagnostic> objection(HostName host, ModuleCall<?, ?> call) {
+        if (!moved.isEmpty()) {
+          return Optional.of(
+              Diagnostic.error(
+                  "Plan outdated",
+                  "While the plan was applied, these files have changed: "
+                      + String.join(", ", moved)
+                      + ". Make a new plan."));
+        }
+        Calls calls = reached.get(TaskOnHost.of(host, call.instance().task()));
+        return (calls == null ? more : calls.permits(digest(call.declaration())))
+            ? Optional.empty()
+            : Optional.of(
+                Diagnostic.error(
+                    "Change not in the plan",
+                    "The plan has no change by this task with these arguments on "
+                        + host
+                        + ", but it would change something now. Make a new plan."));
+      }
+    };
+  }
+}

@@ -1,0 +1,46 @@
+package dev.plumb.savedplan;
+
+import dev.plumb.engine.RunOptions;
+import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.EventSink;
+import dev.plumb.engine.task.ChangeReview;
+import dev.plumb.inventory.LiveInventory;
+import dev.plumb.module.TaskModule;
+import dev.plumb.playbook.Playbook;
+import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.value.HostName;
+import java.util.List;
+
+/** The runs that saving and applying a plan consist of, with the options of the command line. */
+public interface PlanRunner {
+
+  RunOptions options();
+
+  ProcessEnvironment environment();
+
+  /**
+   * Checks the playbooks as a plan needs it, reports the check and returns its exit status.
+   *
+   * @param recorders receive the events as well
+   */
+  int check(
+      List<Playbook> playbooks,
+      LiveInventory inventory,
+      ChangeReview review,
+      List<EventSink> recorders);
+
+  /** Checks the playbooks as a plan needs it, without a report. */
+  Event.RunEnded checkSilently(
+      List<Playbook> playbooks, LiveInventory inventory, ChangeReview review);
+
+  /** Runs the playbooks, reports the run and returns its exit status. */
+  int run(List<Playbook> playbooks, LiveInventory inventory, ChangeReview review);
+
+  /** Runs a module that no playbook can name on some hosts, without a report. */
+  Event.RunEnded runSilently(
+      TaskModule<?, ?> module,
+      String arguments,
+      List<HostName> hosts,
+      LiveInventory inventory,
+      EventSink recorder);
+}
