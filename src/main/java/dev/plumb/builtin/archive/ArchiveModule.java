@@ -147,7 +147,7 @@ public final class ArchiveModule
     return Probe.combine(
         FileEntry.probeFollowingLinks(spec.dest().value()),
         Probe.of(
-            spec.with(Command.shell(ArchiveScripts.QUERY)),
+            spec.with(ArchiveScripts.QUERY.command()),
             answer ->
                 answer.succeeded()
                     ? Reading.of(List.of(answer.out().split("\n", 2)))
@@ -211,7 +211,7 @@ public final class ArchiveModule
                   spec.with(
                       PlacementScript.command(
                           "archive",
-                          ArchiveScripts.HOOKS,
+                          ArchiveScripts.HOOKS.text(),
                           spec.path().getFirst().value(),
                           spec.options(),
                           spec.access().modeFor(before, false))))));
@@ -224,7 +224,7 @@ public final class ArchiveModule
               "files",
               "present",
               "absent",
-              new Step.Run(spec.with(Command.shell(ArchiveScripts.REMOVE)))));
+              new Step.Run(spec.with(ArchiveScripts.REMOVE.command()))));
     }
     return Plan.of(
         changes,

@@ -2,7 +2,6 @@ package dev.plumb.builtin.archive;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
-import dev.plumb.host.files.FileErrors;
 import dev.plumb.host.files.FileProblems;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
@@ -10,7 +9,7 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
-import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.StreamSource;
 import dev.plumb.state.Probe;
@@ -109,148 +108,11 @@ public final class UnarchiveModule
    */
   record Found(Comparison directory, List<String> files) {}
 
-  /*
-   * After unpacking, a list of all files with their digests stays in the state directory, under the
-   * digest of what was asked for. The task is in sync while that list holds.
-   *
-   * While files are moved, a note states that "creates" and the list prove nothing.
-   */
-  private static final String FUNCTIONS =
-      FileErrors.EXISTS
-          + """
-          if [ "$(id -u)" = 0 ]; then st=/var/lib/plumb/archives; else st=${XDG_STATE_HOME:-$HOME/.local/state}/plumb/archives; fi
-          list() { k=$(printf '%s\\n' "$@" | sha256sum) && l=$st/${k%% *}; }
-          seal() { k=$(cat -- "$l" "$l.others" "$l.names" | sha256sum) && echo "1 ${k%% *}"; }
-          unfinished() { list "$1" "${2:-$3}" && moving=$l.unfinished; }
-          """;
+  private static final ShellScript QUERY =
+      ShellScript.of(UnarchiveModule.class, "unarchive-query.sh");
 
-  // Arguments: destination, "creates", digest of the archive or its path, options, whether to list.
-  private static final String QUERY =
-      "# unpacked archive\n"
-          + FUNCTIONS
-          + """
-          unfinished "$1" "$2" "$4" || exit 2
-          if [ "$2" ] && [ ! -e "$moving" ] && exists "$2"; then echo CREATED; exit 0; fi
-          exists "$1" && [ -d "$1" ] || { echo NO_DIRECTORY; exit 0; }
-          d=$3
-          case $d in /*)
-            is_file "$d" || { echo NO_ARCHIVE; exit 0; }
-            d=$(sha256sum -- "$3") || exit 2
-            d=${d%% *} ;;
-          esac
-          list "$1" "$d" "$4" || exit 2
-          format=1 sealed=
-          [ ! -e "$l.format" ] || read -r format sealed <"$l.format" || sealed=cut
-          case $sealed:$format in cut:* | *:1) ;; *)
-            echo "$l has the format $format, but this plumb reads the format 1. Upgrade plumb." >&2
-            exit 2 ;;
-          esac
-          intact() {
-            if [ -e "$l.format" ]; then
-              [ "$(seal)" = "$format $sealed" ] || return
-            elif [ ! -s "$l" ]; then
-              # Without a digest, an empty list is whole only if the archive has no regular file.
-              [ -s "$l.names" ] || return
-              while IFS= read -r n; do [ -d "./$n" ] || [ -h "./$n" ] || return; done <"$l.names"
-            fi
-            [ ! -s "$l" ] || sha256sum -c --status -- "$l" || return
-            [ ! -s "$l.others" ] || xargs -0 stat -c %i -- <"$l.others"
-          } >/dev/null 2>&1
-          if [ ! -e "$moving" ] && exists "$l" && cd -- "$1" && intact && { [ -z "$5" ] || exists "$l.names"; }; then
-            echo SAME
-            [ -z "$5" ] || cat -- "$l.names"
-          elif [ "$d" = "$3" ] || tar -tf "$3" >/dev/null 2>&1 || unzip -Z1 "$3" >/dev/null 2>&1; then
-            echo DIFFERENT
-          else echo UNKNOWN_FORMAT; fi
-          """;
-
-  /*
-   * Arguments: destination, path of the archive if on the host, options, mode, owner and group, excluded and
-   * included patterns, whether newer files are kept, then the options of the program.
-   *
-   * The archive is unpacked where nobody else can interfere, and its files are then moved: a file that
-   * another user can replace must not be written, and its mode not changed.
-   */
-  private static final String UNPACK =
-      "# unpack\n"
-          + PlacementFunctions.ENTER
-          + PlacementFunctions.PLACE
-          + PlacementFunctions.MERGE
-          + FUNCTIONS
-          + """
-          met() {
-            x=${1#/proc/self/fd/4/}
-            if [ "$dirs" ] && { grep -qxF -e "$x" -e "./$x" </proc/self/fd/4/../names ||
-              { [ "$owner$mode" ] && grep -qxF -e "${x%/}" </proc/self/fd/4/../top; }; }; then
-              x=$(stat -c %u:%g "$1." 4<&4) || exit
-              [ "$x" = "$(stat -c %u:%g .)" ] || chown -- "$x" . || exit
-              chmod -- "$(stat -c %a "$1." 4<&4)" . || exit
-            fi
-          }
-          dest=$1 archive=$2 options=$3 mode=$4 owner=$5 exclude=$6 include=$7 newer=$8 dirs=yes
-          shift 8
-          for x; do [ "$x" != --no-overwrite-dir ] || dirs=; done
-          visit "$dest"
-          exec 6<.
-          scratch
-          if [ -z "$archive" ]; then tar -xf - || exit; archive=../archive; fi
-          mkdir files && cd files || exit
-          d=$(sha256sum -- "$archive") || exit
-          unfinished "$dest" "$PLUMB_CREATES" "$options" || exit
-          list "$dest" "${d%% *}" "$options" || exit
-          set -f
-          space=$IFS
-          IFS='
-          '
-          if tar -tf "$archive" >../names 2>../error; then
-            for e in $exclude; do set -- "$@" "--exclude=$e"; done
-            # BusyBox prints the names that it writes; GNU tar must be asked to.
-            v=--show-transformed-names
-            if tar --help 2>&1 | grep -q -e "$v"; then set -- "$v" --quoting-style=literal "$@"; else set -- -v "$@"; fi
-            tar -xvf "$archive" "$@" -- $include >../names || exit
-          elif unzip -Z1 "$archive" >../names 2>>../error; then
-            set -- "$@" "$archive" $include
-            [ -z "$exclude" ] || set -- "$@" -x $exclude
-            unzip -o -q "$@" || exit
-          else
-            cat ../error >&2
-            exit 1
-          fi
-          cat ../names >../members || exit
-          # A directory on the way to an included entry need not be an entry.
-          sed -n 's|^\\([^./][^/]*\\)/.*|\\1|p' ../names | sort -u >../top || exit
-          cat ../top >>../names
-          # The tree is searched, because the names lack implied directories and depend on the options.
-          top=1
-          if grep -qxF ./ ../names; then top=0; fi
-          [ -z "$newer" ] ||
-            find . -type f -exec sh -c 'for f; do if [ "../../$f" -nt "$f" ]; then rm -f -- "$f" || exit; fi; done' sh {} + || exit
-          find . -type f -exec sha256sum -- {} + >../list && find . -mindepth 1 ! -type f -print0 >../others || exit
-          [ -z "$owner" ] || find . -mindepth $top -exec chown -h -- "$owner" {} + || exit
-          [ -z "$mode" ] || find . -mindepth $top -depth ! -type l -exec chmod -- "$mode" {} + || exit
-          # Only root can move a directory that is not writable. It gets its mode back after the move.
-          if [ "$(id -u)" != 0 ]; then
-            find . -type d ! -perm -700 ! -path "*$IFS*" -exec stat -c '%a %n' {} ';' -exec chmod u+rwx {} ';' || exit
-          fi >../modes
-          while IFS= read -r f; do
-            if [ "$dirs" ] || [ ! -d "../../${f#* }" ]; then printf '%s\\n' "$f"; fi
-          done <../modes >../locked
-          set +f
-          IFS=$space
-          exec 4<.
-          cd -P /proc/self/fd/6 || exit
-          ( umask 077; mkdir -p -- "$st" && true >"$moving" ) || exit
-          sync -- "$moving" 2>/dev/null
-          merge /proc/self/fd/4/
-          LC_ALL=C sort -r -k 2 </proc/self/fd/4/../locked | while IFS= read -r f; do
-            ( visit "$dest/${f#* }" && chmod -- "${f%% *}" . ) || exit
-          done || exit
-          umask 077
-          cat </proc/self/fd/4/../others >"$l.others" || exit
-          cat </proc/self/fd/4/../members >"$l.names" && cat </proc/self/fd/4/../list >"$l.new" && mv -f -- "$l.new" "$l" || exit
-          seal >"$l.format" || exit
-          rm -f -- "$moving"
-          """;
+  private static final ShellScript UNPACK =
+      ShellScript.of(UnarchiveModule.class, "unarchive-unpack.sh");
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -270,8 +132,8 @@ public final class UnarchiveModule
           case FileSource.Folder folder -> throw new IllegalStateException(folder.name());
         };
     return Probe.of(
-        Command.shell(
-                QUERY,
+        QUERY
+            .command(
                 spec.dest().value(),
                 spec.creates().map(RemotePath::value).orElse(""),
                 archive,
@@ -328,7 +190,8 @@ public final class UnarchiveModule
     words.add(spec.keepNewer() ? "yes" : "");
     words.addAll(spec.extraOpts());
     Command unpack =
-        Command.shell(UNPACK, words.toArray(String[]::new))
+        UNPACK
+            .command(words.toArray(String[]::new))
             .withEnvironment(
                 Map.of("PLUMB_CREATES", spec.creates().map(RemotePath::value).orElse("")))
             .withTimeout(Duration.ofMinutes(30));

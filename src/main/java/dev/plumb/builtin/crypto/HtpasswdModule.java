@@ -4,7 +4,6 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileEntry;
-import dev.plumb.host.files.FileErrors;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.FilePlacement;
@@ -18,7 +17,7 @@ import dev.plumb.module.ChangesFiles;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
-import dev.plumb.remote.Command;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -109,51 +108,11 @@ public final class HtpasswdModule
    */
   record Found(FileEntry file, boolean folder, User user) {}
 
-  // Arguments: file, user.
-  private static final String QUERY =
-      "# password of\n"
-          + FileErrors.EXISTS
-          + """
-          is_file "$1" || { echo ABSENT; exit 0; }
-          h=
-          while IFS= read -r l || [ "$l" ]; do
-            case $l in "$2":*) h=${l#*:}; break ;; esac
-          done <"$1" || exit 2
-          case $h in
-            '') echo ABSENT; exit 0 ;;
-            '$apr1$'*) k=-apr1 ;;
-            '$1$'*) k=-1 ;;
-            '$5$'*) k=-5 ;;
-            '$6$'*) k=-6 ;;
-            *) echo OTHER_PASSWORD; exit 0 ;;
-          esac
-          s=${h#?*\\$} s=${s%%\\$*}
-          n=$(openssl passwd "$k" -salt "$s" -stdin) || exit 2
-          if [ "$n" = "$h" ]; then echo PRESENT; else echo OTHER_PASSWORD; fi
-          """;
+  private static final ShellScript QUERY =
+      ShellScript.of(HtpasswdModule.class, "htpasswd-query.sh");
 
-  // Writes the file with the new line of the user, or without it.
-  private static final String HOOKS =
-      """
-      fill() {
-        hash=
-        if [ "$PLUMB_SCHEME" ]; then
-          hash=$(openssl passwd "$PLUMB_SCHEME" -stdin) && [ "$hash" ] || exit 1
-        fi
-        enter "$source" yes
-        if [ -e "./$a" ]; then
-          opened
-          while IFS= read -r line || [ "$line" ]; do
-            case $line in
-              "$PLUMB_NAME":*) [ -z "$hash" ] || printf '%s:%s\\n' "$PLUMB_NAME" "$hash"; hash= ;;
-              *) printf '%s\\n' "$line" ;;
-            esac
-          done <&3
-        fi
-        [ -z "$hash" ] || printf '%s:%s\\n' "$PLUMB_NAME" "$hash"
-      }
-      received() { :; }
-      """;
+  private static final ShellScript HOOKS =
+      ShellScript.of(HtpasswdModule.class, "htpasswd-hooks.sh");
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -169,7 +128,7 @@ public final class HtpasswdModule
         FileEntry.probeFollowingLinks(spec.path().value()),
         FileEntry.exists(spec.path().parent()),
         Probe.of(
-            Command.shell(QUERY, spec.path().value(), spec.name()).withInput(spec.input()),
+            QUERY.command(spec.path().value(), spec.name()).withInput(spec.input()),
             answer ->
                 answer.succeeded()
                     ? Reading.of(User.valueOf(answer.out().strip()))
@@ -233,7 +192,7 @@ public final class HtpasswdModule
             .modeFor(
                 file.map(there -> there.attributes().mode()).orElse(Permissions.NEW_FILE), false);
     return new Step.Run(
-        PlacementScript.command("htpasswd", HOOKS, spec.path().value(), spec.options(), mode)
+        PlacementScript.command("htpasswd", HOOKS.text(), spec.path().value(), spec.options(), mode)
             .withEnvironment(
                 Map.of(
                     "PLUMB_NAME",

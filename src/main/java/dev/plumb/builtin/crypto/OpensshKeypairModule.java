@@ -17,7 +17,7 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
-import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -94,19 +94,8 @@ public final class OpensshKeypairModule
           if is_file "$1.pub"; then head -n 1 -- "$1.pub"; fi
           """;
 
-  private static final String CREATE =
-      "# create SSH key\n"
-          + PlacementFunctions.ENTER
-          + PlacementFunctions.PLACE
-          + """
-          enter "$1"
-          mine || no "other users can write to ${1%/*}; run the task as its owner (become_user)"
-          shift
-          scratch
-          ssh-keygen -q -N '' -f ./key "$@" </dev/null || exit
-          # A missing public key is restored; that of the old key would stay.
-          rm -f -- "../$a.pub" && mv -fT -- key "../$a" && mv -fT -- key.pub "../$a.pub"
-          """;
+  private static final ShellScript CREATE =
+      ShellScript.of(OpensshKeypairModule.class, "openssh-keypair-create.sh");
 
   private static final String RESTORE =
       """
@@ -114,13 +103,8 @@ public final class OpensshKeypairModule
       received() { :; }
       """;
 
-  private static final String REMOVE =
-      "# remove SSH key\n"
-          + PlacementFunctions.ENTER
-          + """
-          enter "$1"
-          rm -f -- "./$a.pub" "./$a"
-          """;
+  private static final ShellScript REMOVE =
+      ShellScript.of(OpensshKeypairModule.class, "openssh-keypair-remove.sh");
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -176,7 +160,7 @@ public final class OpensshKeypairModule
                       "key",
                       found.key().map(OpensshKeypairModule::describe).orElse("present"),
                       "absent",
-                      new Step.Run(Command.shell(REMOVE, spec.path().value())))),
+                      new Step.Run(REMOVE.command(spec.path().value())))),
               new Found(new FileEntry.Missing(), Optional.empty()))
           : Plan.inSync();
     }
@@ -249,8 +233,7 @@ public final class OpensshKeypairModule
 
   private static List<Change> create(Spec spec, String before, String type) {
     Command create =
-        new CommandBuilder(
-                Command.shell(CREATE, spec.path().value()).words().toArray(String[]::new))
+        new CommandBuilder(CREATE.command(spec.path().value()).words().toArray(String[]::new))
             .add("-t", type)
             .option("-b", spec.size())
             .option("-C", spec.comment())

@@ -9,6 +9,7 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.Presence;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
@@ -115,27 +116,8 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
     }
   }
 
-  /*
-   * The serial number, the time and the signature differ each time. An expired certificate, or one that the
-   * authority did not sign, shows nothing, so that it differs from a new one.
-   */
-  private static final String FUNCTIONS =
-      """
-      make() {
-        if [ "$PLUMB_CA" ]; then set -- -CA "$PLUMB_CA" -CAkey "$PLUMB_KEY"; else set -- -signkey "$PLUMB_KEY"; fi
-        openssl x509 -req -in "$PLUMB_CSR" "$@" -passin stdin "-$PLUMB_DIGEST" -days "$PLUMB_DAYS" \\
-          -set_serial "0x$(openssl rand -hex 16)" -copy_extensions copy -extfile /proc/self/fd/3 3<<END
-      subjectKeyIdentifier = hash
-      authorityKeyIdentifier = keyid:always
-      END
-      }
-      show() {
-        c=$(cat)
-        printf '%s\\n' "$c" | openssl x509 -noout -checkend 0 >/dev/null || return
-        printf '%s\\n' "$c" | openssl x509 -noout -text |
-          sed '/^        Serial Number/,/^        Signature Algorithm/d; /^        Validity/,/^            Not After/d; /^    Signature Algorithm/,$d'
-      }
-      """;
+  private static final ShellScript FUNCTIONS =
+      ShellScript.of(X509CertificateModule.class, "x509-certificate-functions.sh");
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -164,7 +146,7 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
         spec.owncaPath()
             .map(authority -> List.of(request, spec.key(), authority))
             .orElseGet(() -> List.of(request, spec.key())),
-        FUNCTIONS,
+        FUNCTIONS.text(),
         Map.of(
             "PLUMB_CSR", request.value(),
             "PLUMB_CA", spec.owncaPath().map(RemotePath::value).orElse(""),

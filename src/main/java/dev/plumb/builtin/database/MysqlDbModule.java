@@ -6,7 +6,7 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
-import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.RemotePath;
@@ -77,27 +77,7 @@ public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Boole
     }
   }
 
-  private static final String DUMP =
-      "# dump database to\n"
-          + PlacementFunctions.ENTER
-          + PlacementFunctions.PLACE
-          + """
-          enter "$1"
-          mine || no "other users can write to ${1%/*}; choose another directory for the dump"
-          shift
-          t=./.plumb-$$
-          at_exit 'rm -f -- "$t" "$t.z"; prune'
-          note file "${t#./}"
-          note file "${t#./}.z"
-          umask 077
-          mysqldump "$@" >"$t" || exit
-          case $a in
-            *.gz) gzip -c ;;
-            *.bz2) bzip2 -c ;;
-            *.xz) xz -c ;;
-            *) cat ;;
-          esac <"$t" >"$t.z" && mv -fT -- "$t.z" "./$a"
-          """;
+  private static final ShellScript DUMP = ShellScript.of(MysqlDbModule.class, "mysql-db-dump.sh");
 
   private static final String IMPORT =
       """
@@ -142,7 +122,7 @@ public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Boole
       case DUMP ->
           exists
               ? new Plan.Action<>(
-                  List.of(Change.of("dump", "as it is", "written", transfer(spec, DUMP))),
+                  List.of(Change.of("dump", "as it is", "written", transfer(spec, DUMP.text()))),
                   Plan.CheckVerdict.CHANGES)
               : Plan.blocked(
                   "No such database", "The server has no database %s.".formatted(spec.name()));

@@ -3,13 +3,12 @@ package dev.plumb.builtin.disk;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.host.files.FileErrors;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
-import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -71,21 +70,7 @@ public final class LvgModule implements TaskModule<LvgModule.Spec, LvgModule.Sta
 
   record State(Lvm lvm, List<Named> devices) {}
 
-  private static final String DEVICE =
-      "# device\n"
-          + FileErrors.EXISTS
-          + """
-          exists "$1" || exit 0
-          r=$(readlink -f -- "$1") || exit 3
-          case $r in /dev/dm-*) r=/dev/mapper/$(cat "/sys/block/${r#/dev/}/dm/name") || exit 3 ;; esac
-          printf '%s\\n' "$r"
-          t=$(blkid -p -o export -- "$1")
-          case $? in
-            0) printf '%s\\n' "$t" | sed -n 's/^TYPE=//p;s/^PTTYPE=.*/partitions/p' | head -n 1 ;;
-            2) head -c 1 -- "$1" >/dev/null ;;
-            *) exit 3 ;;
-          esac
-          """;
+  private static final ShellScript DEVICE = ShellScript.of(LvgModule.class, "lvg-device.sh");
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -100,7 +85,7 @@ public final class LvgModule implements TaskModule<LvgModule.Spec, LvgModule.Sta
 
   private static Probe<Named> device(RemotePath path) {
     return Probe.of(
-        Command.shell(DEVICE, path.value()),
+        DEVICE.command(path.value()),
         answer -> {
           List<String> lines = answer.out().lines().toList();
           return answer.succeeded()

@@ -12,7 +12,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
-import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
@@ -113,33 +113,13 @@ public final class MountModule
    */
   record Found(Bytes fstab, Optional<String> mounted, boolean exists) {}
 
-  /*
-   * mount and umount resolve a path themselves, and would follow a link that its owner puts there in time. So where
-   * others can write, they get a name in the working directory.
-   */
-  private static final String SHARED =
-      PlacementFunctions.ENTER + PlacementFunctions.PLACE + "enter \"$1\" yes\n";
+  private static final ShellScript SHARED = ShellScript.of(MountModule.class, "mount-shared.sh");
 
-  private static final String MOUNT =
-      "# mount\n"
-          + SHARED
-          + """
-          if secure; then
-            if [ "$PLUMB_FSTAB" = /etc/fstab ]; then exec mount "$1"; else exec mount -T "$PLUMB_FSTAB" "$1"; fi
-          fi
-          into "$a"
-          # No temporary directory: removing one would remove the files that are mounted there.
-          t=/run/plumb-mount
-          release() { umount "$t"; rmdir "$t"; } 2>/dev/null
-          release
-          at_exit release
-          ( umask 077; mkdir "$t" ) || exit
-          mount -t "$PLUMB_TYPE" -o "$PLUMB_OPTIONS" -- "$PLUMB_SOURCE" "$t" && mount --no-canonicalize --bind "$t" .
-          """;
+  private static final ShellScript MOUNT = ShellScript.of(MountModule.class, "mount.sh");
 
   private static final String UNMOUNT =
       "# umount\n"
-          + SHARED
+          + SHARED.text()
           + """
           if secure; then exec umount "$1"; else exec umount --no-canonicalize "./$a"; fi
           """;
@@ -257,7 +237,8 @@ public final class MountModule
 
   private static Step mount(Spec spec) {
     return new Step.Run(
-        Command.shell(MOUNT, spec.path().value())
+        MOUNT
+            .command(spec.path().value())
             .withEnvironment(
                 Map.of(
                     "PLUMB_FSTAB", spec.fstab().value(),

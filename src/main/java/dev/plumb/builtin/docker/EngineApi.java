@@ -2,6 +2,7 @@ package dev.plumb.builtin.docker;
 
 import dev.plumb.json.JsonWriter;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Value;
@@ -22,19 +23,9 @@ public final class EngineApi {
    * uses its own.
    */
   public static final String FUNCTION =
-      """
-      command -v curl >/dev/null || { echo 'curl is not installed. Install it first.' >&2; exit %d; }
-      socket=${DOCKER_HOST:-unix:///var/run/docker.sock}
-      [ "$socket" != "${socket#unix://}" ] || { echo 'DOCKER_HOST must begin with unix://' >&2; exit 1; }
-      api() {
-        path=$1
-        shift
-        answer=$(curl -q -sS -g --noproxy '*' --max-time 90 --unix-socket "${socket#unix://}" -H 'Content-Type: application/json' -w '%%{http_code}' "$@" "http://localhost$path") || return 1
-        [ "$answer" != "${answer%%2??}" ] || { printf '%%s' "${answer%%???}" >&2; return 1; }
-        printf '%%s' "${answer%%???}"
-      }
-      """
-          .formatted(NO_CURL);
+      ShellScript.of(EngineApi.class, "engine-api.sh")
+          .with("NO_CURL", String.valueOf(NO_CURL))
+          .text();
 
   private EngineApi() {}
 

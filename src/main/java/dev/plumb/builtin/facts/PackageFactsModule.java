@@ -4,8 +4,8 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.ReadOnlyModule;
-import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Value;
@@ -29,28 +29,8 @@ public final class PackageFactsModule
               defaultValue = "first")
           String strategy) {}
 
-  private static final String QUERY =
-      """
-      # installed packages
-      if [ -e /etc/debian_version ]; then
-        echo apt
-        exec dpkg-query --show --showformat='${db:Status-Status}\\t${Package}\\t${Version}\\t\\t${Architecture}\\n'
-      elif command -v rpm >/dev/null 2>&1; then
-        echo rpm
-        exec rpm -qa --queryformat 'installed\\t%{NAME}\\t%{VERSION}\\t%{RELEASE}\\t%{ARCH}\\n'
-      elif command -v apk >/dev/null 2>&1; then
-        echo apk
-        p=$(apk list --installed) || exit
-        printf '%s\\n' "$p" | sed -n 's/^\\(.*\\)-\\([^-]*\\)-\\(r[0-9]*\\) \\([^ ]*\\) .*/installed\\t\\1\\t\\2\\t\\3\\t\\4/p'
-      elif command -v pacman >/dev/null 2>&1; then
-        echo pacman
-        p=$(pacman -Q) || exit
-        printf '%s\\n' "$p" | sed 's/^\\([^ ]*\\) \\(.*\\)-\\([^-]*\\)$/installed\\t\\1\\t\\2\\t\\3\\t/'
-      else
-        echo 'the host has none of dpkg, rpm, apk and pacman' >&2
-        exit 1
-      fi
-      """;
+  private static final ShellScript QUERY =
+      ShellScript.of(PackageFactsModule.class, "package-facts-query.sh");
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -64,7 +44,7 @@ public final class PackageFactsModule
 
   @Override
   public Probe<Map<String, Value>> probe(Spec spec) {
-    return Probe.of(Command.shell(QUERY), PackageFactsModule::parse);
+    return Probe.of(QUERY.command(), PackageFactsModule::parse);
   }
 
   static Reading<Map<String, Value>> parse(Exec.Exited answer) {

@@ -10,7 +10,7 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
-import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -98,36 +98,13 @@ public final class AclModule implements TaskModule<AclModule.Spec, AclModule.Fou
     }
 
     Command setfacl() {
-      return Command.shell(SET, action(), text(), path.value())
+      return SET.command(action(), text(), path.value())
           .withEnvironment(
               Map.of("PLUMB_FOLLOW", follow ? "yes" : "", "PLUMB_RECURSE", recursive ? "yes" : ""));
     }
   }
 
-  // Arguments: two words of setfacl, path.
-  private static final String SET =
-      "# setfacl\n"
-          + PlacementFunctions.ENTER
-          + """
-          tree() {
-            setfacl "$@" -- . || exit
-            for a in * .[!.]* ..?*; do
-              if [ -L "./$a" ]; then continue
-              elif [ -d "./$a" ]; then ( into "$a"; tree "$@" ) || exit
-              elif [ -f "./$a" ]; then ( on setfacl -R "$@" -- ) || exit
-              fi
-            done
-          }
-          enter "$3" "$PLUMB_FOLLOW"
-          set -- "$1" "$2"
-          if [ -L "./$a" ]; then no "$p is a symbolic link, and the task does not follow it"
-          elif [ -d "./$a" ] && [ "$PLUMB_RECURSE" ]; then
-            into "$a"
-            if alone; then exec setfacl -R "$@" -- .; fi
-            tree "$@"
-          elif mine; then exec setfacl "$@" -- "./$a"
-          else on setfacl "$@" --; fi
-          """;
+  private static final ShellScript SET = ShellScript.of(AclModule.class, "acl-set.sh");
 
   /**
    * The access control list.

@@ -8,7 +8,7 @@ import dev.plumb.host.files.FileProblems;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TargetFile;
 import dev.plumb.remote.Command;
-import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -26,62 +26,9 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
 
   private static final Duration LIMIT = Duration.ofMinutes(30);
 
-  // Prints the first difference. What only the copy has does not count, nor do two pipes.
-  private static final String COMPARE =
-      """
-      # compare directories
-      [ -d "$source" ] || exit 0
-      cd -- "$source" || exit 2
-      [ -d "$root" ] || { echo 'Only in .: all'; exit 0; }
-      set -- -rq
-      [ "$follow" ] || set -- "$@" --no-dereference
-      found=$(LC_ALL=C diff "$@" -- . "$root")
-      [ $? -le 1 ] || exit 2
-      if [ "$force" ]; then first='/^Only in \\//d; /./{p;q}'; else first='/^Only in \\.[:\\/]/{p;q}'; fi
-      first=$(printf '%s\\n' "$found" | sed -n -e '/^File .* is a \\(.*\\) while file .* is a \\1$/d' -e "$first")
-      if [ "$first" ]; then printf '%s\\n' "$first"; exit 0; fi
-      if [ "$owner" ]; then find "$root" ! -user "$owner"; fi | head -n 1
-      if [ "$group" ]; then find "$root" ! -group "$group"; fi | head -n 1
-      """;
+  private static final ShellScript COMPARE = ShellScript.of(HostTree.class, "host-tree-compare.sh");
 
-  /*
-   * tar itself enters the directories, so nobody can exchange one for a link meanwhile. The copy is
-   * made where nobody else can interfere.
-   */
-  private static final String COPY =
-      "# copy a directory\n"
-          + PlacementFunctions.ENTER
-          + PlacementFunctions.PLACE
-          + PlacementFunctions.MERGE
-          + """
-          own() { [ -z "$owner$group" ] || chown "$@" -- "$owner${group:+:$group}" . || exit; }
-          links=
-          visit "$source"
-          if [ "$follow" ]; then
-            if mine && alone; then links=-h
-            elif [ "$(find . -type l | head -n 1)" ]; then
-              no "$source has symbolic links, and other users can write to it, so they are not followed; to copy the links themselves, remove local_follow: true"
-            fi
-          fi
-          exec 7<.
-          visit "$root" own
-          exec 6<.
-          scratch
-          mkdir files && cd files || exit
-          { ( cd -P /proc/self/fd/7 && tar -cf - $links . ) && : >../complete; } | tar -xopf - || exit
-          [ -e ../complete ] || exit 1
-          own -hR
-          if [ -z "$force" ]; then
-            find . ! -type d | while IFS= read -r f; do
-              if [ -e "/proc/self/fd/6/$f" ] || [ -L "/proc/self/fd/6/$f" ]; then rm -f -- "$f"; fi
-            done 6<&6
-          fi
-          exec 4<.
-          cd -P /proc/self/fd/6 || exit
-          merge /proc/self/fd/4/
-          own -hR
-          [ -z "$mode" ] || chmod -- "$mode" .
-          """;
+  private static final ShellScript COPY = ShellScript.of(HostTree.class, "host-tree-copy.sh");
 
   private RemotePath root() {
     RemotePath dest = spec.dest().path();
@@ -105,7 +52,7 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
   /** Returns the first difference between the directory and its copy; empty if they are equal. */
   Probe<Optional<String>> probe() {
     return Probe.of(
-        command(COMPARE, ""),
+        command(COMPARE.text(), ""),
         answer ->
             answer.succeeded()
                 ? Reading.of(answer.out().lines().findFirst())
@@ -143,7 +90,7 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
               "files",
               found.difference().get(),
               "as in " + source.path(),
-              new Step.Run(command(COPY, digits))));
+              new Step.Run(command(COPY.text(), digits))));
     }
     if (copy.entry() instanceof FileEntry.Present) {
       changes.addAll(mode.changes(root(), now));

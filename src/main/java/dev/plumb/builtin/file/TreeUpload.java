@@ -1,8 +1,7 @@
 package dev.plumb.builtin.file;
 
 import dev.plumb.host.files.Permissions;
-import dev.plumb.remote.Command;
-import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.StreamSource;
 import dev.plumb.value.Content;
@@ -17,30 +16,8 @@ import java.util.Optional;
 /** Creates many files of a directory with one step: writing each alone takes several processes. */
 final class TreeUpload {
 
-  /*
-   * Arguments: the directory, the owner, the modes of new files and directories. The archive is unpacked
-   * where nobody else can interfere. Its last entry shows that it arrived completely.
-   */
-  private static final String UNPACK =
-      "# copy a directory\n"
-          + PlacementFunctions.ENTER
-          + PlacementFunctions.PLACE
-          + PlacementFunctions.MERGE
-          + """
-          command -v tar >/dev/null || no "to copy so many files, the host needs the program tar"
-          visit "$1"
-          exec 6<.
-          scratch
-          tar -xmpf - || exit
-          [ -e ./end ] || no "the connection was lost before all files had arrived"
-          cd files || exit
-          if [ "$2" ]; then chown -hR -- "$2" . || exit; fi
-          find . -type d -exec chmod -- "$4" {} + || exit
-          if [ "$3" ]; then find . -type f -exec chmod -- "$3" {} + || exit; fi
-          exec 4<.
-          cd -P /proc/self/fd/6 || exit
-          merge /proc/self/fd/4/
-          """;
+  private static final ShellScript UNPACK =
+      ShellScript.of(TreeUpload.class, "tree-upload-unpack.sh");
 
   private final List<FileTree.Entry> entries = new ArrayList<>();
 
@@ -75,8 +52,8 @@ final class TreeUpload {
         access.owner().map(Object::toString).orElse("")
             + access.group().map(group -> ":" + group).orElse("");
     return new Step.Pipe(
-        Command.shell(
-                UNPACK,
+        UNPACK
+            .command(
                 root.value(),
                 owner,
                 access.mode().isPresent() ? "" : "+r",

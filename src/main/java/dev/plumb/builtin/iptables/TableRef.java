@@ -2,6 +2,7 @@ package dev.plumb.builtin.iptables;
 
 import dev.plumb.module.Arg;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
@@ -51,26 +52,8 @@ record TableRef(
     }
   }
 
-  /*
-   * Prints the rules and, after a line "=", those of the other packet filter if it may hold any, because packets pass through both. The legacy program runs only if needed, because it creates the legacy tables.
-   */
-  private static final String SAVE_SCRIPT =
-      """
-      # the rules of table
-      r=$("$2-save" -t "$1") || exit
-      printf '%s\\n' "$r"
-      case $r in
-        *'(nf_tables)'*)
-          grep -qx "$1" "/proc/net/$3_names" 2>/dev/null || exit 0
-          echo =
-          "$4-legacy-save" -t "$1" 2>/dev/null ;;
-        *)
-          [ -n "$r" ] && command -v "$4-nft-save" >/dev/null || exit 0
-          echo =
-          "$4-nft-save" -t "$1" 2>/dev/null ;;
-      esac
-      exit 0
-      """;
+  private static final ShellScript SAVE_SCRIPT =
+      ShellScript.of(TableRef.class, "table-ref-save.sh");
 
   private static final String DELETE_ALL =
       """
@@ -83,8 +66,7 @@ record TableRef(
   Probe<TableState> probe() {
     String family = ipVersion == IpVersion.IPV4 ? "ip" : "ip6";
     return Probe.of(
-        Command.shell(
-            SAVE_SCRIPT, table.toString(), program(), family + "_tables", family + "tables"),
+        SAVE_SCRIPT.command(table.toString(), program(), family + "_tables", family + "tables"),
         ended -> TableState.parse(ended, table.chains()));
   }
 

@@ -4,8 +4,8 @@ import dev.plumb.builtin.net.UriModule.Spec.Format;
 import dev.plumb.builtin.net.UriModule.Spec.Method;
 import dev.plumb.builtin.net.UriModule.Spec.Redirects;
 import dev.plumb.json.JsonWriter;
-import dev.plumb.remote.Cleanup;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
@@ -23,27 +23,8 @@ import java.util.stream.Stream;
  */
 final class CurlCommand {
 
-  // $1 the accepted statuses; the rest is curl's. The output goes to a file first, since the status
-  // comes last.
-  private static final String CHECKED =
-      "# one request\n"
-          + Cleanup.FUNCTIONS
-          + """
-      fine=$1; shift
-      temporary || exit 1
-      t=$_tmp/response
-      "$@" >"$t"; s=$?
-      cat "$t"
-      if [ "$s" != 0 ]; then
-        case " $fine " in *' -1 '*) exit 0 ;; esac
-        exit "$s"
-      fi
-      last=$(tail -n 1 "$t"); code=${last%% *}; size=${last#* }; size=${size%% *}
-      case " $fine " in *" $code "*) exit 0 ;; esac
-      echo "The response has status $code; accepted: $fine." >&2
-      tail -c "+$((size + 1))" "$t" | sed '$d' | head -c 2000 >&2
-      exit 22
-      """;
+  private static final ShellScript CHECKED =
+      ShellScript.of(CurlCommand.class, "curl-command-checked.sh");
 
   private CurlCommand() {}
 
@@ -56,7 +37,8 @@ final class CurlCommand {
   static Command step(UriModule.Spec spec) {
     String fine = spec.statusCode().stream().map(String::valueOf).collect(Collectors.joining(" "));
     List<String> words =
-        new ArrayList<>(List.of("/bin/sh", "-c", CHECKED, spec.method() + " " + spec.url(), fine));
+        new ArrayList<>(
+            List.of("/bin/sh", "-c", CHECKED.text(), spec.method() + " " + spec.url(), fine));
     words.addAll(words(spec));
     return command(spec, words);
   }

@@ -8,6 +8,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -153,29 +154,8 @@ public final class WaitForModule implements TaskModule<WaitForModule.Spec, WaitF
   /** The status of a probe on a host without a program to connect with. */
   private static final int NO_PROGRAM = 3;
 
-  private static final String CONNECT =
-      """
-      if command -v timeout >/dev/null 2>&1; then limit="timeout $3"; else limit=; fi
-      r=3
-      if command -v bash >/dev/null 2>&1; then
-        e=$($limit bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$1" "$2" 2>&1)
-        r=$?
-        case $e in *"No such file or directory"*) r=3 ;; esac
-      fi
-      if [ "$r" = 3 ] && command -v python3 >/dev/null 2>&1; then
-        python3 -c 'import socket,sys
-      try: socket.create_connection((sys.argv[1],int(sys.argv[2])),float(sys.argv[3]))
-      except OSError: sys.exit(1)' "$1" "$2" "$3"
-        r=$?
-      fi
-      if [ "$r" = 3 ] && command -v nc >/dev/null 2>&1; then
-        nc -z -w "$3" "$1" "$2" </dev/null >/dev/null 2>&1
-        r=$?
-      fi
-      if [ "$r" = 3 ]; then exit 3; fi
-      if [ "$r" = 0 ]; then found=open; else found=closed; fi
-      [ "$found" = "$4" ]
-      """;
+  private static final ShellScript CONNECT =
+      ShellScript.of(WaitForModule.class, "wait-for-connect.sh");
 
   // $1 path, $2 "there" or "gone"
   private static final String EXISTS =
@@ -187,28 +167,8 @@ public final class WaitForModule implements TaskModule<WaitForModule.Spec, WaitF
           [ "$f" = "$2" ]
           """;
 
-  // $1 path, $2 "there" or "gone", $3 expression, $4 the same for a grep without -P
-  private static final String MATCHES =
-      "# lines that match:\n"
-          + FileErrors.EXISTS
-          + """
-          f=gone
-          if exists "$1" && [ -e "$1" ]; then
-            [ -f "$1" ] || { echo "$1 is not a regular file" >&2; exit 2; }
-            grep -Pzq -e "(?m)$3" -- "$1" 2>/dev/null
-            s=$?
-            if [ "$s" = 2 ]; then
-              grep -Eq -e "$4" -- "$1"
-              s=$?
-            fi
-            case $s in
-              0) f=there ;;
-              1) ;;
-              *) exit 2 ;;
-            esac
-          fi
-          [ "$f" = "$2" ]
-          """;
+  private static final ShellScript MATCHES =
+      ShellScript.of(WaitForModule.class, "wait-for-matches.sh");
 
   // $1 host, $2 port, $3 timeout, $4 expression, $5 the same for a grep without -P
   private static final String SENDS =
@@ -261,7 +221,7 @@ public final class WaitForModule implements TaskModule<WaitForModule.Spec, WaitF
       String path = spec.path().get().value();
       String wanted = spec.wantsPresent() ? "there" : "gone";
       return spec.searchRegex()
-          .map(regex -> Command.shell(MATCHES, path, wanted, regex, extended(regex)))
+          .map(regex -> MATCHES.command(path, wanted, regex, extended(regex)))
           .orElseGet(() -> Command.shell(EXISTS, path, wanted));
     }
     if (spec.isPause()) {
@@ -278,8 +238,8 @@ public final class WaitForModule implements TaskModule<WaitForModule.Spec, WaitF
       String regex = spec.searchRegex().get();
       return Command.shell(SENDS, spec.host(), String.valueOf(port), limit, regex, extended(regex));
     }
-    return Command.shell(
-        CONNECT, spec.host(), String.valueOf(port), limit, spec.wantsPresent() ? "open" : "closed");
+    return CONNECT.command(
+        spec.host(), String.valueOf(port), limit, spec.wantsPresent() ? "open" : "closed");
   }
 
   /** Returns an expression for grep -E that is close enough where grep has no -P. */

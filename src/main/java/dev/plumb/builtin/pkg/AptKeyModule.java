@@ -8,7 +8,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
-import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -73,50 +73,13 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
    */
   record State(Set<String> trusted, Set<String> wanted) {}
 
-  // The key comes from the standard input, or from the source that the arguments name.
-  private static final String KEY =
-      Gpg.FUNCTIONS
-          + """
-      key() {
-        case $1 in
-          url) curl -fsSL -- "$2" || wget -qO- -- "$2" ;;
-          file) cat -- "$2" ;;
-          *) cat ;;
-        esac
-      }
-      each_keyring() {
-        [ -z "$1" ] || { [ ! -s "$1" ] || "$2" "$1"; return; }
-        ls /etc/apt/trusted.gpg.d >/dev/null || return
-        # apt 3 no longer reads this keyring, and has no setting for it.
-        legacy=/etc/apt/trusted.gpg
-        if [ -s $legacy ] && command -v apt-config >/dev/null; then
-          x=$(apt-config shell x Dir::Etc::trusted) || return
-          [ "$x" ] || legacy=
-        fi
-        for f in $legacy /etc/apt/trusted.gpg.d/*.gpg /etc/apt/trusted.gpg.d/*.asc; do
-          [ ! -s "$f" ] || "$2" "$f" || return
-        done
-      }
-      """;
+  private static final ShellScript KEY = ShellScript.of(AptKeyModule.class, "apt-key.sh");
 
-  // Writes the keys of gpg to a file.
-  private static final String SAVE =
-      PlacementFunctions.ENTER
-          + PlacementFunctions.PLACE
-          + """
-      fill() { case $a in *.asc) gpg --armor --export ;; *) gpg --export ;; esac; }
-      received() { :; }
-      save() (
-        q= v= n= _exit=
-        umask 022
-        visit "${1%/*}" :
-        place "$1" 644 '' '' '' yes $$
-      )
-      """;
+  private static final ShellScript SAVE = ShellScript.of(AptKeyModule.class, "apt-key-save.sh");
 
   private static final String QUERY =
       "# keys of apt\n"
-          + KEY
+          + KEY.text()
           + """
           each_keyring "$3" prints || exit 2
           echo
@@ -127,8 +90,8 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
 
   private static final String ADD =
       "# add key\n"
-          + SAVE
-          + KEY
+          + SAVE.text()
+          + KEY.text()
           + """
           if [ "$1" = keyserver ]; then gpg --keyserver "$2" --recv-keys "$4"; else key "$1" "$2" | gpg --no-autostart --import; fi || exit
           gpg --list-keys "$4" >/dev/null || no "the $1 does not have the key $4"
@@ -138,8 +101,8 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
 
   private static final String REMOVE =
       "# remove key\n"
-          + SAVE
-          + KEY
+          + SAVE.text()
+          + KEY.text()
           + """
       id=$1
       remove() {

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import dev.plumb.builtin.pkg.AptState.Removal;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import java.time.Duration;
@@ -17,39 +18,9 @@ import java.util.Optional;
 /** Queries dpkg, and apt only for what dpkg does not know. */
 final class AptProbe {
 
-  // dpkg-query sorts its output and reports missing packages on standard error, so it cannot be
-  // merged as it is. The script puts its output into the order of the arguments. Status 1 means
-  // that some package is unknown.
-  private static final String QUERY =
-      """
-      nl='
-      '
-      tab='\t'
-      out=$(dpkg-query --show --showformat='${Package}\\t${db:Status-Abbrev}\\t${Version}\\n' -- "$@" 2>&1)
-      s=$?
-      if [ "$s" -gt 1 ]; then printf '%s\\n' "$out" >&2; exit "$s"; fi
-      out=$nl$out$nl
-      for p; do
-        k=$nl${p%%:*}$tab
-        r="un $tab"
-        case $out in *"$k"*) r=${out#*"$k"}; r=${r%%"$nl"*} ;; esac
-        # dpkg also lists packages that others only mention.
-        case $r in ?n*)
-          if [ -z "$provided" ]; then
-            provided=,$(dpkg-query --show --showformat='${db:Status-Abbrev},${Provides}\\n' \\
-              | sed -n 's/^.i //; s/ ([^)]*)//g; s/ //g; s/^,..*/&,/p')
-          fi
-          k=,${p%%:*},
-          case $provided in
-            *"$k"*) r="up $tab" ;;
-            *) SEARCH ;;
-          esac ;;
-        esac
-        printf '%s\\t%s\\000' "$r" "$p"
-      done
-      """;
+  private static final ShellScript QUERY = ShellScript.of(AptProbe.class, "apt-probe-query.sh");
 
-  private static final String QUERY_TO_REMOVE = QUERY.replace("SEARCH", ":");
+  private static final String QUERY_TO_REMOVE = QUERY.text().replace("SEARCH", ":");
 
   /** Also searches the package lists for what is to be installed, or for what provides it. */
   private static final String QUERY_TO_INSTALL =
@@ -65,27 +36,9 @@ final class AptProbe {
         fi
       }
       """
-          + QUERY.replace("SEARCH", "search");
+          + QUERY.text().replace("SEARCH", "search");
 
-  // Each of our updates touches the directory of the lists, which apt itself does not if nothing is
-  // new. Ubuntu also keeps a stamp. An image has no lists, however new their directory is; a host
-  // without sources needs none.
-  private static final String AGE =
-      """
-      set -- /var/lib/apt/lists/*_Packages*
-      [ -e "$1" ] || [ -z "$(apt-get indextargets --no-release-info 2>/dev/null)" ] || exit 0
-      now=$(date +%s)
-      for f in /var/lib/apt/lists /var/lib/apt/periodic/update-success-stamp; do
-        if t=$(LC_ALL=C LANG=C stat -c %Y "$f" 2>&1); then
-          echo $((now - t))
-        else
-          case $t in
-            *': No such file or directory'*) ;;
-            *) echo "$t" >&2; exit 2 ;;
-          esac
-        fi
-      done
-      """;
+  private static final ShellScript AGE = ShellScript.of(AptProbe.class, "apt-probe-age.sh");
 
   /** Simulates the removal of those of the packages that are installed. */
   private static final String REMOVAL =
@@ -96,34 +49,15 @@ final class AptProbe {
       [ -z "$names" ] || apt-get -s -q -y "$verb" $option -- $names
       """;
 
-  /*
-   * dpkg keeps a journal, which is empty after each of its runs. apt runs it several times, last for
-   * triggers; after a script that fails, they stay pending without an interruption. A killed step leaves its
-   * policy. A dpkg in a container works on another database.
-   */
-  private static final String INTERRUPTED =
-      """
-      left() {
-        set -- /var/lib/dpkg/updates/[0-9]*
-        [ -e "$1" ] || grep -qsx '# plumb' /usr/sbin/policy-rc.d || {
-          grep -qs '^Status: .* triggers-pending$' /var/lib/dpkg/status &&
-            ! grep -q -e '^Status: .* half-' -e '^Status: .* unpacked$' /var/lib/dpkg/status
-        }
-      }
-      left || exit 0
-      for p in $(grep -lsx -e dpkg -e apt-get -e apt /proc/[0-9]*/comm); do
-        p=${p%/comm}/root
-        [ -e "$p/" ] && [ ! "$p/var/lib/dpkg" -ef /var/lib/dpkg ] || exit 0
-      done
-      ! left || echo interrupted
-      """;
+  private static final ShellScript INTERRUPTED =
+      ShellScript.of(AptProbe.class, "apt-probe-interrupted.sh");
 
   private AptProbe() {}
 
   /** Returns whether the last run of dpkg ended before it was complete. */
   static Probe<Boolean> interrupted() {
     return Probe.of(
-        Command.shell(INTERRUPTED),
+        INTERRUPTED.command(),
         ended ->
             ended.succeeded()
                 ? Reading.of(ended.out().equals("interrupted\n"))
@@ -133,7 +67,7 @@ final class AptProbe {
 
   /** Returns the age of the package lists, if there are any. */
   static Probe<Optional<Duration>> listsAge() {
-    return Probe.of(Command.shell(AGE), AptProbe::age);
+    return Probe.of(AGE.command(), AptProbe::age);
   }
 
   static Probe<AptState> of(AptSpec spec) {

@@ -4,6 +4,7 @@ import static java.util.regex.Matcher.quoteReplacement;
 
 import dev.plumb.remote.Cleanup;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,55 +45,7 @@ final class AptSteps {
           "-o",
           "APT::Cmd::Pattern-Only=true");
 
-  // apt-get has several locks, and an option to wait for only one of them. After an interrupted
-  // dpkg it refuses all work until the unpacked packages are configured, which may need
-  // dependencies that were unpacked in part or not at all. The second attempt reports what remains.
-  private static final String APT_GET =
-      """
-      # apt-get
-      states() { dpkg-query --show --showformat='${db:Status-Abbrev}${binary:Package}=${Version}\\n' | sed -n "$1"; }
-      fix() {
-        apt-get -q -y -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold \\
-          --fix-broken --no-remove --no-install-recommends --reinstall install -- "$@"
-      }
-      # A package that is unpacked in part can only be removed by force, and its file may be gone.
-      discard() {
-        case " $* " in *' remove -- '*) how=--remove ;; *' purge -- '*) how=--purge ;; *) return ;; esac
-        for x in $(states 's/^..R//p'); do
-          case " $* " in *" ${x%%=*} "* | *" ${x%%[:=]*} "*) dpkg $how --force-remove-reinstreq -- "${x%%=*}" && gone="$gone ${x%%=*} ${x%%[:=]*}" ;; esac
-        done
-      }
-      resume() {
-        discard "$@"
-        dpkg --configure -a --force-confdef --force-confold
-        for x in $(states 's/^[rp]H.//p'); do dpkg --remove -- "${x%%=*}"; done
-        x=$(states 's/^iH.//p; s/^i.R//p')
-        # During an upgrade, dpkg still has the old version on record.
-        fix $x || fix $(echo "$x" | sed 's/=.*//')
-      }
-      x=/usr/sbin/policy-rc.d
-      if [ -z "$POLICY_RC_D" ]; then
-        ! grep -qsx '# plumb' $x || rm -f $x
-        [ -e $x ] || [ ! -e $x.plumb ] || mv $x.plumb $x
-      fi
-      exec 3>&1
-      end=$(( $(date +%s) + LOCK_TIMEOUT )) resumed= gone=
-      while err=$(apt-get "$@" 2>&1 >&3); s=$?; [ "$s" != 0 ]; do
-        case $resumed$err in
-          *'Could not get lock'* | *'lock was locked by'*) [ "$(date +%s)" -lt "$end" ] || break; sleep 1; continue ;;
-          resumed*) break ;;
-          *'dpkg was interrupted'* | *'needs to be reinstalled'*) ;;
-          *'Unmet dependencies. Try'* | *'dpkg returned an error'*) [ "$(states '/^.[HU]/p; /^..R/p')" ] || break ;;
-          *) break ;;
-        esac
-        resumed=resumed
-        resume "$@" 2>&1
-        # apt no longer knows a discarded package that came from a file.
-        for x do shift; case "$gone " in *" $x "*) ;; *) set -- "$@" "$x" ;; esac; done
-      done
-      [ -z "$err" ] || printf '%s\\n' "$err" >&2
-      exit "$s"\
-      """;
+  private static final ShellScript APT_GET = ShellScript.of(AptSteps.class, "apt-apt-get.sh");
 
   /**
    * Replaces the file that decides whether packages start their services, until the shell ends. A
@@ -121,7 +74,7 @@ final class AptSteps {
   private static final Map<String, String> IN_MEMORY = Map.of("TMPDIR", "/dev/shm");
 
   static Step[] update(AptSpec spec) {
-    Command update = command(spec, APT_GET, List.of("-q", "-o", STRICT, "update"));
+    Command update = command(spec, APT_GET.text(), List.of("-q", "-o", STRICT, "update"));
     return new Step[] {
       new Step.Run(update.withEnvironment(IN_MEMORY)),
       new Step.Run(Command.of("touch", "-c", "/var/lib/apt/lists"))
@@ -174,22 +127,8 @@ final class AptSteps {
     return aptGet(spec, words);
   }
 
-  // The user of apt that reads the file must be able to enter the directory.
-  private static final String INSTALL_FILE =
-      """
-      # install package from
-      f=$1
-      shift
-      case $f in *://*)
-        temporary || exit
-        d=$_tmp
-        chmod 755 "$d"
-        if command -v curl >/dev/null; then curl -fsSL -o "$d/package.deb" -- "$f"; else wget -qO "$d/package.deb" -- "$f"; fi || exit
-        f=$d/package.deb ;;
-      esac
-      set -- "$@" -- "$f"
-      """
-          + APT_GET;
+  private static final ShellScript INSTALL_FILE =
+      ShellScript.of(AptSteps.class, "apt-install-file.sh");
 
   static Step installFile(AptSpec spec) {
     List<String> words = new ArrayList<>(List.of(spec.deb().orElseThrow()));
@@ -200,7 +139,7 @@ final class AptSteps {
     }
     // Without it, apt-get would skip a package that is unpacked in part.
     words.addAll(List.of("--reinstall", "install"));
-    return new Step.Run(command(spec, INSTALL_FILE, words));
+    return new Step.Run(command(spec, INSTALL_FILE.text(), words));
   }
 
   static Step remove(AptSpec spec, List<String> packages) {
@@ -216,7 +155,7 @@ final class AptSteps {
   }
 
   private static Step aptGet(AptSpec spec, List<String> words) {
-    return new Step.Run(command(spec, APT_GET, words));
+    return new Step.Run(command(spec, APT_GET.text(), words));
   }
 
   private static Command command(AptSpec spec, String script, List<String> words) {

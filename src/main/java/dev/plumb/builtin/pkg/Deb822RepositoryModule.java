@@ -14,6 +14,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Content;
@@ -163,21 +164,8 @@ public final class Deb822RepositoryModule
    */
   record State(String sources, String key, boolean keyExists) {}
 
-  // apt reads the kind of a keyring from its name, so a key in ASCII armor is decoded.
-  private static final String HOOKS =
-      """
-      fill() {
-        temporary || exit 1
-        k=$_tmp/key
-        if command -v curl >/dev/null; then curl -fsSL -o "$k" -- "$source"; else wget -qO "$k" -- "$source"; fi || exit 1
-        if grep -q '^-----BEGIN PGP' "$k"; then
-          tr -d '\\r' <"$k" | sed -n '/^$/,/^[=-]/{/^[^=-]/p}' | base64 -d
-        else
-          cat -- "$k"
-        fi
-      }
-      received() { [ -s "$t" ] || no "there is no key at $source"; }
-      """;
+  private static final ShellScript HOOKS =
+      ShellScript.of(Deb822RepositoryModule.class, "deb822-repository-hooks.sh");
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -254,7 +242,11 @@ public final class Deb822RepositoryModule
             true);
     return new Step.Run(
         PlacementScript.command(
-                "download key", HOOKS, spec.signedBy().orElseThrow(), options, Optional.of(mode))
+                "download key",
+                HOOKS.text(),
+                spec.signedBy().orElseThrow(),
+                options,
+                Optional.of(mode))
             .withTimeout(Duration.ofMinutes(2)));
   }
 

@@ -1,26 +1,7 @@
 package dev.plumb.builtin.pkg;
 
-import dev.plumb.remote.Cleanup;
-
 /** Reads OpenPGP keys on a host. */
 final class Gpg {
-
-  /**
-   * Shell text that creates the temporary directory {@code $d} and defines two functions: {@code
-   * gpg}, which needs no home directory, and {@code prints [FILE]}, which lists the fingerprints of
-   * keys and subkeys.
-   */
-  static final String FUNCTIONS =
-      Cleanup.FUNCTIONS
-          + """
-      command -v gpg >/dev/null || { echo 'there is no program gpg on the host; install it first' >&2; exit 2; }
-      temporary || exit 2
-      d=$_tmp
-      gpg() { command gpg --batch --quiet --no-options --homedir "$d" "$@"; }
-      prints() {
-        gpg --with-colons --with-fingerprint --with-fingerprint "$@" >"$d/list" && sed -n 's/^fpr:*\\([0-9A-F]*\\):*$/\\1/p' "$d/list"
-      }
-      """;
 
   private Gpg() {}
 }

@@ -10,6 +10,7 @@ import dev.plumb.host.systemd.UnitFileState;
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.host.systemd.UnitState;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,28 +24,8 @@ final class ServicePlanner {
   /** systemd's own limit for a start is 90 s; a unit with a longer one fails late. */
   private static final Duration START_TIMEOUT = Duration.ofSeconds(100);
 
-  // systemctl succeeds as soon as the process of a simple unit exists.
-  private static final String LAUNCH =
-      """
-      # systemctl VERB --
-      systemctl VERB -- "$1"; s=$?
-      type=$(systemctl show --property=Type --value -- "$1")
-      case $type in
-        simple | exec | idle) [ "$s" != 0 ] || sleep 0.2 2>/dev/null || sleep 1 ;;
-      esac
-      if [ "$s" = 0 ]; then
-        case $type:%1$s:$(systemctl is-active -- "$1") in
-          oneshot:* | *:active | *:reloading | *:restart:inactive) exit 0 ;;
-        esac
-        echo "$1 did not keep running after the VERB." >&2
-      fi
-      log=$(journalctl --quiet --no-pager --output=cat --lines=12 --unit="$1" 2>/dev/null)
-      if [ -n "$log" ]; then
-        echo 'Its log ends with:' >&2
-        printf '%s\\n' "$log" >&2
-      fi
-      exit 1
-      """;
+  private static final ShellScript LAUNCH =
+      ShellScript.of(ServicePlanner.class, "service-planner-launch.sh");
 
   private final ServiceSpec spec;
   private final UnitName unit;
@@ -286,7 +267,7 @@ final class ServicePlanner {
 
   /** Starts or reloads the unit, and prints its log if that fails or the unit ends at once. */
   private Step launch(String verb) {
-    return new Step.Run(Command.shell(LAUNCH.replace("VERB", verb), unit.value()));
+    return new Step.Run(LAUNCH.with("VERB", verb).command(unit.value()));
   }
 
   private static String enabling(boolean wanted) {

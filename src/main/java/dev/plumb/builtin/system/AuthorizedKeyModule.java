@@ -3,7 +3,6 @@ package dev.plumb.builtin.system;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileCommands;
-import dev.plumb.host.files.FileErrors;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.FileProblems;
 import dev.plumb.host.files.Permissions;
@@ -16,7 +15,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
-import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -103,23 +102,11 @@ public final class AuthorizedKeyModule
    */
   record Found(Optional<RemotePath> path, String group, boolean folder, Bytes keys) {}
 
-  private static final String QUERY =
-      "# authorized keys\n"
-          + PlacementFunctions.ENTER
-          + FileErrors.EXISTS
-          + """
-          e=$(getent passwd -- "$1")
-          case $? in 0) ;; 2) exit 0 ;; *) exit 2 ;; esac
-          g=${e#*:*:*:} g=${g%%:*} h=${e%:*} h=${h##*:}
-          p=${2:-$h/.ssh/authorized_keys}
-          if exists "${p%/*}"; then d=true; else d=false; fi
-          printf '%s\\n%s\\n%s\\n' "$p" "$g" "$d"
-          exists "$p" || exit 0
-          contents "$p"
-          """;
+  private static final ShellScript QUERY =
+      ShellScript.of(AuthorizedKeyModule.class, "authorized-key-query.sh");
 
-  private static final String SAVE =
-      "# authorized keys, for the way back\n" + PlacementFunctions.ENTER + "contents \"$1\"\n";
+  private static final ShellScript SAVE =
+      ShellScript.of(AuthorizedKeyModule.class, "authorized-key-save.sh");
 
   private static final String FILL =
       """
@@ -137,7 +124,7 @@ public final class AuthorizedKeyModule
   public Probe<Found> probe(Spec spec) {
     String path = spec.path().map(RemotePath::value).orElse("");
     return ConfirmedChange.afterTrial(
-        Probe.of(Command.shell(QUERY, spec.user().value(), path), AuthorizedKeyModule::parse));
+        Probe.of(QUERY.command(spec.user().value(), path), AuthorizedKeyModule::parse));
   }
 
   static Reading<Found> parse(Exec.Exited answer) {
@@ -238,6 +225,6 @@ public final class AuthorizedKeyModule
             path, owner, new WriteOptions(false, false), Optional.empty(), false, false);
     Command fill = PlacementScript.command("authorized keys", FILL, "", options, Optional.of(MODE));
     return ConfirmedChange.steps(
-        Command.shell(SAVE, path.value()), fill.withInput(text), fill, Duration.ofSeconds(30));
+        SAVE.command(path.value()), fill.withInput(text), fill, Duration.ofSeconds(30));
   }
 }

@@ -6,7 +6,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
-import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.RemotePath;
@@ -50,15 +50,8 @@ public final class CapabilitiesModule
     }
   }
 
-  // Arguments: the first word of setcap, path.
-  private static final String SET =
-      "# setcap\n"
-          + PlacementFunctions.ENTER
-          + """
-          enter "$2" yes
-          mine || no "other users can write to $h, so they could exchange the program that gets the capability"
-          exec setcap "$1" "./$a"
-          """;
+  private static final ShellScript SET =
+      ShellScript.of(CapabilitiesModule.class, "capabilities-set.sh");
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -106,7 +99,7 @@ public final class CapabilitiesModule
         "capabilities",
         now,
         after,
-        new Step.Run(Command.shell(SET, after.isEmpty() ? "-r" : text(after), path)));
+        new Step.Run(SET.command(after.isEmpty() ? "-r" : text(after), path)));
   }
 
   private static String sorted(String flags) {

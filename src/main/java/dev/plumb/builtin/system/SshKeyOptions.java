@@ -2,6 +2,7 @@ package dev.plumb.builtin.system;
 
 import dev.plumb.module.Arg;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -46,21 +47,8 @@ record SshKeyOptions(
       ssh-keygen -l -f "$KEY" </dev/null'
       """;
 
-  private static final String CREATE =
-      """
-      # create SSH key of
-      su -s /bin/sh "$1" -c '
-      umask 077
-      cd && mkdir -p -- "$(dirname -- "$KEY")" || exit
-      new=$KEY.plumb-new
-      # An interrupted run may have moved only the first file.
-      if [ -e "$KEY" ]; then [ ! -e "$KEY.pub" ] && exec mv -- "$new.pub" "$KEY.pub"; exit; fi
-      rm -f -- "$new" "$new.pub"
-      set -- -q -t "$TYPE" -N "" -f "$new"
-      [ -z "$BITS" ] || set -- "$@" -b "$BITS"
-      [ -z "$COMMENT" ] || set -- "$@" -C "$COMMENT"
-      ssh-keygen "$@" </dev/null && mv -- "$new" "$KEY" && mv -- "$new.pub" "$KEY.pub"'
-      """;
+  private static final ShellScript CREATE =
+      ShellScript.of(SshKeyOptions.class, "ssh-key-options-create.sh");
 
   private String file() {
     return sshKeyFile.orElse(".ssh/id_" + sshKeyType);
@@ -84,7 +72,8 @@ record SshKeyOptions(
 
   Step create(UserName user) {
     return new Step.Run(
-        Command.shell(CREATE, user.value())
+        CREATE
+            .command(user.value())
             .withEnvironment(
                 Map.of(
                     "KEY", file(),

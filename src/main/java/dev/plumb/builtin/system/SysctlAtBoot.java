@@ -1,8 +1,8 @@
 package dev.plumb.builtin.system;
 
 import dev.plumb.host.files.TextFile;
-import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
@@ -39,30 +39,15 @@ record SysctlAtBoot(boolean applies, List<SysctlAtBoot.File> files) {
   /** A value, and the file that sets it. */
   record Setting(String value, RemotePath file) {}
 
-  private static final String QUERY =
-      """
-      # files of systemd-sysctl
-      [ -x /usr/lib/systemd/systemd-sysctl ] || [ -x /lib/systemd/systemd-sysctl ] || exit 0
-      printf 'systemd\\0'
-      for d in /etc/sysctl.d /run/sysctl.d /usr/local/lib/sysctl.d /usr/lib/sysctl.d /lib/sysctl.d; do
-        [ ! -d $d ] || [ -r $d ] || { echo "$d: Permission denied" >&2; exit 2; }
-        for f in "$d"/*.conf; do
-          [ -e "$f" ] || [ -L "$f" ] || continue
-          own=
-          if [ "$f" -ef "$1" ] || { [ -L "$f" ] && [ "$(readlink -f -- "$f")" = "$1" ]; }; then own=yes; fi
-          printf '%s\\0%s\\0' "$f" "$own"
-          [ ! -f "$f" ] || cat -- "$f" || exit 2
-          printf '\\0'
-        done
-      done
-      """;
+  private static final ShellScript QUERY =
+      ShellScript.of(SysctlAtBoot.class, "sysctl-at-boot-query.sh");
 
   SysctlAtBoot {
     files = List.copyOf(files);
   }
 
   static Probe<SysctlAtBoot> probe(RemotePath fileOfTask) {
-    return Probe.of(Command.shell(QUERY, fileOfTask.value()), SysctlAtBoot::parse);
+    return Probe.of(QUERY.command(fileOfTask.value()), SysctlAtBoot::parse);
   }
 
   private static Reading<SysctlAtBoot> parse(Exec.Exited answer) {

@@ -12,7 +12,7 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
-import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
@@ -35,29 +35,8 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
   private static final Optional<SshKeyOptions.Key> NEW_KEY =
       Optional.of(new SshKeyOptions.Key("", "", ""));
 
-  private static final String CREATE_HOME =
-      "# create home directory of\n"
-          + PlacementFunctions.ENTER
-          + UnfinishedUser.FUNCTIONS
-          + """
-      IFS=: read -r _ _ uid gid _ home _ <<E
-      $(getent passwd "$1")
-      E
-      [ "$home" ] || no "the user $1 has no home directory"
-      [ ! -e "$home" ] || exit 0
-      mode=$(mode_for "$(setting UMASK)") noted=
-      [ -e "$note" ] || { noted=yes && begin - "$mode"; }
-      visit "$(dirname -- "$home")" :
-      a=$(basename -- "$home")
-      ( umask 077; mkdir -- "./$a" ) || exit
-      into "$a"
-      [ -O . ] && [ -z "$(ls -A)" ] || swapped "$home"
-      set -e
-      [ ! -d "$2" ] || cp -R -- "$2/." .
-      chmod "$mode" .
-      chown -R "$uid:$gid" .
-      [ -z "$noted" ] || rm -f "$note"
-      """;
+  private static final ShellScript CREATE_HOME =
+      ShellScript.of(UserModule.class, "user-create-home.sh");
 
   @Override
   public ModuleInfo<UserSpec> info() {
@@ -285,7 +264,7 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
   }
 
   private static Step createHome(UserSpec spec) {
-    return new Step.Run(Command.shell(CREATE_HOME, spec.name().value(), spec.skeleton().value()));
+    return new Step.Run(CREATE_HOME.command(spec.name().value(), spec.skeleton().value()));
   }
 
   /** By standard input: a list of processes must not show the hash. */

@@ -1,6 +1,7 @@
 package dev.plumb.engine.login;
 
 import dev.plumb.remote.Command;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -41,26 +42,8 @@ public final class LoginFiles {
       exec tar -cf - -- "$@"
       """;
 
-  /*
-   * The first to create the directory "decided" decides: the timer, or the new login. New files of
-   * PAM stay, because they belong to other services.
-   */
-  private static final String RESTORE_LATER =
-      """
-      d=$1 i=0
-      while [ $i -lt "$3" ] && [ ! -d "$d/decided" ]; do sleep 1; i=$((i + 1)); done
-      if mkdir "$d/decided" && cd / && tar -tf "$d/files" >"$d/names"; then
-        tar -xpf "$d/files"
-        for f in etc/ssh/sshd_config.d/* etc/sudoers.d/*; do
-          tar -tf "$d/files" "$f" || rm -f "$f"
-        done
-        restorecon -f "$d/names"
-        usermod -s "$4" "$2"
-        systemctl reset-failed ssh sshd
-        systemctl restart sshd || systemctl restart ssh || service sshd restart || service ssh restart
-      fi
-      rm -rf "$d"
-      """;
+  private static final ShellScript RESTORE_LATER =
+      ShellScript.of(LoginFiles.class, "login-files-restore-later.sh");
 
   private static final String START_TIMER =
       """
@@ -69,7 +52,7 @@ public final class LoginFiles {
       mkdir "$1" && read -r s && cat >"$1/files" || exit
       setsid /bin/sh -c '%s' sh "$@" "$s" </dev/null >/dev/null 2>&1 &
       """
-          .formatted(RESTORE_LATER);
+          .formatted(RESTORE_LATER.text());
 
   private LoginFiles() {}
 

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
@@ -38,23 +39,7 @@ public sealed interface DockerInspection {
   /** Docker is installed, but its daemon does not run. */
   record Stopped() implements DockerInspection {}
 
-  /**
-   * The start of a script that queries docker: it ends the script if docker is missing or stopped.
-   * A stopped dockerd is not contacted, because socket activation would start it.
-   */
-  String FAIL_IF_STOPPED =
-      """
-      # The pid file has no newline at its end: read sets the variable, but fails.
-      read -r p 2>/dev/null </run/docker.pid
-      if [ -z "$DOCKER_HOST" ] && ! [ -d "/proc/${p:-none}" ] &&
-        systemctl is-active --quiet docker.socket 2>/dev/null &&
-        ! systemctl is-active --quiet docker.service
-      then
-        echo 'Cannot connect to the Docker daemon: it is stopped' >&2
-        exit 1
-      fi
-      command -v docker >/dev/null || exit 127
-      """;
+  String FAIL_IF_STOPPED = ShellScript.of(DockerInspection.class, "fail-if-stopped.sh").text();
 
   String INSPECT =
       """

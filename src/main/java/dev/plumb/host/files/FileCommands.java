@@ -2,6 +2,7 @@ package dev.plumb.host.files;
 
 import dev.plumb.remote.Command;
 import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
@@ -16,24 +17,8 @@ import java.util.Optional;
  */
 public final class FileCommands {
 
-  private static final String ATTRIBUTE =
-      """
-      attribute() {
-        enter "$1" "$w"
-        if [ $# = 1 ]; then set -- "$a"; else for k; do set -- "$@" "${k##*/}"; shift; done; fi
-        if mine; then
-          for k; do set -- "$@" "./$k"; shift; done
-          alter "$@"
-        else
-          for a; do ( single ) || exit; done
-        fi
-      }
-      alter() { case $z in chmod) chmod -- "$v" "$@" ;; *) "$z" -h -- "$v" "$@" ;; esac; }
-      single() {
-        if [ -L "./$a" ] && [ "$z" != chmod ]; then alter "./$a"
-        else on "$z" -- "$v"; fi
-      }
-      """;
+  private static final ShellScript ATTRIBUTE =
+      ShellScript.of(FileCommands.class, "file-commands-attribute.sh");
 
   private static final String MAKE =
       """
@@ -58,7 +43,7 @@ public final class FileCommands {
   static Step attribute(String program, boolean follow, Object value, RemotePath path) {
     String main =
         "z=%s w=%s v=$1\nshift\nattribute \"$@\"\n".formatted(program, follow ? "yes" : "");
-    return new Step.Run(script(program, ATTRIBUTE + main, value.toString(), path.value()));
+    return new Step.Run(script(program, ATTRIBUTE.text() + main, value.toString(), path.value()));
   }
 
   /**

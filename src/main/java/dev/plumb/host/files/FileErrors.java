@@ -1,6 +1,7 @@
 package dev.plumb.host.files;
 
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.ShellScript;
 import java.util.List;
 
 /**
@@ -16,23 +17,7 @@ public final class FileErrors {
    * status 2 and the reason. A link exists even if its target does not. {@code is_file} is the same
    * for a path that a program will read: a pipe or a device, which may never end, ends the script.
    */
-  public static final String EXISTS =
-      """
-      exists() {
-        [ -e "$1" ] || [ -L "$1" ] && return 0
-        e=$(LC_ALL=C LANG=C stat -- "$1" 2>&1) && return 0
-        case ${e%" (os error "[0-9]*")"} in
-          *': No such file or directory') return 1 ;;
-          *': Not a directory') return 1 ;;
-        esac
-        printf '%s\\n' "$e" >&2
-        exit 2
-      }
-      is_file() {
-        exists "$1" || return 1
-        [ -f "$1" ] || { printf '%s is not a regular file\n' "$1" >&2; exit 2; }
-      }
-      """;
+  public static final String EXISTS = ShellScript.of(FileErrors.class, "exists.sh").text();
 
   /** The text of ENOENT. */
   public static final String NO_ENTRY = "No such file or directory";

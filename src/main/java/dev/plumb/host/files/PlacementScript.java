@@ -2,6 +2,7 @@ package dev.plumb.host.files;
 
 import dev.plumb.remote.Command;
 import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.value.FileMode;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,23 +16,8 @@ import java.util.TreeMap;
  */
 public final class PlacementScript {
 
-  // Fixed text: whatever differs comes as an argument or in the environment, never in the program.
-  private static final String CHECK =
-      """
-      check() {
-        x=$1 n=$(($# - 1))
-        shift
-        while [ "$n" -gt 0 ]; do
-          word=$1
-          shift
-          case $word in *%s*) word=${word%%%s*}$x${word#*%s} ;; esac
-          set -- "$@" "$word"
-          n=$((n - 1))
-        done
-        "$@"
-      }
-      placed() { :; }
-      """;
+  private static final ShellScript CHECK =
+      ShellScript.of(PlacementScript.class, "placement-check.sh");
 
   private static final String MAIN =
       """
@@ -66,7 +52,7 @@ public final class PlacementScript {
         "# %s\n".formatted(name)
             + PlacementFunctions.ENTER
             + PlacementFunctions.PLACE
-            + CHECK
+            + CHECK.text()
             + hooks
             + MAIN;
     return Command.shell(program, arguments.toArray(String[]::new)).withEnvironment(environment);

@@ -1,5 +1,6 @@
 package dev.plumb.host.init;
 
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import java.util.List;
 import java.util.Locale;
@@ -33,25 +34,7 @@ public enum InitSystem {
    * <p>{@code boot NAME RUNLEVEL} prints enabled or disabled.
    */
   public static final String FUNCTIONS =
-      """
-      state() {
-        if [ "$init" = openrc ]; then out=$(rc-service "$1" status 2>&1); else out=$(service "$1" status 2>&1); fi
-        status=$?
-        if echo "$out" | grep -qi '^ *usage'; then status=4; fi
-        if grep -q '^#!.*openrc-run' "/etc/init.d/$1"; then kind=openrc; else kind=lsb; fi
-        case $kind:$status in
-          *:0) echo running ;;
-          *:3) echo stopped ;;
-          lsb:[12]) echo stopped ;;
-          *:32) echo crashed ;;
-          *) printf 'unknown: %s\\n' "$out" ;;
-        esac
-      }
-      boot() {
-        if [ "$init" = openrc ]; then set -- "/etc/runlevels/$2/$1"; else set -- /etc/rc[2-5S].d/S[0-9][0-9]"$1"; fi
-        if [ -e "$1" ]; then echo enabled; else echo disabled; fi
-      }
-      """;
+      ShellScript.of(InitSystem.class, "init-system-functions.sh").text();
 
   private final String program;
 

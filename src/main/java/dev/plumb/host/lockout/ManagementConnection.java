@@ -2,6 +2,7 @@ package dev.plumb.host.lockout;
 
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import java.util.List;
@@ -36,25 +37,7 @@ public sealed interface ManagementConnection {
     }
   }
 
-  /*
-   * sshd passes its origin to each process, and plumb's shells pass it on to other users. Where somebody
-   * else became another user on the way, its parents know.
-   */
-  String SCRIPT =
-      """
-      # the connection of this run
-      c=$SSH_CONNECTION
-      p=$$
-      while [ -z "$c" ] && [ "${p:-1}" -gt 1 ]; do
-        c=$(tr '\\0' '\\n' <"/proc/$p/environ" 2>/dev/null | sed -n 's/^SSH_CONNECTION=//p')
-        p=$(sed -n 's/^PPid:[^0-9]*//p' "/proc/$p/status" 2>/dev/null)
-      done
-      printf '%s\\n' "$c"
-      [ "$1" = way ] && [ -n "$c" ] || exit 0
-      ip -o route get "${c%% *}"
-      ip neigh show
-      exit 0
-      """;
+  String SCRIPT = ShellScript.of(ManagementConnection.class, "management-connection.sh").text();
 
   Pattern ROUTE = Pattern.compile("^\\S+ (?:via (\\S+) )?dev (\\S+) ", Pattern.MULTILINE);
 

@@ -69,7 +69,7 @@ public final class Script {
   public static Script of(Request request, String nonce, Timeouts limits) {
     Script script = new Script(request, nonce, limits);
     if (request.steps().stream().anyMatch(Step.Lock.class::isInstance)) {
-      script.text.append(LockScript.FUNCTION);
+      script.text.append(LockScript.FUNCTION.text());
     }
     if (request.steps().stream().anyMatch(Step.Write.class::isInstance)) {
       script.text.append(WriteScript.FUNCTION);

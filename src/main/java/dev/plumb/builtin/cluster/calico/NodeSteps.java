@@ -1,6 +1,7 @@
 package dev.plumb.builtin.cluster.calico;
 
 import dev.plumb.remote.Command;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import java.time.Duration;
 import java.util.Map;
@@ -28,22 +29,7 @@ final class NodeSteps {
       exit "$status"
       """;
 
-  private static final String HEALTHY =
-      """
-      # calico-node is complete:
-      for wanted in "$@"; do
-        case $wanted in
-          calico | calico-ipam) grep -q " /run/docker/plugins/$wanted.sock\\$" /proc/net/unix ;;
-          *) cat /proc/[0-9]*/comm 2>/dev/null | grep -qx "$wanted" ;;
-        esac || { echo "$wanted is missing; the log of calico-node ends with:"; docker logs --tail 15 calico-node 2>&1; break; }
-        wanted=
-      done
-      test -n "$wanted" || exit 0
-      # Each process logs to a separate file.
-      case $wanted in calico | calico-ipam) wanted=libnetwork ;; calico-felix) wanted=felix ;; esac
-      tail -n 5 "$LOG_DIR/$wanted"*/current 2>/dev/null
-      exit 1
-      """;
+  private static final ShellScript HEALTHY = ShellScript.of(NodeSteps.class, "node-healthy.sh");
 
   private NodeSteps() {}
 
@@ -61,7 +47,7 @@ final class NodeSteps {
             .sorted()
             .toArray(String[]::new);
     return new Step.Await(
-        Command.shell(HEALTHY, wanted).withEnvironment(Map.of("LOG_DIR", spec.logDir().value())),
+        HEALTHY.command(wanted).withEnvironment(Map.of("LOG_DIR", spec.logDir().value())),
         spec.timeout(),
         Duration.ofSeconds(1));
   }

@@ -10,7 +10,7 @@ import dev.plumb.change.HostChange;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.remote.Command;
-import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
@@ -27,37 +27,14 @@ import java.util.stream.Collectors;
 /** Collects the changes of one round and the states they lead to. Used for one plan. */
 final class RoundBuilder {
 
-  // The directory above the data may belong to etcd's user, who could put links there.
-  private static final String MOVE =
-      """
-      enter "$1"
-      [ ! -e "./$a/member" ] || exec mv -T -- "./$a" "./$a.removed-$(date +%Y%m%dT%H%M%S)"
-      """;
+  private static final ShellScript MOVE_ASIDE =
+      ShellScript.of(RoundBuilder.class, "round-builder-move-aside.sh");
 
-  private static final String MOVE_ASIDE =
-      "# move aside what is in\n" + PlacementFunctions.ENTER + MOVE;
+  private static final ShellScript CLEAR_UNLESS_STARTED =
+      ShellScript.of(RoundBuilder.class, "round-builder-clear-unless-started.sh");
 
-  /** Keeps a log written since the probe: its member started by itself. */
-  private static final String CLEAR_UNLESS_STARTED =
-      "# make room for a member in\n"
-          + PlacementFunctions.ENTER
-          + """
-          for log in "$1"/member/wal/*.wal; do
-            [ ! -e "$log" ] || exit 0
-          done
-          """
-          + MOVE;
-
-  private static final String COPY =
-      "# copy what is in\n"
-          + PlacementFunctions.ENTER
-          + """
-          enter "$1"
-          k=$(mktemp -d "./$a.saved-$(date +%Y%m%dT%H%M%S)-XXXXXX") || exit 1
-          e=${h%/}/${k#./}
-          cd -P -- "$k" && here && [ "$h" = "$e" ] || swapped "$e"
-          exec cp -aT -- "$1" "./$a"
-          """;
+  private static final ShellScript COPY =
+      ShellScript.of(RoundBuilder.class, "round-builder-copy.sh");
 
   private final ClusterView view;
   private final ExpectedStates expected;
@@ -207,7 +184,7 @@ final class RoundBuilder {
     Optional<UserName> user = Optional.of(UserName.of(view.spec(host).user()));
     return new Step[] {
       systemctl("stop", host),
-      dataStep(CLEAR_UNLESS_STARTED, host),
+      dataStep(CLEAR_UNLESS_STARTED.text(), host),
       FileCommands.keepFolder(
           view.spec(host).dataDir(),
           new Permissions(Optional.empty(), user, user),
@@ -296,7 +273,7 @@ final class RoundBuilder {
 
   RoundBuilder moveDataAside(HostName host) {
     if (expected.state(host).hasData()) {
-      change(host, "data", "present", "moved aside", dataStep(MOVE_ASIDE, host));
+      change(host, "data", "present", "moved aside", dataStep(MOVE_ASIDE.text(), host));
       expected.set(host, expected.state(host).withData(new Data.None()));
     }
     return this;
@@ -322,7 +299,7 @@ final class RoundBuilder {
 
   /** Copies the data of a stopped member. */
   RoundBuilder copyData(HostName host) {
-    change(host, "copy of data", "absent", "beside it", dataStep(COPY, host));
+    change(host, "copy of data", "absent", "beside it", dataStep(COPY.text(), host));
     return this;
   }
 

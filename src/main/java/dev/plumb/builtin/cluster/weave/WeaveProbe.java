@@ -6,8 +6,8 @@ import dev.plumb.builtin.cluster.weave.WeaveState.NoProgram;
 import dev.plumb.builtin.cluster.weave.WeaveState.Router;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.text.JsonView;
-import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
@@ -21,31 +21,12 @@ import java.util.stream.Collectors;
 /** Queries the router. */
 final class WeaveProbe {
 
-  // The host compares the passwords: the one of the task comes on standard input, and the other
-  // never leaves the host.
-  private static final String SCRIPT =
-      """
-      # inspect weave
-      test -x "$1" || { echo 'no program'; exit 0; }
-      %scontainers=$(docker inspect --type container --format '{{.Name}} {{.State.Running}}' weave weaveplugin weaveproxy weavedb)
-      printf '%%s\\n' "$containers"
-      printf '%%s\\n' "$containers" | grep -qx '/weave true' || exit 0
-      IFS= read -r password
-      variables=$(docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' weave)
-      is=$(printf '%%s\\n' "$variables" | sed -n 's/^WEAVE_PASSWORD=//p')
-      printf '%%s\\n' "$variables" | grep -q '^CHECKPOINT_DISABLE=.' || echo 'checks for updates'
-      if test "$is" = "$password"; then echo 'password right'; else echo 'password wrong'; fi
-      "$1" ps weave:expose
-      echo '=== report'
-      "$1" report
-      """
-          .formatted(DockerInspection.FAIL_IF_STOPPED);
+  private static final ShellScript SCRIPT = ShellScript.of(WeaveProbe.class, "weave-probe.sh");
 
   private WeaveProbe() {}
 
   static Probe<WeaveState> of(WeaveSpec spec) {
-    return Probe.of(
-        Command.shell(SCRIPT, spec.weave().value()).withInput(input(spec)), WeaveProbe::read);
+    return Probe.of(SCRIPT.command(spec.weave().value()).withInput(input(spec)), WeaveProbe::read);
   }
 
   static Bytes input(WeaveSpec spec) {

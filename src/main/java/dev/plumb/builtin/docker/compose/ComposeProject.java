@@ -3,6 +3,7 @@ package dev.plumb.builtin.docker.compose;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.json.JsonReader;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -67,72 +68,19 @@ sealed interface ComposeProject {
    */
   String BY_ID = "+id";
 
-  /*
-   * Turns the configuration into the one that "up" takes its hashes of, which "config --hash" does
-   * not: it has the variables of env_file, and containers in place of the services whose namespaces
-   * or volumes are shared. With "alone", it lacks the dependencies, as after --no-deps.
-   */
-  String AS_CREATED =
-      """
-      BEGIN {
-        n = split(ENVIRON["CONTAINERS"], lines, "\\n")
-        for (i = n; i > 0; i--) { split(lines[i], w, " "); id[w[2]] = w[3] }
-      }
-      /^  "/ { services = $1 == "\\"services\\":" }
-      services && /^      "/ { key = $1 }
-      services && /^      "(network_mode|ipc|pid)": "service:/ {
-        split($2, w, /[:"]/)
-        if (w[3] in id) sub(/"service:[^"]*"/, "\\"container:" id[w[3]] "\\"")
-      }
-      services && key == "\\"volumes_from\\":" && /^        "/ {
-        split($1, w, /[:"]/)
-        sub(/"[^"]*"/, "\\"" (w[2] == "container" ? w[3] : id[w[2]]) "\\"")
-      }
-      services && alone && key == "\\"depends_on\\":" && /^        / { next }
-      { print }
-      """;
+  ShellScript AS_CREATED = ShellScript.of(ComposeProject.class, "compose-project-as-created.sh");
 
-  // Arguments: the options that select the project.
-  String QUERY =
-      "# docker compose config\n"
-          + DockerInspection.FAIL_IF_STOPPED
-          + """
-          docker compose version >/dev/null 2>&1 || exit 126
-          config=$(printf '%s' "$PLUMB_COMPOSE" | docker compose "$@" config --format json) || exit 125
-          hashes=$(printf '%s' "$PLUMB_COMPOSE" | docker compose "$@" config --hash '*') || exit 125
-          name=$(printf '%s\\n' "$config" | sed -n 's/^  "name": "\\(.*\\)",*$/\\1/p')
-          list() { docker ps --all --no-trunc --filter "label=PROJECT=$name" --filter label=com.docker.compose.oneoff=False --format "$1"; }
-          containers=$(list 'CONTAINER') || exit
-          differs() {
-            printf '%s\\n' "$containers" | while read -r _ _ _ h _; do
-              h=${h%+id}
-              case $hashes in
-                *"$h"*) ;;
-                *) echo yes ;;
-              esac
-            done
-          }
-          set -- --profile '*' -p "$name" -f -
-          for alone in 0 1; do
-            [ "$(differs)" ] || break
-            ids=$(list '{{.Names}} {{.Label "com.docker.compose.service"}} {{.ID}}') || exit
-            ids=$(echo "$ids" | sort)
-            hashes=$hashes$(echo; printf '%s\\n' "$config" |
-              CONTAINERS=$ids awk -v alone=$alone 'AS_CREATED' |
-              docker compose "$@" config --no-normalize --no-consistency --hash '*' 2>/dev/null)
-          done
-          printf '%s\\0%s\\0%s\\0' "$config" "$hashes" "$containers"
-          docker network ls --filter label=PROJECT --format '{{.Label "PROJECT"}}'
-          """
-              .replace(
-                  "'CONTAINER'",
-                  "'{{.Label \"PROJECT\"}} {{.ID}} {{.Label \"com.docker.compose.service\"}}"
-                      + " {{.Label \"com.docker.compose.config-hash\"}}"
-                      + "{{if eq (printf \"%.7s\" .Image) \"sha256:\"}}"
-                      + BY_ID
-                      + "{{end}} {{.Status}}'")
-              .replace("PROJECT", "com.docker.compose.project")
-              .replace("AS_CREATED", AS_CREATED);
+  ShellScript QUERY =
+      ShellScript.of(ComposeProject.class, "compose-project-query.sh")
+          .with(
+              "'CONTAINER'",
+              "'{{.Label \"PROJECT\"}} {{.ID}} {{.Label \"com.docker.compose.service\"}}"
+                  + " {{.Label \"com.docker.compose.config-hash\"}}"
+                  + "{{if eq (printf \"%.7s\" .Image) \"sha256:\"}}"
+                  + BY_ID
+                  + "{{end}} {{.Status}}'")
+          .with("PROJECT", "com.docker.compose.project")
+          .with("AS_CREATED", AS_CREATED.text());
 
   static Reading<ComposeProject> parse(Exec.Exited answer) {
     Optional<DockerInspection> unavailability = DockerInspection.unavailability(answer);

@@ -53,8 +53,8 @@ public final class DockerComposeModule implements TaskModule<ComposeSpec, Compos
     return Probe.of(
         withDefinition(
             spec,
-            Command.shell(
-                ComposeProject.QUERY, options.subList(1, options.size()).toArray(String[]::new))),
+            ComposeProject.QUERY.command(
+                options.subList(1, options.size()).toArray(String[]::new))),
         ComposeProject::parse);
   }
 

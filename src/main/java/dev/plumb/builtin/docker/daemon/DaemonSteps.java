@@ -2,6 +2,7 @@ package dev.plumb.builtin.docker.daemon;
 
 import dev.plumb.json.JsonWriter;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
@@ -16,28 +17,9 @@ import java.util.TreeMap;
 /** The steps that configure, reload and restart dockerd. */
 final class DaemonSteps {
 
-  /**
-   * systemctl reload succeeds even if dockerd rejects the file; only a daemon event reports
-   * success. Without the event, this restores the old file with an old modification time: dockerd
-   * would not start with the new one.
-   */
-  private static final String RELOAD =
-      """
-      # reload dockerd and verify that it accepts the settings
-      since=$(date +%s.%N)
-      systemctl reload docker.service || exit
-      for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do
-        [ -z "$(docker events --since "$since" --until "$(date +%s.%N)" --filter type=daemon --filter event=reload)" ] ||
-          exec touch STAMP
-        sleep 0.5
-      done
-      cat >"$1.old" && touch -d "@$((${since%.*} - 1))" -- "$1.old" && mv -f -- "$1.old" "$1"
-      [ -s "$1" ] || rm -f -- "$1"
-      echo "dockerd rejected the settings; the old file was restored. dockerd reported:" >&2
-      journalctl --unit=docker.service --since="@${since%.*}" --output=cat --no-pager --lines=5 >&2
-      exit 1
-      """
-          .replace("STAMP", ConfigReadTime.STAMP.value());
+  private static final ShellScript RELOAD =
+      ShellScript.of(DaemonSteps.class, "daemon-reload.sh")
+          .with("STAMP", ConfigReadTime.STAMP.value());
 
   private DaemonSteps() {}
 
@@ -82,7 +64,7 @@ final class DaemonSteps {
    * @param before the previous content of the file; empty if it did not exist
    */
   static Step reload(RemotePath file, String before) {
-    return new Step.Run(Command.shell(RELOAD, file.value()).withInput(Bytes.utf8(before)));
+    return new Step.Run(RELOAD.command(file.value()).withInput(Bytes.utf8(before)));
   }
 
   static Step unit(String verb) {

@@ -4,8 +4,8 @@ import dev.plumb.builtin.docker.EngineApi;
 import dev.plumb.builtin.docker.service.ServiceOptions.Attachment;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.text.JsonView;
-import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Value;
@@ -69,34 +69,16 @@ sealed interface SwarmServiceState {
     }
   }
 
-  /** Prints a line each: the swarm, the services, the tasks, the nodes, and each network. */
-  String SCRIPT =
-      """
-      # docker service inspect
-      %sinfo=$(timeout 60 docker info --format '{{json .Swarm}}') || exit 1
-      printf '%%s\\n' "$info"
-      printf '%%s' "$info" | grep -q '"ControlAvailable":true,"Error":""' || exit 0
-      %sservices=$(api "/services?status=true&filters=%%7B%%22name%%22:%%5B%%22$1%%22%%5D%%7D") || exit 1
-      printf '%%s\\n' "$services"
-      if printf '%%s' "$services" | grep -qF "\\"Spec\\":{\\"Name\\":\\"$1\\""; then
-        api "/tasks?filters=%%7B%%22service%%22:%%5B%%22$1%%22%%5D%%7D" && api /nodes || exit 1
-      else
-        printf '[]\\n[]\\n'
-      fi
-      shift
-      for network in "$@"; do
-        api "/networks/$network?scope=swarm" 2>&1 || [ "$answer" != "${answer%%404}" ] || { echo "$answer" >&2; exit 1; }
-      done
-      """
-          .formatted(DockerInspection.FAIL_IF_STOPPED, EngineApi.FUNCTION);
+  ShellScript SCRIPT =
+      ShellScript.of(SwarmServiceState.class, "swarm-service-state.sh")
+          .with("NO_CURL", String.valueOf(EngineApi.NO_CURL));
 
   static Probe<SwarmServiceState> probe(SwarmServiceSpec spec) {
     String[] names =
         Stream.concat(Stream.of(spec.name()), spec.attachments().stream().map(Attachment::name))
             .toArray(String[]::new);
     return Probe.of(
-        Command.shell(SCRIPT, names).withTimeout(Duration.ofMinutes(2)),
-        ended -> read(spec, ended));
+        SCRIPT.command(names).withTimeout(Duration.ofMinutes(2)), ended -> read(spec, ended));
   }
 
   private static Reading<SwarmServiceState> read(SwarmServiceSpec spec, Exec.Exited ended) {

@@ -2,6 +2,7 @@ package dev.plumb.builtin.file.download;
 
 import dev.plumb.host.files.PlacementScript;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
@@ -33,23 +34,7 @@ enum Downloader {
       """),
   NONE("");
 
-  // The program itself has reported the reason.
-  private static final String REST =
-      """
-        if [ "$failed" -ne 0 ]; then
-          echo "Nothing was downloaded from $PLUMB_URL; $dest is as it was." >&2
-          exit "$failed"
-        fi
-      }
-      received() {
-        [ "$PLUMB_DIGEST" ] || return 0
-        sum=$("$PLUMB_SUM" <"$t")
-        if [ "${sum%% *}" != "$PLUMB_DIGEST" ]; then
-          echo "The downloaded file has the $PLUMB_SUM ${sum%% *}, not $PLUMB_DIGEST; $dest is as it was." >&2
-          exit 1
-        fi
-      }
-      """;
+  private static final ShellScript REST = ShellScript.of(Downloader.class, "downloader-rest.sh");
 
   // $1 the URL, $2 and $3 where the file may be; the standard input is curl's configuration
   private static final String DIGEST =
@@ -112,7 +97,7 @@ enum Downloader {
     settings.put("PLUMB_DIGEST", spec.checksum().map(Checksum::digits).orElse(""));
     // The URL comes by standard input.
     return PlacementScript.command(
-            "download", "fill() {\nfailed=0\n" + fill + REST, "to", spec.options(path), mode)
+            "download", "fill() {\nfailed=0\n" + fill + REST.text(), "to", spec.options(path), mode)
         .withEnvironment(settings)
         .withInput(Bytes.utf8(this == WGET ? wgetConfig(spec) : curlConfig(spec)));
   }

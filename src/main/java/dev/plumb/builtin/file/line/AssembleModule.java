@@ -17,9 +17,8 @@ import dev.plumb.module.ChangesFiles;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
-import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
-import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
@@ -84,28 +83,8 @@ public final class AssembleModule
   record Found(
       Optional<SortedMap<String, Bytes>> fragments, TargetFile at, Optional<String> checksum) {}
 
-  // A link in a directory of another user could lead to a secret, which the new file would show.
-  private static final String FRAGMENTS =
-      "# fragments\n"
-          + PlacementFunctions.ENTER
-          + """
-          visit "$1"
-          ls -a . >/dev/null || exit
-          if mine; then m=yes; else m=; fi
-          for a in * .*; do
-            [ -f "./$a" ] || continue
-            if [ "$m" ]; then f=./$a
-            else
-              [ ! -L "./$a" ] || hop "$a"
-              here
-              opened
-              f=/proc/self/fd/3
-            fi
-            n=$(wc -c <"$f") || exit
-            printf '%s\\0%d\\0' "$a" "$n"
-            cat <"$f" || exit
-          done
-          """;
+  private static final ShellScript FRAGMENTS =
+      ShellScript.of(AssembleModule.class, "assemble-fragments.sh");
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -138,7 +117,7 @@ public final class AssembleModule
   private static Probe<Optional<SortedMap<String, Bytes>>> fragments(FileSource source) {
     return switch (source) {
       case FileSource.OnHost(RemotePath path, boolean _) ->
-          Probe.of(Command.shell(FRAGMENTS, path.value()), AssembleModule::parse);
+          Probe.of(FRAGMENTS.command(path.value()), AssembleModule::parse);
       case FileSource.Folder folder -> Probe.constant(Optional.of(fragments(folder.tree())));
       case FileSource.Upload file -> throw new IllegalStateException(file.name());
     };

@@ -7,9 +7,8 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.TaskModule;
-import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
-import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.RemotePath;
@@ -48,14 +47,8 @@ public final class TempFileModule
     }
   }
 
-  // Arguments: directory, template of the name, option of mktemp.
-  private static final String CREATE =
-      "# mktemp\n"
-          + PlacementFunctions.ENTER
-          + """
-          visit "$1"
-          n=$(mktemp $3 -- "./$2") && printf '%s\\n' "${1%/}/${n#./}"
-          """;
+  private static final ShellScript CREATE =
+      ShellScript.of(TempFileModule.class, "temp-file-create.sh");
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -99,8 +92,7 @@ public final class TempFileModule
                 "absent",
                 "new " + spec.state().name().toLowerCase(Locale.ROOT),
                 new Step.Run(
-                    Command.shell(
-                        CREATE,
+                    CREATE.command(
                         spec.path().value(),
                         spec.prefix() + "XXXXXXXX" + spec.suffix().orElse(""),
                         spec.state() == Kind.DIRECTORY ? "-d" : "")))),

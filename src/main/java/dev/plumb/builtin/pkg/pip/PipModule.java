@@ -10,6 +10,7 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.FileMode;
@@ -114,21 +115,7 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
   /** Downloads and compilers take long; the timeout only ends what hangs. */
   private static final Duration LIMIT = Duration.ofMinutes(30);
 
-  private static final String CREATE =
-      """
-      # virtual environment
-      [ -z "$PLUMB_UMASK" ] || umask "$PLUMB_UMASK"
-      dir=$1 python=$2 site=$3
-      shift 3
-      if [ $# = 0 ]; then
-        if command -v virtualenv >/dev/null; then set -- virtualenv; else set -- "${python:-python3}" -m venv; fi
-      fi
-      case $* in *venv) ;; *) python= ;; esac
-      case $* in *' -m venv') python= ;; esac
-      # After an interrupted creation, these records would keep Python from installing pip.
-      [ -e "$dir/bin/pip" ] || rm -rf -- "$dir"/lib/python*/site-packages/pip-*.dist-info
-      exec "$@" ${python:+-p "$python"} ${site:+--system-site-packages} "$dir"
-      """;
+  private static final ShellScript CREATE = ShellScript.of(PipModule.class, "pip-create.sh");
 
   // The host decides which pip there is.
   private static final String PIP =
@@ -220,7 +207,7 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
     words.add(spec.virtualenvPython().orElse(""));
     words.add(spec.virtualenvSitePackages() ? "yes" : "");
     spec.virtualenvCommand().ifPresent(line -> words.addAll(List.of(line.strip().split("\\s+"))));
-    return run(spec, Command.shell(CREATE, words.toArray(String[]::new)));
+    return run(spec, CREATE.command(words.toArray(String[]::new)));
   }
 
   private static Step pip(Spec spec, List<String> packages) {

@@ -1,10 +1,10 @@
 package dev.plumb.builtin.pkg.pip;
 
 import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.host.files.FileErrors;
 import dev.plumb.json.JsonReader;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Value;
@@ -35,22 +35,7 @@ record PipState(
       Pattern.compile(
           "(?<!\\S)(--no-index|--pre|(-i|-f|--(extra-)?index-url|--find-links)[\\s=]+\\S+)(?!\\S)");
 
-  private static final String QUERY =
-      "# packages of Python\n"
-          + FileErrors.EXISTS
-          + """
-          pip=$1 latest=$2 file=$3
-          shift 3
-          export PYTHONDONTWRITEBYTECODE=1
-          if [ "$file" ] && is_file "$file"; then echo file; cat -- "$file" || exit 2; fi
-          printf '\\0'
-          [ "$pip" ] || pip=$(command -v pip3 || command -v pip) || exit 0
-          command -v "$pip" >/dev/null || exit 0
-          "$pip" --disable-pip-version-check --no-cache-dir list --format=json || exit 2
-          printf '\\0'
-          [ "$latest" = true ] || exit 0
-          "$pip" --disable-pip-version-check --no-cache-dir list --outdated --format=json "$@" || exit 2
-          """;
+  private static final ShellScript QUERY = ShellScript.of(PipState.class, "pip-state-query.sh");
 
   static Probe<PipState> probe(PipModule.Spec spec) {
     List<String> words = new ArrayList<>();
@@ -65,7 +50,7 @@ record PipState(
             .flatMap(option -> Stream.of(option.group().strip().split("\\s+")))
             .toList());
     Command question =
-        Command.shell(QUERY, words.toArray(String[]::new)).withTimeout(Duration.ofMinutes(5));
+        QUERY.command(words.toArray(String[]::new)).withTimeout(Duration.ofMinutes(5));
     return Probe.of(spec.chdir().map(question::inFolder).orElse(question), PipState::parse);
   }
 

@@ -1,0 +1,30 @@
+# title: files of archive
+
+# include remote/enter.sh
+# include remote/cleanup.sh
+refuse() { printf '%s\n' "$@"; exit 0; }
+# include archive-pack.sh
+# include archive-note.sh
+if [ -e "$note" ]; then
+  more=$([ -z "$files" ] || { find "$@" ! -type d -newer "$note" -cnewer "$note"; find "$@" | grep -vxFf "$note"; })
+  [ -z "$more" ] || refuse NEW_SINCE_REMOVAL "${more%%"$IFS"*}"
+  refuse REMOVED_IN_PART
+fi
+[ "$files" ] || { echo NO_FILES; exit 0; }
+trap 'exit 2' USR1
+for x in $PLUMB_PATHS; do
+  [ -L "$x" ] && [ -d "$x" ] || continue
+  for y; do [ "$x" != "$y" ] || refuse LINK_TO_DIRECTORY "$x"; done
+done
+for x in ${PLUMB_REMOVE:+$files}; do
+  more=$(
+    find "$x" -samefile "${PLUMB_ARCHIVE%/*}/." 2>/dev/null
+    find "$x" -name '.plumb-*'
+    # The wildcards of find match slashes too, so deeper paths are left out.
+    for y in $PLUMB_EXCLUDED; do find "$x" -path "$y" ! -path "$(printf %s "$y" | sed 's|[^/][^/]*|*|g')/*"; done
+  )
+  [ -z "$more" ] || refuse CONTAINS_MORE "${more%%"$IFS"*}"
+done
+[ -f "$PLUMB_ARCHIVE" ] || { echo DIFFERENT; exit 0; }
+new=$(pack "$@" | sha256sum) && old=$(sha256sum <"$PLUMB_ARCHIVE") || exit 2
+if [ "$new" = "$old" ]; then echo SAME; else echo DIFFERENT; fi

@@ -1,0 +1,83 @@
+# title: unpack
+# Arguments: destination, path of the archive if on the host, options, mode, owner and group, excluded and
+# included patterns, whether newer files are kept, then the options of the program.
+#
+# The archive is unpacked where nobody else can interfere, and its files are then moved: a file that
+# another user can replace must not be written, and its mode not changed.
+
+# include remote/enter.sh
+# include remote/place.sh
+# include remote/merge.sh
+# include unarchive-functions.sh
+met() {
+  x=${1#/proc/self/fd/4/}
+  if [ "$dirs" ] && { grep -qxF -e "$x" -e "./$x" </proc/self/fd/4/../names ||
+    { [ "$owner$mode" ] && grep -qxF -e "${x%/}" </proc/self/fd/4/../top; }; }; then
+    x=$(stat -c %u:%g "$1." 4<&4) || exit
+    [ "$x" = "$(stat -c %u:%g .)" ] || chown -- "$x" . || exit
+    chmod -- "$(stat -c %a "$1." 4<&4)" . || exit
+  fi
+}
+dest=$1 archive=$2 options=$3 mode=$4 owner=$5 exclude=$6 include=$7 newer=$8 dirs=yes
+shift 8
+for x; do [ "$x" != --no-overwrite-dir ] || dirs=; done
+visit "$dest"
+exec 6<.
+scratch
+if [ -z "$archive" ]; then tar -xf - || exit; archive=../archive; fi
+mkdir files && cd files || exit
+d=$(sha256sum -- "$archive") || exit
+unfinished "$dest" "$PLUMB_CREATES" "$options" || exit
+list "$dest" "${d%% *}" "$options" || exit
+set -f
+space=$IFS
+IFS='
+'
+if tar -tf "$archive" >../names 2>../error; then
+  for e in $exclude; do set -- "$@" "--exclude=$e"; done
+  # BusyBox prints the names that it writes; GNU tar must be asked to.
+  v=--show-transformed-names
+  if tar --help 2>&1 | grep -q -e "$v"; then set -- "$v" --quoting-style=literal "$@"; else set -- -v "$@"; fi
+  tar -xvf "$archive" "$@" -- $include >../names || exit
+elif unzip -Z1 "$archive" >../names 2>>../error; then
+  set -- "$@" "$archive" $include
+  [ -z "$exclude" ] || set -- "$@" -x $exclude
+  unzip -o -q "$@" || exit
+else
+  cat ../error >&2
+  exit 1
+fi
+cat ../names >../members || exit
+# A directory on the way to an included entry need not be an entry.
+sed -n 's|^\([^./][^/]*\)/.*|\1|p' ../names | sort -u >../top || exit
+cat ../top >>../names
+# The tree is searched, because the names lack implied directories and depend on the options.
+top=1
+if grep -qxF ./ ../names; then top=0; fi
+[ -z "$newer" ] ||
+  find . -type f -exec sh -c 'for f; do if [ "../../$f" -nt "$f" ]; then rm -f -- "$f" || exit; fi; done' sh {} + || exit
+find . -type f -exec sha256sum -- {} + >../list && find . -mindepth 1 ! -type f -print0 >../others || exit
+[ -z "$owner" ] || find . -mindepth $top -exec chown -h -- "$owner" {} + || exit
+[ -z "$mode" ] || find . -mindepth $top -depth ! -type l -exec chmod -- "$mode" {} + || exit
+# Only root can move a directory that is not writable. It gets its mode back after the move.
+if [ "$(id -u)" != 0 ]; then
+  find . -type d ! -perm -700 ! -path "*$IFS*" -exec stat -c '%a %n' {} ';' -exec chmod u+rwx {} ';' || exit
+fi >../modes
+while IFS= read -r f; do
+  if [ "$dirs" ] || [ ! -d "../../${f#* }" ]; then printf '%s\n' "$f"; fi
+done <../modes >../locked
+set +f
+IFS=$space
+exec 4<.
+cd -P /proc/self/fd/6 || exit
+( umask 077; mkdir -p -- "$st" && true >"$moving" ) || exit
+sync -- "$moving" 2>/dev/null
+merge /proc/self/fd/4/
+LC_ALL=C sort -r -k 2 </proc/self/fd/4/../locked | while IFS= read -r f; do
+  ( visit "$dest/${f#* }" && chmod -- "${f%% *}" . ) || exit
+done || exit
+umask 077
+cat </proc/self/fd/4/../others >"$l.others" || exit
+cat </proc/self/fd/4/../members >"$l.names" && cat </proc/self/fd/4/../list >"$l.new" && mv -f -- "$l.new" "$l" || exit
+seal >"$l.format" || exit
+rm -f -- "$moving"

@@ -1,0 +1,17 @@
+# title: inspect weave
+# The host compares the passwords: the password of the task comes on standard input, and the other
+# never leaves the host.
+
+test -x "$1" || { echo 'no program'; exit 0; }
+# include host/docker/fail-if-stopped.sh
+containers=$(docker inspect --type container --format '{{.Name}} {{.State.Running}}' weave weaveplugin weaveproxy weavedb)
+printf '%s\n' "$containers"
+printf '%s\n' "$containers" | grep -qx '/weave true' || exit 0
+IFS= read -r password
+variables=$(docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' weave)
+is=$(printf '%s\n' "$variables" | sed -n 's/^WEAVE_PASSWORD=//p')
+printf '%s\n' "$variables" | grep -q '^CHECKPOINT_DISABLE=.' || echo 'checks for updates'
+if test "$is" = "$password"; then echo 'password right'; else echo 'password wrong'; fi
+"$1" ps weave:expose
+echo '=== report'
+"$1" report

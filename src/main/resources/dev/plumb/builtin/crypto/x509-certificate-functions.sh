@@ -1,0 +1,17 @@
+# The serial number, the time and the signature differ each time. An expired certificate, or one that the
+# authority did not sign, shows nothing, so that it differs from a new one.
+
+make() {
+  if [ "$PLUMB_CA" ]; then set -- -CA "$PLUMB_CA" -CAkey "$PLUMB_KEY"; else set -- -signkey "$PLUMB_KEY"; fi
+  openssl x509 -req -in "$PLUMB_CSR" "$@" -passin stdin "-$PLUMB_DIGEST" -days "$PLUMB_DAYS" \
+    -set_serial "0x$(openssl rand -hex 16)" -copy_extensions copy -extfile /proc/self/fd/3 3<<END
+subjectKeyIdentifier = hash
+authorityKeyIdentifier = keyid:always
+END
+}
+show() {
+  c=$(cat)
+  printf '%s\n' "$c" | openssl x509 -noout -checkend 0 >/dev/null || return
+  printf '%s\n' "$c" | openssl x509 -noout -text |
+    sed '/^        Serial Number/,/^        Signature Algorithm/d; /^        Validity/,/^            Not After/d; /^    Signature Algorithm/,$d'
+}

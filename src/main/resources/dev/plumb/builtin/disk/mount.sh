@@ -1,0 +1,14 @@
+# title: mount
+
+# include mount-shared.sh
+if secure; then
+  if [ "$PLUMB_FSTAB" = /etc/fstab ]; then exec mount "$1"; else exec mount -T "$PLUMB_FSTAB" "$1"; fi
+fi
+into "$a"
+# No temporary directory: removing one would remove the files that are mounted there.
+t=/run/plumb-mount
+release() { umount "$t"; rmdir "$t"; } 2>/dev/null
+release
+at_exit release
+( umask 077; mkdir "$t" ) || exit
+mount -t "$PLUMB_TYPE" -o "$PLUMB_OPTIONS" -- "$PLUMB_SOURCE" "$t" && mount --no-canonicalize --bind "$t" .

@@ -1,0 +1,30 @@
+# title: docker compose config
+# Arguments: the options that select the project.
+
+# include host/docker/fail-if-stopped.sh
+docker compose version >/dev/null 2>&1 || exit 126
+config=$(printf '%s' "$PLUMB_COMPOSE" | docker compose "$@" config --format json) || exit 125
+hashes=$(printf '%s' "$PLUMB_COMPOSE" | docker compose "$@" config --hash '*') || exit 125
+name=$(printf '%s\n' "$config" | sed -n 's/^  "name": "\(.*\)",*$/\1/p')
+list() { docker ps --all --no-trunc --filter "label=PROJECT=$name" --filter label=com.docker.compose.oneoff=False --format "$1"; }
+containers=$(list 'CONTAINER') || exit
+differs() {
+  printf '%s\n' "$containers" | while read -r _ _ _ h _; do
+    h=${h%+id}
+    case $hashes in
+      *"$h"*) ;;
+      *) echo yes ;;
+    esac
+  done
+}
+set -- --profile '*' -p "$name" -f -
+for alone in 0 1; do
+  [ "$(differs)" ] || break
+  ids=$(list '{{.Names}} {{.Label "com.docker.compose.service"}} {{.ID}}') || exit
+  ids=$(echo "$ids" | sort)
+  hashes=$hashes$(echo; printf '%s\n' "$config" |
+    CONTAINERS=$ids awk -v alone=$alone 'AS_CREATED' |
+    docker compose "$@" config --no-normalize --no-consistency --hash '*' 2>/dev/null)
+done
+printf '%s\0%s\0%s\0' "$config" "$hashes" "$containers"
+docker network ls --filter label=PROJECT --format '{{.Label "PROJECT"}}'

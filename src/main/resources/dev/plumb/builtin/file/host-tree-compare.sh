@@ -1,0 +1,15 @@
+# title: compare directories
+# Prints the first difference. What only the copy has does not count, nor do two pipes.
+
+[ -d "$source" ] || exit 0
+cd -- "$source" || exit 2
+[ -d "$root" ] || { echo 'Only in .: all'; exit 0; }
+set -- -rq
+[ "$follow" ] || set -- "$@" --no-dereference
+found=$(LC_ALL=C diff "$@" -- . "$root")
+[ $? -le 1 ] || exit 2
+if [ "$force" ]; then first='/^Only in \//d; /./{p;q}'; else first='/^Only in \.[:\/]/{p;q}'; fi
+first=$(printf '%s\n' "$found" | sed -n -e '/^File .* is a \(.*\) while file .* is a \1$/d' -e "$first")
+if [ "$first" ]; then printf '%s\n' "$first"; exit 0; fi
+if [ "$owner" ]; then find "$root" ! -user "$owner"; fi | head -n 1
+if [ "$group" ]; then find "$root" ! -group "$group"; fi | head -n 1

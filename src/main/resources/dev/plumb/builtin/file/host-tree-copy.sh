@@ -1,0 +1,34 @@
+# title: copy a directory
+# tar itself enters the directories, so nobody can exchange one for a link meanwhile. The copy is
+# made where nobody else can interfere.
+
+# include remote/enter.sh
+# include remote/place.sh
+# include remote/merge.sh
+own() { [ -z "$owner$group" ] || chown "$@" -- "$owner${group:+:$group}" . || exit; }
+links=
+visit "$source"
+if [ "$follow" ]; then
+  if mine && alone; then links=-h
+  elif [ "$(find . -type l | head -n 1)" ]; then
+    no "$source has symbolic links, and other users can write to it, so they are not followed; to copy the links themselves, remove local_follow: true"
+  fi
+fi
+exec 7<.
+visit "$root" own
+exec 6<.
+scratch
+mkdir files && cd files || exit
+{ ( cd -P /proc/self/fd/7 && tar -cf - $links . ) && : >../complete; } | tar -xopf - || exit
+[ -e ../complete ] || exit 1
+own -hR
+if [ -z "$force" ]; then
+  find . ! -type d | while IFS= read -r f; do
+    if [ -e "/proc/self/fd/6/$f" ] || [ -L "/proc/self/fd/6/$f" ]; then rm -f -- "$f"; fi
+  done 6<&6
+fi
+exec 4<.
+cd -P /proc/self/fd/6 || exit
+merge /proc/self/fd/4/
+own -hR
+[ -z "$mode" ] || chmod -- "$mode" .

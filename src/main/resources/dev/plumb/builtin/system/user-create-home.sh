@@ -1,0 +1,21 @@
+# title: create home directory of
+
+# include remote/enter.sh
+# include unfinished-user-functions.sh
+IFS=: read -r _ _ uid gid _ home _ <<E
+$(getent passwd "$1")
+E
+[ "$home" ] || no "the user $1 has no home directory"
+[ ! -e "$home" ] || exit 0
+mode=$(mode_for "$(setting UMASK)") noted=
+[ -e "$note" ] || { noted=yes && begin - "$mode"; }
+visit "$(dirname -- "$home")" :
+a=$(basename -- "$home")
+( umask 077; mkdir -- "./$a" ) || exit
+into "$a"
+[ -O . ] && [ -z "$(ls -A)" ] || swapped "$home"
+set -e
+[ ! -d "$2" ] || cp -R -- "$2/." .
+chmod "$mode" .
+chown -R "$uid:$gid" .
+[ -z "$noted" ] || rm -f "$note"

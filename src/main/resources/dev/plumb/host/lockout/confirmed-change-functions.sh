@@ -1,0 +1,11 @@
+# The directory of a trial holds: before and change, the inputs; pid, of the watcher; made or failed, when
+# the change has ended; seen, when every connection from now on is newer than the change; and decided.
+# The first to create the directory "decided" decides, so that the last second cannot go both ways.
+# A confirmation then creates "confirmed".
+
+d=$1
+if [ ! -w /run ]; then
+  read -r x </proc/sys/kernel/hostname
+  d=${XDG_STATE_HOME:-$HOME/.local/state}/plumb/${1##*/}.$x
+fi
+watched() { read -r p 2>/dev/null <"$d/pid" && grep -qsF plumb-trial "/proc/$p/cmdline"; }
