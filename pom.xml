@@ -378,6 +378,7 @@
               </archive>
               <includes>
                 <include>dev/plumb/module/ClusterHarness*</include>
+                <include>dev/plumb/module/FootprintCheck*</include>
                 <include>dev/plumb/module/HarnessArgs*</include>
                 <include>dev/plumb/module/LocalModuleRunner*</include>
                 <include>dev/plumb/module/ModuleHarness*</include>

@@ -51,6 +51,16 @@ final class FileChangingModule<S extends Record, T>
   }
 
   @Override
+  public Footprint footprint(S spec) {
+    return module.footprint(spec);
+  }
+
+  @Override
+  public Findings findings(S spec, Found<T> found) {
+    return module.findings(spec, found.state);
+  }
+
+  @Override
   public Probe<Found<T>> probe(S spec) {
     return withObstacles(spec, module.probe(spec));
   }

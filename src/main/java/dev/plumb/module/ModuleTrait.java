@@ -17,20 +17,53 @@ public enum ModuleTrait {
   RENDERS_TEMPLATE,
   /** Creates files, with a mode that the umask decides unless the task sets it. */
   CREATES_FILES,
-  /** Its argument {@code name} is the value of the only setting that it manages. */
+  /**
+   * Its argument {@code name} is the value of the only setting that it manages.
+   *
+   * @deprecated Has no effect on a module with a footprint. Declare a {@link Resource} without a
+   *     name, and the value as its setting.
+   */
+  @Deprecated
   SETS_ONE_VALUE,
-  /** Reads or writes files as a whole, not a part such as a line. */
+  /**
+   * Reads or writes files as a whole, not a part such as a line.
+   *
+   * @deprecated Has no effect on a module with a footprint. Declare {@link Footprint#reads} or
+   *     {@link Footprint#writes}.
+   */
+  @Deprecated
   USES_WHOLE_FILES,
   /**
    * Changes only files that its arguments name: changes of others may go in the same request,
    * before or after it.
+   *
+   * @deprecated Has no effect on a module with a footprint. Declare {@link
+   *     Footprint.Scope#NOTHING_ELSE}.
    */
+  @Deprecated
   CHANGES_ONLY_NAMED_FILES,
-  /** Changes a part of a text file. */
+  /**
+   * Changes a part of a text file.
+   *
+   * @deprecated Has no effect on a module with a footprint. Declare {@link Footprint#edits}.
+   */
+  @Deprecated
   EDITS_TEXT,
-  /** Reads or changes everything below the directories that it names. */
+  /**
+   * Reads or changes everything below the directories that it names.
+   *
+   * @deprecated Has no effect on a module with a footprint. Declare {@link Footprint#readsTree} or
+   *     {@link Footprint#writesTree}.
+   */
+  @Deprecated
   USES_DIRECTORY_TREES,
-  /** Installs packages, which bring files that no argument names. */
+  /**
+   * Installs packages, which bring files that no argument names.
+   *
+   * @deprecated Has no effect on a module with a footprint. Declare {@link
+   *     Footprint.Scope#INSTALLS_PACKAGES}.
+   */
+  @Deprecated
   INSTALLS_PACKAGES,
   /** Has steps that may change nothing: the states before and after them are compared. */
   COMPARES_STATES,

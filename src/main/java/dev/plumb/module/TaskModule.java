@@ -46,6 +46,24 @@ public non-sealed interface TaskModule<S extends Record, T> extends PlumbModule<
     return found;
   }
 
+  /**
+   * Returns the paths, trees and named resources that a task reads and writes. Pure.
+   *
+   * <p>Every module must override it. The default is deprecated, and exists for modules that were
+   * written without it: see {@link Footprint#UNDECLARED}.
+   */
+  default Footprint footprint(S spec) {
+    return Footprint.UNDECLARED;
+  }
+
+  /**
+   * Returns what a state, found or expected, shows of the footprint. Optional: with it, a check
+   * reports fewer later tasks as unknown. Pure.
+   */
+  default Findings findings(S spec, T state) {
+    return Findings.NONE;
+  }
+
   /** Pure: no I/O, no clock, no randomness. */
   Plan<T> plan(S spec, T state);
 

@@ -46,4 +46,14 @@ class CatalogTest {
       case ClusterModule<?, ?> ofMany -> assertThat(ClusterHarness.of(ofMany)).isNotNull();
     }
   }
+
+  @ParameterizedTest
+  @MethodSource("modules")
+  void declaresEveryFootprint(PlumbModule<?, ?> module) throws NoSuchMethodException {
+    if (module instanceof TaskModule<?, ?>) {
+      assertThat(module.getClass().getMethod("footprint", Record.class).getDeclaringClass())
+          .as("the class that declares the footprint of %s", module.name())
+          .isNotEqualTo(TaskModule.class);
+    }
+  }
 }

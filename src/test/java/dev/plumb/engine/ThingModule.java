@@ -65,6 +65,7 @@ public final class ThingModule implements TaskModule<ThingModule.Spec, ThingModu
   }
 
   @Override
+  @SuppressWarnings("deprecation") // Like a module of a released jar, it declares no footprint.
   public Set<ModuleTrait> traits(Value args) {
     return args.toString().contains("renewed")
         ? Set.of(ModuleTrait.COMPARES_STATES)

@@ -14,6 +14,7 @@ import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileTree;
+import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,14 +25,17 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Runs a module for real, on this machine and within a throw-away folder, and checks unasked what
- * must hold: a probe leaves the directory unchanged, and after the steps a second probe is in sync.
+ * must hold: a probe leaves the directory unchanged, and after the steps a second probe is in sync
+ * and nothing outside the footprint has changed.
  */
 public final class LocalModuleRunner {
 
@@ -60,6 +64,7 @@ public final class LocalModuleRunner {
     Plan<T> plan = check(module, yaml);
     S spec = module.read(yaml);
     ran.clear();
+    Map<Path, String> before = entries();
     boolean mustSettle =
         switch (plan) {
           case Plan.InSync<T> _ -> true;
@@ -74,6 +79,7 @@ public final class LocalModuleRunner {
           case Plan.Waiting<T> _, Plan.Blocked<T> _, Plan.Refused<T> _ ->
               fail("cannot be applied: %s", ModuleHarness.Planned.show(plan));
         };
+    assertWithin(module.module().footprint(spec), before);
     T found = probe(module, spec);
     if (mustSettle) {
       assertThat(ModuleHarness.Planned.show(module.module().plan(spec, found)))
@@ -81,6 +87,53 @@ public final class LocalModuleRunner {
           .isEqualTo("in sync");
     }
     return module.module().result(spec, found, ran);
+  }
+
+  /**
+   * Asserts that a footprint allows each difference between the directory and its earlier state.
+   */
+  private void assertWithin(Footprint footprint, Map<Path, String> before) {
+    FootprintCheck check = new FootprintCheck(footprint);
+    Map<Path, String> after = entries();
+    Set<Path> paths = new HashSet<>(before.keySet());
+    paths.addAll(after.keySet());
+    for (Path path : paths) {
+      RemotePath changed = RemotePath.of(path.toString());
+      boolean isNew = !before.containsKey(path);
+      boolean expected =
+          before.getOrDefault(path, "").equals(after.getOrDefault(path, ""))
+              || (isNew && (check.isParent(changed) || changed.name().endsWith("~")))
+              || isAlias(path, footprint);
+      if (!expected) {
+        check.assertCovers(changed);
+      }
+    }
+  }
+
+  /** Returns whether links make a path another name of one that may change, or of a part of it. */
+  private static boolean isAlias(Path path, Footprint footprint) {
+    for (PathUse use : footprint.paths()) {
+      Path named = Path.of(use.path().value());
+      try {
+        if (use.changes()
+            && (Files.isSameFile(named, path)
+                || (use.tree() && path.startsWith(named.toRealPath())))) {
+          return true;
+        }
+      } catch (IOException _) {
+        // One of them does not exist.
+      }
+    }
+    return false;
+  }
+
+  /** Describes each entry. The time of a directory is omitted: it changes with the entries. */
+  private Map<Path, String> entries() {
+    try (Stream<Path> all = Files.walk(folder.toAbsolutePath())) {
+      return all.collect(Collectors.toMap(path -> path, path -> line(path, false)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** What the steps of a plan end with, up to the first that fails. */
@@ -270,13 +323,13 @@ public final class LocalModuleRunner {
   /** Everything in the folder: names, modes, owners, times and digests. */
   public String manifest() {
     try (Stream<Path> all = Files.walk(folder)) {
-      return all.sorted().map(LocalModuleRunner::line).collect(Collectors.joining("\n"));
+      return all.sorted().map(path -> line(path, true)).collect(Collectors.joining("\n"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static String line(Path path) {
+  private static String line(Path path, boolean timesOfDirectories) {
     try {
       var attributes =
           Files.readAttributes(path, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
@@ -285,7 +338,7 @@ public final class LocalModuleRunner {
               path,
               PosixFilePermissions.toString(attributes.permissions()),
               attributes.owner(),
-              attributes.lastModifiedTime(),
+              timesOfDirectories || !attributes.isDirectory() ? attributes.lastModifiedTime() : "",
               attributes.isRegularFile() ? Bytes.of(Files.readAllBytes(path)).sha256() : "");
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -23,8 +23,8 @@ import java.util.Set;
  * what must hold for all modules.
  *
  * <p>Unasked, with each {@link #plan}: planning twice gives an equal plan; planning on the expected
- * state is in sync; every question of the probe is read-only. Once for each harness: each argument
- * has a doc and an example that can be read.
+ * state is in sync; every question of the probe is read-only; the footprint has each file that a
+ * step writes. Once for each harness: each argument has a doc and an example that can be read.
  */
 public final class ModuleHarness<S extends Record, T> {
 
@@ -91,6 +91,7 @@ public final class ModuleHarness<S extends Record, T> {
           "A second run would change the host again. It expects to find\n  %s\nand plans\n%s",
           expected, Planned.show(module.plan(spec, expected)));
     }
+    new FootprintCheck(module.footprint(spec)).assertCovers(plan);
     return new Planned<>(plan);
   }
 

@@ -12,8 +12,9 @@ import dev.plumb.host.files.PlacementScript;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
-import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -136,10 +137,24 @@ public final class ArchiveModule
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
-            "archive",
-            Spec.class,
-            "Packs files of the host into an archive there, again when one of them changed.")
-        .with(ModuleTrait.USES_WHOLE_FILES, ModuleTrait.USES_DIRECTORY_TREES);
+        "archive",
+        Spec.class,
+        "Packs files of the host into an archive there, again when one of them changed.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    Footprint footprint =
+        spec.options().footprint(spec.remove() ? PathUse.Access.CREATES : PathUse.Access.WRITES);
+    for (RemotePath path : spec.path()) {
+      footprint = footprint.readsTree(path);
+    }
+    // The paths may be patterns.
+    return spec.remove()
+        ? footprint
+            .with(PathUse.Access.REMOVES, spec.path().stream())
+            .with(Footprint.Scope.OTHER_FILES)
+        : footprint;
   }
 
   @Override

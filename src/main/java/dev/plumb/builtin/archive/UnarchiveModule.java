@@ -4,8 +4,9 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileProblems;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
-import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -117,10 +118,20 @@ public final class UnarchiveModule
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
-            "unarchive",
-            Spec.class,
-            "Unpacks an archive into a directory of the host, again when either changed.")
-        .with(ModuleTrait.USES_WHOLE_FILES, ModuleTrait.USES_DIRECTORY_TREES);
+        "unarchive",
+        Spec.class,
+        "Unpacks an archive into a directory of the host, again when either changed.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    Footprint footprint =
+        Footprint.NONE
+            .writesTree(spec.dest())
+            .with(PathUse.Access.CREATES, spec.creates().stream());
+    return spec.src() instanceof FileSource.OnHost archive
+        ? footprint.reads(archive.path())
+        : footprint;
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.plumb.builtin.command;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
@@ -73,6 +74,11 @@ public final class AsyncStatusModule
         "async_status",
         Spec.class,
         "Reads the result of a command that a task with \"poll: 0\" left in the background.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE.with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -2,11 +2,14 @@ package dev.plumb.builtin.command;
 
 import dev.plumb.host.files.FileErrors;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
+import dev.plumb.module.PathUse;
 import dev.plumb.remote.Command;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
+import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +101,20 @@ record CommandOptions(
                 .map(text -> ((Content.Inline) text).bytes())
                 .map(text -> stdinAddNewline ? Bytes.utf8(text.text() + "\n") : text)
                 .orElse(Bytes.EMPTY));
+  }
+
+  /** Returns the paths of the guards: nothing else is known of what a command does. */
+  Footprint footprint() {
+    return Footprint.NONE
+        .with(PathUse.Access.CREATES, creates.flatMap(this::resolve).stream())
+        .with(PathUse.Access.REMOVES, removes.flatMap(this::resolve).stream())
+        .with(Footprint.Scope.OTHER_FILES);
+  }
+
+  private Optional<RemotePath> resolve(String path) {
+    return Optional.of(path.startsWith("/") ? path : chdir.orElse(".") + "/" + path)
+        .filter(whole -> whole.startsWith("/") && !(whole + "/").contains("/../"))
+        .map(RemotePath::of);
   }
 
   boolean hasGuards() {

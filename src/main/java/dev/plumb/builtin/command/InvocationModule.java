@@ -1,6 +1,7 @@
 package dev.plumb.builtin.command;
 
 import dev.plumb.change.Plan;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
@@ -12,6 +13,11 @@ import java.util.Map;
 interface InvocationModule<S extends Record> extends TaskModule<S, CommandState> {
 
   CommandInvocation invocation(S spec);
+
+  @Override
+  default Footprint footprint(S spec) {
+    return invocation(spec).options().footprint();
+  }
 
   @Override
   default Probe<CommandState> probe(S spec) {

@@ -3,7 +3,9 @@ package dev.plumb.builtin.command;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
@@ -56,6 +58,14 @@ public final class MakeModule implements TaskModule<MakeModule.Spec, MakeModule.
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
         "make", Spec.class, "Makes a target of a Makefile if \"make --question\" requires it.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .readsTree(spec.chdir())
+        .with(PathUse.Access.READS, spec.file().stream())
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.control;
 
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.state.Probe;
 
@@ -9,6 +10,11 @@ interface ControlModule<S extends Record> extends ReadOnlyModule<S, ControlModul
   /** What is found where nothing is probed. */
   enum NoState {
     NOTHING
+  }
+
+  @Override
+  default Footprint footprint(S spec) {
+    return Footprint.NONE;
   }
 
   @Override

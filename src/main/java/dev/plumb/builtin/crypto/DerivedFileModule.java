@@ -2,6 +2,8 @@ package dev.plumb.builtin.crypto;
 
 import dev.plumb.change.Plan;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Footprint;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
@@ -15,6 +17,14 @@ interface DerivedFileModule<S extends Record>
     extends TaskModule<S, DerivedFile.Found>, ChangesFiles<S> {
 
   DerivedFile file(S spec);
+
+  @Override
+  default Footprint footprint(S spec) {
+    DerivedFile file = file(spec);
+    return file.options()
+        .footprint(PathUse.Access.WRITES, file.state())
+        .with(PathUse.Access.READS, file.inputs().stream());
+  }
 
   @Override
   default Probe<DerivedFile.Found> probe(S spec) {

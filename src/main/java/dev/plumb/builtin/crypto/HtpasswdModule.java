@@ -14,8 +14,11 @@ import dev.plumb.host.files.PlacementScript;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -120,6 +123,13 @@ public final class HtpasswdModule
         "htpasswd",
         Spec.class,
         "Manages users in a password file of a web server. The host needs openssl.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return spec.options()
+        .footprint(PathUse.Access.EDITS)
+        .manages(Resource.of("htpasswd entry", spec.path() + ":" + spec.name()), spec.state());
   }
 
   @Override

@@ -11,7 +11,9 @@ import dev.plumb.host.files.PlacementScript;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
@@ -110,6 +112,15 @@ public final class OpensshKeypairModule
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
         "openssh_keypair", Spec.class, "Creates an SSH key without a passphrase on the host.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    PathUse.Access use =
+        spec.state() == Presence.PRESENT ? PathUse.Access.CREATES : PathUse.Access.REMOVES;
+    return spec.access()
+        .footprint(PathUse.of(use, spec.path()))
+        .with(PathUse.of(use, RemotePath.of(spec.path() + ".pub")));
   }
 
   @Override

@@ -7,7 +7,6 @@ import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
-import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.Presence;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
@@ -164,10 +163,7 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
-            "openssl_csr",
-            Spec.class,
-            "Creates a request for a certificate. The host needs openssl.")
-        .with(ModuleTrait.USES_WHOLE_FILES);
+        "openssl_csr", Spec.class, "Creates a request for a certificate. The host needs openssl.");
   }
 
   @Override

@@ -14,7 +14,9 @@ import dev.plumb.host.files.PlacementScript;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
@@ -142,6 +144,11 @@ public final class OpensslPrivatekeyModule
         "openssl_privatekey",
         Spec.class,
         "Creates a private key for certificates. The host needs openssl.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return spec.options().footprint(PathUse.Access.CREATES, spec.state());
   }
 
   @Override

@@ -7,7 +7,6 @@ import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
-import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.Presence;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.value.Bytes;
@@ -125,8 +124,7 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
             "x509_certificate",
             Spec.class,
             "Signs a certificate, by its own key or by an authority's. The host needs openssl 3.")
-        .alias("openssl_certificate")
-        .with(ModuleTrait.USES_WHOLE_FILES);
+        .alias("openssl_certificate");
   }
 
   @Override

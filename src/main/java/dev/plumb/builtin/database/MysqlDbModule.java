@@ -3,7 +3,11 @@ package dev.plumb.builtin.database;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
@@ -96,6 +100,21 @@ public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Boole
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("mysql_db", Spec.class, "Manages databases of MySQL and MariaDB.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    Resource database = Resource.of("MySQL database", spec.name());
+    return switch (spec.state()) {
+      case PRESENT, ABSENT ->
+          Footprint.NONE.with(ResourceUse.of(database, spec.state() == State.PRESENT));
+      case DUMP ->
+          Footprint.NONE.needs(database).with(PathUse.Access.AFFECTS, spec.target().stream());
+      case IMPORT ->
+          Footprint.NONE
+              .with(ResourceUse.of(ResourceUse.Access.AFFECTS, database))
+              .with(PathUse.Access.READS, spec.target().stream());
+    };
   }
 
   @Override

@@ -5,8 +5,11 @@ import static dev.plumb.builtin.database.MysqlLogin.literal;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
@@ -108,6 +111,15 @@ public final class MysqlUserModule
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("mysql_user", Spec.class, "Manages users of MySQL and MariaDB.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE.with(
+        ResourceUse.of(Resource.of("MySQL user", spec.name() + "@" + spec.host()), spec.state())
+            .with("password", spec.password())
+            .with("priv", spec.priv())
+            .with("tls_requires", spec.tlsRequires()));
   }
 
   @Override

@@ -6,8 +6,11 @@ import static dev.plumb.builtin.database.PostgresLogin.quoted;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -43,6 +46,17 @@ public final class PostgresqlExtModule
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
         "postgresql_ext", Spec.class, "Manages extensions of a PostgreSQL database.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(
+                    Resource.of("PostgreSQL extension", spec.db() + "." + spec.name()),
+                    spec.state())
+                .with("version", spec.version()))
+        .needs(Resource.of("PostgreSQL database", spec.db()));
   }
 
   @Override

@@ -5,8 +5,11 @@ import static dev.plumb.builtin.database.PostgresLogin.quoted;
 
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -250,6 +253,20 @@ public final class PostgresqlPrivsModule
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
         "postgresql_privs", Spec.class, "Grants privileges of PostgreSQL, or revokes them.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(
+                    Resource.of(
+                        "PostgreSQL privilege",
+                        List.of(spec.database(), spec.roles(), spec.type(), spec.objs())),
+                    spec.state())
+                .with("privs", spec.privs())
+                .with("grant_option", spec.grantOption()))
+        .needs(Resource.of("PostgreSQL database", spec.database()));
   }
 
   /** Tries the statements in a transaction that is taken back, and compares the lists. */

@@ -4,8 +4,11 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileErrors;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
@@ -80,6 +83,16 @@ public final class FilesystemModule implements TaskModule<FilesystemModule.Spec,
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
         "filesystem", Spec.class, "Creates a file system on a device that has none.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(Resource.of("file system", spec.dev()), spec.state())
+                .with("fstype", spec.fstype()))
+        .needs(spec.dev())
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   /** The type of the file system; empty without one. */

@@ -4,8 +4,12 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.ShellScript;
@@ -75,6 +79,16 @@ public final class LvgModule implements TaskModule<LvgModule.Spec, LvgModule.Sta
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("lvg", Spec.class, "Manages a volume group of LVM and its devices.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(Resource.of("volume group", spec.vg()), spec.state())
+                .with("pvs", spec.pvs()))
+        .with(PathUse.Access.NEEDS, spec.pvs().stream())
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -5,8 +5,11 @@ import dev.plumb.builtin.disk.Lvm.Volume;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Step;
@@ -99,6 +102,23 @@ public final class LvolModule implements TaskModule<LvolModule.Spec, Lvm> {
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("lvol", Spec.class, "Manages a logical volume of LVM.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(
+                    Resource.of(
+                        "logical volume",
+                        spec.vg()
+                            + "/"
+                            + spec.snapshot().or(spec::lv).or(spec::thinpool).orElse("")),
+                    spec.state())
+                .with("size", spec.size())
+                .with("active", spec.active()))
+        .needs(Resource.of("volume group", spec.vg()))
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -8,7 +8,10 @@ import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -130,6 +133,15 @@ public final class MountModule
         "mount",
         Spec.class,
         "Manages a mount point: whether it is mounted, and its line in /etc/fstab.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    boolean present = spec.state() != State.ABSENT && spec.state() != State.ABSENT_FROM_FSTAB;
+    return Footprint.NONE
+        .with(ResourceUse.of(Resource.of("mount", spec.path()), present).with("arguments", spec))
+        .edits(spec.fstab())
+        .affects(spec.path());
   }
 
   @Override

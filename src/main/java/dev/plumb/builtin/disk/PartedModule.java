@@ -5,7 +5,10 @@ import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.host.files.FileErrors;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
@@ -131,6 +134,18 @@ public final class PartedModule implements TaskModule<PartedModule.Spec, PartedM
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("parted", Spec.class, "Creates and removes partitions.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    Footprint device = Footprint.NONE.needs(spec.device()).with(Footprint.Scope.OTHER_FILES);
+    Resource partition =
+        Resource.of(
+            "partition", spec.device() + spec.number().map(number -> " " + number).orElse(""));
+    return spec.state() == State.INFO
+        ? device
+        : device.with(
+            ResourceUse.of(partition, spec.state() == State.PRESENT).with("arguments", spec));
   }
 
   @Override

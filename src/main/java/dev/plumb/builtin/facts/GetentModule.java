@@ -2,8 +2,10 @@ package dev.plumb.builtin.facts;
 
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -50,6 +52,19 @@ public final class GetentModule implements TaskModule<GetentModule.Spec, List<St
             "Reads users, groups and names as facts: ansible_facts.getent_DATABASE maps each entry"
                 + " to the list of its other fields.")
         .with(ModuleTrait.ADDS_FACTS);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    // The databases of users and groups have other names than their resources.
+    Optional<String> kind =
+        switch (spec.database()) {
+          case "passwd", "shadow" -> Optional.of(Resource.USER);
+          case "group" -> Optional.of(Resource.GROUP);
+          default -> Optional.empty();
+        };
+    return kind.flatMap(each -> spec.key().map(key -> Footprint.NONE.needs(Resource.of(each, key))))
+        .orElse(Footprint.NONE);
   }
 
   /** The lines of the entries; none if the key is missing. */

@@ -1,6 +1,7 @@
 package dev.plumb.builtin.facts;
 
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.ReadOnlyModule;
@@ -40,6 +41,11 @@ public final class PackageFactsModule
             "Reads the installed packages as facts: ansible_facts.packages maps each name to a list"
                 + " with version, release and arch.")
         .with(ModuleTrait.ADDS_FACTS);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE;
   }
 
   @Override

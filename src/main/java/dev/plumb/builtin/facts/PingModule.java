@@ -1,6 +1,7 @@
 package dev.plumb.builtin.facts;
 
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.remote.Exec;
@@ -20,6 +21,11 @@ public final class PingModule implements ReadOnlyModule<PingModule.Spec, String>
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
         "ping", Spec.class, "Checks that plumb can log in to the host and run a program.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE;
   }
 
   @Override

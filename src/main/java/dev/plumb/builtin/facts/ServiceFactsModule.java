@@ -1,6 +1,7 @@
 package dev.plumb.builtin.facts;
 
 import dev.plumb.host.init.InitSystem;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.ReadOnlyModule;
@@ -44,6 +45,11 @@ public final class ServiceFactsModule
             "Reads services as facts: ansible_facts.services maps each unit or init script to its"
                 + " name, state and status.")
         .with(ModuleTrait.ADDS_FACTS);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE;
   }
 
   @Override

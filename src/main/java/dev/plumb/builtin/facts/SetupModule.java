@@ -1,6 +1,7 @@
 package dev.plumb.builtin.facts;
 
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.ReadOnlyModule;
@@ -69,6 +70,11 @@ public final class SetupModule implements ReadOnlyModule<SetupModule.Spec, HostF
     return ModuleInfo.of("setup", Spec.class, "Gathers facts: variables that describe the host.")
         .alias("gather_facts")
         .with(ModuleTrait.GATHERS_FACTS, ModuleTrait.ADDS_FACTS);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE;
   }
 
   @Override

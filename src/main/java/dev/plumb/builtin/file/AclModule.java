@@ -5,7 +5,9 @@ import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileErrors;
 import dev.plumb.host.files.FileProblems;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
@@ -118,6 +120,15 @@ public final class AclModule implements TaskModule<AclModule.Spec, AclModule.Fou
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
         "acl", Spec.class, "Manages an entry in the access control list of a file.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE.with(
+        PathUse.of(
+                spec.state() == State.QUERY ? PathUse.Access.NEEDS : PathUse.Access.ADJUSTS,
+                spec.path())
+            .withTree(spec.recursive()));
   }
 
   @Override

@@ -7,8 +7,11 @@ import dev.plumb.host.files.FileProblems;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TargetFile;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Findings;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
@@ -30,10 +33,44 @@ public final class CopyModule implements TaskModule<CopySpec, CopyFound>, Change
             "copy",
             CopySpec.class,
             "Copies a file or a directory to the host, or writes a given text into a file.")
-        .with(
-            ModuleTrait.USES_WHOLE_FILES,
-            ModuleTrait.CREATES_FILES,
-            ModuleTrait.CHANGES_ONLY_NAMED_FILES);
+        .with(ModuleTrait.CREATES_FILES);
+  }
+
+  @Override
+  public Footprint footprint(CopySpec spec) {
+    RemotePath dest = spec.dest().path();
+    Permissions access = spec.access().ofSource(Permissions.NEW_FILE);
+    PathUse.Access use = spec.force() ? PathUse.Access.WRITES : PathUse.Access.CREATES;
+    return switch (spec.src().orElse(null)) {
+      case null -> access.footprint(PathUse.of(use, dest)).with(Footprint.Scope.NOTHING_ELSE);
+      case FileSource.Upload file ->
+          spec.dest().footprint(access, use, file.name()).with(Footprint.Scope.NOTHING_ELSE);
+      case FileSource.Folder folder ->
+          access.footprint(
+              PathUse.of(use, folder.contents() ? dest : dest.child(folder.name())).withTree(true));
+      case FileSource.OnHost source ->
+          access.footprint(PathUse.of(use, dest).withTree(true)).readsTree(source.path());
+    };
+  }
+
+  @Override
+  public Findings findings(CopySpec spec, CopyFound found) {
+    if (spec.src().orElse(null) instanceof FileSource.Folder) {
+      return Findings.NONE;
+    }
+    Findings findings = Findings.NONE.with(spec.dest().path(), found.at().finding());
+    if (spec.src().orElse(null) instanceof FileSource.OnHost source) {
+      return findings.with(source.path(), found.source().orElseThrow().finding());
+    }
+    return spec.src()
+        .flatMap(
+            src ->
+                found
+                    .inside()
+                    .map(
+                        inside ->
+                            findings.with(spec.dest().path().child(src.name()), inside.finding())))
+        .orElse(findings);
   }
 
   @Override

@@ -10,17 +10,20 @@ import dev.plumb.host.files.FileProblems;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TreeEntry;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Findings;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
+import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,20 +40,38 @@ public final class FileModule implements TaskModule<FileSpec, FileFound>, Change
 
   @Override
   public Set<ModuleTrait> traits(Value args) {
-    if (!(args instanceof Value.Entries entries)) {
-      return Set.of();
-    }
-    Set<ModuleTrait> traits = EnumSet.of(ModuleTrait.CHANGES_ONLY_NAMED_FILES);
-    if (entries
-        .get("state")
-        .filter(state -> List.of("directory", "touch").contains(state.toString()))
-        .isPresent()) {
-      traits.add(ModuleTrait.CREATES_FILES);
-    }
-    if (entries.get("recurse").isPresent()) {
-      traits.add(ModuleTrait.USES_DIRECTORY_TREES);
-    }
-    return traits;
+    boolean creates =
+        args instanceof Value.Entries entries
+            && entries
+                .get("state")
+                .filter(state -> List.of("directory", "touch").contains(state.toString()))
+                .isPresent();
+    return creates ? Set.of(ModuleTrait.CREATES_FILES) : Set.of();
+  }
+
+  @Override
+  public Footprint footprint(FileSpec spec) {
+    RemotePath path = spec.path();
+    PathUse use =
+        switch (spec.state().orElse(FileSpec.State.FILE)) {
+          case FILE -> PathUse.of(PathUse.Access.ADJUSTS, path);
+          case DIRECTORY -> PathUse.of(PathUse.Access.DIRECTORY, path).withTree(spec.recurse());
+          case LINK -> PathUse.link(path, RemotePath.of(spec.linkTarget()));
+          case HARD, TOUCH -> PathUse.of(PathUse.Access.CREATES, path);
+          case ABSENT -> PathUse.of(PathUse.Access.REMOVES, path);
+        };
+    return spec.access()
+        .footprint(use)
+        .with(PathUse.Access.NEEDS, spec.src().stream().map(_ -> RemotePath.of(spec.linkTarget())))
+        .with(Footprint.Scope.NOTHING_ELSE);
+  }
+
+  @Override
+  public Findings findings(FileSpec spec, FileFound found) {
+    // A hard link replaces a file with another that looks the same.
+    return spec.state().equals(Optional.of(FileSpec.State.HARD))
+        ? Findings.NONE
+        : Findings.NONE.with(spec.path(), found.entry().finding(""));
   }
 
   @Override

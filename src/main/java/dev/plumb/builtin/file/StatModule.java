@@ -1,12 +1,16 @@
 package dev.plumb.builtin.file;
 
 import dev.plumb.host.files.FileEntry;
+import dev.plumb.module.Findings;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Value;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +38,18 @@ public final class StatModule implements ReadOnlyModule<StatSpec, StatFound> {
         "stat",
         StatSpec.class,
         "Reports the state of a path as the registered variable's \"stat\".");
+  }
+
+  @Override
+  public Footprint footprint(StatSpec spec) {
+    return Footprint.NONE.with(
+        PathUse.of(PathUse.Access.READS, spec.path())
+            .withPermissions(EnumSet.allOf(PathUse.Permission.class)));
+  }
+
+  @Override
+  public Findings findings(StatSpec spec, StatFound found) {
+    return Findings.NONE.with(spec.path(), found.entry().finding(found.digest()));
   }
 
   @Override

@@ -13,6 +13,7 @@ import dev.plumb.host.files.ValidationCommand;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
@@ -172,8 +173,12 @@ public final class SynchronizeModule
             "synchronize",
             Spec.class,
             "Copies a directory to the host and keeps both identical, without rsync.")
-        .with(
-            ModuleTrait.USES_DIRECTORY_TREES, ModuleTrait.CREATES_FILES, ModuleTrait.USES_OWN_HOST);
+        .with(ModuleTrait.CREATES_FILES, ModuleTrait.USES_OWN_HOST);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return copy.footprint(spec.copy()).with(Footprint.Scope.NAMED_FILES);
   }
 
   @Override

@@ -2,6 +2,8 @@ package dev.plumb.builtin.file;
 
 import dev.plumb.change.Plan;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Findings;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
@@ -21,11 +23,17 @@ public final class TemplateModule
   public ModuleInfo<TemplateSpec> info() {
     return ModuleInfo.of(
             "template", TemplateSpec.class, "Writes a file on the host from a FreeMarker template.")
-        .with(
-            ModuleTrait.USES_WHOLE_FILES,
-            ModuleTrait.CREATES_FILES,
-            ModuleTrait.CHANGES_ONLY_NAMED_FILES,
-            ModuleTrait.RENDERS_TEMPLATE);
+        .with(ModuleTrait.CREATES_FILES, ModuleTrait.RENDERS_TEMPLATE);
+  }
+
+  @Override
+  public Footprint footprint(TemplateSpec spec) {
+    return copy.footprint(spec.asCopy());
+  }
+
+  @Override
+  public Findings findings(TemplateSpec spec, CopyFound found) {
+    return copy.findings(spec.asCopy(), found);
   }
 
   @Override

@@ -4,7 +4,10 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.lockout.ConfirmedChange;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
@@ -80,6 +83,26 @@ public final class FirewalldModule
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
         "firewalld", Spec.class, "Manages a service, port, source or rule in a zone of firewalld.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(
+                    Resource.of(
+                        "firewalld setting",
+                        List.of(
+                            spec.zone(),
+                            spec.service(),
+                            spec.port(),
+                            spec.source(),
+                            spec.iface(),
+                            spec.richRule())),
+                    spec.state() == Wanted.ENABLED || spec.state() == Wanted.PRESENT)
+                .with("permanent", spec.permanent())
+                .with("immediate", spec.immediate()))
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

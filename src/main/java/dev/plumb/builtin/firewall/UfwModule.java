@@ -4,7 +4,10 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.lockout.ConfirmedChange;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
@@ -171,6 +174,45 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("ufw", Spec.class, "Manages ufw: whether it runs, its policies, a rule.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    Footprint footprint = Footprint.NONE.with(Footprint.Scope.OTHER_FILES);
+    if (spec.rule().isPresent()) {
+      Object rule =
+          List.of(
+              spec.direction(),
+              spec.route(),
+              spec.iface(),
+              spec.proto(),
+              spec.fromIp(),
+              spec.fromPort(),
+              spec.toIp(),
+              spec.toPort(),
+              spec.name());
+      footprint =
+          footprint.with(
+              ResourceUse.of(Resource.of("ufw rule", rule), !spec.delete())
+                  .with("rule", spec.rule()));
+    }
+    return footprint
+        .with(
+            spec.state().stream()
+                .map(
+                    state ->
+                        ResourceUse.of(Resource.of("ufw firewall"), state != Firewall.DISABLED)))
+        .with(
+            spec.policy().stream()
+                .map(
+                    policy ->
+                        ResourceUse.of(Resource.of("ufw policy", spec.direction()), true)
+                            .with("policy", policy)))
+        .with(
+            spec.logging().stream()
+                .map(
+                    level ->
+                        ResourceUse.of(Resource.of("ufw logging"), true).with("level", level)));
   }
 
   @Override

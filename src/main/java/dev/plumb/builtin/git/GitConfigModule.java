@@ -7,8 +7,12 @@ import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.PlacementScript;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
@@ -130,6 +134,21 @@ public final class GitConfigModule implements TaskModule<GitConfigModule.Spec, L
           is_file "$1" || exit 1
           exec git config --null --file "$1" --get-all "$2"
           """;
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(
+                    Resource.of(
+                        "git setting",
+                        List.of(spec.scope(), spec.repo(), spec.file(), spec.name())),
+                    spec.state())
+                .with("value", spec.value()))
+        .with(PathUse.Access.NEEDS, spec.repo().stream())
+        .with(PathUse.Access.EDITS, spec.file().stream())
+        .with(Footprint.Scope.OTHER_FILES);
+  }
 
   @Override
   public Probe<List<String>> probe(Spec spec) {

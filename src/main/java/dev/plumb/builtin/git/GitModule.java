@@ -3,8 +3,9 @@ package dev.plumb.builtin.git;
 import dev.plumb.builtin.git.GitState.Wanted;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
-import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -28,10 +29,15 @@ public final class GitModule implements TaskModule<GitSpec, GitState> {
   @Override
   public ModuleInfo<GitSpec> info() {
     return ModuleInfo.of(
-            "git",
-            GitSpec.class,
-            "Keeps a checkout of a Git repository at a branch, tag or commit.")
-        .with(ModuleTrait.USES_DIRECTORY_TREES);
+        "git", GitSpec.class, "Keeps a checkout of a Git repository at a branch, tag or commit.");
+  }
+
+  @Override
+  public Footprint footprint(GitSpec spec) {
+    return Footprint.NONE
+        .writesTree(spec.dest())
+        .with(PathUse.Access.NEEDS, spec.keyFile().stream())
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

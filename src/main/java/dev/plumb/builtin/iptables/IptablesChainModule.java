@@ -6,8 +6,11 @@ import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.lockout.ConfirmedChange;
 import dev.plumb.host.lockout.ManagementConnection;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -39,6 +42,17 @@ public final class IptablesChainModule
         "iptables_chain",
         IptablesChainSpec.class,
         "Manages all rules of an iptables chain, in their order, also across reboots.");
+  }
+
+  @Override
+  public Footprint footprint(IptablesChainSpec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(
+                    Resource.of("iptables chain", List.of(spec.table(), spec.chain(), spec.name())),
+                    spec.state())
+                .with("arguments", spec))
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

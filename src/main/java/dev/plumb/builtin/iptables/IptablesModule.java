@@ -7,8 +7,11 @@ import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.lockout.ConfirmedChange;
 import dev.plumb.host.lockout.ManagementConnection;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -32,6 +35,19 @@ public final class IptablesModule implements TaskModule<IptablesSpec, ObservedTa
         "iptables",
         IptablesSpec.class,
         "Manages one iptables rule, or the policy of a chain, until the next boot.");
+  }
+
+  @Override
+  public Footprint footprint(IptablesSpec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(
+                    Resource.of(
+                        "iptables rule",
+                        List.of(spec.table(), spec.chain(), spec.rule(), spec.flush())),
+                    spec.state())
+                .with("policy", spec.policy()))
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

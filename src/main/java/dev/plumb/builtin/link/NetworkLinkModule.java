@@ -5,8 +5,11 @@ import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.lockout.ConfirmedChange;
 import dev.plumb.host.lockout.ManagementConnection;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
@@ -33,6 +36,19 @@ public final class NetworkLinkModule implements TaskModule<NetworkLinkSpec, Obse
         "network_link",
         NetworkLinkSpec.class,
         "Manages a network link: a bridge, VLAN, veth pair, dummy or bond, also across reboots.");
+  }
+
+  @Override
+  public Footprint footprint(NetworkLinkSpec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(
+                    Resource.of(
+                        "network link",
+                        spec.namespace().map(in -> in + "/").orElse("") + spec.name()),
+                    spec.state())
+                .with("arguments", spec))
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -2,8 +2,11 @@ package dev.plumb.builtin.link;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.state.Probe;
 import java.util.ArrayList;
@@ -25,6 +28,15 @@ public final class NetworkNamespaceModule
         "network_namespace",
         NetworkNamespaceSpec.class,
         "Manages a network namespace, also across reboots.");
+  }
+
+  @Override
+  public Footprint footprint(NetworkNamespaceSpec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(Resource.of("network namespace", spec.name()), spec.state())
+                .with("persist", spec.persist()))
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.plumb.builtin.net;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
@@ -65,6 +66,11 @@ public final class PauseModule implements TaskModule<PauseModule.Spec, PauseModu
         args instanceof Value.Entries given
             && (given.get("seconds").isPresent() || given.get("minutes").isPresent());
     return waits ? Set.of() : Set.of(ModuleTrait.ASKS_USER);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE;
   }
 
   @Override

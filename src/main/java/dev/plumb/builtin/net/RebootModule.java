@@ -3,6 +3,7 @@ package dev.plumb.builtin.net;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
@@ -78,6 +79,11 @@ public final class RebootModule implements TaskModule<RebootModule.Spec, String>
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("reboot", Spec.class, "Reboots the host and waits until it is back.")
         .with(ModuleTrait.STOPS_HOST);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE.with(Footprint.Scope.OTHER_FILES);
   }
 
   /** The id of the running system, and when its first process started: containers share the id. */

@@ -5,7 +5,9 @@ import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.json.JsonReader;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -19,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Sends an HTTP request from the host. A GET only reads, so it is sent as a probe, in a check too.
@@ -142,6 +145,15 @@ public final class UriModule implements TaskModule<UriModule.Spec, UriState> {
         "uri",
         Spec.class,
         "Sends an HTTP request from the host and checks the status of the response.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            PathUse.Access.READS,
+            Stream.of(spec.caPath(), spec.clientCert(), spec.clientKey()).flatMap(Optional::stream))
+        .with(PathUse.Access.NEEDS, spec.unixSocket().stream());
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.plumb.builtin.net;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
@@ -35,6 +36,11 @@ public final class WaitForConnectionModule
         "wait_for_connection",
         Spec.class,
         "Waits until plumb can log in to the host, over a new connection.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE;
   }
 
   @Override

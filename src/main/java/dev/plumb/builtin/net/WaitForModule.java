@@ -4,7 +4,9 @@ import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.files.FileErrors;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -195,6 +197,13 @@ public final class WaitForModule implements TaskModule<WaitForModule.Spec, WaitF
         "wait_for",
         Spec.class,
         "Waits until a port accepts connections or a path exists, as seen from the host.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE.with(
+        spec.searchRegex().isPresent() ? PathUse.Access.READS : PathUse.Access.NEEDS,
+        spec.path().stream());
   }
 
   @Override

@@ -3,8 +3,11 @@ package dev.plumb.builtin.pkg;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -118,6 +121,23 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("apt_key", Spec.class, "Manages the signing keys that apt trusts.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .manages(
+            Resource.of(
+                "apt key",
+                Stream.of(spec.id(), spec.url(), spec.file(), spec.data())
+                    .flatMap(Optional::stream)
+                    .map(Object::toString)
+                    .findFirst()
+                    .orElse("")),
+            spec.state())
+        .with(PathUse.Access.READS, spec.file().stream())
+        .with(PathUse.Access.EDITS, spec.keyring().stream())
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -2,12 +2,17 @@ package dev.plumb.builtin.pkg;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.module.Findings;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
-import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.PathUse;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
+import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,10 +35,47 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
   @Override
   public ModuleInfo<AptSpec> info() {
     return ModuleInfo.of(
-            "apt",
-            AptSpec.class,
-            "Manages packages of Debian and Ubuntu: installed, at the newest version, or absent.")
-        .with(ModuleTrait.INSTALLS_PACKAGES);
+        "apt",
+        AptSpec.class,
+        "Manages packages of Debian and Ubuntu: installed, at the newest version, or absent.");
+  }
+
+  @Override
+  public Footprint footprint(AptSpec spec) {
+    boolean present = spec.state() != AptSpec.State.ABSENT;
+    boolean installs =
+        present && (spec.name().isPresent() || spec.deb().isPresent() || spec.upgrades());
+    return Footprint.NONE
+        .with(
+            spec.packages().stream()
+                .map(
+                    request ->
+                        ResourceUse.of(Resource.of(Resource.PACKAGE, request.name()), present)
+                            .with("version", request.version())))
+        .with(
+            spec.deb().stream().map(deb -> ResourceUse.of(Resource.of("package file", deb), true)))
+        .with(
+            PathUse.Access.READS,
+            spec
+                .deb()
+                .filter(deb -> deb.startsWith("/") && !deb.contains("/../"))
+                .map(RemotePath::of)
+                .stream())
+        .with(
+            Stream.of(ResourceUse.of(Resource.of("package lists"), true))
+                .filter(_ -> spec.updateCache()))
+        .with(installs ? Footprint.Scope.INSTALLS_PACKAGES : Footprint.Scope.OTHER_FILES);
+  }
+
+  @Override
+  public Findings findings(AptSpec spec, AptState found) {
+    Map<Resource, Object> packages = new HashMap<>();
+    if (found instanceof AptState.Packages known) {
+      known
+          .packages()
+          .forEach((name, state) -> packages.put(Resource.of(Resource.PACKAGE, name), state));
+    }
+    return new Findings(Map.of(), packages);
   }
 
   @Override

@@ -4,8 +4,10 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -82,6 +84,14 @@ public final class AptRepositoryModule
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("apt_repository", Spec.class, "Manages a repository in apt's sources.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .manages(Resource.of("apt source", spec.repo()), spec.state())
+        .edits(spec.file())
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -175,6 +175,10 @@ record AptSpec(
         .toList();
   }
 
+  boolean upgrades() {
+    return upgrade != Upgrade.NO && upgrade != Upgrade.FALSE;
+  }
+
   /** Whether the age of the package lists matters. */
   boolean limitsListsAge() {
     return updateCache && cacheValidTime.isPositive();

@@ -10,6 +10,7 @@ import dev.plumb.host.files.PlacementScript;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
@@ -173,6 +174,11 @@ public final class Deb822RepositoryModule
         "deb822_repository",
         Spec.class,
         "Manages a repository in apt's sources, in the format deb822.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE.writes(spec.sources(), spec.state()).affects(spec.keyring());
   }
 
   @Override

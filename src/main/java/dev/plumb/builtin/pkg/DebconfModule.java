@@ -3,7 +3,10 @@ package dev.plumb.builtin.pkg;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
@@ -73,6 +76,15 @@ public final class DebconfModule implements TaskModule<DebconfModule.Spec, Debco
         "debconf",
         Spec.class,
         "Sets the answer to a question that a package asks when it is installed.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(Resource.of("debconf answer", spec.question()), true)
+                .with("value", spec.value()))
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

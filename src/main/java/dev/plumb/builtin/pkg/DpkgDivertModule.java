@@ -3,8 +3,12 @@ package dev.plumb.builtin.pkg;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
@@ -15,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Keeps packages of Debian from replacing a file: they install theirs under another name. */
 public final class DpkgDivertModule
@@ -78,6 +83,20 @@ public final class DpkgDivertModule
         "dpkg_divert",
         Spec.class,
         "Keeps packages of Debian from replacing a file: they install theirs under another name.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(Resource.of("diversion", spec.path()), spec.state())
+                .with("divert", spec.divert())
+                .with("holder", spec.holder()))
+        .with(
+            PathUse.Access.AFFECTS,
+            Stream.of(spec.path(), spec.divert().orElse(RemotePath.of(spec.path() + ".distrib")))
+                .filter(_ -> spec.rename()))
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

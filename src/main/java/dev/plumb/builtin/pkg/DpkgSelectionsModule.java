@@ -3,7 +3,10 @@ package dev.plumb.builtin.pkg;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -50,6 +53,16 @@ public final class DpkgSelectionsModule implements TaskModule<DpkgSelectionsModu
         "dpkg_selections",
         Spec.class,
         "Sets what dpkg may do with a package: hold keeps it at its version.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(Resource.of("package selection", spec.name()), true)
+                .with("selection", spec.selection()))
+        .needs(Resource.of(Resource.PACKAGE, spec.name()))
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

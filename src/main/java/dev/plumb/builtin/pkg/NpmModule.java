@@ -4,8 +4,12 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.PathUse;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -115,8 +119,7 @@ public final class NpmModule implements TaskModule<NpmModule.Spec, NpmModule.Fou
 
   @Override
   public ModuleInfo<Spec> info() {
-    return ModuleInfo.of("npm", Spec.class, "Manages packages of Node.js with npm.")
-        .with(ModuleTrait.INSTALLS_PACKAGES);
+    return ModuleInfo.of("npm", Spec.class, "Manages packages of Node.js with npm.");
   }
 
   /** "npm ci" always installs; whether an update changed something shows in the versions. */
@@ -127,8 +130,23 @@ public final class NpmModule implements TaskModule<NpmModule.Spec, NpmModule.Fou
                 .get("ci")
                 .filter(ci -> !ci.toString().matches("(?i)false|no|off|0"))
                 .isPresent()
-        ? Set.of(ModuleTrait.INSTALLS_PACKAGES)
-        : Set.of(ModuleTrait.INSTALLS_PACKAGES, ModuleTrait.COMPARES_STATES);
+        ? Set.of()
+        : Set.of(ModuleTrait.COMPARES_STATES);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(
+                    Resource.of("npm package", List.of(spec.path(), spec.name())),
+                    spec.state() != State.ABSENT)
+                .with("version", spec.version()))
+        .with(PathUse.Access.NEEDS, spec.path().stream())
+        .with(
+            spec.state() == State.ABSENT
+                ? Footprint.Scope.OTHER_FILES
+                : Footprint.Scope.INSTALLS_PACKAGES);
   }
 
   @Override

@@ -3,8 +3,11 @@ package dev.plumb.builtin.pkg;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Findings;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
-import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -12,11 +15,13 @@ import dev.plumb.state.Probe;
 import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Manages packages with the package manager that the host has; on Debian as {@code apt} does. */
 public final class PackageModule implements TaskModule<PackageModule.Spec, PackageModule.Found> {
@@ -145,8 +150,43 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
             Spec.class,
             "Manages packages with the package manager of the host: apt, dnf, yum, zypper, apk or"
                 + " pacman.")
-        .alias("dnf", "yum", "zypper", "apk", "pacman")
-        .with(ModuleTrait.INSTALLS_PACKAGES);
+        .alias("dnf", "yum", "zypper", "apk", "pacman");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    boolean present = !spec.state().isAbsent();
+    return Footprint.NONE
+        .with(
+            spec.names().stream()
+                .map(
+                    name ->
+                        ResourceUse.of(
+                            Resource.of(Resource.PACKAGE, name.split("[ <=>]", 2)[0]), present)))
+        .with(
+            Stream.of(ResourceUse.of(Resource.of("package lists"), true))
+                .filter(_ -> spec.updateCache()))
+        .with(
+            present && spec.name().isPresent()
+                ? Footprint.Scope.INSTALLS_PACKAGES
+                : Footprint.Scope.OTHER_FILES);
+  }
+
+  @Override
+  public Findings findings(Spec spec, Found found) {
+    Map<Resource, Object> packages = new HashMap<>();
+    switch (found) {
+      case Found.Debian(AptState.Packages known) ->
+          known
+              .packages()
+              .forEach((name, state) -> packages.put(Resource.of(Resource.PACKAGE, name), state));
+      case Found.Other other ->
+          other
+              .packages()
+              .forEach((name, state) -> packages.put(Resource.of(Resource.PACKAGE, name), state));
+      case Found.Debian _, Found.NoManager _ -> {}
+    }
+    return new Findings(Map.of(), packages);
   }
 
   @Override

@@ -2,8 +2,10 @@ package dev.plumb.builtin.pkg;
 
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
@@ -45,6 +47,13 @@ public final class RpmKeyModule implements TaskModule<RpmKeyModule.Spec, Boolean
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("rpm_key", Spec.class, "Manages the signing keys that rpm trusts.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .manages(Resource.of("rpm key", spec.key()), spec.state())
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -3,7 +3,10 @@ package dev.plumb.builtin.selinux;
 import dev.plumb.change.Plan;
 import dev.plumb.change.Property;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
@@ -52,6 +55,16 @@ public final class SebooleanModule
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
         "seboolean", Spec.class, "Sets a boolean of SELinux, at once and for later boots.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(Resource.of("SELinux boolean", spec.name()), true)
+                .with("state", spec.state())
+                .with("persistent", spec.persistent()))
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -3,8 +3,11 @@ package dev.plumb.builtin.selinux;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.state.Probe;
@@ -123,6 +126,18 @@ public final class SefcontextModule implements TaskModule<SefcontextModule.Spec,
         "sefcontext",
         Spec.class,
         "Manages the SELinux context that files get from the policy, by their path.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(Resource.of("SELinux file context", spec.target()), spec.state())
+                .with("setype", spec.setype())
+                .with("substitute", spec.substitute())
+                .with("seuser", spec.seuser())
+                .with("selevel", spec.selevel()))
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -6,7 +6,10 @@ import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -69,6 +72,17 @@ public final class SelinuxModule
         "selinux",
         Spec.class,
         "Sets the mode and the policy of SELinux. Enabling and disabling it needs a reboot.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(Resource.of("SELinux mode"), true)
+                .with("state", spec.state())
+                .with("policy", spec.policy()))
+        .edits(spec.configfile())
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -3,8 +3,11 @@ package dev.plumb.builtin.selinux;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Step;
@@ -65,6 +68,20 @@ public final class SeportModule implements TaskModule<SeportModule.Spec, Semanag
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("seport", Spec.class, "Manages the SELinux types of network ports.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            spec.ports().stream()
+                .map(
+                    port ->
+                        ResourceUse.of(
+                                Resource.of("SELinux port", port + "/" + spec.proto()),
+                                spec.state())
+                            .with("setype", spec.setype())))
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -7,7 +7,12 @@ import dev.plumb.host.systemd.LoadState;
 import dev.plumb.host.systemd.UnitFileState;
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.host.systemd.UnitState;
+import dev.plumb.module.Findings;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -29,6 +34,50 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
             ServiceSpec.class,
             "Manages a systemd unit, or a service of OpenRC or System V init: running or stopped, enabled or not, masked or not.")
         .alias("systemd", "systemd_service");
+  }
+
+  @Override
+  public Footprint footprint(ServiceSpec spec) {
+    Footprint footprint =
+        Footprint.NONE
+            .with(PathUse.Access.READS, spec.restartWhenNewer().stream())
+            .with(Footprint.Scope.OTHER_FILES);
+    if (spec.unit().isEmpty()) {
+      return footprint;
+    }
+    UnitName unit = spec.unit().get();
+    return footprint
+        // A service often has the name of its package.
+        .needs(Resource.of(Resource.PACKAGE, unit.value().replaceFirst("\\.service$", "")))
+        .with(
+            spec.state().stream()
+                .map(
+                    state ->
+                        ResourceUse.of(
+                            Resource.of(Resource.RUNNING_SERVICE, unit),
+                            state != ServiceSpec.State.STOPPED)))
+        .with(
+            spec.enabled().stream()
+                .map(
+                    enabled ->
+                        ResourceUse.of(Resource.of(Resource.ENABLED_SERVICE, unit), enabled)))
+        .with(
+            spec.masked().stream()
+                .map(masked -> ResourceUse.of(Resource.of("service mask", unit), masked)));
+  }
+
+  @Override
+  public Findings findings(ServiceSpec spec, UnitState found) {
+    if (!(found instanceof UnitState.Found state)
+        || spec.unit().isEmpty()
+        || state.changedSinceStart().isPresent()) {
+      return Findings.NONE;
+    }
+    UnitName unit = spec.unit().get();
+    return Findings.NONE
+        .with(Resource.of(Resource.RUNNING_SERVICE, unit), state.active())
+        .with(Resource.of(Resource.ENABLED_SERVICE, unit), state.file())
+        .with(Resource.of("service mask", unit), state.masked());
   }
 
   @Override

@@ -3,7 +3,11 @@ package dev.plumb.builtin.service;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -143,6 +147,16 @@ public final class SupervisorctlModule
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("supervisorctl", Spec.class, "Manages programs that supervisord runs.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(
+                    Resource.of("supervisor program", spec.name()), spec.state() != Wanted.ABSENT)
+                .with("stopped", spec.state() == Wanted.STOPPED))
+        .with(PathUse.Access.NEEDS, spec.config().stream());
   }
 
   @Override

@@ -3,7 +3,11 @@ package dev.plumb.builtin.system;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
@@ -137,6 +141,20 @@ public final class AlternativesModule
         "alternatives",
         Spec.class,
         "Selects the program that a generic name such as editor or java leads to.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(
+                    Resource.of("alternative", spec.name()), spec.state() != Selection.ABSENT)
+                .with("path", spec.path())
+                .with("priority", spec.priority())
+                .with("state", spec.state()))
+        .with(PathUse.Access.NEEDS, spec.path().stream())
+        .with(PathUse.Access.AFFECTS, spec.link().stream())
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

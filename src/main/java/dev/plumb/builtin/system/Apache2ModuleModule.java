@@ -2,8 +2,10 @@ package dev.plumb.builtin.system;
 
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
@@ -37,6 +39,13 @@ public final class Apache2ModuleModule implements TaskModule<Apache2ModuleModule
         "apache2_module",
         Spec.class,
         "Enables and disables modules of Apache on Debian and Ubuntu.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .manages(Resource.of("Apache module", spec.name()), spec.state())
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -10,8 +10,12 @@ import dev.plumb.host.files.PlacementScript;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.host.lockout.ConfirmedChange;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -118,6 +122,16 @@ public final class AuthorizedKeyModule
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
         "authorized_key", Spec.class, "Manages the SSH keys that a user can log in with.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    Resource keys = Resource.of("authorized key", spec.user() + " " + spec.key());
+    return Footprint.NONE
+        .with(ResourceUse.of(keys, spec.state()).with("options", spec.keyOptions()))
+        .needs(Resource.of(Resource.USER, spec.user()))
+        .with(PathUse.Access.EDITS, spec.path().stream())
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -2,8 +2,11 @@ package dev.plumb.builtin.system;
 
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
@@ -59,6 +62,14 @@ public final class CapabilitiesModule
         "capabilities",
         Spec.class,
         "Sets the Linux capabilities that a program gets when it starts.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(PathUse.of(PathUse.Access.ADJUSTS, spec.path()))
+        .manages(
+            Resource.of("file capability", spec.path() + " " + spec.capability()), spec.state());
   }
 
   @Override

@@ -7,8 +7,12 @@ import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
@@ -157,6 +161,20 @@ public final class CronModule
         "cron",
         Spec.class,
         "Manages a job or a variable in a user's crontab or in a file in /etc/cron.d.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    Resource entry = Resource.of("cron entry", List.of(spec.user(), spec.cronFile(), spec.name()));
+    return Footprint.NONE
+        .with(ResourceUse.of(entry, spec.state()).with("arguments", spec))
+        .with(
+            spec.user().stream()
+                .map(
+                    user ->
+                        ResourceUse.of(ResourceUse.Access.NEEDS, Resource.of(Resource.USER, user))))
+        .with(PathUse.Access.EDITS, spec.file().stream())
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -3,8 +3,11 @@ package dev.plumb.builtin.system;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -56,6 +59,15 @@ public final class GroupModule implements TaskModule<GroupModule.Spec, GroupModu
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("group", Spec.class, "Manages groups.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(Resource.of(Resource.GROUP, spec.name()), spec.state())
+                .with("gid", spec.gid()))
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -5,8 +5,10 @@ import dev.plumb.change.Property;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
-import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -43,8 +45,15 @@ public final class HostnameModule
 
   @Override
   public ModuleInfo<Spec> info() {
-    return ModuleInfo.of("hostname", Spec.class, "Sets the host name, at once and for later boots.")
-        .with(ModuleTrait.SETS_ONE_VALUE);
+    return ModuleInfo.of(
+        "hostname", Spec.class, "Sets the host name, at once and for later boots.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(ResourceUse.of(Resource.of("host name"), true).with("name", spec.name()))
+        .writes(FILE);
   }
 
   @Override

@@ -5,8 +5,11 @@ import dev.plumb.change.Property;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
@@ -56,6 +59,16 @@ public final class LocaleGenModule
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
         "locale_gen", Spec.class, "Generates locales of Debian and Ubuntu, or removes them.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            spec.name().stream()
+                .map(name -> ResourceUse.of(Resource.of("locale", name), spec.state())))
+        .edits(FILE)
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

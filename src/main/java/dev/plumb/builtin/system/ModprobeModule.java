@@ -6,8 +6,12 @@ import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
@@ -87,6 +91,16 @@ public final class ModprobeModule
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
         "modprobe", Spec.class, "Loads and unloads kernel modules, at once and for later boots.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(Resource.of("kernel module", spec.name()), spec.state())
+                .with("params", spec.params())
+                .with("persistent", spec.persistent()))
+        .with(PathUse.Access.EDITS, targets(spec).stream().map(ChangedPath::path));
   }
 
   @Override

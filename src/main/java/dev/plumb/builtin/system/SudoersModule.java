@@ -12,7 +12,10 @@ import dev.plumb.host.files.ValidationCommand;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Findings;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
@@ -99,6 +102,16 @@ public final class SudoersModule
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("sudoers", Spec.class, "Manages a rule of sudo in a separate file.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return spec.placement().options().footprint(PathUse.Access.WRITES, spec.state());
+  }
+
+  @Override
+  public Findings findings(Spec spec, TargetFile found) {
+    return Findings.NONE.with(spec.placement().options().path(), found.finding());
   }
 
   @Override

@@ -9,8 +9,11 @@ import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -109,6 +112,16 @@ public final class SysctlModule
         "sysctl",
         Spec.class,
         "Manages kernel parameters: in the running kernel, and in a file for later boots.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(Resource.of("kernel parameter", spec.name()), spec.state())
+                .with("value", spec.value()))
+        .edits(spec.sysctlFile())
+        .edits(SysctlAtBoot.dropIn(spec.sysctlFile()));
   }
 
   @Override

@@ -6,8 +6,10 @@ import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
-import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
@@ -49,8 +51,15 @@ public final class TimezoneModule
 
   @Override
   public ModuleInfo<Spec> info() {
-    return ModuleInfo.of("timezone", Spec.class, "Sets the time zone of the host.")
-        .with(ModuleTrait.SETS_ONE_VALUE);
+    return ModuleInfo.of("timezone", Spec.class, "Sets the time zone of the host.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(ResourceUse.of(Resource.of("time zone"), true).with("name", spec.name()))
+        .affects(LINK)
+        .affects(FILE);
   }
 
   @Override

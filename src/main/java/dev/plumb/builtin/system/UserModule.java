@@ -6,8 +6,13 @@ import dev.plumb.builtin.system.UserState.Present;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.change.Property;
+import dev.plumb.module.Findings;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
@@ -18,6 +23,7 @@ import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
+import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -27,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Manages users. A property that the task does not mention is left unchanged. */
 public final class UserModule implements TaskModule<UserSpec, UserState> {
@@ -41,6 +48,58 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
   @Override
   public ModuleInfo<UserSpec> info() {
     return ModuleInfo.of("user", UserSpec.class, "Manages users.");
+  }
+
+  @Override
+  public Footprint footprint(UserSpec spec) {
+    boolean present = spec.state() == Presence.PRESENT;
+    ResourceUse user =
+        ResourceUse.of(Resource.of(Resource.USER, spec.name()), present)
+            .with("uid", spec.uid())
+            .with("group", spec.group())
+            .with("groups", spec.groups().filter(_ -> !spec.append()))
+            .with("shell", spec.shell())
+            .with("home", spec.home())
+            .with("comment", spec.comment())
+            .with("password", spec.password())
+            .with("password_lock", spec.passwordLock())
+            .with("expires", spec.expires());
+    Stream<String> groups =
+        Stream.concat(
+            spec.group().map(UserName::value).stream(), spec.groups().orElse(List.of()).stream());
+    PathUse home =
+        PathUse.of(
+            PathUse.Access.AFFECTS, spec.home().orElse(RemotePath.of("/home/" + spec.name())));
+    Footprint footprint =
+        Footprint.NONE
+            .with(user)
+            .with(
+                groups.map(
+                    name ->
+                        ResourceUse.of(
+                            ResourceUse.Access.NEEDS, Resource.of(Resource.GROUP, name))))
+            .with(Footprint.Scope.OTHER_FILES);
+    if (spec.group().isEmpty()) {
+      footprint =
+          footprint.with(
+              ResourceUse.of(ResourceUse.Access.AFFECTS, Resource.of(Resource.GROUP, spec.name())));
+    }
+    return (present ? spec.createHome() : spec.remove())
+        ? footprint.with(home.withTree(!present))
+        : footprint;
+  }
+
+  @Override
+  public Findings findings(UserSpec spec, UserState found) {
+    // An existing user keeps its own group and its home directory.
+    if (!(found instanceof UserState.Present user)) {
+      return Findings.NONE;
+    }
+    Findings findings = Findings.NONE.with(Resource.of(Resource.GROUP, spec.name()), true);
+    return user.hasHome() && user.home().startsWith("/") && !user.home().contains("..")
+        ? findings.with(
+            RemotePath.of(user.home()), new Findings.Entry(Findings.Type.DIRECTORY, "", ""))
+        : findings;
   }
 
   @Override

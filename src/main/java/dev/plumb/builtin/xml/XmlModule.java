@@ -14,7 +14,10 @@ import dev.plumb.host.files.TargetFile;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Findings;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
@@ -175,6 +178,14 @@ public final class XmlModule implements FileEditModule<XmlModule.Spec> {
   }
 
   @Override
+  public Footprint footprint(Spec spec) {
+    if (spec.path().isEmpty() || spec.onlyReads()) {
+      return Footprint.NONE.with(PathUse.Access.READS, spec.path().stream());
+    }
+    return FileEditModule.super.footprint(spec);
+  }
+
+  @Override
   public Probe<EditedFile> probe(Spec spec) {
     FileEntry none = new FileEntry.Missing();
     return spec.xmlstring()
@@ -274,5 +285,10 @@ public final class XmlModule implements FileEditModule<XmlModule.Spec> {
     return node.getNamespaceURI() == null
         ? node.getNodeName()
         : "{%s}%s".formatted(node.getNamespaceURI(), node.getLocalName());
+  }
+
+  @Override
+  public Findings findings(Spec spec, EditedFile found) {
+    return spec.path().isEmpty() ? Findings.NONE : FileEditModule.super.findings(spec, found);
   }
 }

@@ -1,14 +1,13 @@
 package dev.plumb.engine.predict;
 
-import dev.plumb.change.Change;
-import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.module.ModuleTrait;
-import dev.plumb.module.ReadOnlyModule;
+import dev.plumb.change.FileText;
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.module.PathUse;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.RemotePath;
-import dev.plumb.value.Value;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,267 +17,239 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 
 /**
- * What an apply would have changed in the files of a host before a task of a check: what a probe
- * finds there now is not what the task would find. Any thread may call it.
+ * What an apply would have changed on a host before a task of a check: what a probe finds there now
+ * is not what the task would find. It knows tasks only by their {@link Impact}. Any thread may call
+ * it.
  */
 public final class PendingChanges {
 
-  private static final Set<String> PERMISSIONS = Set.of("mode owner group".split(" "));
-  private static final String ABSENT = "absent";
+  private static final Set<Aspect> EDITS = Set.of(Aspect.CONTENT, Aspect.PART_OF_CONTENT);
 
-  /** What a pending change does to a path. */
-  private enum Kind {
-    EXISTENCE("creates, replaces or removes"),
-    PERMISSIONS("changes the permissions of"),
-    CONTENT("changes the content of"),
-    /** For example a line, on which tasks for other lines do not depend. */
-    PART_OF_CONTENT("changes a part of"),
-    FILES_BELOW("changes files below");
+  /** For each path, the last task that changes each of its aspects. */
+  private final NavigableMap<String, Map<Aspect, TaskInstance>> paths = new TreeMap<>();
 
-    private final String words;
-
-    Kind(String words) {
-      this.words = words;
-    }
-  }
-
-  private static final Set<Kind> EDITS = EnumSet.of(Kind.CONTENT, Kind.PART_OF_CONTENT);
-
-  private final NavigableMap<String, Set<Kind>> paths = new TreeMap<>();
-  private final Set<String> emptyDirectories = new HashSet<>();
-  private final Map<String, Content> texts = new HashMap<>();
+  private final Set<RemotePath> emptyDirectories = new HashSet<>();
+  private final Map<RemotePath, Content> texts = new HashMap<>();
 
   /** The targets of links that earlier tasks would create: a change of the link may change them. */
-  private final Map<String, String> links = new HashMap<>();
+  private final Map<RemotePath, RemotePath> links = new HashMap<>();
 
   private final PendingResources resources = new PendingResources();
-  private boolean installsPackages;
 
-  /** The hash codes of all changes: a thousand hosts may have many. */
-  private final Set<Integer> changes = new HashSet<>();
-
-  /** Returns whether no earlier task would change a file or install a package. */
+  /** Returns whether no earlier task would change a file. */
   public synchronized boolean isEmpty() {
-    return paths.isEmpty() && !installsPackages;
+    return paths.isEmpty();
   }
 
-  /** Returns the pending change that may make the changes of a task unnecessary, in words. */
-  public synchronized Optional<String> findForChanges(ModuleCall<?, ?> call, List<Change> planned) {
-    if (planned.stream().allMatch(change -> changes.contains(change.hashCode()))) {
-      return Optional.of("an earlier task makes the same change");
+  /**
+   * Adds what a task would or may change.
+   *
+   * @param onTexts whether it was planned on the texts of earlier tasks
+   */
+  public synchronized void add(Impact impact, boolean onTexts) {
+    resources.add(impact);
+    Set<RemotePath> outdated = new HashSet<>();
+    for (PathUse use : impact.footprint().paths()) {
+      if (use.access() == PathUse.Access.EDITS && !onTexts && changesText(use.path())) {
+        outdated.add(use.path());
+      }
     }
-    if (has(call, ModuleTrait.INSTALLS_PACKAGES) && resources.declaresAllOf(call)) {
-      return Optional.of("earlier tasks change the same packages");
+    impact
+        .changedPaths()
+        .forEach(
+            (path, aspects) -> {
+              // The probe did not find what is behind a link that does not exist yet.
+              linkTargets(path).forEach(target -> add(target, Aspect.OF_ONE_PATH, impact));
+              add(path, aspects, impact);
+            });
+    for (PathUse use : impact.footprint().paths()) {
+      use.linkTarget().ifPresent(target -> links.put(use.path(), target));
+      if (impact.hasChanges() && impact.createsDirectory(use) && !use.tree()) {
+        emptyDirectories.add(use.path());
+      }
     }
-    if (isEmpty()) {
-      return Optional.empty();
+    for (FileText text : impact.texts()) {
+      if (!outdated.contains(text.path())) {
+        texts.put(text.path(), text.after());
+      }
     }
-    PathArguments arguments = new PathArguments(call);
-    if (!usesTrees(call, arguments)
-        && planned.stream()
-            .flatMap(change -> change.file().stream())
-            .anyMatch(file -> staysNeeded(call, file.path()))) {
-      return Optional.empty();
-    }
-    // A task that creates a file may create its directory, but an empty directory brings no more.
-    boolean createsDirectory = planned.stream().anyMatch(PendingChanges::createsDirectory);
-    boolean needsMore =
-        !planned.stream()
-            .allMatch(
-                change -> createsDirectory(change) || PERMISSIONS.contains(change.property()));
-    return findFor(call, arguments, createsDirectory, needsMore ? emptyDirectories : Set.of());
   }
 
-  private static boolean createsDirectory(Change change) {
-    return change.property().equals("state") && change.after().equals("directory");
+  /** Adds the other paths that a task uses: a later change of them would affect it. */
+  public synchronized void addRead(Impact impact) {
+    for (PathUse use : impact.footprint().paths()) {
+      if (!paths.containsKey(use.path().value())) {
+        add(use.path(), EnumSet.allOf(Aspect.class), impact);
+      }
+    }
+  }
+
+  private void add(RemotePath path, Set<Aspect> aspects, Impact impact) {
+    Map<Aspect, TaskInstance> pending =
+        paths.computeIfAbsent(path.value(), _ -> new EnumMap<>(Aspect.class));
+    aspects.forEach(aspect -> pending.put(aspect, impact.task()));
+    if (!aspects.equals(Set.of(Aspect.PERMISSIONS))) {
+      emptyDirectories.remove(path);
+      texts.remove(path);
+    }
+    if (aspects.contains(Aspect.FILES_BELOW)) {
+      texts.keySet().removeIf(file -> path.contains(file.value()));
+    }
+  }
+
+  private boolean changesText(RemotePath path) {
+    return paths.getOrDefault(path.value(), Map.of()).keySet().stream()
+        .anyMatch(aspect -> aspect != Aspect.PERMISSIONS);
+  }
+
+  /**
+   * Returns where a link that an earlier task would create leads, also through other such links.
+   */
+  private Set<RemotePath> linkTargets(RemotePath path) {
+    Set<RemotePath> targets = new HashSet<>();
+    for (RemotePath to = links.get(path); to != null && targets.add(to); ) {
+      to = links.get(to);
+    }
+    return targets;
+  }
+
+  /** Returns whether an earlier task would create, replace or remove a part of a path. */
+  public synchronized boolean redirects(String path) {
+    return related(path, false).stream()
+        .anyMatch(changed -> changed.getValue().containsKey(Aspect.EXISTENCE));
+  }
+
+  /** Returns the text that a pending change gives to a file, if it is known. */
+  public synchronized Optional<Bytes> text(RemotePath path) {
+    return texts.get(path) instanceof Content.Inline(Bytes bytes)
+        ? Optional.of(bytes)
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the pending change after which a task may no longer be in sync.
+   *
+   * @param onTexts as in {@link #add}
+   */
+  public synchronized Optional<Dependency> findForInSync(Impact impact, boolean onTexts) {
+    return findForAction(impact, onTexts).or(() -> resources.findForInSync(impact));
+  }
+
+  /** As {@link #findForInSync}, for a task that acts in every state of its resources: a restart. */
+  public synchronized Optional<Dependency> findForAction(Impact impact, boolean onTexts) {
+    for (PathUse use : dependencies(impact)) {
+      boolean readsBelow = impact.foundNothing(use) || impact.readsBelow(use);
+      boolean mayBeBrought =
+          impact.foundNothing(use) || (readsBelow && use.access() == PathUse.Access.READS);
+      Optional<Dependency> found =
+          find(use, onTexts, readsBelow, Set.of())
+              .or(() -> resources.installer(use.path()).filter(_ -> mayBeBrought));
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the pending change that may make the changes of a task unnecessary. */
+  public synchronized Optional<Dependency> findForChanges(Impact impact, boolean onTexts) {
+    return resources.findForChanges(impact).or(() -> findForChangedPaths(impact, onTexts));
+  }
+
+  private Optional<Dependency> findForChangedPaths(Impact impact, boolean onTexts) {
+    List<PathUse> uses = dependencies(impact);
+    if (uses.stream().anyMatch(use -> staysNeeded(impact, use, onTexts))) {
+      return Optional.empty();
+    }
+    for (PathUse use : uses) {
+      // A task that creates a file may create its directory, but an empty directory brings no more.
+      boolean needsMore =
+          use.access() != PathUse.Access.DIRECTORY && use.access() != PathUse.Access.ADJUSTS;
+      Optional<Dependency> found =
+          find(
+              use,
+              onTexts,
+              impact.createsDirectory(use) || impact.readsBelow(use),
+              needsMore ? emptyDirectories : Set.of());
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static List<PathUse> dependencies(Impact impact) {
+    return impact.footprint().paths().stream()
+        .filter(use -> use.access() != PathUse.Access.AFFECTS)
+        .toList();
   }
 
   /**
    * Returns whether a new text of a file is reported, with its diff, whatever is pending. That an
    * archive, for example, brings exactly the text of a template is too unlikely.
    */
-  private boolean staysNeeded(ModuleCall<?, ?> call, RemotePath file) {
-    return has(call, ModuleTrait.EDITS_TEXT)
-        ? text(file).isPresent()
-        : !has(call, ModuleTrait.USES_WHOLE_FILES) || !paths.containsKey(file.value());
-  }
-
-  /** Adds a task of a check that may change what it manages, in a way that only an apply shows. */
-  public synchronized void addUnknown(ModuleCall<?, ?> call) {
-    if (call.module() instanceof ReadOnlyModule) {
-      return;
+  private boolean staysNeeded(Impact impact, PathUse use, boolean onTexts) {
+    if (use.tree() || impact.texts().stream().noneMatch(text -> text.path().equals(use.path()))) {
+      return false;
     }
-    PathArguments arguments = new PathArguments(call);
-    resources.add(call, arguments);
-    Set<Kind> any = EnumSet.allOf(Kind.class);
-    if (!usesTrees(call, arguments)) {
-      any.remove(Kind.FILES_BELOW);
-    }
-    Set<String> changed = arguments.changed();
-    addAny(changed, any);
-    addAny(linkTargets(changed), any);
-    links.putAll(arguments.links());
+    return switch (use.access()) {
+      case EDITS -> onTexts;
+      case WRITES -> !paths.containsKey(use.path().value());
+      default -> false;
+    };
   }
 
-  /** Returns whether a task copies files of its host, to which other paths may lead as well. */
-  public static boolean copiesWithinHost(ModuleCall<?, ?> call) {
-    return new PathArguments(call).copyTree();
-  }
-
-  /** Adds the other paths that a task reads: a later change of them would affect it. */
-  public synchronized void addRead(ModuleCall<?, ?> call) {
-    Set<String> read = new PathArguments(call).named();
-    read.removeAll(paths.keySet());
-    addAny(read, EnumSet.allOf(Kind.class));
-  }
-
-  private void addAny(Set<String> changed, Set<Kind> any) {
-    changed.forEach(path -> any.forEach(kind -> add(path, kind)));
-    emptyDirectories.removeAll(changed);
-    texts.keySet().removeAll(changed);
-  }
-
-  /** Returns what links that earlier tasks would create lead to, also through other such links. */
-  private Set<String> linkTargets(Set<String> changed) {
-    Set<String> targets = new HashSet<>();
-    for (String path : changed) {
-      for (String to = links.get(path); to != null && targets.add(to); ) {
-        to = links.get(to);
+  private Optional<Dependency> find(
+      PathUse use, boolean onTexts, boolean readsBelow, Set<RemotePath> ignored) {
+    Set<Aspect> relevant = relevant(use, onTexts, readsBelow);
+    for (Map.Entry<String, Map<Aspect, TaskInstance>> pending :
+        related(use.path().value(), readsBelow)) {
+      RemotePath changed = RemotePath.of(pending.getKey());
+      if (ignored.contains(changed)) {
+        continue;
       }
-    }
-    return targets;
-  }
-
-  /** Adds what a task of a check would change. */
-  public synchronized void add(ModuleCall<?, ?> call, List<Change> planned) {
-    installsPackages |= has(call, ModuleTrait.INSTALLS_PACKAGES);
-    PathArguments arguments = new PathArguments(call);
-    resources.add(call, arguments);
-    Set<String> managed = arguments.changed();
-    // The probe did not find what is behind a link that does not exist yet.
-    addAny(linkTargets(managed), EnumSet.complementOf(EnumSet.of(Kind.FILES_BELOW)));
-    links.putAll(arguments.links());
-    if (planned.stream().anyMatch(change -> change.property().equals("state"))) {
-      // Paths through the link lead to other files.
-      arguments.links().keySet().forEach(link -> add(link, Kind.FILES_BELOW));
-    }
-    emptyDirectories.removeAll(managed);
-    if (!usesTrees(call, arguments)
-        && planned.stream().anyMatch(PendingChanges::createsDirectory)) {
-      emptyDirectories.addAll(managed);
-    }
-    for (Change change : planned) {
-      changes.add(change.hashCode());
-      Set<String> changed = new HashSet<>(managed);
-      change.file().ifPresent(file -> changed.add(file.path().value()));
-      Kind kind = kind(call, change);
-      changed.forEach(path -> add(path, kind));
-      if (kind != Kind.PERMISSIONS) {
-        texts.keySet().removeAll(changed);
-      }
-      change.file().ifPresent(file -> texts.put(file.path().value(), file.after()));
-      if (usesTrees(call, arguments) || change.after().equals(ABSENT)) {
-        managed.forEach(path -> add(path, Kind.FILES_BELOW));
-      }
-    }
-  }
-
-  private void add(String path, Kind kind) {
-    paths.computeIfAbsent(path, _ -> EnumSet.noneOf(Kind.class)).add(kind);
-  }
-
-  private static Kind kind(ModuleCall<?, ?> call, Change change) {
-    boolean wholeFiles = has(call, ModuleTrait.USES_WHOLE_FILES);
-    boolean comesOrGoes = change.before().equals(ABSENT) || change.after().equals(ABSENT);
-    if (has(call, ModuleTrait.TAKES_COMMAND_LINE)
-        || change.property().equals("state")
-        || (comesOrGoes && (wholeFiles || change.property().equals("content")))) {
-      return Kind.EXISTENCE;
-    }
-    return PERMISSIONS.contains(change.property())
-        ? Kind.PERMISSIONS
-        : wholeFiles ? Kind.CONTENT : Kind.PART_OF_CONTENT;
-  }
-
-  /** Returns whether an earlier task would create, replace or remove a part of a path. */
-  public synchronized boolean redirects(String path) {
-    return related(path, false).stream()
-        .anyMatch(changed -> changed.getValue().contains(Kind.EXISTENCE));
-  }
-
-  /** Returns the text that a pending change gives to a file, if it is known. */
-  public synchronized Optional<Bytes> text(RemotePath path) {
-    return texts.get(path.value()) instanceof Content.Inline(Bytes bytes)
-        ? Optional.of(bytes)
-        : Optional.empty();
-  }
-
-  /**
-   * Returns the pending change that what a task found depends on, in words.
-   *
-   * @param result what the task registers
-   */
-  public synchronized Optional<String> findFor(
-      ModuleCall<?, ?> call, Supplier<Map<String, Value>> result) {
-    return findForFiles(call, result).or(() -> resources.findFor(call));
-  }
-
-  /** As {@link #findFor}, for a task that acts in every state of what it names: a restart. */
-  public synchronized Optional<String> findForFiles(
-      ModuleCall<?, ?> call, Supplier<Map<String, Value>> result) {
-    if (isEmpty()) {
-      return Optional.empty();
-    }
-    PathArguments arguments = new PathArguments(call);
-    boolean foundNothing = foundNothing(result.get()) || arguments.has(Set.of("removes"));
-    return findFor(call, arguments, foundNothing, Set.of())
-        .or(
-            () ->
-                arguments.named().stream()
-                    .findFirst()
-                    .filter(_ -> installsPackages && foundNothing)
-                    .map(path -> "an earlier task installs packages, which may bring " + path));
-  }
-
-  private Optional<String> findFor(
-      ModuleCall<?, ?> call, PathArguments arguments, boolean foundNothing, Set<String> ignored) {
-    boolean readsBelow = foundNothing || usesTrees(call, arguments);
-    Set<Kind> relevant = EnumSet.of(Kind.EXISTENCE);
-    if (has(call, ModuleTrait.USES_WHOLE_FILES)) {
-      relevant.addAll(Set.of(Kind.CONTENT, Kind.PART_OF_CONTENT));
-    }
-    if (has(call, ModuleTrait.EDITS_TEXT)) {
-      relevant.add(Kind.CONTENT);
-    }
-    if (call.module() instanceof ReadOnlyModule && call.instance().task().register().isPresent()) {
-      relevant.addAll(Set.of(Kind.CONTENT, Kind.PART_OF_CONTENT, Kind.PERMISSIONS));
-    }
-    if (arguments.has(PERMISSIONS)) {
-      relevant.add(Kind.PERMISSIONS);
-    }
-    for (String path : arguments.named()) {
-      for (Map.Entry<String, Set<Kind>> pending : related(path, readsBelow)) {
-        String changed = pending.getKey();
-        for (Kind kind : ignored.contains(changed) ? Set.<Kind>of() : pending.getValue()) {
-          if (path.equals(changed)
-              ? (relevant.contains(kind) && !isKnown(call, kind, path))
-                  || (kind == Kind.FILES_BELOW && readsBelow)
-              : (kind == Kind.FILES_BELOW && RemotePath.of(changed).contains(path))
-                  || (readsBelow && RemotePath.of(path).contains(changed))) {
-            return Optional.of("an earlier task " + kind.words + " " + changed);
-          }
+      for (Map.Entry<Aspect, TaskInstance> change : pending.getValue().entrySet()) {
+        Aspect aspect = change.getKey();
+        boolean matters =
+            changed.equals(use.path())
+                ? relevant.contains(aspect)
+                : aspect == Aspect.FILES_BELOW || use.path().contains(changed.value());
+        if (matters) {
+          return Optional.of(new Dependency(change.getValue(), aspect.verb() + " " + changed));
         }
       }
     }
     return Optional.empty();
   }
 
+  /** Returns the aspects of a path on which a use of it depends. */
+  private static Set<Aspect> relevant(PathUse use, boolean onTexts, boolean readsBelow) {
+    Set<Aspect> relevant = EnumSet.of(Aspect.EXISTENCE);
+    switch (use.access()) {
+      case READS, WRITES -> relevant.addAll(EDITS);
+      case EDITS -> {
+        if (!onTexts) {
+          relevant.add(Aspect.CONTENT);
+        }
+      }
+      default -> {}
+    }
+    if (!use.permissions().isEmpty()) {
+      relevant.add(Aspect.PERMISSIONS);
+    }
+    if (readsBelow) {
+      // An edit may create its file.
+      relevant.addAll(EDITS);
+      relevant.add(Aspect.FILES_BELOW);
+    }
+    return relevant;
+  }
+
   /** Returns the changes of a path, of those above it and, if asked for, of those below it. */
-  private List<Map.Entry<String, Set<Kind>>> related(String path, boolean below) {
-    List<Map.Entry<String, Set<Kind>>> found = new ArrayList<>();
+  private List<Map.Entry<String, Map<Aspect, TaskInstance>>> related(String path, boolean below) {
+    List<Map.Entry<String, Map<Aspect, TaskInstance>>> found = new ArrayList<>();
     for (int end = 1; end <= path.length(); end++) {
       if (end == 1 || end == path.length() || path.charAt(end) == '/') {
         String above = path.substring(0, end);
@@ -294,46 +265,21 @@ public final class PendingChanges {
   }
 
   /**
-   * Returns whether a change affects a path that a call names, one above it or one below it.
+   * Returns whether a change affects a path that a task uses, one above it or one below it.
    *
-   * @param onTexts whether the call was planned on the texts of earlier edits
+   * @param onTexts as in {@link #add}
    */
-  public synchronized boolean mayAffect(ModuleCall<?, ?> call, boolean onTexts) {
-    Set<String> named = new PathArguments(call).named();
-    return named.stream()
-        .anyMatch(
-            path ->
-                related(path, true).stream()
-                    .anyMatch(
-                        changed ->
-                            !path.equals(changed.getKey())
-                                || !onTexts
-                                || !EDITS.containsAll(changed.getValue())));
-  }
-
-  /** The task was planned on the text that the pending change writes. */
-  private boolean isKnown(ModuleCall<?, ?> call, Kind kind, String path) {
-    return kind == Kind.CONTENT
-        && has(call, ModuleTrait.EDITS_TEXT)
-        && text(new RemotePath(path)).isPresent();
-  }
-
-  private static boolean has(ModuleCall<?, ?> call, ModuleTrait trait) {
-    return call.instance().task().has(trait);
-  }
-
-  /** Returns whether a task reads or changes everything below the directories that it names. */
-  private static boolean usesTrees(ModuleCall<?, ?> call, PathArguments arguments) {
-    return has(call, ModuleTrait.USES_DIRECTORY_TREES) || arguments.copyTree();
-  }
-
-  private static boolean foundNothing(Map<String, Value> result) {
-    return result.getOrDefault("state", Value.text("")).toString().equals(ABSENT)
-        || result.getOrDefault("matched", Value.text("")).toString().equals("0")
-        || result.values().stream()
-            .anyMatch(
-                value ->
-                    value instanceof Value.Entries found
-                        && found.get("exists").filter(Value.bool(false)::equals).isPresent());
+  public synchronized boolean mayAffect(Impact impact, boolean onTexts) {
+    for (PathUse use : impact.footprint().paths()) {
+      String path = use.path().value();
+      for (Map.Entry<String, Map<Aspect, TaskInstance>> changed : related(path, true)) {
+        if (!path.equals(changed.getKey())
+            || !onTexts
+            || !EDITS.containsAll(changed.getValue().keySet())) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 }

@@ -1,16 +1,16 @@
 package dev.plumb.engine.predict;
 
-import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.module.ModuleTrait;
-import dev.plumb.playbook.Task;
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.module.Footprint;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * What earlier tasks of a check would change, apart from files: services, packages, users, rules. A
@@ -18,108 +18,108 @@ import java.util.Set;
  */
 final class PendingResources {
 
-  /** Common arguments that declare no state. */
-  private static final Set<String> OPTIONS =
-      Set.of("daemonReload", "updateCache", "cacheValidTime");
+  private static final Set<String> BROUGHT_BY_PACKAGES =
+      Set.of(
+          Resource.PACKAGE,
+          Resource.USER,
+          Resource.GROUP,
+          Resource.RUNNING_SERVICE,
+          Resource.ENABLED_SERVICE);
 
-  /**
-   * What a task declares.
-   *
-   * @param identities its names. Something without one, such as a rule, is identified by its
-   *     arguments
-   * @param arguments the hash codes of those that are set: a thousand hosts may have many
-   */
-  private record Declaration(
-      String module, List<Object> identities, boolean removes, Map<String, Integer> arguments) {
+  private record Pending(TaskInstance task, ResourceUse use) {
 
-    static Declaration of(ModuleCall<?, ?> call, PathArguments arguments) {
-      Map<String, List<Object>> given = new HashMap<>(arguments.byName());
-      given.keySet().removeAll(OPTIONS);
-      String state =
-          String.valueOf(given.get("state"))
-              .toLowerCase(Locale.ROOT)
-              .replaceAll("restarted|reloaded", "started");
-      List<Object> written = given.getOrDefault("name", List.of());
-      if (call.instance().task().has(ModuleTrait.SETS_ONE_VALUE)) {
-        String module = call.module().name();
-        return new Declaration(module, List.of(module), false, Map.of("name", written.hashCode()));
-      }
-      List<Object> names =
-          written.stream().<Object>map(name -> name.toString().split("[<=>]", 2)[0]).toList();
-      Map<String, Integer> hashes = new HashMap<>();
-      given.forEach((name, values) -> hashes.put(name, values.hashCode()));
-      hashes.replace("state", state.hashCode());
-      if (names.equals(written)) {
-        // They have no versions, so they declare nothing.
-        hashes.remove("name");
-      }
-      given.keySet().removeAll(Set.of("state", "delete"));
-      return new Declaration(
-          call.module().name(),
-          names.isEmpty() ? List.of(given.hashCode()) : names,
-          state.contains("absent") || state.contains("removed"),
-          Map.copyOf(hashes));
-    }
-
-    /** Of other modules only existence counts: a user has a group, a package has a service. */
-    boolean contradicts(Declaration other) {
-      return module.equals(other.module)
-          ? arguments.keySet().stream()
-              .filter(other.arguments::containsKey)
-              .anyMatch(name -> !Objects.equals(arguments.get(name), other.arguments.get(name)))
-          : removes() != other.removes();
+    Dependency dependency() {
+      String verb = use.access() == ResourceUse.Access.REMOVES ? "removes" : "changes";
+      return new Dependency(task, verb + " the " + use.resource().kind());
     }
   }
 
-  private final Map<Object, List<Declaration>> byIdentity = new HashMap<>();
-  private boolean installsPackages;
+  private final Map<Resource, List<Pending>> byResource = new HashMap<>();
+  private Optional<TaskInstance> installer = Optional.empty();
 
-  /** Adds a task that would or may change what it declares. */
-  void add(ModuleCall<?, ?> call, PathArguments arguments) {
-    Task task = call.instance().task();
-    if (task.has(ModuleTrait.CHANGES_ONLY_NAMED_FILES)
-        || task.has(ModuleTrait.TAKES_COMMAND_LINE)) {
-      return;
-    }
-    Declaration declared = Declaration.of(call, arguments);
-    for (Object identity : declared.identities()) {
-      byIdentity.computeIfAbsent(identity, _ -> new ArrayList<>()).add(declared);
-    }
-    installsPackages |= !declared.removes() && task.has(ModuleTrait.INSTALLS_PACKAGES);
-  }
-
-  /** Returns whether earlier tasks of the same module name all that a call names. */
-  boolean declaresAllOf(ModuleCall<?, ?> call) {
-    Declaration declared = Declaration.of(call, new PathArguments(call));
-    return declared.identities().stream()
-        .map(identity -> byIdentity.getOrDefault(identity, List.of()))
-        .allMatch(
-            earlier -> earlier.stream().anyMatch(each -> each.module().equals(declared.module())));
-  }
-
-  /** Returns the pending change after which a task may no longer be in sync, in words. */
-  Optional<String> findFor(ModuleCall<?, ?> call) {
-    if (byIdentity.isEmpty()) {
-      return Optional.empty();
-    }
-    PathArguments arguments = new PathArguments(call);
-    Declaration declared = Declaration.of(call, arguments);
-    List<Object> identities = new ArrayList<>(declared.identities());
-    if (declared.removes()) {
-      if (installsPackages
-          && (call.instance().task().has(ModuleTrait.INSTALLS_PACKAGES)
-              || declared.module().matches("user|group"))) {
-        return Optional.of("an earlier task installs packages, which may bring it");
+  /** Adds a task that would or may change its resources. */
+  void add(Impact impact) {
+    for (ResourceUse use : impact.footprint().resources()) {
+      if (impact.changes(use.resource()).orElse(true)) {
+        byResource
+            .computeIfAbsent(use.resource(), _ -> new ArrayList<>())
+            .add(new Pending(impact.task(), use));
       }
-      // A home directory has the name of its user.
-      arguments.changed().forEach(path -> identities.addAll(List.of(path.split("/"))));
     }
-    return identities.stream()
-        .filter(
-            identity ->
-                byIdentity.getOrDefault(identity, List.of()).stream()
-                    .anyMatch(declared::contradicts))
+    if (impact.footprint().scope() == Footprint.Scope.INSTALLS_PACKAGES) {
+      installer = Optional.of(impact.task());
+    }
+  }
+
+  /** Returns the last task that installs packages, which may bring something. */
+  Optional<Dependency> installer(Object brought) {
+    return installer.map(
+        task -> new Dependency(task, "installs packages, which may bring " + brought));
+  }
+
+  /** Returns the pending change after which a task may no longer be in sync. */
+  Optional<Dependency> findForInSync(Impact impact) {
+    for (ResourceUse use : impact.footprint().resources()) {
+      Optional<Dependency> found = last(use, earlier -> disturbs(earlier, use));
+      if (found.isEmpty()
+          && use.access() == ResourceUse.Access.REMOVES
+          && BROUGHT_BY_PACKAGES.contains(use.resource().kind())) {
+        found = installer("the " + use.resource().kind());
+      }
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the pending change that may make the changes of a task unnecessary. */
+  Optional<Dependency> findForChanges(Impact impact) {
+    Optional<Dependency> found = Optional.empty();
+    for (ResourceUse use : impact.footprint().resources()) {
+      Optional<Boolean> changes = impact.changes(use.resource());
+      if (!use.manages() || changes.equals(Optional.of(false))) {
+        continue;
+      }
+      List<Pending> earlier =
+          byResource.getOrDefault(use.resource(), List.of()).stream()
+              .filter(each -> each.use().access() != ResourceUse.Access.NEEDS)
+              .toList();
+      if (!earlier.isEmpty() && !contradicts(earlier.getLast().use(), use)) {
+        found = Optional.of(earlier.getLast().dependency());
+      } else if (changes.isPresent()) {
+        // This change remains.
+        return Optional.empty();
+      }
+    }
+    return found;
+  }
+
+  private Optional<Dependency> last(ResourceUse use, Predicate<ResourceUse> matches) {
+    return byResource.getOrDefault(use.resource(), List.of()).reversed().stream()
+        .filter(earlier -> matches.test(earlier.use()))
         .findFirst()
-        .map(_ -> "an earlier task changes what this one declares");
+        .map(Pending::dependency);
+  }
+
+  private static boolean disturbs(ResourceUse earlier, ResourceUse use) {
+    return switch (use.access()) {
+      case AFFECTS -> false;
+      case NEEDS -> earlier.access() == ResourceUse.Access.REMOVES;
+      case KEEPS -> earlier.access() == ResourceUse.Access.AFFECTS || contradicts(earlier, use);
+      case REMOVES -> earlier.access() != ResourceUse.Access.REMOVES;
+    };
+  }
+
+  private static boolean contradicts(ResourceUse earlier, ResourceUse use) {
+    return earlier.manages()
+        && (earlier.access() != use.access()
+            || use.settings().entrySet().stream()
+                .anyMatch(
+                    setting ->
+                        !earlier
+                            .settings()
+                            .getOrDefault(setting.getKey(), setting.getValue())
+                            .equals(setting.getValue())));
   }
 }

@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.engine.login.LoginFiles;
+import dev.plumb.engine.predict.Impact;
 import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
@@ -11,7 +12,6 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.EarlyChange;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.vars.ConnectionVars;
-import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
 import dev.plumb.playbook.ExecutionOptions;
 import dev.plumb.playbook.Loop;
@@ -60,14 +60,15 @@ final class ChangeGroup {
   static <S extends Record, T> List<EarlyChange<?, ?>> after(
       HostTask task,
       ModuleCall<S, T> call,
+      TaskModule<S, T> module,
       T state,
-      List<Change> changes,
       List<PreparedTask.Item> rest) {
     ChangeGroup group = new ChangeGroup(task, call);
     if (group.accepts(task.instance())
-        && !PendingChanges.copiesWithinHost(call)
-        && changes.stream().allMatch(group::fits)) {
-      group.add(call, state, changes);
+        && Impact.canBeGrouped(call, module)
+        && module.plan(call.spec(), state) instanceof Plan.Needed<T> plan
+        && plan.changes().stream().allMatch(group::fits)) {
+      group.add(call, state, Impact.of(call, module, state, plan), false);
       task.host().visitUpcoming(task.instance(), rest, group::add);
     }
     return group.found;
@@ -77,9 +78,8 @@ final class ChangeGroup {
   private boolean accepts(TaskInstance instance) {
     Task other = instance.task();
     ExecutionOptions options = other.inherited().options();
-    return other.has(ModuleTrait.CHANGES_ONLY_NAMED_FILES)
-        // Handlers run between plays.
-        && instance.play() == task.instance().play()
+    // Handlers run between plays.
+    return instance.play() == task.instance().play()
         && !ConnectionVars.leadElsewhere(other)
         && options.delegateTo().isEmpty()
         && options.throttle().isEmpty()
@@ -111,8 +111,8 @@ final class ChangeGroup {
   private <S extends Record, T> boolean add(ModuleCall<S, T> call) {
     return planned.size() < MAX_CALLS
         && call.runAs().equals(runAs)
-        && !PendingChanges.copiesWithinHost(call)
         && call.module() instanceof TaskModule<S, T> module
+        && Impact.canBeGrouped(call, module)
         && task.context().objection(task.host(), call).isEmpty()
         && session.cachedState(call).filter(state -> add(call, module, state)).isPresent();
   }
@@ -120,16 +120,19 @@ final class ChangeGroup {
   private <S extends Record, T> boolean add(
       ModuleCall<S, T> call, TaskModule<S, T> module, T state) {
     T later = module.withPendingTexts(call.spec(), state, pending::text);
-    if (pending.mayAffect(call, !later.equals(state))) {
+    boolean onTexts = !later.equals(state);
+    Plan<T> plan = module.plan(call.spec(), later);
+    Impact impact = Impact.of(call, module, later, plan);
+    if (pending.mayAffect(impact, onTexts)) {
       return false;
     }
-    return switch (module.plan(call.spec(), later)) {
+    return switch (plan) {
       case Plan.InSync<T> _ -> {
-        add(call, later, List.of());
+        add(call, later, impact, onTexts);
         yield true;
       }
       case Plan.Needed<T>(List<Change> changes, T _) when changes.stream().allMatch(this::fits) -> {
-        add(call, later, changes);
+        add(call, later, impact, onTexts);
         yield planned.stream().allMatch(this::lasts) && addSteps(call, later, changes);
       }
       case Plan.Needed<T> _,
@@ -142,9 +145,10 @@ final class ChangeGroup {
   }
 
   /** Its task probes after the whole group: no later change may affect what it finds. */
-  private <S extends Record, T> void add(ModuleCall<S, T> call, T state, List<Change> changes) {
-    pending.add(call, changes);
-    pending.addRead(call);
+  private <S extends Record, T> void add(
+      ModuleCall<S, T> call, T state, Impact impact, boolean onTexts) {
+    pending.add(impact, onTexts);
+    pending.addRead(impact);
     planned.add(new EarlyChange<>(call, state, List.of()));
   }
 

@@ -5,6 +5,8 @@ import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.predict.Dependency;
+import dev.plumb.engine.predict.Impact;
 import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.session.HostSession;
@@ -12,9 +14,7 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Reading;
-import dev.plumb.value.Value;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -55,7 +55,7 @@ final class ModuleCheck<S extends Record, T> {
     try {
       Outcome outcome = probeAndPlan();
       if (outcome.status() == Status.UNKNOWN) {
-        pending.addUnknown(call);
+        pending.add(Impact.unknown(call, module), false);
       }
       return outcome;
     } catch (UnreachableException e) {
@@ -84,33 +84,36 @@ final class ModuleCheck<S extends Record, T> {
     T later =
         pending.isEmpty() ? found : module.withPendingTexts(call.spec(), found, pending::text);
     if (later.equals(found)) {
-      return foresee(now, found);
+      return foresee(now, found, false);
     }
     Plan<T> plan = module.plan(call.spec(), later);
     if (now instanceof Plan.InSync && plan instanceof Plan.Needed) {
       return HostTask.unknownUntilApply("an earlier task changes the text");
     }
-    if (!(plan instanceof Plan.Needed<T>(var changes, _))) {
-      return foresee(plan, later);
+    if (!(plan instanceof Plan.Needed)) {
+      return foresee(plan, later, true);
     }
-    Outcome outcome = unknownOr(pending.findForChanges(call, changes), () -> foresee(now, later));
-    pending.add(call, changes);
+    Impact impact = Impact.of(call, module, later, plan);
+    Outcome outcome =
+        unknownOr(pending.findForChanges(impact, true), () -> foresee(now, found, true));
+    pending.add(impact, true);
     return outcome;
   }
 
-  private Outcome foresee(Plan<T> plan, T state) {
-    Supplier<Map<String, Value>> result = () -> run.result(state, List.of());
+  private Outcome foresee(Plan<T> plan, T state, boolean onTexts) {
+    Impact impact = Impact.of(call, module, state, plan);
     return switch (plan) {
       case Plan.InSync<T> _ ->
-          unknownOr(pending.findFor(call, result), () -> run.inSync(state, List.of()));
+          unknownOr(pending.findForInSync(impact, onTexts), () -> run.inSync(state, List.of()));
       case Plan.Needed<T>(var changes, _) ->
-          unknownOr(pending.findForChanges(call, changes), () -> wouldChange(changes, true));
+          unknownOr(
+              pending.findForChanges(impact, onTexts), () -> wouldChange(changes, impact, true));
       case Plan.Action<T>(var changes, var foresight) ->
           switch (foresight) {
             case CHANGES, DUE ->
                 unknownOr(
-                    pending.findForFiles(call, result),
-                    () -> wouldChange(changes, foresight == Plan.CheckVerdict.DUE));
+                    pending.findForAction(impact, onTexts),
+                    () -> wouldChange(changes, impact, foresight == Plan.CheckVerdict.DUE));
             case UNKNOWN -> Outcome.unknown("not run in a check");
           };
       // A change on another host may bring what the plan waits for.
@@ -136,8 +139,15 @@ final class ModuleCheck<S extends Record, T> {
   }
 
   /** Does not rely on what an earlier task would change. */
-  private static Outcome unknownOr(Optional<String> pendingChange, Supplier<Outcome> otherwise) {
-    return pendingChange.map(HostTask::unknownUntilApply).orElseGet(otherwise);
+  private Outcome unknownOr(Optional<Dependency> pendingChange, Supplier<Outcome> otherwise) {
+    return pendingChange.map(this::describe).map(HostTask::unknownUntilApply).orElseGet(otherwise);
+  }
+
+  private String describe(Dependency dependency) {
+    return "the earlier task \"%s\" %s"
+        .formatted(
+            task.context().preparer().name(dependency.task(), task.host().vars()),
+            dependency.change());
   }
 
   /** Returns whether later tasks use the answer to a question. */
@@ -148,7 +158,7 @@ final class ModuleCheck<S extends Record, T> {
   /**
    * @param found whether a probe found the differences; otherwise the task always acts
    */
-  private Outcome wouldChange(List<Change> planned, boolean found) {
+  private Outcome wouldChange(List<Change> planned, Impact impact, boolean found) {
     List<Change> changes = run.withFileTexts(planned);
     task.context()
         .applied()
@@ -160,7 +170,7 @@ final class ModuleCheck<S extends Record, T> {
             warning -> task.context().events().publish(new Event.Warned(warning)));
     if (task.context().check()) {
       // In an apply, nothing is pending after a task that only checks.
-      pending.add(call, changes);
+      pending.add(impact, false);
     }
     return Outcome.of(Status.CHANGED, true).with(changes);
   }

@@ -175,7 +175,7 @@ final class ModuleRun<S extends Record, T> {
             upcoming,
             () ->
                 verify && !isRepeated
-                    ? ChangeGroup.after(task, call, before, changes, rest)
+                    ? ChangeGroup.after(task, call, module, before, rest)
                     : List.of());
     isGrouped = done.grouped();
     if (session.isLocal() || call.instance().task().has(ModuleTrait.READS_LOCAL_FILES)) {

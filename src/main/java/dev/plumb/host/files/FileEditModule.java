@@ -2,18 +2,18 @@ package dev.plumb.host.files;
 
 import dev.plumb.change.Plan;
 import dev.plumb.module.ChangesFiles;
-import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.Findings;
+import dev.plumb.module.Footprint;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /** A module that changes a file in part: all it adds is how it edits the content. */
@@ -29,11 +29,13 @@ public interface FileEditModule<S extends Record>
   Bytes edit(S spec, Bytes content);
 
   @Override
-  default Set<ModuleTrait> traits(Value args) {
-    Set<ModuleTrait> traits =
-        EnumSet.of(ModuleTrait.EDITS_TEXT, ModuleTrait.CHANGES_ONLY_NAMED_FILES);
-    traits.addAll(info().traits());
-    return traits;
+  default Footprint footprint(S spec) {
+    return options(spec).footprint(PathUse.Access.EDITS).with(Footprint.Scope.NOTHING_ELSE);
+  }
+
+  @Override
+  default Findings findings(S spec, EditedFile found) {
+    return Findings.NONE.with(options(spec).path(), found.at().entry().finding(found.text()));
   }
 
   @Override

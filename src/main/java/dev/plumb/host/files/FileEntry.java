@@ -1,5 +1,6 @@
 package dev.plumb.host.files;
 
+import dev.plumb.module.Findings;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
@@ -75,6 +76,25 @@ public sealed interface FileEntry {
     public Other with(FileAttributes changed) {
       return new Other(kind, changed);
     }
+  }
+
+  /**
+   * Returns the entry for {@link Findings}.
+   *
+   * @param content stands for the content of a regular file
+   */
+  default Findings.Entry finding(Object content) {
+    if (!(this instanceof Present present)) {
+      return Findings.Entry.MISSING;
+    }
+    FileAttributes found = present.attributes();
+    Object permissions = List.of(found.mode(), found.ownerName(), found.groupName());
+    return switch (present) {
+      case Regular _ -> new Findings.Entry(Findings.Type.FILE, permissions, content);
+      case Directory _ -> new Findings.Entry(Findings.Type.DIRECTORY, permissions, "");
+      case Link link -> new Findings.Entry(Findings.Type.LINK, permissions, link.target());
+      case Other _ -> new Findings.Entry(Findings.Type.OTHER, permissions, "");
+    };
   }
 
   /** The entry in words, for messages. */

@@ -1,6 +1,9 @@
 package dev.plumb.host.files;
 
 import dev.plumb.module.ChangesFiles.ChangedPath;
+import dev.plumb.module.Footprint;
+import dev.plumb.module.PathUse;
+import dev.plumb.module.Presence;
 import dev.plumb.value.RemotePath;
 import java.util.Optional;
 
@@ -32,5 +35,15 @@ public record FileOptions(
         write.unsafeWrites(),
         validate.map(ValidationCommand::program),
         nameInFolder);
+  }
+
+  /** Returns the footprint of a task that uses the file in this way. */
+  public Footprint footprint(PathUse.Access use) {
+    return access.footprint(PathUse.of(use, path));
+  }
+
+  /** As {@link #footprint(PathUse.Access)}, unless the task removes the file. */
+  public Footprint footprint(PathUse.Access use, Presence state) {
+    return footprint(state == Presence.PRESENT ? use : PathUse.Access.REMOVES);
   }
 }

@@ -2,7 +2,11 @@ package dev.plumb.host.files;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.module.ArgReader;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Effect;
+import dev.plumb.module.Findings;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
@@ -99,6 +103,11 @@ public final class LabelledModule<S extends Record & LabelledModule.Labelled, T>
   }
 
   @Override
+  public ArgReader<S> argReader() {
+    return module.argReader();
+  }
+
+  @Override
   public Set<ModuleTrait> traits(Value args) {
     return module.traits(args);
   }
@@ -109,6 +118,16 @@ public final class LabelledModule<S extends Record & LabelledModule.Labelled, T>
   }
 
   @Override
+  public Footprint footprint(S spec) {
+    return module.footprint(spec);
+  }
+
+  @Override
+  public Findings findings(S spec, Found<T> found) {
+    return module.findings(spec, found.file());
+  }
+
+  @Override
   public Probe<Found<T>> probe(S spec) {
     return labelled(spec, module.probe(spec));
   }
@@ -116,6 +135,11 @@ public final class LabelledModule<S extends Record & LabelledModule.Labelled, T>
   @Override
   public Probe<Found<T>> probeWithoutResult(S spec) {
     return labelled(spec, module.probeWithoutResult(spec));
+  }
+
+  @Override
+  public Probe<Found<T>> probePromisedReadOnly(S spec) {
+    return labelled(spec, module.probePromisedReadOnly(spec));
   }
 
   private Probe<Found<T>> labelled(S spec, Probe<T> probe) {
@@ -277,5 +301,15 @@ public final class LabelledModule<S extends Record & LabelledModule.Labelled, T>
   @Override
   public Map<String, Value> result(S spec, Found<T> before, Found<T> found, List<Exec> ran) {
     return module.result(spec, before.file(), found.file(), ran);
+  }
+
+  @Override
+  public Map<String, Value> facts(S spec, Found<T> found) {
+    return module.facts(spec, found.file());
+  }
+
+  @Override
+  public List<Effect> effects(S spec) {
+    return module.effects(spec);
   }
 }

@@ -2,13 +2,20 @@ package dev.plumb.host.files;
 
 import dev.plumb.change.Change;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
+import dev.plumb.module.PathUse;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.ModeChange;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.UserName;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Who may do what with a file: the mode, owner and group that were asked for, if any. */
 public record Permissions(
@@ -33,6 +40,24 @@ public record Permissions(
 
   public boolean isUnspecified() {
     return mode.isEmpty() && owner.isEmpty() && group.isEmpty();
+  }
+
+  /** Returns the footprint of a task that gives these permissions to a path. */
+  public Footprint footprint(PathUse use) {
+    if (use.access() == PathUse.Access.REMOVES) {
+      return Footprint.NONE.with(use);
+    }
+    Set<PathUse.Permission> set = EnumSet.noneOf(PathUse.Permission.class);
+    mode.ifPresent(_ -> set.add(PathUse.Permission.MODE));
+    owner.ifPresent(_ -> set.add(PathUse.Permission.OWNER));
+    group.ifPresent(_ -> set.add(PathUse.Permission.GROUP));
+    return Footprint.NONE
+        .with(use.withPermissions(set))
+        .with(
+            Stream.concat(
+                    owner.stream().map(name -> Resource.of(Resource.USER, name)),
+                    group.stream().map(name -> Resource.of(Resource.GROUP, name)))
+                .map(resource -> ResourceUse.of(ResourceUse.Access.NEEDS, resource)));
   }
 
   /** The mode in octal digits for what is there or will be, when one was asked for. */

@@ -1,5 +1,6 @@
 package dev.plumb.host.files;
 
+import dev.plumb.module.Findings;
 import dev.plumb.state.Probe;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Sha256;
@@ -49,5 +50,10 @@ public record TargetFile(FileEntry entry, FileEntry folder, Optional<Sha256> dig
   /** The digest of a file. Any number of these are one process on the host. */
   private static Probe<Optional<Sha256>> digest(RemotePath path, long size) {
     return DigestAlgorithm.SHA256.probe(path, size).map(digits -> digits.map(Sha256::new));
+  }
+
+  /** Returns the file for {@link Findings}. */
+  public Findings.Entry finding() {
+    return entry.finding(digest);
   }
 }

@@ -8,8 +8,11 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.docker.DockerInspection;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -34,6 +37,13 @@ public final class CalicoNodeModule implements TaskModule<CalicoNodeSpec, Calico
         CalicoNodeSpec.class,
         "Runs Calico's node on a host, as \"calicoctl node run\" v1.1.3 starts it, with all of"
             + " its options but --dryrun (use a check) and --init-system (use a systemd unit).");
+  }
+
+  @Override
+  public Footprint footprint(CalicoNodeSpec spec) {
+    return Footprint.NONE
+        .with(ResourceUse.of(Resource.of("Calico node"), spec.state()).with("arguments", spec))
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -3,7 +3,10 @@ package dev.plumb.builtin.cluster.proxy;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.json.JsonReader;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
@@ -43,6 +46,12 @@ public final class HttpProxyModule
         "http_proxy",
         HttpProxySpec.class,
         "Maintains the routes of a configurable-http-proxy through its API.");
+  }
+
+  @Override
+  public Footprint footprint(HttpProxySpec spec) {
+    return Footprint.NONE.with(
+        ResourceUse.of(Resource.of("proxy", spec.api()), true).with("arguments", spec));
   }
 
   @Override

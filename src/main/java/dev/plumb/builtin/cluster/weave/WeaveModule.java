@@ -9,8 +9,11 @@ import dev.plumb.builtin.cluster.weave.WeaveState.Router;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.docker.DockerInspection;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -28,6 +31,13 @@ public final class WeaveModule implements TaskModule<WeaveSpec, WeaveState> {
         "weave",
         WeaveSpec.class,
         "Runs Weave's router on a host, connected to the declared peers, with its check for updates turned off.");
+  }
+
+  @Override
+  public Footprint footprint(WeaveSpec spec) {
+    return Footprint.NONE
+        .with(ResourceUse.of(Resource.of("Weave router"), spec.state()).with("arguments", spec))
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -7,13 +7,18 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.json.JsonWriter;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.PathUse;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
+import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +50,21 @@ public final class DockerComposeModule implements TaskModule<ComposeSpec, Compos
         args instanceof Value.Entries given
             && given.get("state").filter(state -> state.toString().equals("restarted")).isPresent();
     return restarts ? Set.of() : Set.of(ModuleTrait.COMPARES_STATES);
+  }
+
+  @Override
+  public Footprint footprint(ComposeSpec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(
+                    Resource.of(
+                        "compose project",
+                        spec.projectName()
+                            .or(() -> spec.projectSrc().map(RemotePath::name))
+                            .orElse("")),
+                    spec.state() != ComposeSpec.State.ABSENT)
+                .with("arguments", spec))
+        .with(PathUse.Access.NEEDS, spec.projectSrc().stream());
   }
 
   @Override

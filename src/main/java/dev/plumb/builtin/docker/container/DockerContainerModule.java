@@ -2,7 +2,10 @@ package dev.plumb.builtin.docker.container;
 
 import dev.plumb.change.Plan;
 import dev.plumb.host.docker.DockerInspection;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
@@ -22,6 +25,14 @@ public final class DockerContainerModule implements TaskModule<ContainerSpec, Co
         "Maintains a docker container: running, stopped or absent. It is replaced only if a"
             + " declared field differs or the declared image changed; the change names the field."
             + " What the task does not declare is not compared.");
+  }
+
+  @Override
+  public Footprint footprint(ContainerSpec spec) {
+    return Footprint.NONE.with(
+        ResourceUse.of(
+                Resource.of("container", spec.name()), spec.state() != ContainerSpec.State.ABSENT)
+            .with("arguments", spec));
   }
 
   @Override

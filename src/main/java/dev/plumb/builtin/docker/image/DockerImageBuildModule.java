@@ -6,8 +6,11 @@ import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileProblems;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -109,6 +112,15 @@ public final class DockerImageBuildModule
     return ModuleInfo.of(
             "docker_image_build", Spec.class, "Builds a docker image from a directory of the host.")
         .with(ModuleTrait.COMPARES_STATES);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(Resource.of("image", spec.name() + ":" + spec.tag()), true)
+                .with("arguments", spec))
+        .readsTree(spec.path());
   }
 
   @Override

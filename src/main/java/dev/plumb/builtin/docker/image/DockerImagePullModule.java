@@ -4,8 +4,11 @@ import dev.plumb.builtin.docker.ImageName;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -66,6 +69,13 @@ public final class DockerImagePullModule
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("docker_image_pull", Spec.class, "Pulls a docker image from its registry.")
         .with(ModuleTrait.COMPARES_STATES);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE.with(
+        ResourceUse.of(Resource.of("image", spec.name() + ":" + spec.tag()), true)
+            .with("platform", spec.platform()));
   }
 
   @Override

@@ -5,9 +5,13 @@ import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileErrors;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
@@ -117,6 +121,17 @@ public final class DockerLoginModule
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("docker_login", Spec.class, "Logs docker in to a registry, or out.")
         .with(ModuleTrait.COMPARES_STATES);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE
+        .with(
+            ResourceUse.of(Resource.of("registry login", spec.registryUrl()), spec.state())
+                .with("username", spec.username())
+                .with("password", spec.password()))
+        .with(PathUse.Access.EDITS, spec.configPath().stream())
+        .with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -5,8 +5,11 @@ import dev.plumb.change.Plan;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
@@ -82,6 +85,15 @@ public final class DockerVolumeModule
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("docker_volume", Spec.class, "Manages volumes of docker.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE.with(
+        ResourceUse.of(Resource.of("docker volume", spec.name()), spec.state())
+            .with("driver", spec.driver())
+            .with("driver_options", spec.driverOptions())
+            .with("labels", spec.labels()));
   }
 
   @Override

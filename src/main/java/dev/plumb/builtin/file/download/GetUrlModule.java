@@ -8,8 +8,11 @@ import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileProblems;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Findings;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -43,7 +46,24 @@ public final class GetUrlModule
   public ModuleInfo<GetUrlSpec> info() {
     return ModuleInfo.of(
             "get_url", GetUrlSpec.class, "Downloads a file on the host, with curl or wget.")
-        .with(ModuleTrait.USES_WHOLE_FILES, ModuleTrait.CREATES_FILES);
+        .with(ModuleTrait.CREATES_FILES);
+  }
+
+  @Override
+  public Footprint footprint(GetUrlSpec spec) {
+    // Without a checksum, the content of an existing file may count as current.
+    PathUse.Access use =
+        spec.force() || spec.checksum().isPresent() || spec.sha256sum().isPresent()
+            ? PathUse.Access.WRITES
+            : PathUse.Access.CREATES;
+    return spec.dest().footprint(spec.access(), use, spec.url().fileName());
+  }
+
+  @Override
+  public Findings findings(GetUrlSpec spec, Found found) {
+    return Findings.NONE
+        .with(spec.dest().path(), found.at.entry().finding(found.at.digest()))
+        .with(inside(spec), found.inside.entry().finding(found.inside.digest()));
   }
 
   @Override

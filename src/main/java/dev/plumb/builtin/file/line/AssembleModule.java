@@ -14,8 +14,11 @@ import dev.plumb.host.files.ValidationCommand;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Findings;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -90,10 +93,18 @@ public final class AssembleModule
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
             "assemble", Spec.class, "Joins the files of a directory on the host into one file.")
-        .with(
-            ModuleTrait.USES_WHOLE_FILES,
-            ModuleTrait.USES_DIRECTORY_TREES,
-            ModuleTrait.CREATES_FILES);
+        .with(ModuleTrait.CREATES_FILES);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    Footprint file = spec.options().footprint(PathUse.Access.WRITES);
+    return spec.src() instanceof FileSource.OnHost source ? file.readsTree(source.path()) : file;
+  }
+
+  @Override
+  public Findings findings(Spec spec, Found found) {
+    return Findings.NONE.with(spec.dest(), found.at().finding());
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileProblems;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
@@ -71,7 +72,12 @@ public final class FetchModule implements TaskModule<FetchModule.Spec, FetchModu
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("fetch", Spec.class, "Copies a file of the host to the control machine.")
-        .with(ModuleTrait.USES_WHOLE_FILES, ModuleTrait.READS_LOCAL_FILES);
+        .with(ModuleTrait.READS_LOCAL_FILES);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE.reads(spec.src());
   }
 
   @Override

@@ -1,10 +1,11 @@
 package dev.plumb.builtin.file.read;
 
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
-import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
+import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +16,18 @@ public final class FindModule implements ReadOnlyModule<FindSpec, FoundFiles> {
   @Override
   public ModuleInfo<FindSpec> info() {
     return ModuleInfo.of(
-            "find",
-            FindSpec.class,
-            "Lists files of the host that match conditions, as the registered variable's \"files\".")
-        .with(ModuleTrait.USES_DIRECTORY_TREES);
+        "find",
+        FindSpec.class,
+        "Lists files of the host that match conditions, as the registered variable's \"files\".");
+  }
+
+  @Override
+  public Footprint footprint(FindSpec spec) {
+    Footprint footprint = Footprint.NONE;
+    for (RemotePath path : spec.paths()) {
+      footprint = footprint.readsTree(path);
+    }
+    return footprint;
   }
 
   @Override

@@ -4,8 +4,8 @@ import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileProblems;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
-import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
@@ -24,10 +24,14 @@ public final class SlurpModule implements TaskModule<SlurpModule.Spec, TextFile>
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
-            "slurp",
-            Spec.class,
-            "Reads a file of the host into the registered variable's \"content\", in base64.")
-        .with(ModuleTrait.USES_WHOLE_FILES);
+        "slurp",
+        Spec.class,
+        "Reads a file of the host into the registered variable's \"content\", in base64.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE.reads(spec.src());
   }
 
   @Override

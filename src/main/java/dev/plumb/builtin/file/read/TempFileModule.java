@@ -5,6 +5,7 @@ import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
@@ -70,6 +71,11 @@ public final class TempFileModule
             false,
             Optional.empty(),
             Optional.of(spec.prefix() + "new")));
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE.needs(spec.path()).with(Footprint.Scope.OTHER_FILES);
   }
 
   @Override

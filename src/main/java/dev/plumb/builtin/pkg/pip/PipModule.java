@@ -4,8 +4,11 @@ import dev.plumb.builtin.pkg.AptModule;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
-import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.PathUse;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
@@ -131,10 +134,33 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
-            "pip",
-            Spec.class,
-            "Manages packages of Python with pip, also in a virtual environment.")
-        .with(ModuleTrait.INSTALLS_PACKAGES);
+        "pip", Spec.class, "Manages packages of Python with pip, also in a virtual environment.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    boolean present = spec.state() != State.ABSENT;
+    String place = spec.virtualenv().map(path -> path + " ").orElse("");
+    return Footprint.NONE
+        .with(
+            spec.name().orElse(List.of()).stream()
+                .map(
+                    name ->
+                        ResourceUse.of(
+                                Resource.of(
+                                    "Python package", place + name.split("[ <=>~!\\[]", 2)[0]),
+                                present)
+                            .with("requirement", name)
+                            .with("version", spec.version())))
+        .with(
+            PathUse.Access.READS,
+            spec
+                .requirements()
+                .filter(file -> file.startsWith("/") && !file.contains("/../"))
+                .map(RemotePath::of)
+                .stream())
+        .with(PathUse.Access.AFFECTS, spec.virtualenv().stream())
+        .with(present ? Footprint.Scope.INSTALLS_PACKAGES : Footprint.Scope.OTHER_FILES);
   }
 
   @Override

@@ -1,0 +1,10 @@
+package dev.plumb.engine.predict;
+
+import dev.plumb.engine.prepare.TaskInstance;
+
+/**
+ * The change of an earlier task on which the result of a task depends.
+ *
+ * @param change what that task does: {@code changes the content of /etc/hosts}
+ */
+public record Dependency(TaskInstance task, String change) {}

@@ -1,0 +1,217 @@
+package dev.plumb.engine.predict;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.FileText;
+import dev.plumb.change.Plan;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.module.Findings;
+import dev.plumb.module.Footprint;
+import dev.plumb.module.PathUse;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
+import dev.plumb.module.TaskModule;
+import dev.plumb.value.RemotePath;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/**
+ * What one plan depends on and changes: the footprint of its task, narrowed by what the probe found
+ * and by what the plan expects.
+ */
+public final class Impact {
+
+  private final TaskInstance task;
+  private final Footprint footprint;
+  private final List<FileText> texts;
+  private final Findings before;
+  private final Findings after;
+  private final Map<RemotePath, Set<Aspect>> changed = new LinkedHashMap<>();
+  private final BooleanSupplier guessedEmpty;
+  private final boolean hasChanges;
+
+  private <S extends Record, T> Impact(
+      ModuleCall<S, T> call, TaskModule<S, T> module, Optional<T> state, Plan<T> plan) {
+    S spec = call.spec();
+    List<Change> changes =
+        switch (plan) {
+          case Plan.Needed<T>(var needed, _) -> needed;
+          case Plan.Action<T>(var actions, _) -> actions;
+          default -> List.of();
+        };
+    task = call.instance();
+    texts = changes.stream().flatMap(change -> change.file().stream()).toList();
+    before = state.map(found -> module.findings(spec, found)).orElse(Findings.NONE);
+    after =
+        plan instanceof Plan.Needed<T>(_, T expected)
+            ? module.findings(spec, expected)
+            : Findings.NONE;
+    Footprint declared = module.footprint(spec);
+    Optional<GuessedFootprint> guess =
+        declared.scope() == Footprint.Scope.UNDECLARED
+            ? Optional.of(new GuessedFootprint(call))
+            : Optional.empty();
+    footprint = guess.map(each -> each.footprint(changes)).orElse(declared);
+    guessedEmpty =
+        () ->
+            guess.isPresent()
+                && state.isPresent()
+                && guess.get().foundNothing(module.result(spec, state.get(), List.of()));
+    hasChanges = !changes.isEmpty();
+    if (hasChanges || state.isEmpty()) {
+      findChanged(guess.map(each -> each.aspects(changes)), state.isPresent());
+    }
+  }
+
+  /** Returns the impact of a plan for a state. */
+  public static <S extends Record, T> Impact of(
+      ModuleCall<S, T> call, TaskModule<S, T> module, T state, Plan<T> plan) {
+    return new Impact(call, module, Optional.of(state), plan);
+  }
+
+  /** Returns the impact of a task that may do all that its footprint allows. */
+  public static <S extends Record, T> Impact unknown(
+      ModuleCall<S, T> call, TaskModule<S, T> module) {
+    return new Impact(call, module, Optional.empty(), Plan.inSync());
+  }
+
+  private void findChanged(Optional<Set<Aspect>> guessed, boolean isPlanned) {
+    List<PathUse> uses = footprint.paths().stream().filter(PathUse::changes).toList();
+    for (PathUse use : uses) {
+      Set<Aspect> aspects = EnumSet.noneOf(Aspect.class);
+      if (isPlanned) {
+        aspects.addAll(guessed.orElseGet(() -> compare(use)));
+      } else {
+        aspects.addAll(guessed.isPresent() ? Aspect.OF_ONE_PATH : possible(use));
+      }
+      boolean redirects =
+          (use.access() == PathUse.Access.LINK || use.access() == PathUse.Access.REMOVES)
+              && aspects.contains(Aspect.EXISTENCE);
+      if (use.tree() || redirects) {
+        aspects.add(Aspect.FILES_BELOW);
+      }
+      add(use.path(), aspects);
+    }
+    for (FileText text : texts) {
+      if (!changed.containsKey(text.path())) {
+        add(text.path(), guessed.orElse(Set.of(Aspect.PART_OF_CONTENT)));
+      }
+    }
+    if (changed.isEmpty() && footprint.resources().stream().noneMatch(ResourceUse::manages)) {
+      // The findings do not show all metadata: an SELinux context, for example.
+      uses.forEach(use -> add(use.path(), Set.of(Aspect.PERMISSIONS)));
+    }
+  }
+
+  private void add(RemotePath path, Set<Aspect> aspects) {
+    if (!aspects.isEmpty()) {
+      changed.computeIfAbsent(path, _ -> EnumSet.noneOf(Aspect.class)).addAll(aspects);
+    }
+  }
+
+  private Set<Aspect> compare(PathUse use) {
+    Findings.Entry found = before.paths().get(use.path());
+    Findings.Entry expected = after.paths().get(use.path());
+    Set<Aspect> aspects = possible(use);
+    if (found == null) {
+      return aspects;
+    }
+    if (expected == null) {
+      // An action expects nothing.
+      if (found.type() == Findings.Type.MISSING) {
+        aspects.add(Aspect.EXISTENCE);
+      } else if (use.access() == PathUse.Access.CREATES) {
+        return Set.of(Aspect.PERMISSIONS);
+      }
+      return aspects;
+    }
+    boolean sameContent = found.content().equals(expected.content());
+    if (found.type() != expected.type() || (found.type() == Findings.Type.LINK && !sameContent)) {
+      return Set.of(Aspect.EXISTENCE);
+    }
+    aspects.clear();
+    if (!sameContent) {
+      aspects.add(use.access() == PathUse.Access.EDITS ? Aspect.PART_OF_CONTENT : Aspect.CONTENT);
+    }
+    if (!found.permissions().equals(expected.permissions())) {
+      aspects.add(Aspect.PERMISSIONS);
+    }
+    return aspects;
+  }
+
+  /** Returns what a use of a path may change, whatever is there. */
+  private static Set<Aspect> possible(PathUse use) {
+    Set<Aspect> aspects =
+        switch (use.access()) {
+          case NEEDS, READS -> EnumSet.noneOf(Aspect.class);
+          case EDITS -> EnumSet.of(Aspect.PART_OF_CONTENT);
+          case ADJUSTS -> EnumSet.of(Aspect.PERMISSIONS);
+          case WRITES, CREATES, DIRECTORY, LINK, REMOVES, AFFECTS -> EnumSet.of(Aspect.EXISTENCE);
+        };
+    if (use.changes() && !use.permissions().isEmpty()) {
+      aspects.add(Aspect.PERMISSIONS);
+    }
+    return aspects;
+  }
+
+  /** Returns whether the changes of other tasks can go in the same request. */
+  public static <S extends Record, T> boolean canBeGrouped(
+      ModuleCall<S, T> call, TaskModule<S, T> module) {
+    return unknown(call, module).footprint.scope() == Footprint.Scope.NOTHING_ELSE;
+  }
+
+  TaskInstance task() {
+    return task;
+  }
+
+  Footprint footprint() {
+    return footprint;
+  }
+
+  boolean hasChanges() {
+    return hasChanges;
+  }
+
+  /** Returns the new texts of files. */
+  List<FileText> texts() {
+    return texts;
+  }
+
+  Map<RemotePath, Set<Aspect>> changedPaths() {
+    return changed;
+  }
+
+  /** Returns whether the plan changes a resource; empty if the findings do not show it. */
+  Optional<Boolean> changes(Resource resource) {
+    Object found = before.resources().get(resource);
+    Object expected = after.resources().get(resource);
+    return found == null || expected == null
+        ? Optional.empty()
+        : Optional.of(!found.equals(expected));
+  }
+
+  /** Returns whether the plan creates a directory at a path. */
+  boolean createsDirectory(PathUse use) {
+    return changed.getOrDefault(use.path(), Set.of()).contains(Aspect.EXISTENCE)
+        && use.access() == PathUse.Access.DIRECTORY;
+  }
+
+  /** Returns whether the probe found nothing at a path. */
+  boolean foundNothing(PathUse use) {
+    Findings.Entry found = before.paths().get(use.path());
+    return found != null
+        ? found.type() == Findings.Type.MISSING
+        : use.access() == PathUse.Access.REMOVES || guessedEmpty.getAsBoolean();
+  }
+
+  /** Returns whether the result of the task depends on what is below a path. */
+  boolean readsBelow(PathUse use) {
+    Findings.Entry found = before.paths().get(use.path());
+    return use.tree() && (found == null || found.type() != Findings.Type.FILE);
+  }
+}
