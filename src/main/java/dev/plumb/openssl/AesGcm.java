@@ -27,8 +27,7 @@ public final class AesGcm {
   private static final MethodHandle CONTROL =
       LibCrypto.function("EVP_CIPHER_CTX_ctrl", JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT, ADDRESS);
 
-  private final MemorySegment context =
-      LibCrypto.call(() -> (MemorySegment) CipherFunctions.NEW.invokeExact());
+  private final MemorySegment context = CipherFunctions.newContext();
   private final MemorySegment written = MemorySegment.ofArray(new int[1]);
   private final int encrypts;
 

@@ -4,6 +4,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
@@ -31,6 +32,29 @@ final class LibCrypto {
             SYMBOLS.findOrThrow(name),
             FunctionDescriptor.of(result, arguments),
             Linker.Option.critical(true));
+  }
+
+  /** Returns a function that frees a context. */
+  static MethodHandle destructor(String name) {
+    return Linker.nativeLinker()
+        .downcallHandle(SYMBOLS.findOrThrow(name), FunctionDescriptor.ofVoid(ValueLayout.ADDRESS));
+  }
+
+  /**
+   * Returns a new context, which is freed once it is unreachable. OpenSSL then erases its keys.
+   * Neither sshj's ciphers nor Java's digests are ever closed.
+   */
+  static MemorySegment context(MethodHandle constructor, MethodHandle destructor) {
+    MemorySegment context = call(() -> (MemorySegment) constructor.invokeExact());
+    require(() -> context.equals(MemorySegment.NULL) ? 0 : 1);
+    return context.reinterpret(
+        Arena.ofAuto(),
+        address ->
+            call(
+                () -> {
+                  destructor.invokeExact(address);
+                  return address;
+                }));
   }
 
   static <T> T call(Call<T> call) {

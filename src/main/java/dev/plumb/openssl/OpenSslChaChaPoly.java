@@ -42,7 +42,7 @@ final class OpenSslChaChaPoly implements ChaChaPoly {
   }
 
   private static MemorySegment context(byte[] key) {
-    MemorySegment context = LibCrypto.call(() -> (MemorySegment) CipherFunctions.NEW.invokeExact());
+    MemorySegment context = CipherFunctions.newContext();
     MemorySegment type = LibCrypto.call(() -> (MemorySegment) CHACHA20.invokeExact());
     init(context, type, MemorySegment.ofArray(key), MemorySegment.NULL);
     return context;

@@ -14,6 +14,7 @@ final class OpenSslSha256 extends MessageDigest {
   private static final int SIZE = 32;
 
   private static final MethodHandle NEW = LibCrypto.function("EVP_MD_CTX_new", ADDRESS);
+  private static final MethodHandle FREE = LibCrypto.destructor("EVP_MD_CTX_free");
   private static final MethodHandle SHA256 = LibCrypto.function("EVP_sha256", ADDRESS);
   private static final MethodHandle INIT =
       LibCrypto.function("EVP_DigestInit_ex", JAVA_INT, ADDRESS, ADDRESS, ADDRESS);
@@ -22,8 +23,7 @@ final class OpenSslSha256 extends MessageDigest {
   private static final MethodHandle FINAL =
       LibCrypto.function("EVP_DigestFinal_ex", JAVA_INT, ADDRESS, ADDRESS, ADDRESS);
 
-  /** Some hundred bytes, which live as long as the process. */
-  private final MemorySegment context = LibCrypto.call(() -> (MemorySegment) NEW.invokeExact());
+  private final MemorySegment context = LibCrypto.context(NEW, FREE);
 
   OpenSslSha256() {
     super("SHA-256");

@@ -2,6 +2,13 @@ package dev.plumb.openssl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
 class OpenSslTest {
@@ -18,6 +25,26 @@ class OpenSslTest {
     public String toString() {
       return FUNCTION.toString();
     }
+  }
+
+  @Test
+  void freesAContextOnceItIsUnreachable() throws Exception {
+    BlockingQueue<MemorySegment> freed = new LinkedBlockingQueue<>();
+    MethodHandle record =
+        MethodHandles.lookup()
+            .bind(freed, "put", MethodType.methodType(void.class, Object.class))
+            .asType(MethodType.methodType(void.class, MemorySegment.class));
+    MethodHandle create = LibCrypto.function("EVP_MD_CTX_new", ValueLayout.ADDRESS);
+    MethodHandle free =
+        MethodHandles.foldArguments(record, LibCrypto.destructor("EVP_MD_CTX_free"));
+
+    long address = LibCrypto.context(create, free).address();
+
+    for (int i = 0; i < 600 && freed.isEmpty(); i++) {
+      System.gc();
+      Thread.sleep(100);
+    }
+    assertThat(freed).extracting(MemorySegment::address).containsExactly(address);
   }
 
   @Test

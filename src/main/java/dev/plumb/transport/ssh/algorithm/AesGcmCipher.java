@@ -3,9 +3,11 @@ package dev.plumb.transport.ssh.algorithm;
 import dev.plumb.openssl.AesGcm;
 import dev.plumb.openssl.OpenSsl;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import net.schmizz.sshj.common.Factory;
 import net.schmizz.sshj.common.SSHRuntimeException;
 import net.schmizz.sshj.transport.cipher.Cipher;
+import org.jspecify.annotations.Nullable;
 
 /** The cipher aes128-gcm@openssh.com by OpenSSL (RFC 5647). */
 final class AesGcmCipher implements Cipher {
@@ -17,16 +19,12 @@ final class AesGcmCipher implements Cipher {
   /** Where the counter of packets is in the nonce. */
   private static final int COUNTER = 4;
 
-  private AesGcm cipher = create(new byte[AesGcm.KEY_SIZE], true);
+  private @Nullable AesGcm cipher;
   private ByteBuffer nonce = ByteBuffer.allocate(AesGcm.NONCE_SIZE);
 
   /** Returns whether the system has OpenSSL. */
   static boolean isAvailable() {
     return OpenSsl.aesGcm(new byte[AesGcm.KEY_SIZE], true).isPresent();
-  }
-
-  private static AesGcm create(byte[] key, boolean encrypts) {
-    return OpenSsl.aesGcm(key, encrypts).orElseThrow();
   }
 
   @Override
@@ -46,7 +44,7 @@ final class AesGcmCipher implements Cipher {
 
   @Override
   public void init(Mode mode, byte[] key, byte[] start) {
-    cipher = create(key, mode == Mode.Encrypt);
+    cipher = OpenSsl.aesGcm(key, mode == Mode.Encrypt).orElseThrow();
     nonce = ByteBuffer.wrap(start.clone(), 0, AesGcm.NONCE_SIZE);
   }
 
@@ -69,7 +67,8 @@ final class AesGcmCipher implements Cipher {
   /** The packet's length is before the offset, and its tag follows the data. */
   @Override
   public void update(byte[] data, int offset, int length) {
-    if (!cipher.crypt(nonce.array(), data, offset - LENGTH_SIZE, LENGTH_SIZE, length)) {
+    if (!Objects.requireNonNull(cipher)
+        .crypt(nonce.array(), data, offset - LENGTH_SIZE, LENGTH_SIZE, length)) {
       throw new SSHRuntimeException("MAC verification failed");
     }
     nonce.putLong(COUNTER, nonce.getLong(COUNTER) + 1);
