@@ -27,12 +27,20 @@ public record IpNetwork(BigInteger address, int prefix, int bits) {
       int prefix =
           parts.length == 1
               ? bits
-              : parts[1].contains(".") ? v4(parts[1]).bitCount() : number(parts[1], bits, 10);
+              : parts[1].contains(".") ? prefixOfMask(parts[1]) : number(parts[1], bits, 10);
       return new IpNetwork(bits == 32 ? v4(parts[0]) : v6(parts[0]), prefix, bits);
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException(
           "must be an address or network such as \"192.0.2.0/24\", but was \"" + text + "\"", e);
     }
+  }
+
+  private static int prefixOfMask(String text) {
+    int mask = v4(text).intValue();
+    if (Integer.numberOfLeadingZeros(~mask) != Integer.bitCount(mask)) {
+      throw new NumberFormatException("not a contiguous netmask: " + text);
+    }
+    return Integer.bitCount(mask);
   }
 
   private static BigInteger v4(String text) {
@@ -41,6 +49,16 @@ public record IpNetwork(BigInteger address, int prefix, int bits) {
   }
 
   private static BigInteger v6(String text) {
+    int last = text.lastIndexOf(':') + 1;
+    if (text.indexOf('.', last) >= 0) {
+      // The last two groups as an IPv4 address: ::ffff:192.0.2.1
+      long v4 = v4(text.substring(last)).longValue();
+      return v6(
+          text.substring(0, last)
+              + Long.toHexString(v4 >> 16)
+              + ":"
+              + Long.toHexString(v4 & 0xffff));
+    }
     String[] halves = text.split("::", -1);
     List<Integer> groups = numbers(halves[0], ":", 0xffff, 16);
     if (halves.length == 2) {

@@ -1,6 +1,7 @@
 package dev.plumb.builtin.iptables;
 
 import dev.plumb.value.IpNetwork;
+import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -187,7 +188,7 @@ enum MatchClause {
       return "!" + normalize(text.substring(1));
     }
     return switch (this) {
-      case SOURCE, DESTINATION -> IpNetwork.of(text).network().toString();
+      case SOURCE, DESTINATION -> normalizeNetwork(text);
       case PROTOCOL -> {
         String name = text.toLowerCase(Locale.ROOT);
         yield PROTOCOLS.getOrDefault(name, name);
@@ -252,6 +253,19 @@ enum MatchClause {
         : given.equals(List.of("NONE"))
             ? "NONE"
             : FLAGS.stream().filter(given::contains).collect(Collectors.joining(","));
+  }
+
+  /** iptables accepts a netmask with gaps, which has no prefix length. */
+  private static String normalizeNetwork(String text) {
+    String[] parts = text.split("/", 2);
+    if (parts.length == 2 && parts[1].contains(".")) {
+      BigInteger mask = IpNetwork.of(parts[1]).address();
+      if (Integer.numberOfLeadingZeros(~mask.intValue()) != mask.bitCount()) {
+        BigInteger masked = IpNetwork.of(parts[0]).address().and(mask);
+        return new IpNetwork(masked, 32, 32).addressText() + "/" + parts[1];
+      }
+    }
+    return IpNetwork.of(text).network().toString();
   }
 
   private static String normalizePorts(String given) {
