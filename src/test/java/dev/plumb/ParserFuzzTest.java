@@ -11,6 +11,7 @@ import dev.plumb.inventory.Inventory;
 import dev.plumb.inventory.InventoryLoader;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.process.PrivateFiles;
+import dev.plumb.remote.ssh.SshConfig;
 import dev.plumb.report.DiagnosticPrinter;
 import dev.plumb.report.TextStyle;
 import dev.plumb.value.Bytes;
@@ -90,6 +91,29 @@ class ParserFuzzTest {
   }
 
   @Provide
+  Arbitrary<String> yamlInventories() {
+    return Mutations.of(
+        """
+        all:
+          vars: &v {a: 0x1f, b: 1.5e+3, c: "\\x41\\u0041\\U0001F600\\/", d: !!int '7'}
+          children:
+            web:
+              hosts:
+                w[a:c]:22: {<<: *v}
+              vars:
+                text: |
+                  line
+        """,
+        "{\n\t\"all\": {\"hosts\": {\"a\":\t{\"b\": [1e3, null]}}}\n}\n");
+  }
+
+  @Property(seed = SEED)
+  void readsYamlInventories(@ForAll("yamlInventories") String text) throws IOException {
+    Path file = write("hosts.yml", text);
+    assertEndsInResultOrError(() -> load(file.toString()));
+  }
+
+  @Provide
   Arbitrary<String> patterns() {
     return Mutations.of(
         "all[0:1]:&w*:!db1", "~(web|db)\\d{1,2},w[a-f]b?", "all[-1],fe80::1,[!a-c]*");
@@ -100,6 +124,31 @@ class ParserFuzzTest {
     Inventory inventory = load("web1,web2,db1");
     assertEndsInResultOrError(
         () -> assertThat(inventory.match(pattern, Place.NONE)).isSubsetOf(inventory.hosts()));
+  }
+
+  @Provide
+  Arbitrary<String> sshConfigurations() {
+    return Mutations.of(
+        """
+        Host *.lab !no.lab node?
+          User = "lab user" # note
+          HostName %h.example.org
+          Port 22
+          ProxyJump me@[::1]:23,second
+          IdentityFile ~/.ssh/%r
+          ConnectTimeout 1m30s
+        Match final originalhost node1,node2 !user root
+          Include parts/*.conf
+          Ciphers +aes128-ctr
+        """);
+  }
+
+  @Property(seed = SEED)
+  void readsSshConfigurations(@ForAll("sshConfigurations") String text) throws IOException {
+    // An absolute path would lead out of the directory of the test.
+    write(".ssh/config", text.replaceAll("(?i)(include[^\\n]*?)[/~]", "$1_"));
+    SshConfig config = new SshConfig(System.getProperty("user.name"), folder, folder);
+    assertEndsInResultOrError(() -> config.of("node1", List.of()));
   }
 
   @Provide
