@@ -27,26 +27,28 @@
     <!-- The Java of the toolchain, or that of Maven if it is recent enough: see the profile. -->
     <new.java>java</new.java>
 
-    <archunit.version>1.4.2</archunit.version>
+    <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <bouncycastle.version>1.80.2</bouncycastle.version>
-    <diffutils.version>4.16</diffutils.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <codec.version>1.23.0</codec.version>
+    <diffutils.version>4.18</diffutils.version>
     <errorprone.version>2.45.0</errorprone.version>
-    <freemarker.version>2.3.34</freemarker.version>
+    <freemarker.version>2.3.35</freemarker.version>
     <googleJavaFormat.version>1.28.0</googleJavaFormat.version>
-    <jackson.version>2.20.1</jackson.version>
-    <jline.version>3.30.6</jline.version>
+    <jackson.version>2.23.0</jackson.version>
+    <jline.version>3.30.17</jline.version>
     <jqwik.version>1.9.3</jqwik.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <jnats.version>2.26.4</jnats.version>
-    <junit.version>5.13.4</junit.version>
+    <!-- jqwik is built for the platform of JUnit 5. -->
+    <junit.version>5.14.5</junit.version>
     <nullaway.version>0.12.12</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
-    <sshd.version>2.16.0</sshd.version>
-    <sshj.version>0.40.0</sshj.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
+    <sshd.version>2.20.1</sshd.version>
+    <sshj.version>0.41.2</sshj.version>
   </properties>
 
   <dependencies>
@@ -55,11 +57,23 @@
       <artifactId>sshj</artifactId>
       <version>${sshj.version}</version>
     </dependency>
-    <!-- sshj brings it at run time only; the hybrid key exchanges compile against it. -->
+    <!-- sshj brings it at run time only; the hybrid key exchanges and the fleet's HPKE compile against it. -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
       <version>${bouncycastle.version}</version>
+    </dependency>
+    <!-- sshj's own version would not match the one above. -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <version>${bouncycastle.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>commons-codec</groupId>
+      <artifactId>commons-codec</artifactId>
+      <version>${codec.version}</version>
     </dependency>
     <dependency>
       <groupId>org.yaml</groupId>
@@ -179,7 +193,7 @@
     <dependency>
       <groupId>org.javassist</groupId>
       <artifactId>javassist</artifactId>
-      <version>3.30.2-GA</version>
+      <version>3.33.0-GA</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -403,7 +417,7 @@
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
             <manifestEntries>
-              <!-- JLine's FFM terminal -->
+              <!-- For OpenSSL: docs/adr/0140. -->
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>

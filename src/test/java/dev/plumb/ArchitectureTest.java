@@ -478,12 +478,22 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAnyPackage("net.schmizz..", "com.hierynomus..");
 
-  /** The JVM reads its signed jar, which takes a third of a second, to verify such a class. */
   @ArchTest
-  static final ArchRule onlyOneClassThatFewRunsLoadNamesBouncyCastle =
+  static final ArchRule onlyOnePackageKnowsTheInternalsOfSshj =
       noClasses()
           .that()
-          .doNotHaveSimpleName("Sntrup")
+          .resideOutsideOfPackage("dev.plumb.transport.ssh.internal")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching(
+              "net\\.schmizz\\..*\\.(PacketDecoder|WindowedOutput|Reader|Window|(Transport|Connection|UserAuth)Impl)");
+
+  /** The JVM reads its signed jar, which takes a third of a second, to verify such a class. */
+  @ArchTest
+  static final ArchRule onlyClassesThatFewRunsLoadNameBouncyCastle =
+      noClasses()
+          .that()
+          .haveNameNotMatching(".*\\.(Sntrup|KeyWrap)")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.bouncycastle..");

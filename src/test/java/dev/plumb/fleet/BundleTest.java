@@ -3,16 +3,19 @@ package dev.plumb.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.fleet.files.Bundle;
 import dev.plumb.fleet.key.FleetKey;
 import dev.plumb.fleet.key.RunKey;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Sha256;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -103,6 +106,30 @@ class BundleTest {
     assertThat(RunKey.decrypt(encrypted, worker)).contains(key);
     assertThat(RunKey.decrypt(encrypted, other)).isEmpty();
     assertThat(RunKey.decrypt("", worker)).isEmpty();
+    for (int length = 0; length < encrypted.length() - 4; length++) {
+      assertThat(RunKey.decrypt(encrypted.substring(0, length), worker)).isEmpty();
+    }
+  }
+
+  @Test
+  void refusesTheKeyOfAWorkerThatIsAllZeros() {
+    String zeros = "MCowBQYDK2VuAyEA" + "A".repeat(43) + "=";
+
+    assertThatThrownBy(() -> RunKey.create().forWorker(zeros))
+        .isInstanceOf(BadInputException.class)
+        .hasMessageContaining("not valid");
+  }
+
+  @Test
+  void decryptsTheKeyOfARunOfTheLastRelease() throws IOException {
+    Path samples = Path.of("src/test/resources/released/fleet");
+    FleetKey worker = FleetKey.at(samples.resolve("worker.key"), FleetKey.DECRYPTS, "");
+    List<String> lines = Files.readAllLines(samples.resolve("run-key"));
+
+    RunKey key = RunKey.decrypt(lines.getFirst(), worker).orElseThrow();
+
+    assertThat(key.decrypt(Base64.getDecoder().decode(lines.getLast()), "unit"))
+        .hasValue("a unit".getBytes(StandardCharsets.UTF_8));
   }
 
   @Test

@@ -4,22 +4,14 @@ import dev.plumb.diagnostic.BadInputException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.PrivateKey;
-import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
 import javax.crypto.Cipher;
-import javax.crypto.KDF;
-import javax.crypto.KeyAgreement;
 import javax.crypto.Mac;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
@@ -31,9 +23,6 @@ public record RunKey(SecretKey key) {
   private static final int KEY = 32;
   private static final int NONCE = 12;
   private static final int TAG_BITS = 128;
-
-  /** The length of an encoded public key. */
-  private static final int PUBLIC_KEY = 44;
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -95,24 +84,13 @@ public record RunKey(SecretKey key) {
   }
 
   /**
-   * Encrypts this key for a worker, as HPKE does: with a key that only the worker can derive from
-   * the public key in front.
+   * Encrypts this key for a worker.
    *
    * @throws BadInputException if the worker's key is not valid
    */
   public String forWorker(String publicKey) {
     try {
-      KeyPair once = KeyPairGenerator.getInstance(FleetKey.DECRYPTS).generateKeyPair();
-      byte[] front = once.getPublic().getEncoded();
-      PublicKey worker = FleetKey.decode(FleetKey.DECRYPTS, publicKey);
-      byte[] encrypted =
-          derived(once.getPrivate(), worker, front, publicKey).encrypt(key.getEncoded(), "");
-      return Base64.getEncoder()
-          .encodeToString(
-              ByteBuffer.allocate(front.length + encrypted.length)
-                  .put(front)
-                  .put(encrypted)
-                  .array());
+      return KeyWrap.wrap(key.getEncoded(), publicKey);
     } catch (GeneralSecurityException | IllegalArgumentException _) {
       throw new BadInputException(
           "Invalid key", "The list of workers has a key that is not valid: " + publicKey);
@@ -122,32 +100,10 @@ public record RunKey(SecretKey key) {
   /** Returns the key that {@link #forWorker} encrypted for a worker. */
   public static Optional<RunKey> decrypt(String encrypted, FleetKey worker) {
     try {
-      byte[] bytes = Base64.getDecoder().decode(encrypted);
-      byte[] front = Arrays.copyOf(bytes, PUBLIC_KEY);
-      PublicKey once =
-          FleetKey.decode(FleetKey.DECRYPTS, Base64.getEncoder().encodeToString(front));
-      return derived(worker.privateKey(), once, front, worker.publicKey())
-          .decrypt(Arrays.copyOfRange(bytes, PUBLIC_KEY, Math.max(PUBLIC_KEY, bytes.length)), "")
+      return KeyWrap.unwrap(encrypted, worker)
           .map(key -> new RunKey(new SecretKeySpec(key, "AES")));
     } catch (GeneralSecurityException | IllegalArgumentException _) {
       return Optional.empty();
     }
-  }
-
-  private static RunKey derived(PrivateKey own, PublicKey other, byte[] front, String worker)
-      throws GeneralSecurityException {
-    KeyAgreement agreement = KeyAgreement.getInstance(FleetKey.DECRYPTS);
-    agreement.init(own);
-    agreement.doPhase(other, true);
-    byte[] both =
-        (Base64.getEncoder().encodeToString(front) + " " + worker)
-            .getBytes(StandardCharsets.US_ASCII);
-    return new RunKey(
-        KDF.getInstance("HKDF-SHA256")
-            .deriveKey(
-                "AES",
-                HKDFParameterSpec.ofExtract()
-                    .addIKM(agreement.generateSecret())
-                    .thenExpand(both, KEY)));
   }
 }

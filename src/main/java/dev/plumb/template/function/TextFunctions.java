@@ -40,7 +40,7 @@ public final class TextFunctions {
                   + " second.",
               "password_hash('plumb', 'sha512', 'a1b2c3d4', 5000)",
               "\"$6$a1b2c3d4$K/yIzepJzwSYK7C6xarxWLI4qKPyqjhjMTSLfKO.tOiJFWSX.UFmwArkTDTyn4jTdJ1TUHMNF9Cfa8BWir6PB.\"",
-              (args, _) -> ShaCrypt.hash(args)),
+              (args, _) -> PasswordHash.hash(args)),
           new ExpressionFunction(
               "b64encode(text)",
               "Encodes a string in base64.",

@@ -1,6 +1,8 @@
 package dev.plumb.transport.ssh;
 
 import dev.plumb.transport.WaitingThread;
+import dev.plumb.transport.ssh.internal.ChannelStreams;
+import dev.plumb.transport.ssh.internal.SmallClient;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,7 +14,6 @@ import net.schmizz.sshj.common.SSHPacket;
 import net.schmizz.sshj.connection.Connection;
 import net.schmizz.sshj.connection.ConnectionException;
 import net.schmizz.sshj.connection.channel.OpenFailException;
-import net.schmizz.sshj.connection.channel.WindowedOutput;
 import net.schmizz.sshj.connection.channel.direct.Session;
 import net.schmizz.sshj.connection.channel.direct.SessionChannel;
 import net.schmizz.sshj.connection.channel.forwarded.AbstractForwardedChannel;
@@ -93,7 +94,7 @@ final class AgentForwarding implements ForwardedChannelOpener {
       for (int size = in.readInt(); size > 0 && size <= SshAgent.MAX_MESSAGE; size = in.readInt()) {
         byte[] request = new byte[size];
         in.readFully(request);
-        new WindowedOutput(channel)
+        ChannelStreams.output(channel)
             .write(new Buffer.PlainBuffer().putBytes(agent.forward(request)).getCompactData());
       }
     } catch (IOException _) {

@@ -2,6 +2,8 @@ package dev.plumb.transport.ssh;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.remote.UnreachableException;
+import dev.plumb.transport.ssh.internal.EarlyLogin;
+import dev.plumb.transport.ssh.internal.SmallClient;
 import dev.plumb.value.Secret;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,5 +1,6 @@
 package dev.plumb.transport.ssh;
 
+import dev.plumb.transport.ssh.internal.SmallClient;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.Socket;

@@ -1,5 +1,6 @@
 package dev.plumb.transport.ssh;
 
+import dev.plumb.transport.ssh.internal.EarlyLogin;
 import java.io.IOException;
 import java.util.Objects;
 import net.schmizz.sshj.common.Buffer;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * gets a signature, unless the login is early and the key signs without the user. sshj's own method
  * needs the private key, which an agent does not give away, and signs RSA certificates with SHA-1.
  */
-final class PublicKeyLogin extends AbstractAuthMethod {
+final class PublicKeyLogin extends AbstractAuthMethod implements EarlyLogin.EarlyMethod {
 
   private static final String CERTIFICATE = "-cert-v01@openssh.com";
 
@@ -36,8 +37,8 @@ final class PublicKeyLogin extends AbstractAuthMethod {
     this.early = early;
   }
 
-  /** Makes the first request, which needs the private key or an agent. */
-  void prepare() throws UserAuthException {
+  @Override
+  public void prepare() throws UserAuthException {
     try {
       isSigned = early != null && key.signsAlone();
     } catch (IOException e) {
@@ -84,7 +85,7 @@ final class PublicKeyLogin extends AbstractAuthMethod {
     return new Buffer.PlainBuffer(publicKey).readString();
   }
 
-  /** Returns the signature algorithm. That of RSA is no longer named like the key. */
+  /** Returns the signature algorithm. RSA's algorithms are not named like its keys. */
   private String algorithm(String type) {
     String plain = type.replace(CERTIFICATE, "");
     return plain.equals("ssh-rsa") ? rsaAlgorithm : plain;

@@ -11,6 +11,11 @@ import dev.plumb.transport.HostConnection;
 import dev.plumb.transport.RemoteProcess;
 import dev.plumb.transport.shell.ShellQuote;
 import dev.plumb.transport.ssh.algorithm.Algorithms;
+import dev.plumb.transport.ssh.internal.ChannelProcess;
+import dev.plumb.transport.ssh.internal.ChannelStreams;
+import dev.plumb.transport.ssh.internal.EarlyLogin;
+import dev.plumb.transport.ssh.internal.SmallClient;
+import dev.plumb.transport.ssh.internal.Watchdog;
 import dev.plumb.value.Bytes;
 import java.io.IOException;
 import java.net.Socket;
@@ -23,7 +28,6 @@ import net.schmizz.sshj.Config;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.SSHRuntimeException;
 import net.schmizz.sshj.connection.channel.OpenFailException;
-import net.schmizz.sshj.connection.channel.WindowedOutput;
 import net.schmizz.sshj.connection.channel.direct.DirectConnection;
 import net.schmizz.sshj.connection.channel.direct.Session;
 import org.jspecify.annotations.Nullable;
@@ -176,7 +180,7 @@ final class SshConnection implements HostConnection {
       }
       guard.start(limit);
       fresh.connect(address, host.port());
-      if (!refusesEarly && EarlyLogin.isPossible(fresh, host)) {
+      if (!refusesEarly && acceptsEarlyLogin(fresh, host)) {
         early = new EarlyLogin(fresh, first);
       }
       new Login(fresh, early, host, new Identities(host, keyFiles, session)).run();
@@ -230,7 +234,7 @@ final class SshConnection implements HostConnection {
       DirectConnection channel = before.newDirectConnection(host.address(), host.port());
       return new StreamSocket(
           next.counted(channel.getInputStream()),
-          next.output(new WindowedOutput(channel)),
+          next.output(ChannelStreams.output(channel)),
           host.port(),
           before::disconnect);
     } catch (IOException e) {
@@ -383,5 +387,15 @@ final class SshConnection implements HostConnection {
     } catch (IOException _) {
       // Gone already.
     }
+  }
+
+  /**
+   * Returns whether the connected host accepts early requests. Compression begins with the answer
+   * to the login, and an agent must be requested before the process.
+   */
+  private static boolean acceptsEarlyLogin(SmallClient client, SshSettings host) {
+    return !host.options().flag("compression", false)
+        && host.forwardedAgent().isEmpty()
+        && client.isOpenSsh();
   }
 }

@@ -3,8 +3,8 @@ package net.schmizz.sshj.transport;
 import net.schmizz.sshj.common.SSHException;
 
 /**
- * Opens sshj's decoder of packets to {@code dev.plumb.transport.ssh.SmallClient}, which reads
- * connections itself. In this package because sshj does not publish the decoder.
+ * Opens sshj's decoder of packets to {@code dev.plumb.transport.ssh.internal.SmallClient}, which
+ * reads connections itself. In this package because sshj does not publish the decoder.
  */
 public final class PacketDecoder {
 

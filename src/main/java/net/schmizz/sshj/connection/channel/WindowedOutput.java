@@ -50,8 +50,7 @@ public final class WindowedOutput extends FilterOutputStream {
   /** Returns how many bytes the host accepts, at least 1. */
   private long awaitWindow() throws IOException {
     Window window = channel.rwin;
-    // With a packet size of 0, sshj would loop for ever.
-    while (channel.isOpen() && !channel.closeEvent.inError() && window.maxPacketSize > 0) {
+    while (channel.isOpen() && !channel.closeEvent.inError()) {
       synchronized (window.lock) {
         if (window.size > 0) {
           return window.size;

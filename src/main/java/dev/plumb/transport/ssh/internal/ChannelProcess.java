@@ -1,4 +1,4 @@
-package dev.plumb.transport.ssh;
+package dev.plumb.transport.ssh.internal;
 
 import dev.plumb.transport.RemoteProcess;
 import java.io.IOException;
@@ -9,7 +9,7 @@ import net.schmizz.sshj.connection.channel.WindowedOutput;
 import net.schmizz.sshj.connection.channel.direct.Session;
 
 /** A process on a host: the command of a channel. */
-record ChannelProcess(Session session, Session.Command command) implements RemoteProcess {
+public record ChannelProcess(Session session, Session.Command command) implements RemoteProcess {
 
   @Override
   public OutputStream input() {

@@ -1,4 +1,4 @@
-package dev.plumb.transport.ssh;
+package dev.plumb.transport.ssh.internal;
 
 import dev.plumb.transport.WaitingThread;
 import dev.plumb.transport.ssh.algorithm.Algorithms;

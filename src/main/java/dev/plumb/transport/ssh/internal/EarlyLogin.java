@@ -1,4 +1,4 @@
-package dev.plumb.transport.ssh;
+package dev.plumb.transport.ssh.internal;
 
 import dev.plumb.transport.RemoteProcess;
 import dev.plumb.value.Bytes;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * the first process behind them. OpenSSH's server handles them in their order; other servers may
  * refuse them ({@code docs/adr/0097-far-hosts.md}).
  */
-final class EarlyLogin extends UserAuthImpl {
+public final class EarlyLogin extends UserAuthImpl {
 
   private final SmallClient client;
   private final @Nullable FirstProcess process;
@@ -34,25 +34,21 @@ final class EarlyLogin extends UserAuthImpl {
    *
    * @param input the beginning of its input
    */
-  record FirstProcess(String command, Bytes input) {}
+  public record FirstProcess(String command, Bytes input) {}
 
   /**
    * @param process started with the login, if any
    */
-  EarlyLogin(SmallClient client, @Nullable FirstProcess process) {
+  public EarlyLogin(SmallClient client, @Nullable FirstProcess process) {
     super(client.getTransport());
     this.client = client;
     this.process = process;
   }
 
-  /**
-   * Returns whether the connected host accepts early requests. Compression begins with the answer
-   * to the login, and an agent must be requested before the process.
-   */
-  static boolean isPossible(SmallClient client, SshSettings host) {
-    return !host.options().flag("compression", false)
-        && host.forwardedAgent().isEmpty()
-        && client.isOpenSsh();
+  /** A method of authentication whose first request can be sent without waiting for the host. */
+  public interface EarlyMethod extends AuthMethod {
+    /** Builds the first request, so that sending it cannot wait for a key or an agent. */
+    void prepare() throws UserAuthException;
   }
 
   @Override
@@ -60,7 +56,7 @@ final class EarlyLogin extends UserAuthImpl {
       throws UserAuthException, TransportException {
     boolean accepted = false;
     try {
-      if (method instanceof PublicKeyLogin key && !equals(trans.getService())) {
+      if (method instanceof EarlyMethod key && !equals(trans.getService())) {
         key.init(new Params(user, next.getName(), trans));
         key.prepare();
         client.behindNextPacket(key::request);
@@ -80,7 +76,7 @@ final class EarlyLogin extends UserAuthImpl {
       implements AuthParams {}
 
   /** Requests the first process, before the host has answered the login. */
-  void requestProcess() throws TransportException {
+  public void requestProcess() throws TransportException {
     if (process != null) {
       FirstChannel first = new FirstChannel(client.getConnection());
       channel = first;
@@ -99,7 +95,7 @@ final class EarlyLogin extends UserAuthImpl {
    *
    * @return null if it was not requested with the login
    */
-  @Nullable RemoteProcess process() throws IOException {
+  public @Nullable RemoteProcess process() throws IOException {
     FirstChannel first = channel;
     if (first == null) {
       return null;

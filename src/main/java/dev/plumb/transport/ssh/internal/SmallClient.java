@@ -1,4 +1,4 @@
-package dev.plumb.transport.ssh;
+package dev.plumb.transport.ssh.internal;
 
 import dev.plumb.transport.WaitingThread;
 import java.io.FilterInputStream;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * An SSH client that takes little memory while its connection is idle. sshj reads each connection
  * in a platform thread with a buffer of 256 KB; this client ends that thread and reads itself.
  */
-final class SmallClient extends SSHClient {
+public final class SmallClient extends SSHClient {
 
   private static final int BUFFER_SIZE = 8 * 1024;
 
@@ -46,7 +46,7 @@ final class SmallClient extends SSHClient {
   /**
    * @param aliveInterval after how many seconds to send another keepalive; 0 for none
    */
-  SmallClient(Config config, int aliveInterval) {
+  public SmallClient(Config config, int aliveInterval) {
     super(config);
     this.aliveInterval = aliveInterval;
   }
@@ -74,7 +74,7 @@ final class SmallClient extends SSHClient {
   }
 
   /** Returns the input to connect with. */
-  InputStream input(InputStream socket) {
+  public InputStream input(InputStream socket) {
     return new FilterInputStream(counted(socket)) {
       @Override
       public int read(byte[] into, int from, int most) throws IOException {
@@ -91,7 +91,7 @@ final class SmallClient extends SSHClient {
   }
 
   /** Returns the input to connect with if sshj is to read it. */
-  InputStream counted(InputStream socket) {
+  public InputStream counted(InputStream socket) {
     return new FilterInputStream(socket) {
       @Override
       public int read(byte[] into, int from, int most) throws IOException {
@@ -110,16 +110,16 @@ final class SmallClient extends SSHClient {
    *
    * @param mayCompress whether compression may begin later, which only OpenSSH is known to support
    */
-  void expectLargeData(boolean mayCompress) {
+  public void expectLargeData(boolean mayCompress) {
     rekeying = RekeyingService.install(trans, mayCompress && isOpenSsh());
   }
 
-  boolean isOpenSsh() {
+  public boolean isOpenSsh() {
     return trans.getServerVersion().startsWith("OpenSSH_");
   }
 
   /** Returns the output to connect with. */
-  OutputStream output(OutputStream socket) {
+  public OutputStream output(OutputStream socket) {
     return new FilterOutputStream(socket) {
       @Override
       public void write(byte[] from, int start, int size) throws IOException {
@@ -152,7 +152,7 @@ final class SmallClient extends SSHClient {
   }
 
   /** Returns a watchdog that ends the connection when nothing is received. */
-  Watchdog watchdog(Runnable closeSocket) {
+  public Watchdog watchdog(Runnable closeSocket) {
     return new Watchdog(
         () -> {
           closeSocket.run();
@@ -184,7 +184,7 @@ final class SmallClient extends SSHClient {
    * Returns why a call failed. If the connection ended just before the call, sshj's exception does
    * not contain the reason.
    */
-  Exception reason(Exception failure) {
+  public Exception reason(Exception failure) {
     if (!(failure instanceof IllegalStateException)) {
       return failure;
     }

@@ -1,11 +1,11 @@
-package dev.plumb.transport.ssh;
+package dev.plumb.transport.ssh.internal;
 
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
 /** Runs an action when nothing has progressed for a while, unless stopped before. */
-final class Watchdog {
+public final class Watchdog {
 
   /** A host that sends a little now and then does not delay the action for ever. */
   private static final int MAX_PERIODS = 6;
@@ -18,12 +18,12 @@ final class Watchdog {
   /**
    * @param progress a number that changes when there is progress
    */
-  Watchdog(Runnable onTimeout, IntSupplier progress) {
+  public Watchdog(Runnable onTimeout, IntSupplier progress) {
     this.onTimeout = onTimeout;
     this.progress = progress;
   }
 
-  void start(long millis) {
+  public void start(long millis) {
     Thread.ofPlatform().daemon().name("plumb-guard").start(() -> watch(millis));
   }
 
@@ -43,11 +43,11 @@ final class Watchdog {
     }
   }
 
-  boolean hasFired() {
+  public boolean hasFired() {
     return hasFired;
   }
 
-  void stop() {
+  public void stop() {
     stopped.countDown();
   }
 }
