@@ -6,6 +6,7 @@ import dev.plumb.cli.command.FactsCommand;
 import dev.plumb.cli.command.GraphCommand;
 import dev.plumb.cli.command.InitCommand;
 import dev.plumb.cli.command.InventoryCommand;
+import dev.plumb.cli.command.JinjaProblems;
 import dev.plumb.cli.command.LabCommand;
 import dev.plumb.cli.command.LintCommand;
 import dev.plumb.cli.command.PlanCommand;
@@ -100,7 +101,9 @@ public final class Cli {
       return parseAndRun(args);
     } catch (BadInputException e) {
       environment.printError(
-          printer -> printer.print(e.diagnostics(), "Nothing was sent to any host."));
+          printer ->
+              printer.print(
+                  JinjaProblems.condensed(e.diagnostics()), "Nothing was sent to any host."));
       return ExitStatus.BAD_INPUT.number();
     } catch (RefusedException e) {
       environment.printError(

@@ -3,6 +3,7 @@ package dev.plumb.cli;
 import dev.plumb.cli.command.Subcommand;
 import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.option.HostOptions;
+import dev.plumb.cli.option.ProjectOptions;
 import dev.plumb.cli.option.ProjectSettings;
 import dev.plumb.cli.option.ReportFile;
 import dev.plumb.cli.run.Inventories;
@@ -149,6 +150,7 @@ final class CompleteCommand implements Subcommand<List<String>> {
             playbooks,
             new ModuleRegistry(RunModules.find(playbooks, environment)),
             WITHOUT_PASSWORDS,
+            ProjectOptions.DEFAULT,
             Map.of())
         .stream()
         .flatMap(playbook -> playbook.plays().stream())
@@ -175,7 +177,8 @@ final class CompleteCommand implements Subcommand<List<String>> {
       }
     }
     Inventory inventory =
-        Inventories.listing(inventories, WITHOUT_PASSWORDS, environment).inventory();
+        Inventories.listing(inventories, WITHOUT_PASSWORDS, ProjectOptions.DEFAULT, environment)
+            .inventory();
     return Stream.concat(
         inventory.hosts().stream().map(HostName::value), inventory.groups().keySet().stream());
   }

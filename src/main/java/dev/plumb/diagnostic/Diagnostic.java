@@ -46,6 +46,10 @@ public record Diagnostic(
     return place.known() ? this : new Diagnostic(severity, summary, where, context, detail);
   }
 
+  public Diagnostic asWarning() {
+    return new Diagnostic(Severity.WARNING, summary, place, context, detail);
+  }
+
   public Diagnostic withDetail(String text) {
     return new Diagnostic(severity, summary, place, context, text);
   }

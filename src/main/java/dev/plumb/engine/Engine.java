@@ -24,6 +24,7 @@ import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.engine.vars.RunVars;
+import dev.plumb.engine.vars.VariableRules;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleRegistry;
@@ -112,9 +113,8 @@ public final class Engine implements RunExecutor {
       RunOptions options,
       List<Diagnostic> found) {
     try {
-      newRun(playbooks, inventory, options, TaskFilter.NONE)
-          .prepare(found, new SharedRenderings()::render);
-      return found;
+      return newRun(playbooks, inventory, options, TaskFilter.NONE)
+          .problems(found, new SharedRenderings()::render);
     } catch (BadInputException e) {
       return e.diagnostics();
     }
@@ -160,7 +160,7 @@ public final class Engine implements RunExecutor {
             inventory.current(),
             playbooks,
             options.extraVars(),
-            defaults(inventory, options),
+            new VariableRules(defaults(inventory, options), options.variables().mergesMappings()),
             check,
             factNames);
     Preparer preparer =
@@ -238,6 +238,7 @@ public final class Engine implements RunExecutor {
     inventory
         .folder()
         .ifPresent(folder -> defaults.put("inventory_dir", Value.text(folder.toString())));
+    defaults.putAll(options.variables().defaults());
     return defaults;
   }
 

@@ -132,16 +132,31 @@ final class EngineRun {
    * @throws BadInputException with them and everything else that is wrong, if there is an error
    */
   List<PlayTargets.PlayTarget> prepare(List<Diagnostic> found, PreRenderer.TaskRenderer tasks) {
-    List<PlayTargets.PlayTarget> resolved;
+    List<PlayTargets.PlayTarget> resolved = resolve(found);
+    preRender(resolved, found, tasks);
+    return resolved;
+  }
+
+  /** As {@link #prepare}, but returns the warnings. */
+  List<Diagnostic> problems(List<Diagnostic> found, PreRenderer.TaskRenderer tasks) {
+    return preRender(resolve(found), found, tasks);
+  }
+
+  private List<PlayTargets.PlayTarget> resolve(List<Diagnostic> found) {
     try {
-      resolved = targets.resolveAll(playbooks);
+      return targets.resolveAll(playbooks);
     } catch (BadInputException e) {
       throw new BadInputException(
           Stream.concat(found.stream(), e.diagnostics().stream()).distinct().toList());
     }
-    new PreRenderer(context.preparer(), context.executor(), resolved, tasks)
+  }
+
+  private List<Diagnostic> preRender(
+      List<PlayTargets.PlayTarget> resolved,
+      List<Diagnostic> found,
+      PreRenderer.TaskRenderer tasks) {
+    return new PreRenderer(context.preparer(), context.executor(), resolved, tasks)
         .render(shared.hosts().all(), found);
-    return resolved;
   }
 
   SortedMap<HostName, Value> gatherFacts(String pattern, Consumer<Diagnostic> unreachable) {

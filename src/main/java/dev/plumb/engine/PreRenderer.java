@@ -62,9 +62,10 @@ final class PreRenderer {
 
   /**
    * @param known problems that were found before
+   * @return the warnings
    * @throws BadInputException with every problem, each once, if one of them is an error
    */
-  void render(Collection<HostRun> hosts, List<Diagnostic> known) {
+  List<Diagnostic> render(Collection<HostRun> hosts, List<Diagnostic> known) {
     Map<HostName, List<Diagnostic>> problems = new ConcurrentSkipListMap<>();
     executor.runConcurrently(
         List.copyOf(hosts), host -> problems.put(host.name(), new HostRendering(host).problems()));
@@ -74,6 +75,7 @@ final class PreRenderer {
             Stream.concat(known.stream(), problems.values().stream().flatMap(List::stream))
                 .toList()));
     all.throwIfErrors();
+    return all.all();
   }
 
   /** The rendering for one host. */
@@ -191,6 +193,7 @@ final class PreRenderer {
             .filter(
                 problem -> !mayHaveWrittenFiles || !PreparedTask.Item.Invalid.mayLackFile(problem))
             .map(problem -> problem.withContext(context(instance)))
+            .map(problem -> instance.task().isAnsible() ? problem.asWarning() : problem)
             .forEach(problems::add);
       }
     }

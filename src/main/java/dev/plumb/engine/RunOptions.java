@@ -3,6 +3,7 @@ package dev.plumb.engine;
 import dev.plumb.engine.prepare.TagFilter;
 import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.engine.vars.LockOptions;
+import dev.plumb.engine.vars.VariableRules;
 import dev.plumb.value.Value;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,30 @@ public record RunOptions(
     int forks,
     boolean diff,
     boolean forceHandlers,
-    ConnectionOptions connection) {
+    ConnectionOptions connection,
+    VariableRules variables) {
+
+  /** Options for a project without settings for variables. */
+  public RunOptions(
+      Mode mode,
+      Optional<String> limit,
+      TagFilter tags,
+      Map<String, Value> extraVars,
+      int forks,
+      boolean diff,
+      boolean forceHandlers,
+      ConnectionOptions connection) {
+    this(
+        mode,
+        limit,
+        tags,
+        extraVars,
+        forks,
+        diff,
+        forceHandlers,
+        connection,
+        VariableRules.DEFAULT);
+  }
 
   /** Whether a run only plans or also makes the changes. Only the engine knows it. */
   public enum Mode {
@@ -42,23 +66,45 @@ public record RunOptions(
   /** Returns the options of a check with the lines of changed files. */
   public RunOptions forPlan() {
     return new RunOptions(
-        Mode.CHECK, limit, tags, extraVars, forks, true, forceHandlers, connection);
+        Mode.CHECK, limit, tags, extraVars, forks, true, forceHandlers, connection, variables);
   }
 
   /** Returns the options of a run that takes no locks. */
   public RunOptions withoutLock() {
     return new RunOptions(
-        mode, limit, tags, extraVars, forks, diff, forceHandlers, connection.withoutLock());
+        mode,
+        limit,
+        tags,
+        extraVars,
+        forks,
+        diff,
+        forceHandlers,
+        connection.withoutLock(),
+        variables);
   }
 
   /** Returns the options of a run that locks hosts in another way. */
   public RunOptions withLock(LockOptions lock) {
     return new RunOptions(
-        mode, limit, tags, extraVars, forks, diff, forceHandlers, connection.withLock(lock));
+        mode,
+        limit,
+        tags,
+        extraVars,
+        forks,
+        diff,
+        forceHandlers,
+        connection.withLock(lock),
+        variables);
   }
 
   public RunOptions withExtraVars(Map<String, Value> vars) {
-    return new RunOptions(mode, limit, tags, vars, forks, diff, forceHandlers, connection);
+    return new RunOptions(
+        mode, limit, tags, vars, forks, diff, forceHandlers, connection, variables);
+  }
+
+  public RunOptions with(VariableRules rules) {
+    return new RunOptions(
+        mode, limit, tags, extraVars, forks, diff, forceHandlers, connection, rules);
   }
 
   /** Returns the options of a run with a bare command line. */

@@ -26,6 +26,7 @@ import java.util.function.Function;
 public final class InventoryLoader {
 
   private final Decryption decryption;
+  private final InventoryRules rules;
 
   public InventoryLoader() {
     this(Decryption.NONE);
@@ -35,6 +36,11 @@ public final class InventoryLoader {
    * @param decryption decrypts encrypted values
    */
   public InventoryLoader(Decryption decryption) {
+    this(decryption, InventoryRules.DEFAULT);
+  }
+
+  public InventoryLoader(Decryption decryption, InventoryRules rules) {
+    this.rules = rules;
     this.decryption = decryption;
   }
 
@@ -79,7 +85,7 @@ public final class InventoryLoader {
 
   Sources read(GroupTree tree, List<String> sources) {
     Diagnostics problems = new Diagnostics();
-    InventorySourceReader reader = new InventorySourceReader(tree, decryption, problems);
+    InventorySourceReader reader = new InventorySourceReader(tree, decryption, rules, problems);
     sources.forEach(reader::read);
     tree.extractPriorities(problems);
     tree.completeHierarchy();
@@ -126,8 +132,8 @@ public final class InventoryLoader {
     }
     vars.forEach(
         (host, set) -> {
-          set.putAll(tree.host(host));
-          set.putAll(read(hostFiles, host.value()));
+          rules.override(set, tree.host(host));
+          rules.override(set, read(hostFiles, host.value()));
         });
     vars.computeIfAbsent(HostPattern.LOCALHOST, InventoryLoader::implicitLocalhost);
     return new Inventory(tree.hosts(), groups, vars);
@@ -140,7 +146,7 @@ public final class InventoryLoader {
             "ansible_connection", Value.text("local"), "ansible_host", Value.text(host.value())));
   }
 
-  private static void setVars(
+  private void setVars(
       Map<HostName, Map<String, Value>> vars,
       SortedMap<String, List<HostName>> members,
       List<GroupTree.Group> groups,
@@ -149,22 +155,22 @@ public final class InventoryLoader {
       Map<String, Value> own = of.apply(group);
       if (!own.isEmpty()) {
         for (HostName host : members.getOrDefault(group.name, List.of())) {
-          vars.computeIfAbsent(host, _ -> new LinkedHashMap<>()).putAll(own);
+          rules.override(vars.computeIfAbsent(host, _ -> new LinkedHashMap<>()), own);
         }
       }
     }
   }
 
-  private static Map<String, Value> read(List<VarsFolder> folders, String name) {
+  private Map<String, Value> read(List<VarsFolder> folders, String name) {
     Map<String, Value> vars = new LinkedHashMap<>();
-    folders.forEach(folder -> vars.putAll(folder.vars(name)));
+    folders.forEach(folder -> rules.override(vars, folder.vars(name)));
     return vars;
   }
 
   private List<VarsFolder> folders(List<Path> beside, String name, Diagnostics problems) {
     List<VarsFolder> folders = new ArrayList<>();
     beside.forEach(
-        folder -> folders.add(new VarsFolder(folder.resolve(name), decryption, problems)));
+        folder -> folders.add(new VarsFolder(folder.resolve(name), decryption, rules, problems)));
     return folders;
   }
 

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Runs an executable inventory: {@code --list}, and {@code --host NAME} for each host if the output
@@ -26,7 +27,11 @@ public final class InventoryScript {
 
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
+  /** The only key of a string that ansible-inventory marks as no template. */
+  private static final String UNSAFE = "__ansible_unsafe";
+
   private final Path file;
+  private final List<String> program;
   private final GroupTree tree;
   private final YamlInventoryReader hosts;
   private final Decryption decryption;
@@ -35,12 +40,14 @@ public final class InventoryScript {
 
   InventoryScript(
       Path file,
+      List<String> program,
       GroupTree tree,
       YamlInventoryReader hosts,
       Decryption decryption,
       Diagnostics problems) {
     this.decryption = decryption;
     this.file = file;
+    this.program = program;
     this.tree = tree;
     this.hosts = hosts;
     this.problems = problems;
@@ -140,7 +147,7 @@ public final class InventoryScript {
   }
 
   private Optional<Value> run(String... words) {
-    List<String> command = new ArrayList<>(List.of(file.toAbsolutePath().toString()));
+    List<String> command = new ArrayList<>(program);
     command.addAll(List.of(words));
     String said = String.join(" ", words);
     try {
@@ -175,6 +182,8 @@ public final class InventoryScript {
   /** Decrypts values in the form that ansible-inventory gives them. */
   private Value decrypted(Value value) {
     return switch (value) {
+      case Value.Entries entries when entries.map().keySet().equals(Set.of(UNSAFE)) ->
+          entries.get(UNSAFE).orElseThrow();
       case Value.Entries entries -> {
         Map<String, Value> plain = new LinkedHashMap<>();
         entries.map().forEach((name, inner) -> plain.put(name, decrypted(inner)));

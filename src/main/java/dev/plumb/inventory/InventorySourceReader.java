@@ -1,11 +1,14 @@
 package dev.plumb.inventory;
 
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.playbook.yaml.Decryption;
 import dev.plumb.playbook.yaml.SourceFile;
 import dev.plumb.playbook.yaml.YamlReader;
+import dev.plumb.value.Value;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -45,10 +48,13 @@ final class InventorySourceReader {
   private final GroupTree tree;
   private final Diagnostics problems;
   private final Decryption decryption;
+  private final InventoryRules rules;
   private final YamlInventoryReader reader;
   private final Set<Path> folders = new LinkedHashSet<>();
 
-  InventorySourceReader(GroupTree tree, Decryption decryption, Diagnostics problems) {
+  InventorySourceReader(
+      GroupTree tree, Decryption decryption, InventoryRules rules, Diagnostics problems) {
+    this.rules = rules;
     this.tree = tree;
     this.decryption = decryption;
     this.problems = problems;
@@ -86,20 +92,38 @@ final class InventorySourceReader {
     String name = String.valueOf(path.getFileName());
     boolean yaml = YAML.stream().anyMatch(name::endsWith);
     if (!yaml && InventoryScript.isScript(path)) {
-      new InventoryScript(path, tree, reader, decryption, problems).read();
+      runProgram(path, List.of(path.toAbsolutePath().toString()));
       return;
     }
     Optional<SourceText> source =
-        SourceFile.read(path, path.toString(), Place.NONE, problems, decryption);
+        SourceFile.read(path, path.toString(), Place.NONE, problems, decryption)
+            .map(text -> text.in(rules.language(path)));
     if (source.isEmpty()) {
       return;
     }
     if (yaml
         || (name.indexOf('.') < 0 && looksLikeYaml(source.get()))
         || !Files.isRegularFile(path)) {
-      YamlReader.read(source.get(), problems, decryption).ifPresent(reader::read);
+      YamlReader.read(source.get(), problems, decryption).ifPresent(value -> readYaml(path, value));
     } else {
       readIni(source.get());
+    }
+  }
+
+  private void runProgram(Path file, List<String> command) {
+    new InventoryScript(file, command, tree, reader, decryption, problems).read();
+  }
+
+  private void readYaml(Path file, Value value) {
+    if (value instanceof Value.Entries entries
+        && entries.get("plugin").orElse(null) instanceof Value.Text plugin) {
+      try {
+        runProgram(file, rules.pluginCommand(file, plugin.place()));
+      } catch (BadInputException e) {
+        problems.addAll(e.diagnostics());
+      }
+    } else {
+      reader.read(value);
     }
   }
 
@@ -128,14 +152,14 @@ final class InventorySourceReader {
         .isPresent();
   }
 
-  private static List<Path> entries(Path folder) {
+  private List<Path> entries(Path folder) {
     List<Path> found = new ArrayList<>();
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
       for (Path entry : entries) {
         String name = String.valueOf(entry.getFileName());
         if (!name.startsWith(".")
             && !IGNORED_NAMES.contains(name)
-            && IGNORED_SUFFIXES.stream().noneMatch(name::endsWith)) {
+            && (IGNORED_SUFFIXES.stream().noneMatch(name::endsWith) || isIniOfAnsible(entry))) {
           found.add(entry);
         }
       }
@@ -144,5 +168,10 @@ final class InventorySourceReader {
     }
     found.sort(null);
     return found;
+  }
+
+  /** Ansible reads these files of a directory since version 2.19. */
+  private boolean isIniOfAnsible(Path file) {
+    return file.toString().endsWith(".ini") && rules.language(file) == Language.JINJA2;
   }
 }

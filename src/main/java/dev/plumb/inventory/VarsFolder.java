@@ -26,9 +26,11 @@ final class VarsFolder {
 
   private final Map<String, Path> entries;
   private final Decryption decryption;
+  private final InventoryRules rules;
   private final Diagnostics problems;
 
-  VarsFolder(Path folder, Decryption decryption, Diagnostics problems) {
+  VarsFolder(Path folder, Decryption decryption, InventoryRules rules, Diagnostics problems) {
+    this.rules = rules;
     this.entries = list(folder);
     this.decryption = decryption;
     this.problems = problems;
@@ -57,9 +59,10 @@ final class VarsFolder {
               });
       return;
     }
-    switch (YamlReader.readFile(path, path.toString(), Place.NONE, problems, decryption)
+    switch (YamlReader.readFile(
+            path, path.toString(), Place.NONE, problems, decryption, rules.language(path))
         .orElse(null)) {
-      case Value.Entries entries -> vars.putAll(entries.map());
+      case Value.Entries entries -> rules.override(vars, entries.map());
       case Value.Null _ -> {}
       case null -> {}
       case Value other ->

@@ -2,6 +2,7 @@ package dev.plumb.lint;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.module.Arg;
 import dev.plumb.module.KeyValueArgs;
@@ -285,7 +286,7 @@ public final class Lint {
             .flatMap(task -> task.notifies().stream())
             .map(Value::toString)
             .toList();
-    if (notified.stream().anyMatch(name -> name.contains("${"))
+    if (notified.stream().anyMatch(name -> isComputed(name))
         || play.tasks().stream().anyMatch(task -> task.include().isPresent())) {
       return;
     }
@@ -294,7 +295,7 @@ public final class Lint {
       String name = handler.name().toString();
       names.add(name);
       handler.location().role().ifPresent(role -> names.add(role.name() + " : " + name));
-      if (!name.contains("${") && names.stream().noneMatch(notified::contains)) {
+      if (!isComputed(name) && names.stream().noneMatch(notified::contains)) {
         warn(
             LintRule.UNUSED,
             handler.location().place(),
@@ -302,6 +303,10 @@ public final class Lint {
                 .formatted(name));
       }
     }
+  }
+
+  private static boolean isComputed(String name) {
+    return Stream.of(Language.values()).anyMatch(language -> language.hasInterpolation(name));
   }
 
   static boolean isNondeterministic(String line) {

@@ -2,6 +2,7 @@ package dev.plumb.lint;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.InputFile;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.module.ModuleTrait;
@@ -30,6 +31,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -41,7 +43,7 @@ final class VariableUsage {
   private static final Pattern WORD = Pattern.compile("[A-Za-z_]\\w*");
 
   /** Task files, variables and templates. */
-  private static final Pattern INCLUDABLE = Pattern.compile("\\.(ya?ml|ftl)$|/templates/");
+  private static final Pattern INCLUDABLE = Pattern.compile("\\.(ya?ml|ftl|j2)$|/templates/");
 
   /** YAML that is no template. */
   private static final Pattern YAML = Pattern.compile("^(?!.*/templates/).*\\.ya?ml$");
@@ -119,12 +121,12 @@ final class VariableUsage {
     if (task.has(ModuleTrait.NAMES_VARIABLES)) {
       words(task.args().toString());
     }
-    task.location().role().ifPresent(this::read);
+    task.location().role().ifPresent(role -> read(role, task.isAnsible()));
     if (task.include().isPresent()) {
       // It is unknown which files are included: each of them may use a variable.
       included(Path.of(task.location().folder()));
     }
-    if (task.args() instanceof Value.Entries args) {
+    if (task.args() instanceof Value.Entries args && !task.isAnsible()) {
       args.get("src").ifPresent(src -> file(src.toString(), task, playbook));
       if (args.get("newline_sequence").isEmpty()) {
         templateNames.apply(task).forEach(name -> findCrlf(name, task, playbook));
@@ -149,13 +151,15 @@ final class VariableUsage {
     return paths;
   }
 
-  private void read(Role role) {
+  private void read(Role role, boolean ansible) {
     Stream.of(role.defaults(), role.vars(), role.params()).forEach(this::templates);
-    folder(Path.of(role.folder(), "templates"));
+    if (!ansible) {
+      folder(Path.of(role.folder(), "templates"));
+    }
     included(Path.of(role.folder()));
   }
 
-  /** Reads a template file; a computed name may refer to any file in its directory. */
+  /** Reads a template file; a computed name refers to the files that match its literal parts. */
   private void file(String name, Task task, String playbook) {
     int slash = name.lastIndexOf('/');
     boolean computed = name.contains("${");
@@ -163,11 +167,28 @@ final class VariableUsage {
     if (sought.contains("${")) {
       return;
     }
+    Pattern names =
+        Pattern.compile(
+            Stream.of(name.substring(slash + 1).split(Language.FREEMARKER.interpolation(), -1))
+                .map(Pattern::quote)
+                .collect(Collectors.joining(".*")));
     for (Path path : paths(sought, task, playbook)) {
-      if (computed) {
-        folder(path);
-      } else if (Files.isRegularFile(path)) {
-        file(path);
+      if (!computed) {
+        if (Files.isRegularFile(path)) {
+          file(path);
+        }
+      } else if (task.has(ModuleTrait.RENDERS_TEMPLATE)
+          && path.normalize().toString().matches("(.*/)?templates(/.*)?")) {
+        // Other directories may contain anything, such as the documentation of a role.
+        walk(
+            path,
+            file -> {
+              if (names.matcher(path.relativize(file).toString()).matches()) {
+                file(file);
+              }
+            });
+      } else if (task.has(ModuleTrait.RENDERS_TEMPLATE) && !Path.of(sought).isAbsolute()) {
+        included(path);
       }
     }
   }

@@ -3,6 +3,7 @@ package dev.plumb.module;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
@@ -195,12 +196,28 @@ public final class ArgReader<S extends Record> {
   public S read(Value given, Place place, ArgContext context) {
     Diagnostics problems = new Diagnostics();
     Value written = LiteralContext.isTemplate(given, args) ? context.render(given) : given;
-    Value.Entries entries = renderNames(entries(written, place, problems), context);
+    Value.Entries entries =
+        withoutOmitted(renderNames(entries(written, place, problems), context), context);
     names.check(entries, place, problems);
     problems.throwIfErrors();
     S spec = make(entries, place, context, problems);
     problems.throwIfErrors();
     return Objects.requireNonNull(spec);
+  }
+
+  /** Ansible content may pass an argument that plumb does not have, as long as it has no value. */
+  private Value.Entries withoutOmitted(Value.Entries entries, ArgContext context) {
+    if (entries.place().language() != Language.JINJA2 || args.stream().anyMatch(Argument::rest)) {
+      return entries;
+    }
+    Map<String, Value> given = new LinkedHashMap<>(entries.map());
+    given
+        .entrySet()
+        .removeIf(
+            arg ->
+                names.get(arg.getKey()) == null
+                    && context.render(arg.getValue()) instanceof Value.Null);
+    return new Value.Entries(given, entries.keyPlaces(), false, entries.place());
   }
 
   /** Renders the names of variables to set, which may contain templates. */

@@ -1,9 +1,11 @@
 package dev.plumb.playbook;
 
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The keywords of a task that plays, blocks, roles and imports pass on to it, merged with its own.
@@ -21,6 +23,9 @@ import java.util.Set;
  * @param moduleDefaults default arguments by module
  * @param notifies handlers to run at the end of the play if the task changed something; may contain
  *     templates
+ * @param includeTags the tags of each include of Ansible content around it. They do not pass to it,
+ *     but it runs only if they select the include
+ * @param defects mistakes in Ansible content, which fail the task when a host reaches it
  */
 public record Inherited(
     Value.Entries vars,
@@ -34,7 +39,9 @@ public record Inherited(
     Optional<Value> noLog,
     ExecutionOptions options,
     Value.Entries moduleDefaults,
-    List<Value> notifies) {
+    List<Value> notifies,
+    List<Set<String>> includeTags,
+    List<Diagnostic> defects) {
 
   /** No keywords. */
   public static final Inherited NONE = ofTags(Set.of());
@@ -53,6 +60,8 @@ public record Inherited(
         Optional.empty(),
         ExecutionOptions.DEFAULT,
         Value.Entries.EMPTY,
+        List.of(),
+        List.of(),
         List.of());
   }
 
@@ -71,6 +80,43 @@ public record Inherited(
         noLog,
         options,
         moduleDefaults,
-        notifies);
+        notifies,
+        includeTags,
+        defects);
+  }
+
+  Inherited withTags(Set<String> others) {
+    return with(others, includeTags, defects);
+  }
+
+  /** Returns the same keywords with further defects. */
+  public Inherited withDefects(List<Diagnostic> more) {
+    return more.isEmpty()
+        ? this
+        : with(tags, includeTags, Stream.concat(defects.stream(), more.stream()).toList());
+  }
+
+  /** Returns the keywords of the tasks in an include that has these, and was given other tags. */
+  public Inherited behindInclude(Set<String> passed) {
+    return with(passed, Stream.concat(includeTags.stream(), Stream.of(tags)).toList(), defects);
+  }
+
+  private Inherited with(
+      Set<String> otherTags, List<Set<String>> otherIncludeTags, List<Diagnostic> otherDefects) {
+    return new Inherited(
+        vars,
+        params,
+        connection,
+        when,
+        become,
+        environment,
+        otherTags,
+        ignoreErrors,
+        noLog,
+        options,
+        moduleDefaults,
+        notifies,
+        otherIncludeTags,
+        otherDefects);
   }
 }

@@ -1,5 +1,7 @@
 package dev.plumb.playbook;
 
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.ModuleTrait;
@@ -101,6 +103,24 @@ public record Task(
                       case RESCUE -> true;
                       case ALWAYS -> false;
                     });
+  }
+
+  /**
+   * Returns whether the task is Ansible content. As in Ansible, a mistake in it matters only on a
+   * host that reaches it.
+   */
+  public boolean isAnsible() {
+    return location.place().language() == Language.JINJA2;
+  }
+
+  /** Returns the same task with the tag {@code always}. */
+  public Task selectedAlways() {
+    return with(location, traits, inherited.withTags(Set.of("always")), include, listen);
+  }
+
+  /** Returns the same task, which fails with these errors when a host reaches it. */
+  public Task withDefects(List<Diagnostic> defects) {
+    return with(location, traits, inherited.withDefects(defects), include, listen);
   }
 
   /** Returns whether the task's module declares a trait for it. */

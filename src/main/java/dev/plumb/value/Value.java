@@ -179,6 +179,21 @@ public sealed interface Value {
       return new Entries(all, places, false, inner.place);
     }
 
+    /** As {@link #overriddenBy}, but mappings under the same key are merged in the same way. */
+    public Entries mergedWith(Entries inner) {
+      Entries all = overriddenBy(inner);
+      Map<String, Value> merged = new LinkedHashMap<>(map);
+      inner.map.forEach((key, value) -> merged.merge(key, value, Entries::merge));
+      return new Entries(merged, all.keyPlaces, false, all.place);
+    }
+
+    /** Returns the stronger value; of two mappings, both {@linkplain #mergedWith merged}. */
+    public static Value merge(Value weaker, Value stronger) {
+      return weaker instanceof Entries outer && stronger instanceof Entries inner
+          ? outer.mergedWith(inner)
+          : stronger;
+    }
+
     public Optional<Value> get(String key) {
       return Optional.ofNullable(map.get(key));
     }

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.control;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
@@ -25,12 +26,13 @@ public final class SetFactModule implements ControlModule<SetFactModule.Spec> {
           Optional<List<String>> ansibleIncludedVarFiles) {
 
     Spec {
-      if (facts.map().isEmpty()) {
+      if (facts.map().isEmpty() && ansibleIncludedVarFiles.isEmpty()) {
         throw new IllegalArgumentException("must have at least one variable to set");
       }
       Names.checkVariables(facts.map().keySet());
-      if (ansibleIncludedVarFiles.isEmpty()) {
-        // As in Ansible. A template with conditions yields a text, and any text would count as
+      if (ansibleIncludedVarFiles.isEmpty() && !isAnsible(facts)) {
+        // As in Ansible before 2.19. A template with conditions yields a text, and any text would
+        // count as
         // true.
         Map<String, Value> typed = new LinkedHashMap<>(facts.map());
         typed.replaceAll(
@@ -40,6 +42,10 @@ public final class SetFactModule implements ControlModule<SetFactModule.Spec> {
                     : value);
         facts = new Value.Entries(typed, facts.keyPlaces(), facts.open(), facts.place());
       }
+    }
+
+    private static boolean isAnsible(Value.Entries facts) {
+      return facts.place().language() == Language.JINJA2;
     }
   }
 

@@ -2,6 +2,7 @@ package dev.plumb.cli.command;
 
 import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.option.HostOptions;
+import dev.plumb.cli.option.ProjectOptions;
 import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.cli.run.Inventories;
 import dev.plumb.cli.run.PlaybookRunner;
@@ -73,13 +74,17 @@ public final class AdHocCommand implements Subcommand<AdHocCommand.Options> {
 
   @Override
   public int run(Options options, ProcessEnvironment environment) {
-    ModuleRegistry modules = new ModuleRegistry(RunModules.find(environment));
+    ProjectOptions project = options.hosts().project();
+    ModuleRegistry modules =
+        RunModules.registry(
+            List.of(environment.workingDirectory().resolve("site.yml")), project, environment);
     Playbook playbook =
         SingleTask.playbook(
             options.pattern(),
             options.module(),
             options.args(),
             modules,
+            project.language(),
             environment.workingDirectory().toString());
     return new PlaybookRunner(options.hosts(), options.reporting(), false, modules, environment)
         .run(List.of(playbook), Inventories.load(options.hosts(), options.pattern(), environment));

@@ -45,7 +45,8 @@ public final class FactsCommand implements Subcommand<FactsCommand.Options> {
   public int run(Options options, ProcessEnvironment environment) {
     List<Diagnostic> unreachable = new ArrayList<>();
     Map<String, Value> facts = new LinkedHashMap<>();
-    Wiring.engine(Wiring.modules(), _ -> {}, environment, Decryption.NONE)
+    Wiring.engine(
+            Wiring.modules(), _ -> {}, environment, Decryption.NONE, options.hosts().project())
         .facts(
             options.pattern(),
             Inventories.load(options.hosts(), options.pattern(), environment),

@@ -2,6 +2,7 @@ package dev.plumb.cli.command;
 
 import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.option.HostOptions;
+import dev.plumb.cli.option.ProjectOptions;
 import dev.plumb.cli.option.VaultDecryption;
 import dev.plumb.cli.run.Inventories;
 import dev.plumb.diagnostic.Place;
@@ -29,7 +30,11 @@ public final class InventoryCommand implements Subcommand<InventoryCommand.Optio
    * @param pattern the hosts of the view {@code host}
    */
   public record Options(
-      String view, String pattern, List<String> inventory, VaultDecryption vault) {}
+      String view,
+      String pattern,
+      List<String> inventory,
+      VaultDecryption vault,
+      ProjectOptions project) {}
 
   @Override
   public Usage usage() {
@@ -67,13 +72,15 @@ public final class InventoryCommand implements Subcommand<InventoryCommand.Optio
         view,
         words.getLast(),
         HostOptions.inventory(given),
-        VaultDecryption.read(given, environment));
+        VaultDecryption.read(given, environment),
+        ProjectOptions.read(given, environment));
   }
 
   @Override
   public int run(Options options, ProcessEnvironment environment) {
     EncryptedValues encrypted = new EncryptedValues(options.vault());
-    InventoryListing listing = Inventories.listing(options.inventory(), encrypted, environment);
+    InventoryListing listing =
+        Inventories.listing(options.inventory(), encrypted, options.project(), environment);
     switch (options.view()) {
       case "list" -> print(encrypted.masked(listing.list()), environment);
       case "graph" -> listing.graph().forEach(environment.out()::println);

@@ -4,6 +4,7 @@ import dev.plumb.catalog.ReplacedCommands;
 import dev.plumb.cli.option.ExtraVars;
 import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.option.HostOptions;
+import dev.plumb.cli.option.ProjectOptions;
 import dev.plumb.cli.option.VaultDecryption;
 import dev.plumb.cli.run.Inventories;
 import dev.plumb.cli.run.PlaybookListing;
@@ -55,6 +56,7 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
       List<String> inventory,
       Map<String, Value> extraVars,
       VaultDecryption vault,
+      ProjectOptions project,
       String format,
       SkippedRules skipped,
       boolean strict,
@@ -68,13 +70,14 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
 
   @Override
   public void declare(CommandSpec spec) {
-    Flags.positional(spec, "1..*", "PLAYBOOK", "Playbooks to check.");
+    Flags.positional(spec, "1..*", "PLAYBOOK", "Playbooks, roles, or directories of these.");
     Flags.values(
         spec,
         "FILE",
         "Check this inventory as well, and the playbooks for each of its hosts: undefined variables, missing files.",
         "-i",
         "--inventory");
+    ProjectOptions.declare(spec);
     ExtraVars.declare(spec);
     VaultDecryption.declare(spec);
     Flags.value(spec, "FORMAT", "text (default), json, or github.", "--format");
@@ -91,11 +94,16 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
       throw Flags.invalid("--format", "must be text, json or github, but is \"" + format + "\"");
     }
     VaultDecryption vault = VaultDecryption.read(given, environment);
+    ProjectOptions project = ProjectOptions.read(given, environment);
     return new Options(
-        Flags.positionals(given).stream().map(Path::of).toList(),
+        Flags.positionals(given).stream()
+            .map(Path::of)
+            .flatMap(path -> LintTargets.in(path).stream())
+            .toList(),
         HostOptions.inventory(given),
-        ExtraVars.read(Flags.all(given, "--extra-vars"), environment, vault),
+        ExtraVars.read(Flags.all(given, "--extra-vars"), environment, vault, project.language()),
         vault,
+        project,
         format,
         new SkippedRules(Set.copyOf(Flags.all(given, "--skip-rule"))),
         Flags.has(given, "--strict"),
@@ -107,7 +115,11 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
     Set<Diagnostic> found = new LinkedHashSet<>();
     ModuleRegistry modules =
         collectProblems(
-            () -> new ModuleRegistry(RunModules.find(options.playbooks(), environment)),
+            () ->
+                RunModules.registry(
+                    options.playbooks().stream().map(LintTargets::asPlaybook).toList(),
+                    options.project(),
+                    environment),
             Wiring.modules(),
             found);
     // With a broken module its tasks would look wrong too.
@@ -116,11 +128,17 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
             ? collectProblems(
                 () ->
                     Wiring.playbooks(
-                        options.playbooks(), modules, options.vault(), options.extraVars()),
+                        options.playbooks(),
+                        modules,
+                        options.vault(),
+                        options.project(),
+                        options.extraVars()),
                 List.of(),
                 found)
             : List.of();
-    Engine engine = Wiring.engine(modules, _ -> {}, environment, options.vault());
+    playbooks.forEach(playbook -> found.addAll(playbook.warnings()));
+    Engine engine =
+        Wiring.engine(modules, _ -> {}, environment, options.vault(), options.project());
     List<Diagnostic> known =
         collectProblems(() -> engine.staticProblems(playbooks), List.of(), found);
     found.addAll(known);
@@ -136,7 +154,7 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
               found));
     }
     found.removeIf(options.skipped()::contain);
-    List<Diagnostic> sorted = new ArrayList<>(found);
+    List<Diagnostic> sorted = new ArrayList<>(JinjaProblems.condensed(List.copyOf(found)));
     sorted.sort(
         Comparator.comparing((Diagnostic d) -> d.place().source().name())
             .thenComparing(d -> d.place().line())
@@ -176,7 +194,12 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
       ProcessEnvironment environment) {
     LiveInventory inventory =
         Inventories.load(
-            options.inventory(), "", options.playbooks(), options.vault(), environment);
+            options.inventory(),
+            "",
+            options.playbooks(),
+            options.vault(),
+            options.project(),
+            environment);
     List<Diagnostic> found = new ArrayList<>();
     inventory.current().vars().values().forEach(vars -> found.addAll(ConnectionRules.check(vars)));
     // Hosts share the values of their groups.
@@ -187,7 +210,9 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
         engine.problems(
             VarsPrompts.unanswered(playbooks),
             inventory,
-            RunOptions.of(Mode.CHECK).withExtraVars(options.extraVars()),
+            RunOptions.of(Mode.CHECK)
+                .withExtraVars(options.extraVars())
+                .with(options.project().variableRules(false)),
             known));
     return found;
   }

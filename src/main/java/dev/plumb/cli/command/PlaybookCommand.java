@@ -2,6 +2,7 @@ package dev.plumb.cli.command;
 
 import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.option.HostOptions;
+import dev.plumb.cli.option.ProjectOptions;
 import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.cli.option.RunWords;
 import dev.plumb.cli.run.Inventories;
@@ -263,7 +264,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
         return status;
       }
     }
-    ModuleRegistry modules = new ModuleRegistry(RunModules.find(options.playbooks(), environment));
+    ModuleRegistry modules = RunModules.registry(options.playbooks(), hosts.project(), environment);
     if (options.listing().isPresent()) {
       list(
           options.listing().get(),
@@ -271,6 +272,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
           playbooks(options, modules, environment),
           modules,
           hosts.vault(),
+          hosts.project(),
           environment);
       return ExitStatus.DONE.number();
     }
@@ -286,6 +288,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
                 defaultInventory,
                 options.playbooks(),
                 hosts.vault(),
+                hosts.project(),
                 environment);
     ParallelRead<List<Playbook>, LiveInventory> read =
         ParallelRead.read(() -> playbooks(options, modules, environment), inventory);
@@ -316,13 +319,14 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
       List<Playbook> playbooks,
       ModuleRegistry modules,
       Decryption vault,
+      ProjectOptions project,
       ProcessEnvironment environment) {
     switch (option) {
       case "--list-tasks" -> PlaybookListing.tasks(playbooks, run, environment.out());
       case "--list-tags" -> PlaybookListing.tags(playbooks, run, environment.out());
       default -> {
         Diagnostics problems = new Diagnostics();
-        Wiring.engine(modules, _ -> {}, environment, vault)
+        Wiring.engine(modules, _ -> {}, environment, vault, project)
             .staticProblems(playbooks)
             .forEach(problems::add);
         problems.throwIfErrors();
@@ -339,6 +343,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
             options.playbooks(),
             modules,
             hosts.vault(),
+            hosts.project(),
             hosts.run().extraVars(),
             new LocalControllerAccess(environment, hosts.vault()));
     return options.startAt().map(name -> StartAtTask.dropTasksBefore(name, all)).orElse(all);

@@ -2,6 +2,7 @@ package dev.plumb.cli.fleet;
 
 import dev.plumb.cli.command.PlaybookCommand;
 import dev.plumb.cli.option.HostOptions;
+import dev.plumb.cli.option.ProjectOptions;
 import dev.plumb.cli.run.Inventories;
 import dev.plumb.cli.run.RunModules;
 import dev.plumb.cli.run.VarsPrompts;
@@ -42,12 +43,17 @@ record UnitEngine(ProcessEnvironment worker) implements Worker.UnitRunner {
     ProcessEnvironment environment = environment(attempt.folder(), unit.answers());
     HostOptions hosts = options(unit, environment);
     List<Path> files = unit.playbooks().stream().map(attempt.folder()::resolve).toList();
-    ModuleRegistry modules = new ModuleRegistry(RunModules.find(files, environment));
+    ModuleRegistry modules = RunModules.registry(files, hosts.project(), environment);
     List<Playbook> playbooks =
         new VarsPrompts(environment.prompter(), environment.redaction())
             .resolve(
                 Wiring.fleetPlaybooks(
-                    files, modules, hosts.vault(), hosts.run().extraVars(), environment),
+                    files,
+                    modules,
+                    hosts.vault(),
+                    hosts.project(),
+                    hosts.run().extraVars(),
+                    environment),
                 hosts.run().extraVars().keySet());
     LiveInventory inventory =
         Inventories.load(
@@ -59,6 +65,7 @@ record UnitEngine(ProcessEnvironment worker) implements Worker.UnitRunner {
             Inventories.DEFAULT,
             files,
             hosts.vault(),
+            hosts.project(),
             environment);
     EventSink events = attempt.events(environment.redaction());
     Engine engine =
@@ -71,6 +78,7 @@ record UnitEngine(ProcessEnvironment worker) implements Worker.UnitRunner {
             },
             environment,
             hosts.vault(),
+            hosts.project(),
             attempt.folder());
     attempt.interruption().onRequest(engine::interrupt);
     return engine.run(
@@ -129,6 +137,7 @@ record UnitEngine(ProcessEnvironment worker) implements Worker.UnitRunner {
     return HostOptions.read(
         given,
         spec.name().equals("check") ? RunOptions.Mode.CHECK : RunOptions.Mode.APPLY,
+        ProjectOptions.readForWorker(given, environment),
         environment);
   }
 

@@ -1,6 +1,7 @@
 package dev.plumb.cli.option;
 
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.module.KeyValueArgs;
@@ -23,29 +24,33 @@ public final class ExtraVars {
   }
 
   public static Map<String, Value> read(
-      List<String> given, ProcessEnvironment environment, Decryption decryption) {
+      List<String> given,
+      ProcessEnvironment environment,
+      Decryption decryption,
+      Language language) {
     Map<String, Value> vars = new LinkedHashMap<>();
     for (String text : given) {
-      vars.putAll(one(text, environment, decryption).map());
+      vars.putAll(one(text, environment, decryption, language).map());
     }
     environment.redaction().registerByName(vars);
     return vars;
   }
 
   private static Value.Entries one(
-      String text, ProcessEnvironment environment, Decryption decryption) {
+      String text, ProcessEnvironment environment, Decryption decryption, Language language) {
     if (text.startsWith("@")) {
       String name = text.substring(1);
-      return YamlMapping.read(environment.workingDirectory().resolve(name), name, decryption);
+      return YamlMapping.read(
+          environment.workingDirectory().resolve(name), name, decryption, language);
     }
-    SourceText source = new SourceText("the option --extra-vars", text);
+    SourceText source = new SourceText("the option --extra-vars", text).in(language);
     if (text.stripLeading().startsWith("{")) {
       return YamlMapping.parse(source);
     }
     Diagnostics problems = new Diagnostics();
     Place place = Place.of(source, 1, 1);
     Value.Entries pairs =
-        KeyValueArgs.parse(new Value.Text(text, text.contains("${"), place), problems);
+        KeyValueArgs.parse(new Value.Text(text, language.hasInterpolation(text), place), problems);
     problems.throwIfErrors();
     if (pairs.map().isEmpty()) {
       throw Flags.invalid("--extra-vars", "must be key=value, @FILE or a YAML mapping");

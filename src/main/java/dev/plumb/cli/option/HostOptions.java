@@ -31,6 +31,7 @@ import picocli.CommandLine.ParseResult;
 public record HostOptions(
     List<String> inventory,
     VaultDecryption vault,
+    ProjectOptions project,
     RunOptions run,
     List<String> words,
     int keptRuns,
@@ -95,6 +96,7 @@ public record HostOptions(
         "Inventory: a file, a directory, or hosts separated by commas.",
         "-i",
         "--inventory");
+    ProjectOptions.declare(spec);
   }
 
   public static List<String> inventory(ParseResult given) {
@@ -102,11 +104,17 @@ public record HostOptions(
   }
 
   public static HostOptions read(ParseResult given, Mode mode, ProcessEnvironment environment) {
+    return read(given, mode, ProjectOptions.read(given, environment), environment);
+  }
+
+  public static HostOptions read(
+      ParseResult given, Mode mode, ProjectOptions project, ProcessEnvironment environment) {
     if (Flags.has(given, "--relay") && !Flags.has(given, "--fleet")) {
       throw Flags.invalid("--relay", "requires --fleet");
     }
     VaultDecryption vault = VaultDecryption.read(given, environment);
-    Map<String, Value> vars = ExtraVars.read(Flags.all(given, "--extra-vars"), environment, vault);
+    Map<String, Value> vars =
+        ExtraVars.read(Flags.all(given, "--extra-vars"), environment, vault, project.language());
     if (Flags.has(given, "--verbose")) {
       vars.put("ansible_verbosity", Value.number(1));
     }
@@ -131,10 +139,12 @@ public record HostOptions(
                 Flags.text(given, "--become-user"),
                 password(given, "--ask-become-pass", "Sudo password: ", environment),
                 Flags.text(given, "--host-keys").map(HostOptions::hostKeys),
-                Optional.of(new LockOptions(lockTimeout(given), ProcessEnvironment::description))));
+                Optional.of(new LockOptions(lockTimeout(given), ProcessEnvironment::description))),
+            project.variableRules(true));
     return new HostOptions(
         inventory(given),
         vault,
+        project,
         run,
         RunWords.of(given),
         given.matchedOptionValue("--keep-runs", KEPT_RUNS),
@@ -143,18 +153,24 @@ public record HostOptions(
 
   /** Returns the options of a check whose result is compared with a plan. */
   public HostOptions forPlan() {
-    return new HostOptions(inventory, vault, run.forPlan(), words, keptRuns, fleet);
+    return new HostOptions(inventory, vault, project, run.forPlan(), words, keptRuns, fleet);
   }
 
   /** Returns the options that continue a run whose submitter was lost, without a record of it. */
   public HostOptions continuing(String url, String lostRun) {
     return new HostOptions(
-        inventory, vault, run, words, 0, Optional.of(new Fleet(url, Optional.of(lostRun))));
+        inventory,
+        vault,
+        project,
+        run,
+        words,
+        0,
+        Optional.of(new Fleet(url, Optional.of(lostRun))));
   }
 
   /** Returns the options of a run that changes hosts although another run has the lock. */
   public HostOptions withoutLock() {
-    return new HostOptions(inventory, vault, run.withoutLock(), words, keptRuns, fleet);
+    return new HostOptions(inventory, vault, project, run.withoutLock(), words, keptRuns, fleet);
   }
 
   private static Optional<Secret> password(
@@ -182,7 +198,7 @@ public record HostOptions(
 
   private static boolean isLocal(ParseResult given) {
     String kind = Flags.text(given, "--connection").orElse("ssh");
-    if (!List.of("ssh", "smart", "local").contains(kind)) {
+    if (!List.of("ssh", "smart", "paramiko", "local").contains(kind)) {
       throw Flags.invalid("--connection", "must be ssh or local, but is \"" + kind + "\"");
     }
     return kind.equals("local");

@@ -1,9 +1,11 @@
 package dev.plumb.cli.option;
 
+import dev.plumb.ansible.AnsibleConfig;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.DidYouMean;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.playbook.yaml.Decryption;
 import dev.plumb.process.PrivateFiles;
@@ -42,6 +44,9 @@ public final class ProjectSettings {
     OPTIONS.put("keep_runs", "--keep-runs");
     OPTIONS.put("skip_rules", "--skip-rule");
     OPTIONS.put("warm", "--warm");
+    OPTIONS.put("roles_path", ProjectOptions.ROLES);
+    OPTIONS.put("ansible", ProjectOptions.ANSIBLE);
+    OPTIONS.put("ansible_plugins", ProjectOptions.PLUGINS);
   }
 
   /** Not an option: the directories and jars that hold further modules. */
@@ -118,7 +123,7 @@ public final class ProjectSettings {
     if (!Files.exists(file) || !isSafe(file, name, Place.NONE, environment, warnings)) {
       return Optional.empty();
     }
-    Value.Entries all = YamlMapping.read(file, name, Decryption.NONE);
+    Value.Entries all = YamlMapping.read(file, name, Decryption.NONE, Language.FREEMARKER);
     Map<String, Value> safe = new LinkedHashMap<>(all.map());
     safe.entrySet()
         .removeIf(
@@ -186,7 +191,10 @@ public final class ProjectSettings {
         .map()
         .forEach(
             (key, value) -> {
-              String option = OPTIONS.get(key);
+              String option =
+                  key.equals("ansible") && !(value instanceof Value.Bool)
+                      ? ProjectOptions.CONTENT
+                      : OPTIONS.get(key);
               if (option == null && !key.equals(MODULES)) {
                 problems.add(
                     Diagnostic.error(
@@ -205,7 +213,30 @@ public final class ProjectSettings {
               }
             });
     problems.throwIfErrors();
+    if (Flags.has(given, ProjectOptions.ANSIBLE) || words.contains(ProjectOptions.ANSIBLE)) {
+      addSettingsOfAnsible(given, environment, words);
+    }
     return words;
+  }
+
+  /** Adds what Ansible's settings say about options that nothing else has set. */
+  private static void addSettingsOfAnsible(
+      ParseResult given, ProcessEnvironment environment, List<String> words) {
+    AnsibleConfig config = ProjectOptions.config(environment);
+    environment.printProblems(config.warnings());
+    config
+        .options()
+        .forEach(
+            (option, values) -> {
+              if (given.commandSpec().findOption(option) != null
+                  && !given.hasMatchedOption(option)
+                  && !words.contains(option)) {
+                if (values.isEmpty()) {
+                  words.add(option);
+                }
+                values.forEach(value -> words.addAll(List.of(option, value)));
+              }
+            });
   }
 
   private static void add(String option, Value value, List<String> words, Diagnostics problems) {

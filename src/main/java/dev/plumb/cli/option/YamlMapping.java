@@ -2,6 +2,7 @@ package dev.plumb.cli.option;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.playbook.yaml.Decryption;
@@ -15,10 +16,11 @@ final class YamlMapping {
 
   private YamlMapping() {}
 
-  static Value.Entries read(Path file, String name, Decryption decryption) {
+  static Value.Entries read(Path file, String name, Decryption decryption, Language language) {
     Diagnostics problems = new Diagnostics();
     Value read =
-        YamlReader.readFile(file, name, Place.NONE, problems, decryption).orElse(Value.nothing());
+        YamlReader.readFile(file, name, Place.NONE, problems, decryption, language)
+            .orElse(Value.nothing());
     problems.throwIfErrors();
     return mapping(read);
   }

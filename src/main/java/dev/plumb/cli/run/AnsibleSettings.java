@@ -1,5 +1,6 @@
 package dev.plumb.cli.run;
 
+import dev.plumb.cli.option.ProjectOptions;
 import dev.plumb.cli.option.ProjectSettings;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.InputFile;
@@ -13,8 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Ansible's own settings, which plumb does not use. Without their jump host, a run would change
- * whatever has the same address in the network of the control machine.
+ * Ansible's own settings, which plumb uses only with {@code --ansible}. Without their jump host, a
+ * run would change whatever has the same address in the network of the control machine.
  */
 final class AnsibleSettings {
 
@@ -30,9 +31,9 @@ final class AnsibleSettings {
    *
    * @throws BadInputException if the settings may lead to hosts through another one
    */
-  static void refuseJumpHosts(ProcessEnvironment environment) {
+  static void refuseJumpHosts(ProjectOptions project, ProcessEnvironment environment) {
     Path folder = environment.workingDirectory();
-    if (ProjectSettings.exist(environment)) {
+    if (project.isAnsible() || ProjectSettings.exist(environment)) {
       return;
     }
     for (String name :
@@ -58,7 +59,7 @@ final class AnsibleSettings {
             Place.of(new SourceText(file.toString(), String.join("\n", lines)), i + 1, 1),
             "plumb does not use ansible.cfg and would bypass this proxy."
                 + REMEDY
-                + " Then create a plumb.yml, which may be empty.");
+                + " Then create a plumb.yml, which may be empty. For a project of Ansible, use --ansible instead.");
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.plumb.cli.run;
 
+import dev.plumb.ansible.AnsibleProject;
 import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.VaultPasswords;
 import dev.plumb.diagnostic.BadInputException;
@@ -159,6 +160,7 @@ final class FleetExecutor implements RunExecutor {
             },
             environment,
             hosts.vault(),
+            hosts.project(),
             (target, warnings) ->
                 relay.connection(target, zone(target.host(), inventory), warnings));
     onInterrupt(engine::interrupt);
@@ -175,6 +177,8 @@ final class FleetExecutor implements RunExecutor {
     Path folder = environment.workingDirectory().normalize();
     ProjectFiles files = new ProjectFiles(folder);
     List<String> words = words(options, files);
+    hosts.project().ansible().ifPresent(FleetExecutor::requireSameOnWorkers);
+    requireRoles(playbooks, files);
     ChangeReview onlyProjectFiles =
         new ChangeReview() {
           @Override
@@ -183,7 +187,7 @@ final class FleetExecutor implements RunExecutor {
           }
         };
     List<List<HostName>> targets =
-        Wiring.fleetEngine(modules, _ -> {}, environment, hosts.vault(), folder)
+        Wiring.fleetEngine(modules, _ -> {}, environment, hosts.vault(), hosts.project(), folder)
             .hostsOfPlays(
                 playbooks,
                 inventory,
@@ -261,6 +265,24 @@ final class FleetExecutor implements RunExecutor {
       }
     }
     return sources;
+  }
+
+  private static void requireSameOnWorkers(AnsibleProject project) {
+    if (project.choice().plugins()) {
+      throw unsupported("Ansible's plugins are on the control machine.");
+    }
+    if (!project.config().isOfProject()) {
+      throw unsupported("Some settings of Ansible are on the control machine.");
+    }
+  }
+
+  /** Roles may be installed anywhere, but workers get only the project. */
+  private static void requireRoles(List<Playbook> playbooks, ProjectFiles files) {
+    playbooks.stream()
+        .flatMap(playbook -> playbook.plays().stream())
+        .flatMap(play -> play.tasks().stream())
+        .flatMap(task -> task.location().role().stream())
+        .forEach(role -> files.require(role.folder()));
   }
 
   /** Each worker would run it, at another time and on another machine. */

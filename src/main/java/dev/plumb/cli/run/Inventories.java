@@ -1,6 +1,7 @@
 package dev.plumb.cli.run;
 
 import dev.plumb.cli.option.HostOptions;
+import dev.plumb.cli.option.ProjectOptions;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.inventory.Inventory;
 import dev.plumb.inventory.InventoryListing;
@@ -27,7 +28,13 @@ public final class Inventories {
   public static LiveInventory load(
       HostOptions options, String pattern, ProcessEnvironment environment) {
     LiveInventory inventory =
-        load(options.inventory(), DEFAULT, List.of(), options.vault(), environment);
+        load(
+            options.inventory(),
+            DEFAULT,
+            List.of(),
+            options.vault(),
+            options.project(),
+            environment);
     requireSources(inventory, Stream.of(pattern));
     refuseJumpHosts(inventory, options, environment);
     return inventory;
@@ -46,8 +53,9 @@ public final class Inventories {
       String defaultFile,
       List<Path> playbooks,
       Decryption decryption,
+      ProjectOptions project,
       ProcessEnvironment environment) {
-    return new InventoryLoader(decryption)
+    return new InventoryLoader(decryption, project.inventoryRules())
         .liveInventory(
             sourcesOrNone(named, defaultFile, environment),
             playbooks.stream().map(file -> file.resolveSibling("")).toList());
@@ -66,7 +74,7 @@ public final class Inventories {
         .allMatch(
             vars ->
                 vars.getOrDefault("ansible_connection", otherwise).toString().equals("local"))) {
-      AnsibleSettings.refuseJumpHosts(environment);
+      AnsibleSettings.refuseJumpHosts(options.project(), environment);
     }
   }
 
@@ -91,8 +99,11 @@ public final class Inventories {
 
   /** Loads an inventory to print it. The working directory may contain variables too. */
   public static InventoryListing listing(
-      List<String> named, Decryption decryption, ProcessEnvironment environment) {
-    return new InventoryLoader(decryption)
+      List<String> named,
+      Decryption decryption,
+      ProjectOptions project,
+      ProcessEnvironment environment) {
+    return new InventoryLoader(decryption, project.inventoryRules())
         .listing(sources(named, DEFAULT, environment), List.of(Path.of("")));
   }
 

@@ -56,8 +56,7 @@ public final class PlaybookListing {
         out.println("  play \"" + play.name() + "\"");
         for (Task task : play.tasks()) {
           // A task that controls the play is not listed.
-          if (options.tags().selects(task.inherited().tags())
-              && !task.has(ModuleTrait.CONTROLS_PLAY)) {
+          if (options.tags().selects(task) && !task.has(ModuleTrait.CONTROLS_PLAY)) {
             String tags =
                 task.inherited().tags().isEmpty()
                     ? ""

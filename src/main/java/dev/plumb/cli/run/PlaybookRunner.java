@@ -117,6 +117,6 @@ public record PlaybookRunner(
   private RunExecutor executor(EventSink events, Consumer<String> note, ProcessEnvironment asking) {
     return hosts.fleet().isPresent()
         ? new FleetExecutor(hosts, modules, events, note, environment.prompter().answers(), asking)
-        : Wiring.engine(modules, events, asking, hosts.vault());
+        : Wiring.engine(modules, events, asking, hosts.vault(), hosts.project());
   }
 }

@@ -2,6 +2,7 @@ package dev.plumb.cli.run;
 
 import dev.plumb.catalog.ModuleJars;
 import dev.plumb.catalog.Modules;
+import dev.plumb.cli.option.ProjectOptions;
 import dev.plumb.cli.option.ProjectSettings;
 import dev.plumb.cli.option.ProjectSettings.ModuleLocations;
 import dev.plumb.diagnostic.BadInputException;
@@ -27,6 +28,13 @@ public final class RunModules {
   /** Returns plumb's own modules and those beside the working directory's playbooks. */
   public static List<PlumbModule<?, ?>> find(ProcessEnvironment environment) {
     return find(List.of(environment.workingDirectory().resolve("site.yml")), environment);
+  }
+
+  /** Returns the modules that the tasks of playbooks can name. */
+  public static ModuleRegistry registry(
+      List<Path> playbooks, ProjectOptions project, ProcessEnvironment environment) {
+    // In a project of Ansible, a directory "modules" has another meaning.
+    return new ModuleRegistry(find(project.isAnsible() ? List.of() : playbooks, environment));
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.plumb.cli.run;
 
 import dev.plumb.builtin.facts.SetupModule;
 import dev.plumb.cli.option.ReportOptions;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
@@ -79,7 +80,9 @@ public record SavedPlans(PlaybookRunner runner) implements PlanRunner {
       EventSink recorder) {
     ModuleRegistry modules = new ModuleRegistry(List.of(new SetupModule(), module));
     String pattern = hosts.stream().map(HostName::value).collect(Collectors.joining(","));
-    Playbook playbook = SingleTask.playbook(pattern, module.info().name(), arguments, modules, "");
+    Playbook playbook =
+        SingleTask.playbook(
+            pattern, module.info().name(), arguments, modules, Language.FREEMARKER, "");
     return runner
         .with(modules)
         .runSilently(List.of(playbook), inventory, recorder, ChangeReview.NONE);

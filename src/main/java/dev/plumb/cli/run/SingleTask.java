@@ -1,5 +1,6 @@
 package dev.plumb.cli.run;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.module.ModuleRegistry;
@@ -20,12 +21,18 @@ public final class SingleTask {
 
   /** Builds a playbook of one play with one task. */
   public static Playbook playbook(
-      String pattern, String module, String args, ModuleRegistry modules, String folder) {
+      String pattern,
+      String module,
+      String args,
+      ModuleRegistry modules,
+      Language language,
+      String folder) {
     String beforeModule = pattern + " -m ";
     String beforeArgs = beforeModule + module + " -a ";
     SourceText line =
         new SourceText(
-            SourceText.COMMAND_LINE, args.isEmpty() ? beforeModule + module : beforeArgs + args);
+                SourceText.COMMAND_LINE, args.isEmpty() ? beforeModule + module : beforeArgs + args)
+            .in(language);
     Value hosts = written(pattern, line, 0);
     Value name = written(module, line, beforeModule.length());
     Task task =
@@ -64,6 +71,7 @@ public final class SingleTask {
   }
 
   private static Value written(String text, SourceText line, int offset) {
-    return new Value.Text(text, text.contains("${"), Place.of(line, 1, offset + 1));
+    return new Value.Text(
+        text, line.language().hasInterpolation(text), Place.of(line, 1, offset + 1));
   }
 }

@@ -2,6 +2,7 @@ package dev.plumb.cli.run;
 
 import dev.plumb.builtin.facts.SetupModule;
 import dev.plumb.catalog.Modules;
+import dev.plumb.cli.option.ProjectOptions;
 import dev.plumb.convert.Converter;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
@@ -55,14 +56,15 @@ public final class Wiring {
       ModuleRegistry modules,
       EventSink events,
       ProcessEnvironment environment,
-      Decryption decryption) {
+      Decryption decryption,
+      ProjectOptions project) {
     return engine(
         modules,
         events,
         environment,
         decryption,
         new LocalControllerAccess(environment, decryption),
-        connector(environment));
+        connector(environment, project));
   }
 
   private static Engine engine(
@@ -89,12 +91,14 @@ public final class Wiring {
       EventSink events,
       ProcessEnvironment environment,
       Decryption decryption,
+      ProjectOptions project,
       HostConnection.Factory workers) {
     OutputMemory memory = new OutputMemory();
     Consumer<Diagnostic> warnings = warnOnce(environment);
     Connector connector =
         connector(
             environment,
+            project,
             memory,
             target ->
                 new ShellHost(target, workers.to(target, warnings), Timeouts.DEFAULT, memory));
@@ -125,8 +129,9 @@ public final class Wiring {
       EventSink events,
       ProcessEnvironment environment,
       Decryption decryption,
+      ProjectOptions project,
       Path folder) {
-    Connector connector = connector(environment);
+    Connector connector = connector(environment, project);
     return engine(
         modules,
         events,
@@ -156,7 +161,7 @@ public final class Wiring {
     return steady.withZone(ZoneOffset.UTC);
   }
 
-  private static Connector connector(ProcessEnvironment environment) {
+  private static Connector connector(ProcessEnvironment environment, ProjectOptions project) {
     OutputMemory memory = new OutputMemory();
     SshHosts ssh =
         new SshHosts(
@@ -164,18 +169,24 @@ public final class Wiring {
             memory,
             warnOnce(environment));
     return connector(
-        environment, memory, target -> environment.connections().get(target, () -> ssh.to(target)));
+        environment,
+        project,
+        memory,
+        target -> environment.connections().get(target, () -> ssh.to(target)));
   }
 
   private static Connector connector(
-      ProcessEnvironment environment, OutputMemory memory, Function<Target, RemoteHost> ssh) {
+      ProcessEnvironment environment,
+      ProjectOptions project,
+      OutputMemory memory,
+      Function<Target, RemoteHost> ssh) {
     return new Connector() {
       @Override
       public RemoteHost to(Target target) {
         if (target.kind() != Target.Kind.SSH) {
           return new LocalHost(target, memory);
         }
-        AnsibleSettings.refuseJumpHosts(environment);
+        AnsibleSettings.refuseJumpHosts(project, environment);
         return ssh.apply(target);
       }
 
@@ -222,8 +233,9 @@ public final class Wiring {
       List<Path> files,
       ModuleRegistry modules,
       Decryption decryption,
+      ProjectOptions project,
       Map<String, Value> extraVars) {
-    return playbooks(files, modules, decryption, extraVars, ControllerAccess.NONE);
+    return playbooks(files, modules, decryption, project, extraVars, ControllerAccess.NONE);
   }
 
   /** Reads playbooks for {@link #fleetEngine}; their files are in the working directory. */
@@ -231,12 +243,14 @@ public final class Wiring {
       List<Path> files,
       ModuleRegistry modules,
       Decryption decryption,
+      ProjectOptions project,
       Map<String, Value> extraVars,
       ProcessEnvironment environment) {
     return playbooks(
         files,
         modules,
         decryption,
+        project,
         extraVars,
         new ProjectAccess(
             new LocalControllerAccess(environment, decryption), environment.workingDirectory()));
@@ -249,10 +263,12 @@ public final class Wiring {
       List<Path> files,
       ModuleRegistry modules,
       Decryption decryption,
+      ProjectOptions project,
       Map<String, Value> extraVars,
       ControllerAccess outside) {
     files.forEach(file -> requireFile(file));
-    return new PlaybookLoader(modules, decryption, EarlyVars.templates(extraVars, outside))
+    return new PlaybookLoader(
+            modules, project.layout(), decryption, EarlyVars.templates(extraVars, outside))
         .load(
             files,
             readable ->

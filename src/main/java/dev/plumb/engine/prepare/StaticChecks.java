@@ -3,6 +3,7 @@ package dev.plumb.engine.prepare;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.DidYouMean;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.engine.vars.ConnectionRules;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.ModuleRegistry;
@@ -56,7 +57,7 @@ public final class StaticChecks {
     // Otherwise missing files are found when the tasks are rendered.
     playbooks.stream()
         .flatMap(playbook -> playbook.plays().stream())
-        .forEach(play -> found.addAll(new NamedFiles(modules, play).findMissing()));
+        .forEach(play -> add(new NamedFiles(modules, play).findMissing()));
     return List.copyOf(found);
   }
 
@@ -77,9 +78,11 @@ public final class StaticChecks {
         .forEach(vars -> playVariables.addAll(vars.map().keySet()));
     play.tasks().forEach(task -> playVariables.addAll(RunVars.variablesSetBy(task)));
     found.addAll(templates.check(play.hosts()));
-    found.addAll(templates.check(play.vars()));
+    if (all || play.place().language() != Language.JINJA2) {
+      add(templates.check(play.vars()));
+    }
     if (all) { // A host's own variables may override them.
-      found.addAll(ConnectionRules.check(play.vars().map()));
+      add(ConnectionRules.check(play.vars().map()));
     }
     play.rollout().serial().forEach(each -> found.addAll(templates.check(each)));
     List<TaskInstance> handlers = TaskInstance.of(play, play.handlers());
@@ -97,15 +100,13 @@ public final class StaticChecks {
    * @param allHandlers whether there are no other handlers
    */
   private void check(Task task, List<TaskInstance> handlers, boolean allHandlers) {
+    if (task.isAnsible() && !all) {
+      return;
+    }
     Diagnostics problems = new Diagnostics();
+    problems.addAll(defects(task, modules));
     Optional<ModuleRegistry.RegisteredModule<?, ?>> entry = modules.find(task.module());
-    if (entry.isEmpty()) {
-      problems.addError(
-          "Unknown module",
-          task.location().module(),
-          "There is no module \"%s\".%s\nTo see all modules, run:\n    plumb doc"
-              .formatted(task.module(), DidYouMean.suggestion(task.module(), modules.names())));
-    } else if (all || !task.isGuarded()) {
+    if (entry.isPresent() && (all || !task.isGuarded())) {
       problems.addAll(entry.get().reader().check(task.args(), task.location().module()));
       Stream.concat(expressions(task), entry.get().reader().expressions(task.args()).stream())
           .forEach(value -> problems.addAll(templates.checkExpression(value)));
@@ -120,6 +121,38 @@ public final class StaticChecks {
     if (allHandlers) {
       checkNotifications(task, handlers, problems);
     }
+    for (Diagnostic problem : problems.all()) {
+      String context = "in task \"" + task.name() + "\"";
+      Diagnostic located =
+          problem.context().isEmpty()
+              ? problem.withContext(context)
+              : new Diagnostic(
+                  problem.severity(),
+                  problem.summary(),
+                  problem.place(),
+                  context + ", " + problem.context(),
+                  problem.detail());
+      found.add(task.isAnsible() ? located.asWarning() : located);
+    }
+  }
+
+  /** Adds problems; those in Ansible content matter only when a host reaches them. */
+  private void add(List<Diagnostic> problems) {
+    problems.forEach(
+        each -> found.add(each.place().language() == Language.JINJA2 ? each.asWarning() : each));
+  }
+
+  /** Returns why a task cannot run on any host, regardless of its arguments. */
+  static List<Diagnostic> defects(Task task, ModuleRegistry modules) {
+    Diagnostics problems = new Diagnostics();
+    problems.addAll(task.inherited().defects());
+    if (!problems.hasErrors() && modules.find(task.module()).isEmpty()) {
+      problems.addError(
+          "Unknown module",
+          task.location().module(),
+          "There is no module \"%s\".%s\nTo see all modules, run:\n    plumb doc"
+              .formatted(task.module(), DidYouMean.suggestion(task.module(), modules.names())));
+    }
     task.inherited()
         .options()
         .delegateTo()
@@ -131,18 +164,7 @@ public final class StaticChecks {
                     value.place(),
                     "%s copies from the control machine to the host of the task. Remove \"delegate_to\" if it names localhost. To copy files of another host, use \"fetch\" and \"copy\"."
                         .formatted(task.module())));
-    for (Diagnostic problem : problems.all()) {
-      String context = "in task \"" + task.name() + "\"";
-      found.add(
-          problem.context().isEmpty()
-              ? problem.withContext(context)
-              : new Diagnostic(
-                  problem.severity(),
-                  problem.summary(),
-                  problem.place(),
-                  context + ", " + problem.context(),
-                  problem.detail()));
-    }
+    return problems.all();
   }
 
   private boolean isVariable(String name, Task task) {

@@ -1,5 +1,6 @@
 package dev.plumb.engine.prepare;
 
+import dev.plumb.playbook.Task;
 import java.util.Collections;
 import java.util.Set;
 
@@ -17,6 +18,12 @@ public record TagFilter(Set<String> wanted, Set<String> unwanted) {
   public TagFilter {
     wanted = Set.copyOf(wanted);
     unwanted = Set.copyOf(unwanted);
+  }
+
+  /** Returns whether a task runs. */
+  public boolean selects(Task task) {
+    return selects(task.inherited().tags())
+        && task.inherited().includeTags().stream().allMatch(this::selects);
   }
 
   /** Returns whether a task with these tags runs. */

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The variables that a task sees on a host, in Ansible's order of precedence (strongest first):
@@ -135,6 +136,36 @@ public final class HostScope implements Scope {
 
   @Override
   public Optional<Value> lookup(String name) {
+    Optional<Value> found = strongest(name);
+    return run.mergesMappings()
+            && found.orElse(null) instanceof Value.Entries mapping
+            && !RunVars.MAGIC_VARIABLES.contains(name)
+            && !local.containsKey(name)
+        ? Optional.of(mergedWithWeaker(name, mapping))
+        : found;
+  }
+
+  /** Merges the mappings that all levels have under a name. */
+  private Value mergedWithWeaker(String name, Value.Entries strongest) {
+    Optional<Role> role = task.flatMap(each -> each.location().role());
+    return Stream.of(
+            pick(play.roleDefaults().map(), name),
+            role.flatMap(r -> r.find(Role::defaults, name)),
+            inventory(name),
+            pick(play.vars().map(), name),
+            pick(play.roleVars().map(), name),
+            role.flatMap(r -> r.find(Role::vars, name)),
+            task.flatMap(t -> pick(t.inherited().vars().map(), name)),
+            pick(host.set(), name),
+            role.flatMap(r -> r.find(Role::params, name)),
+            task.flatMap(t -> pick(t.inherited().params().map(), name)),
+            Optional.<Value>of(strongest))
+        .flatMap(Optional::stream)
+        .reduce(Value.Entries::merge)
+        .orElseThrow();
+  }
+
+  private Optional<Value> strongest(String name) {
     if (RunVars.MAGIC_VARIABLES.contains(name)) {
       if (!OF_THE_RUN.contains(name) && !OF_THE_ROLE.contains(name)) {
         dependence.addMore();

@@ -54,7 +54,7 @@ public final class RunVars {
           "playbook_dir");
 
   private final Map<String, Value> extra;
-  private final Map<String, Value> defaults;
+  private final VariableRules rules;
   private final boolean checkMode;
   private final Predicate<String> facts;
   private final Map<HostName, HostVars> hosts = new LinkedHashMap<>();
@@ -104,19 +104,18 @@ public final class RunVars {
   }
 
   /**
-   * @param defaults have the lowest precedence
    * @param facts whether a name is a fact
    */
   public RunVars(
       Inventory inventory,
       List<Playbook> playbooks,
       Map<String, Value> extra,
-      Map<String, Value> defaults,
+      VariableRules rules,
       boolean check,
       Predicate<String> facts) {
     this.inventory = inventory;
     this.extra = extra;
-    this.defaults = defaults;
+    this.rules = rules;
     this.checkMode = check;
     this.facts = facts;
     this.groups = groups(inventory);
@@ -219,7 +218,11 @@ public final class RunVars {
   }
 
   Map<String, Value> defaults() {
-    return defaults;
+    return rules.defaults();
+  }
+
+  boolean mergesMappings() {
+    return rules.mergesMappings();
   }
 
   boolean isFact(String name) {

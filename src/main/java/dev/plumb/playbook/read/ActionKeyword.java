@@ -28,6 +28,10 @@ final class ActionKeyword {
     Fields fields = loading.fields(task, TaskReader.context(task));
     Value action = task.get(keyword).orElseThrow();
     Optional<String> module = module(action);
+    if (module.isEmpty() && fields.isAnsible()) {
+      // Reading the task reports a defect.
+      return Optional.of(task);
+    }
     if (module.isEmpty()) {
       fields.reportError(
           "Invalid keyword value",
@@ -46,7 +50,7 @@ final class ActionKeyword {
       return Optional.empty();
     }
     if (local && fields.has(DELEGATE_TO)) {
-      fields.reportError(
+      fields.reportTolerated(
           "Keyword without effect",
           fields.keyPlace(DELEGATE_TO),
           "\"local_action\" runs on localhost. Remove \"delegate_to\", or write \"action\".");

@@ -17,7 +17,7 @@ final class DeferredInclude implements Include {
 
   private final Kind kind;
   private final ModuleRegistry modules;
-  private final List<Path> roleFolders;
+  private final ProjectLayout layout;
   private final Decryption decryption;
   private final EarlyTemplates templates;
   private final Path playbookFolder;
@@ -55,7 +55,7 @@ final class DeferredInclude implements Include {
       Place requestedAt) {
     this.kind = kind;
     this.modules = context.modules();
-    this.roleFolders = context.roleFolders();
+    this.layout = context.layout();
     this.decryption = context.decryption();
     this.templates = context.templates();
     this.playbookFolder = playbookFolder;
@@ -66,7 +66,7 @@ final class DeferredInclude implements Include {
 
   @Override
   public IncludedTasks read(Map<String, String> args) {
-    LoadContext context = new LoadContext(modules, roleFolders, decryption, templates);
+    LoadContext context = new LoadContext(modules, layout, decryption, templates);
     TaskListReader lists = new TaskListReader(context, playbookFolder);
     Handlers handlers = new Handlers();
     String name = args.getOrDefault(kind == Kind.ROLE ? "name" : "file", "");

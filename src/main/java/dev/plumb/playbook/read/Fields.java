@@ -3,6 +3,7 @@ package dev.plumb.playbook.read;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.DidYouMean;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.playbook.PlaybookKeywords;
 import dev.plumb.playbook.Remedy;
@@ -28,16 +29,36 @@ final class Fields {
   private final Value.Entries entries;
   private final String context;
   private final Diagnostics problems;
+  private final Diagnostics warnings;
   private final EarlyTemplates templates;
 
   /**
    * @param context as in {@link Diagnostic}
    */
   Fields(Value.Entries entries, String context, Diagnostics problems, EarlyTemplates templates) {
+    this(entries, context, problems, problems, templates);
+  }
+
+  private Fields(
+      Value.Entries entries,
+      String context,
+      Diagnostics problems,
+      Diagnostics warnings,
+      EarlyTemplates templates) {
+    this.warnings = warnings;
     this.templates = templates;
     this.entries = entries;
     this.context = context;
     this.problems = problems;
+  }
+
+  Fields reportingErrorsTo(Diagnostics others) {
+    return new Fields(entries, context, others, warnings, templates);
+  }
+
+  /** Returns whether they are Ansible content. */
+  boolean isAnsible() {
+    return entries.place().language() == Language.JINJA2;
   }
 
   Value.Entries entries() {
@@ -54,6 +75,15 @@ final class Fields {
 
   void reportError(String summary, Place place, String detail) {
     problems.add(Diagnostic.error(summary, place, detail).withContext(context));
+  }
+
+  /** Reports a mistake that Ansible ignores: an error, but in Ansible content a warning. */
+  void reportTolerated(String summary, Place place, String detail) {
+    if (isAnsible()) {
+      warnings.add(Diagnostic.warning(summary, place, detail).withContext(context));
+    } else {
+      reportError(summary, place, detail);
+    }
   }
 
   /** Reports every key that is not one of the keywords of an entry such as {@code A play}. */
@@ -78,6 +108,12 @@ final class Fields {
 
   /** Reports a keyword of Ansible that plumb does not support; returns whether it is one. */
   boolean reportUnsupported(String key) {
+    if (isAnsible()
+        && PlaybookKeywords.unsupported(key).orElse(null) instanceof Remedy.Remove(String why)) {
+      reportTolerated(
+          "Keyword without effect", keyPlace(key), "\"%s\" is ignored. %s".formatted(key, why));
+      return true;
+    }
     Optional<String> hint = PlaybookKeywords.unsupported(key).map(Remedy::text);
     hint.ifPresent(text -> reportUnsupported(key, text));
     return hint.isPresent();
@@ -120,6 +156,8 @@ final class Fields {
                 switch (value.toString().toLowerCase(Locale.ROOT)) {
                   case "true", "yes" -> Optional.of(true);
                   case "false", "no" -> Optional.of(false);
+                  case String word when isAnsible() && word.matches("on|off|[ynft01]") ->
+                      Optional.of(word.matches("on|[yt1]"));
                   default -> {
                     reportWrongType(key, "true or false", value);
                     yield Optional.empty();
@@ -180,6 +218,8 @@ final class Fields {
     List<Value> expressions = new ArrayList<>();
     for (Value value : asList(key)) {
       switch (value) {
+        case Value.Text text when isAnsible() && text.text().isBlank() -> {}
+        case Value.Null _ when isAnsible() -> {}
         case Value.Text _, Value.Bool _, Value.Num _ -> expressions.add(value);
         default -> reportWrongType(key, "an expression or a list of expressions", value);
       }
@@ -194,6 +234,7 @@ final class Fields {
             value ->
                 switch (value) {
                   case Value.Text _, Value.Bool _ -> true;
+                  case Value.Num _ when isAnsible() -> true;
                   default -> reportWrongType(key, "true, false or an expression", value);
                 });
   }
@@ -251,12 +292,12 @@ final class Fields {
       return true;
     }
     String better = name.replaceAll("[^A-Za-z0-9_]", "_").replaceFirst("^(?=[0-9])", "_");
-    reportError(
+    reportTolerated(
         "Invalid variable name",
         place,
         "A variable name consists of letters, digits and \"_\" and does not begin with a digit, but this one is \"%s\". Rename it, for example to \"%s\"."
             .formatted(name, better.isEmpty() ? "_" : better));
-    return false;
+    return isAnsible();
   }
 
   /** Returns a number or a template that yields one. */
@@ -279,6 +320,15 @@ final class Fields {
 
   private static boolean isWhole(String text) {
     return text.strip().matches("[0-9]{1,9}");
+  }
+
+  /** Returns whether all templates in a value can be rendered before the run. */
+  boolean isKnownEarly(Value value) {
+    return switch (value) {
+      case Value.Text text -> !text.template() || templates.render(text, Map.of()).isPresent();
+      case Value.Items items -> items.list().stream().allMatch(this::isKnownEarly);
+      default -> true;
+    };
   }
 
   private Optional<Value> literal(String key, Value value) {

@@ -1,6 +1,8 @@
 package dev.plumb.playbook.read;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Include;
@@ -32,6 +34,20 @@ final class ImportReader {
   /** Keywords for the include and not for the tasks that it includes. */
   private static final Set<String> OWN_KEYWORDS =
       Set.of("register", "listen", "failed_when", "changed_when");
+
+  /** Keywords of tasks that Ansible accepts beside an import, but does not pass on. */
+  private static final Set<String> IGNORED_KEYWORDS =
+      Set.of(
+          "register",
+          "listen",
+          "failed_when",
+          "changed_when",
+          "until",
+          "retries",
+          "delay",
+          "async",
+          "poll",
+          "loop_control");
 
   private final LoadContext loading;
   private final TaskListReader lists;
@@ -97,6 +113,27 @@ final class ImportReader {
             || (around.ofHandlers() && fields.has("when")))) {
       return deferredUnconditional(kind, entries, key, fields, around);
     }
+    if (!include || !fields.isAnsible()) {
+      return readNow(kind, entries, key, around, handlers);
+    }
+    LoadContext.Attempt<List<Task>> read =
+        loading.attempt(() -> readNow(kind, entries, key, around, handlers));
+    // As in Ansible, errors in an included file matter only if a host reaches the include.
+    return read.errors().isEmpty()
+        ? read.result()
+        : deferredUnconditional(kind, entries, key, fields, around);
+  }
+
+  /** Reads an import, or an include whose file is known before the run. */
+  private List<Task> readNow(
+      DeferredInclude.Kind kind,
+      Value.Entries entries,
+      String key,
+      InheritedKeywords around,
+      Handlers handlers) {
+    String word = TaskReader.shortName(key);
+    boolean include = loading.modules().names().contains(word);
+    Fields fields = loading.fields(entries, TaskReader.context(entries));
     boolean setsVars = kind == DeferredInclude.Kind.VARS;
     checkKeywords(fields, setsVars ? Set.of(key, "register") : Set.of(key), "An import");
     Place asked = entries.get(key).orElseThrow().place();
@@ -157,6 +194,9 @@ final class ImportReader {
       InheritedKeywords around) {
     Map<String, Value> inner = new LinkedHashMap<>(entries.map());
     inner.remove("when");
+    if (fields.isAnsible() && kind != DeferredInclude.Kind.VARS) {
+      inner.remove("tags");
+    }
     return deferred(
         kind,
         entries,
@@ -176,7 +216,20 @@ final class ImportReader {
     Map<String, Place> places = new LinkedHashMap<>(entries.keyPlaces());
     keys.put(include, Objects.requireNonNull(keys.remove(key)));
     places.put(include, entries.keyPlace(key));
-    return read(new Value.Entries(keys, places, false, entries.place()), include, around, handlers);
+    Value.Entries renamed = new Value.Entries(keys, places, false, entries.place());
+    if (entries.place().language() != Language.JINJA2) {
+      return read(renamed, include, around, handlers);
+    }
+    // The tags of an import pass to its tasks, and do not have to select it.
+    Value.Entries tags =
+        new Value.Entries(
+            Map.of("tags", entries.get("tags").orElse(Value.nothing())),
+            places,
+            false,
+            entries.place());
+    return read(renamed, include, around.mergedWith(loading.fields(tags, "")), handlers).stream()
+        .map(Task::selectedAlways)
+        .toList();
   }
 
   /** Returns a required argument that was validated before. */
@@ -240,11 +293,12 @@ final class ImportReader {
             role ? vars : Value.Entries.EMPTY,
             entries.get(key).orElseThrow().place());
     if (!IncludeArgs.hasTemplate(entries.get(key).orElseThrow())
-        && !isUnavailable(kind, entries, key, around)) {
+        && (!isUnavailable(kind, entries, key, around) || (role && fields.isAnsible()))) {
       // Only the loop items are unknown: errors in the file can be reported now.
-      new IncludeArgs(kind, fields, key)
-          .read(loading)
-          .ifPresent(what -> reportProblems(include, what));
+      List<Diagnostic> errors =
+          loading.attempt(() -> readEarly(include, kind, entries, key)).errors();
+      errors.forEach(
+          error -> loading.problems().add(fields.isAnsible() ? error.asWarning() : error));
     }
     return tasks
         .read(entries, around)
@@ -252,11 +306,15 @@ final class ImportReader {
         .orElse(List.of());
   }
 
-  private void reportProblems(Include include, Map<String, String> what) {
+  private Optional<Include.IncludedTasks> readEarly(
+      Include include, DeferredInclude.Kind kind, Value.Entries entries, String key) {
     try {
-      include.read(what);
+      return new IncludeArgs(kind, loading.fields(entries, TaskReader.context(entries)), key)
+          .read(loading)
+          .map(include::read);
     } catch (BadInputException e) {
       loading.problems().addAll(e.diagnostics());
+      return Optional.empty();
     }
   }
 
@@ -293,16 +351,19 @@ final class ImportReader {
   }
 
   /**
-   * Resolves a file beside the importing one, else in the role, else beside the playbook: in the
-   * folder of its kind first.
+   * Resolves a file beside the importing one (variables in the role first), else in the role, else
+   * beside the playbook: in the folder of its kind first.
    */
   private Path resolve(String name, String kind, InheritedKeywords around) {
     Path folder = Path.of(around.folder());
     Path beside = folder.resolve(name).normalize();
     Path role = around.role().map(inner -> Path.of(inner.folder())).orElse(folder);
+    Path inRole = role.resolve(kind).resolve(name);
     return Stream.of(
+            // A role may have files of tasks and of variables with the same name.
+            kind.equals("vars") && around.role().isPresent() ? inRole : beside,
             beside,
-            role.resolve(kind).resolve(name),
+            inRole,
             role.resolve(name),
             playbookFolder.resolve(kind).resolve(name),
             playbookFolder.resolve(name))
@@ -321,7 +382,12 @@ final class ImportReader {
       if (own.contains(key) || PlaybookKeywords.IMPORT.contains(key)) {
         continue;
       }
-      if (PlaybookKeywords.TASK.contains(key)) {
+      if (fields.isAnsible() && IGNORED_KEYWORDS.contains(key)) {
+        fields.reportTolerated(
+            "Keyword without effect",
+            fields.keyPlace(key),
+            "\"%s\" is ignored for %s.".formatted(key, what.toLowerCase(Locale.ROOT)));
+      } else if (PlaybookKeywords.TASK.contains(key)) {
         fields.reportError(
             "Keyword does not apply",
             fields.keyPlace(key),

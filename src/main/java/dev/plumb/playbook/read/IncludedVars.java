@@ -30,7 +30,9 @@ record IncludedVars(LoadContext loading, TaskReader tasks, Map<String, String> a
             : new VarsDirectory.Found(loading.varsFile(path, asked), List.of(path));
     String under = args.get("name");
     Value.Entries vars = under == null ? found.vars() : Value.map(Map.of(under, found.vars()));
-    boolean merges = "merge".equals(args.get("hash_behaviour"));
+    boolean merges =
+        args.getOrDefault("hash_behaviour", loading.layout().mergesMappings() ? "merge" : "")
+            .equals("merge");
     Map<String, Value> task = new LinkedHashMap<>(others);
     if (merges) {
       Value own = others.getOrDefault("vars", Value.Entries.EMPTY);
@@ -38,7 +40,8 @@ record IncludedVars(LoadContext loading, TaskReader tasks, Map<String, String> a
           "vars", taskVars(vars, own instanceof Value.Entries set ? set : Value.Entries.EMPTY));
     }
     Map<String, Value> all = new LinkedHashMap<>((merges ? merging(vars) : vars).map());
-    if (others.containsKey("register")) {
+    // With the files, the task also accepts no variables, and keeps their types.
+    if (others.containsKey("register") || all.isEmpty()) {
       all.put(
           "ansible_included_var_files",
           Value.texts(

@@ -1,5 +1,6 @@
 package dev.plumb.playbook.read;
 
+import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.playbook.Become;
 import dev.plumb.playbook.Block;
@@ -57,6 +58,16 @@ record InheritedKeywords(
    * @param include whether they are those of an include that is read before the run
    */
   InheritedKeywords mergedWith(Fields inner, Value.Entries innerVars, boolean include) {
+    if (!inner.isAnsible()) {
+      return merge(inner, innerVars, include);
+    }
+    Diagnostics defects = new Diagnostics();
+    InheritedKeywords merged = merge(inner.reportingErrorsTo(defects), innerVars, include);
+    Inherited keywords = merged.inherited.withDefects(defects.all());
+    return merged.with(include ? keywords.behindInclude(inherited.tags()) : keywords);
+  }
+
+  private InheritedKeywords merge(Fields inner, Value.Entries innerVars, boolean include) {
     Optional<WhenCondition.IncludeScope> scope =
         include
             ? Optional.of(
@@ -81,7 +92,9 @@ record InheritedKeywords(
             inner.expression("no_log").or(inherited::noLog),
             options(inherited.options(), inner),
             moduleDefaults(inner),
-            inner.has("notify") ? inner.texts("notify") : inherited.notifies()))
+            inner.has("notify") ? inner.texts("notify") : inherited.notifies(),
+            inherited.includeTags(),
+            inherited.defects()))
         .withCollections(inner.has("collections") ? RoleFinder.collections(inner) : collections);
   }
 
@@ -95,6 +108,9 @@ record InheritedKeywords(
     fields.text("remote_user").ifPresent(user -> vars.put("ansible_user", user));
     for (String keyword : List.of("port", "become_method", "become_exe", "become_flags")) {
       fields.text(keyword).ifPresent(value -> vars.put("ansible_" + keyword, value));
+    }
+    if (fields.isAnsible()) {
+      fields.text("connection").ifPresent(value -> vars.put("ansible_connection", value));
     }
     return Value.map(vars);
   }
@@ -189,6 +205,9 @@ record InheritedKeywords(
             entry.getValue().place(),
             "\"module_defaults\" must be a mapping of modules to arguments, but \"%s\" was %s."
                 .formatted(entry.getKey(), entry.getValue().kind()));
+      } else if (module.startsWith("group/") && inner.isAnsible()) {
+        // Only the modules of the group are affected, which have names like it.
+        all.put("group/" + module.replaceFirst(".*[./]", ""), args);
       } else {
         all.put(
             module,

@@ -1,6 +1,7 @@
 package dev.plumb.playbook.read;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.module.ModuleRegistry;
@@ -26,10 +27,10 @@ final class LoadContext {
   private static final int MAX_TASKS = 100_000;
 
   private final ModuleRegistry modules;
-  private final List<Path> roleFolders;
+  private final ProjectLayout layout;
   private final Decryption decryption;
   private final EarlyTemplates templates;
-  private final Diagnostics problems = new Diagnostics();
+  private Diagnostics problems = new Diagnostics();
   private final Map<Path, Optional<Value>> files = new HashMap<>();
   private final Deque<Path> openFiles = new ArrayDeque<>();
   private Map<String, Value> playVars = Map.of();
@@ -37,27 +38,31 @@ final class LoadContext {
 
   /**
    * @param modules the modules that tasks may name
-   * @param roleFolders where to search for roles after the playbook's own folder
    * @param decryption decrypts encrypted values
    * @param templates renders keywords that are needed before the run
    */
   LoadContext(
       ModuleRegistry modules,
-      List<Path> roleFolders,
+      ProjectLayout layout,
       Decryption decryption,
       EarlyTemplates templates) {
     this.templates = templates;
     this.decryption = decryption;
     this.modules = modules;
-    this.roleFolders = roleFolders;
+    this.layout = layout;
   }
 
   ModuleRegistry modules() {
     return modules;
   }
 
-  List<Path> roleFolders() {
-    return roleFolders;
+  ProjectLayout layout() {
+    return layout;
+  }
+
+  /** Returns variables with stronger ones, as the project combines them. */
+  Value.Entries combine(Value.Entries weaker, Value.Entries stronger) {
+    return layout.mergesMappings() ? weaker.mergedWith(stronger) : weaker.overriddenBy(stronger);
   }
 
   Decryption decryption() {
@@ -79,6 +84,22 @@ final class LoadContext {
     return problems;
   }
 
+  /** What was read, and the errors in it. */
+  record Attempt<T>(T result, List<Diagnostic> errors) {}
+
+  /** Reads something whose errors do not end the load. Its warnings are reported as usual. */
+  <T> Attempt<T> attempt(Supplier<T> read) {
+    Diagnostics outer = problems;
+    problems = new Diagnostics();
+    try {
+      T result = read.get();
+      problems.all().stream().filter(problem -> !problem.isError()).forEach(outer::add);
+      return new Attempt<>(result, problems.all().stream().filter(Diagnostic::isError).toList());
+    } finally {
+      problems = outer;
+    }
+  }
+
   Fields fields(Value.Entries entries, String context) {
     return new Fields(entries, context, problems, templates());
   }
@@ -91,13 +112,20 @@ final class LoadContext {
         entries, context, problems, (template, _) -> templates.render(template, known));
   }
 
-  /** Returns a file's value. Each file is read once, and each problem is reported once. */
+  /** Returns a file's value. A file without errors is read once. */
   Optional<Value> file(Path file, Place asked) {
     Path key = file.toAbsolutePath().normalize();
     Optional<Value> known = files.get(key);
     if (known == null) {
-      known = YamlReader.readFile(file, file.toString(), asked, problems, decryption);
-      files.put(key, known);
+      Diagnostics found = new Diagnostics();
+      known =
+          YamlReader.readFile(
+              file, file.toString(), asked, found, decryption, layout.language(file));
+      problems.addAll(found.all());
+      // Each attempt that needs a broken file must fail.
+      if (!found.hasErrors()) {
+        files.put(key, known);
+      }
     }
     return known;
   }

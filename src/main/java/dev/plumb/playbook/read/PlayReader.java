@@ -57,6 +57,7 @@ final class PlayReader {
             .mergedWith(fields, Value.Entries.EMPTY)
             .withoutVars();
     Path folder = Path.of(SearchPath.parentFolder(file)).normalize();
+    loading.layout().visit(folder);
     TaskListReader lists = new TaskListReader(loading, folder);
     // As in Ansible, those of imported roles come after those of the play, and replace them.
     Handlers handlers = new Handlers();
@@ -70,9 +71,11 @@ final class PlayReader {
     allHandlers.addAll(list(lists, fields, "handlers", inner.forHandlers(), new Handlers()));
     allHandlers.addAll(handlers.all());
 
+    List<Value> late = new ArrayList<>();
     Value.Entries stronger =
-        varsFiles(fields, context, known).overriddenBy(around.inherited().vars());
-    Value.Entries vars = fields.vars("vars").overriddenBy(stronger);
+        loading.combine(varsFiles(fields, context, known, late), around.inherited().vars());
+    tasks.addAll(0, lists.read(Value.list(late), "vars_files", inner, handlers));
+    Value.Entries vars = loading.combine(fields.vars("vars"), stronger);
     List<Prompt> prompts = prompts(fields, stronger);
     boolean gatherFacts = fields.flag("gather_facts").orElse(true);
     Rollout rollout = rollout(fields);
@@ -120,9 +123,28 @@ final class PlayReader {
     return new Rollout(
         fields.asList("serial"),
         fields.text("max_fail_percentage"),
-        fields.oneOf("strategy", Strategy.class).orElse(Strategy.LINEAR) != Strategy.LINEAR,
+        isFree(fields),
         fields.oneOf("order", Rollout.Order.class).orElse(Rollout.Order.INVENTORY),
         fields.flag("force_handlers").orElse(false));
+  }
+
+  private static boolean isFree(Fields fields) {
+    // Mitogen's strategies differ from Ansible's only in speed.
+    Optional<String> plugin =
+        fields
+            .value("strategy")
+            .filter(_ -> fields.isAnsible())
+            .map(Value::toString)
+            .filter(
+                name ->
+                    name.matches(
+                        "(ansible\\.builtin\\.|(.*\\.)?mitogen_)(linear|free|host_pinned)|debug"));
+    return plugin
+        .map(name -> !name.matches(".*linear|debug"))
+        .orElseGet(
+            () ->
+                fields.oneOf("strategy", Strategy.class).orElse(Strategy.LINEAR)
+                    != Strategy.LINEAR);
   }
 
   private enum Strategy {
@@ -171,14 +193,21 @@ final class PlayReader {
    * list, the first file that exists counts.
    *
    * @param known the variables that names may use; those of each file are added
+   * @param late receives tasks that read the files of Ansible content whose names depend on a host,
+   *     and those after them
    */
-  private Value.Entries varsFiles(Fields fields, String context, Map<String, Value> known) {
+  private Value.Entries varsFiles(
+      Fields fields, String context, Map<String, Value> known, List<Value> late) {
     Value.Entries vars = Value.Entries.EMPTY;
     Path folder = Path.of(SearchPath.parentFolder(file));
     for (Value entry : fields.asList("vars_files")) {
       loading.playVars(known);
-      List<String> names =
-          loading.fields(Value.map(Map.of("vars_files", entry)), context).names("vars_files");
+      Fields one = loading.fields(Value.map(Map.of("vars_files", entry)), context);
+      if (fields.isAnsible() && !(late.isEmpty() && one.isKnownEarly(entry))) {
+        late.add(includeOf(entry));
+        continue;
+      }
+      List<String> names = one.names("vars_files");
       for (List<String> choice :
           entry instanceof Value.Items ? List.of(names) : names.stream().map(List::of).toList()) {
         List<Path> paths =
@@ -189,12 +218,26 @@ final class PlayReader {
                 .toList();
         if (!paths.isEmpty()) {
           Path found = paths.stream().filter(Files::exists).findFirst().orElse(paths.getFirst());
-          vars = vars.overriddenBy(loading.varsFile(found, entry.place()));
+          vars = loading.combine(vars, loading.varsFile(found, entry.place()));
         }
       }
       known.putAll(vars.map());
     }
     return vars;
+  }
+
+  private static Value includeOf(Value names) {
+    Value.Entries task =
+        Value.object(
+            "name",
+            "vars_files",
+            "include_vars",
+            Value.written("{{ item }}", names.place()),
+            "with_first_found",
+            names,
+            "tags",
+            "always");
+    return new Value.Entries(task.map(), Map.of(), false, names.place());
   }
 
   private List<Task> roles(

@@ -12,6 +12,7 @@ import dev.plumb.playbook.SearchPath;
 import dev.plumb.playbook.yaml.Decryption;
 import dev.plumb.playbook.yaml.YamlReader;
 import dev.plumb.value.Value;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 public final class PlaybookLoader {
 
   private final ModuleRegistry modules;
-  private final List<Path> roleFolders;
+  private final ProjectLayout layout;
   private final Decryption decryption;
   private final EarlyTemplates templates;
 
@@ -40,7 +41,7 @@ public final class PlaybookLoader {
    * @param templates renders keywords that are needed before the run
    */
   public PlaybookLoader(ModuleRegistry modules, Decryption decryption, EarlyTemplates templates) {
-    this(modules, List.of(Path.of("roles")), decryption, templates);
+    this(modules, ProjectLayout.withRoles(List.of(Path.of("roles"))), decryption, templates);
   }
 
   /**
@@ -48,18 +49,18 @@ public final class PlaybookLoader {
    *     contain
    */
   public PlaybookLoader(ModuleRegistry modules, List<Path> roleFolders) {
-    this(modules, roleFolders, Decryption.NONE, EarlyTemplates.NONE);
+    this(modules, ProjectLayout.withRoles(roleFolders), Decryption.NONE, EarlyTemplates.NONE);
   }
 
-  private PlaybookLoader(
+  public PlaybookLoader(
       ModuleRegistry modules,
-      List<Path> roleFolders,
+      ProjectLayout layout,
       Decryption decryption,
       EarlyTemplates templates) {
     this.templates = templates;
     this.decryption = decryption;
     this.modules = modules;
-    this.roleFolders = List.copyOf(roleFolders);
+    this.layout = layout;
   }
 
   /**
@@ -71,7 +72,7 @@ public final class PlaybookLoader {
 
   /** Reads a playbook that is part of plumb, and so has no errors. */
   public Playbook load(SourceText text) {
-    LoadContext loading = new LoadContext(modules, roleFolders, decryption, templates);
+    LoadContext loading = new LoadContext(modules, layout, decryption, templates);
     Value value = YamlReader.read(text, loading.problems()).orElseThrow();
     Path file = Path.of(text.name());
     List<Play> plays =
@@ -85,16 +86,30 @@ public final class PlaybookLoader {
   /**
    * Reads several playbooks. A problem in a shared role is reported once.
    *
+   * @param files playbooks; the directory of a role stands for a play that has all its tasks
    * @param furtherChecks finds more problems in what could be read, if there are errors
    * @throws BadInputException with every problem of every file
    */
   public List<Playbook> load(
       List<Path> files, Function<List<Playbook>, List<Diagnostic>> furtherChecks) {
-    LoadContext loading = new LoadContext(modules, roleFolders, decryption, templates);
+    LoadContext loading = new LoadContext(modules, layout, decryption, templates);
     List<Playbook> playbooks = new ArrayList<>();
     for (Path file : files) {
       InheritedKeywords none = InheritedKeywords.empty(SearchPath.parentFolder(file));
-      playbooks.add(new Playbook(file.toString(), readFile(loading, file, Place.NONE, none)));
+      int known = loading.problems().all().size();
+      List<Play> plays =
+          RolePlay.isRole(file)
+              ? plays(
+                  loading,
+                  Path.of(RolePlay.FILE),
+                  RolePlay.of(file, layout.language(file)),
+                  InheritedKeywords.empty("."))
+              : readFile(loading, file, Place.NONE, none);
+      playbooks.add(
+          new Playbook(
+              file.toString(),
+              plays,
+              loading.problems().all().stream().skip(known).distinct().toList()));
     }
     if (loading.problems().hasErrors()) {
       throw new BadInputException(
@@ -149,7 +164,9 @@ public final class PlaybookLoader {
         if (importKey.isPresent()) {
           plays.addAll(importPlaybook(loading, file, entries, importKey.get(), around));
         } else {
-          new PlayReader(loading, file).read(entries, around).ifPresent(plays::add);
+          new PlayReader(loading, file)
+              .read(loading.layout().playKeywords().overriddenBy(entries), around)
+              .ifPresent(plays::add);
         }
       }
     }
@@ -191,10 +208,23 @@ public final class PlaybookLoader {
     }
     return name.map(
             n -> {
-              Path imported = Path.of(SearchPath.parentFolder(file)).resolve(n).normalize();
+              Path beside = Path.of(SearchPath.parentFolder(file)).resolve(n).normalize();
+              Path imported =
+                  Files.exists(beside) ? beside : inCollection(n, loading).orElse(beside);
               Place asked = entries.get(importKey).orElseThrow().place();
               return readFile(loading, imported, asked, inner);
             })
         .orElse(List.of());
+  }
+
+  /** Finds the playbook {@code NAMESPACE.COLLECTION.NAME}. */
+  private static Optional<Path> inCollection(String name, LoadContext loading) {
+    String[] parts = name.split("\\.", 3);
+    return name.matches("\\w+\\.\\w+\\.[\\w.]+")
+        ? loading
+            .layout()
+            .collection(parts[0] + "." + parts[1])
+            .flatMap(folder -> RoleReader.file(folder.resolve("playbooks"), parts[2]))
+        : Optional.empty();
   }
 }

@@ -75,8 +75,12 @@ final class RoleFinder {
         .addError(
             "Role not found",
             asked,
-            "There is no role \"%s\". Searched in:%s%s"
-                .formatted(name, looked, DidYouMean.suggestion(name, knownNames())));
+            "There is no role \"%s\". Searched in:%s%s%s"
+                .formatted(
+                    name,
+                    looked,
+                    loading.layout().remedyForRole(name).map(remedy -> "\n" + remedy).orElse(""),
+                    DidYouMean.suggestion(name, knownNames())));
     return Optional.empty();
   }
 
@@ -88,7 +92,7 @@ final class RoleFinder {
     List<Path> parents = new ArrayList<>();
     around.collections().forEach(collection -> parents.add(rolesOf(collection)));
     parents.add(playbookFolder.resolve("roles"));
-    parents.addAll(loading.roleFolders());
+    parents.addAll(loading.layout().roleFolders());
     around.role().ifPresent(role -> parents.add(Path.of(role.folder()).resolveSibling("")));
     parents.add(playbookFolder);
     List<Path> found = new ArrayList<>();
@@ -101,13 +105,17 @@ final class RoleFinder {
   }
 
   private Path rolesOf(String collection) {
-    return playbookFolder.resolve(
-        "collections/ansible_collections", collection.replace('.', '/'), "roles");
+    Path beside =
+        playbookFolder.resolve("collections/ansible_collections", collection.replace('.', '/'));
+    return (Files.isDirectory(beside)
+            ? beside
+            : loading.layout().collection(collection).orElse(beside))
+        .resolve("roles");
   }
 
   private Set<String> knownNames() {
     Set<String> names = new TreeSet<>();
-    List<Path> folders = new ArrayList<>(loading.roleFolders());
+    List<Path> folders = new ArrayList<>(loading.layout().roleFolders());
     folders.add(playbookFolder.resolve("roles"));
     for (Path folder : folders) {
       try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, Files::isDirectory)) {

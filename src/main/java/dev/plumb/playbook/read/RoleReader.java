@@ -1,6 +1,7 @@
 package dev.plumb.playbook.read;
 
 import dev.plumb.diagnostic.DidYouMean;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.playbook.PlaybookKeywords;
 import dev.plumb.playbook.Remedy;
@@ -78,6 +79,7 @@ final class RoleReader {
         && !parts.allowDuplicates()) {
       return List.of();
     }
+    loading.layout().visit(folder);
     Fields meta = meta(folder, asked);
     // As in Ansible, a role does not inherit collections.
     InheritedKeywords around = caller.withCollections(RoleFinder.collections(folder, meta));
@@ -89,22 +91,48 @@ final class RoleReader {
               folder.getFileName() == null ? name : folder.getFileName().toString(),
               folder.toString(),
               vars(folder, "defaults", parts.defaults(), asked),
-              own.overriddenBy(variables.vars()),
+              loading.combine(own, variables.vars()),
               variables.params(),
               around.role());
-      List<Task> tasks =
-          new ArrayList<>(
-              dependencies(meta, around.inRole(role, folder.toString()), variables, handlers));
+      List<Task> tasks = new ArrayList<>();
+      InheritedKeywords inner = around.inRole(role, folder.toString());
+      if (variables.shared() || !meta.isAnsible()) {
+        tasks.addAll(dependencies(meta, inner, variables.shared(), handlers));
+      } else {
+        role = withVariablesOf(() -> tasks.addAll(dependencies(meta, inner, true, handlers)), role);
+      }
       tasks.addAll(readRole(role, parts, asked, around, handlers));
       if (variables.shared()) {
-        sharedDefaults = sharedDefaults.overriddenBy(role.defaults());
+        sharedDefaults = loading.combine(sharedDefaults, role.defaults());
         // As in Ansible, the rest of the play prefers the values of the role's files.
-        sharedVars = sharedVars.overriddenBy(variables.vars()).overriddenBy(own);
+        sharedVars = loading.combine(loading.combine(sharedVars, variables.vars()), own);
       }
       return tasks;
     } finally {
       openRoles.pop();
     }
+  }
+
+  /**
+   * Returns a role that also has the variables of its dependencies, which the play does not see.
+   */
+  private Role withVariablesOf(Runnable readDependencies, Role role) {
+    Value.Entries playDefaults = sharedDefaults;
+    Value.Entries playVars = sharedVars;
+    sharedDefaults = Value.Entries.EMPTY;
+    sharedVars = Value.Entries.EMPTY;
+    readDependencies.run();
+    Role complete =
+        new Role(
+            role.name(),
+            role.folder(),
+            loading.combine(sharedDefaults, role.defaults()),
+            loading.combine(sharedVars, role.vars()),
+            role.params(),
+            role.parent());
+    sharedDefaults = playDefaults;
+    sharedVars = playVars;
+    return complete;
   }
 
   private List<Task> readRole(
@@ -187,10 +215,10 @@ final class RoleReader {
 
   /** Reads the tasks of the roles that {@code meta} declares as dependencies. */
   private List<Task> dependencies(
-      Fields meta, InheritedKeywords around, Variables variables, Handlers handlers) {
+      Fields meta, InheritedKeywords around, boolean shared, Handlers handlers) {
     List<Task> tasks = new ArrayList<>();
     for (Value entry : meta.listOnly("dependencies")) {
-      tasks.addAll(readEntry(entry, "dependencies", around, variables.shared(), handlers));
+      tasks.addAll(readEntry(entry, "dependencies", around, shared, handlers));
     }
     return tasks;
   }
@@ -222,12 +250,24 @@ final class RoleReader {
             inner,
             handlers);
       }
+      case Value.Text name when name.place().language() == Language.JINJA2 -> {
+        return readEntry(
+            new Value.Entries(Map.of("role", name), Map.of(), false, name.place()),
+            list,
+            inner,
+            shared,
+            handlers);
+      }
       case Value.Entries entries -> {
         Fields fields = loading.fields(entries, "in " + list);
-        String key = fields.has("role") ? "role" : "name";
+        String key =
+            fields.has("role")
+                ? "role"
+                : !fields.has("name") && fields.has("src") && fields.isAnsible() ? "src" : "name";
         Variables variables = new Variables(fields.vars("vars"), params(fields), shared);
         InheritedKeywords own = inner.mergedWith(fields, Value.Entries.EMPTY);
-        Optional<String> name = fields.name(key);
+        Optional<String> name =
+            fields.name(key).map(written -> key.equals("src") ? installedName(written) : written);
         if (!fields.has(key)) {
           fields.reportError(
               "No role",
@@ -253,6 +293,14 @@ final class RoleReader {
     }
   }
 
+  /** Returns the name under which ansible-galaxy installs a role from a source. */
+  private static String installedName(String source) {
+    return source
+        .replaceFirst(",.*", "")
+        .replaceFirst("(\\.git|\\.tar\\.gz)?/?$", "")
+        .replaceFirst(".*/", "");
+  }
+
   /** As in Ansible, keys that are not keywords are variables of the role. */
   private static Value.Entries params(Fields fields) {
     Map<String, Value> params = new LinkedHashMap<>();
@@ -264,10 +312,10 @@ final class RoleReader {
       }
       Optional<String> notYet = PlaybookKeywords.unsupported(key).map(Remedy::text);
       Optional<String> nearest = DidYouMean.nearest(key, PlaybookKeywords.ROLE);
-      if (notYet.isPresent()) {
+      if (notYet.isPresent() && !fields.isAnsible()) {
         String underVars = " If it is a variable of the role, set it under \"vars\".";
         fields.reportUnsupported(key, (notYet.get() + underVars).strip());
-      } else if (nearest.isPresent()) {
+      } else if (nearest.isPresent() && !fields.isAnsible()) {
         fields.reportError(
             "Unknown keyword",
             fields.keyPlace(key),

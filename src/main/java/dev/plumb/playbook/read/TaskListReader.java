@@ -1,5 +1,6 @@
 package dev.plumb.playbook.read;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.module.KeyValueArgs;
 import dev.plumb.playbook.Block;
 import dev.plumb.playbook.PlaybookKeywords;
@@ -73,6 +74,9 @@ final class TaskListReader {
       return task;
     }
     if (!connection.get().toString().matches("(ansible\\.builtin\\.)?local")) {
+      if (task.place().language() == Language.JINJA2) {
+        return task;
+      }
       loading
           .fields(task, TaskReader.context(task))
           .reportUnsupported(
@@ -95,7 +99,8 @@ final class TaskListReader {
               "A task must be a mapping with a module, but was " + item.kind() + ".");
       return List.of();
     }
-    Optional<Value.Entries> task = ActionKeyword.replacedIn(withoutConnection(written), loading);
+    Value.Entries usual = withoutConnection(AnsibleForms.rewrite(written));
+    Optional<Value.Entries> task = ActionKeyword.replacedIn(usual, loading);
     return task.map(entries -> readOne(entries, around, handlers)).orElse(List.of());
   }
 

@@ -1,6 +1,7 @@
 package dev.plumb.playbook.read;
 
 import dev.plumb.diagnostic.DidYouMean;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.module.KeyValueArgs;
 import dev.plumb.module.ModuleTrait;
@@ -10,12 +11,14 @@ import dev.plumb.playbook.Retry;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Reads one task that is not an import. */
 final class TaskReader {
@@ -25,6 +28,7 @@ final class TaskReader {
           "ansible.builtin.",
           "ansible.legacy.",
           "ansible.posix.",
+          "ansible.mysql.",
           "community.general.",
           "community.docker.",
           "community.crypto.",
@@ -58,8 +62,19 @@ final class TaskReader {
 
   /** Reads the task; empty if it has no module, which is reported. */
   Optional<Task> read(Value.Entries entries, InheritedKeywords around) {
+    if (entries.place().language() != Language.JINJA2) {
+      return readKeys(entries, around);
+    }
+    LoadContext.Attempt<Optional<Task>> read = loading.attempt(() -> readKeys(entries, around));
+    if (read.result().isEmpty()) {
+      loading.problems().addAll(read.errors());
+    }
+    return read.result().map(task -> task.withDefects(read.errors()));
+  }
+
+  private Optional<Task> readKeys(Value.Entries entries, InheritedKeywords around) {
     Fields fields = loading.fields(entries, context(entries));
-    Optional<String> moduleKey = moduleKey(fields);
+    Optional<String> moduleKey = moduleKey(fields, around);
     InheritedKeywords own = around.mergedWith(fields);
     Optional<Boolean> checkMode = fields.flag("check_mode");
     Optional<List<Value>> changedWhen = conditions(fields, "changed_when");
@@ -78,13 +93,14 @@ final class TaskReader {
         fields.has("async") && fields.number("poll", 1).toString().strip().equals("0");
     return moduleKey.map(
         key -> {
-          Value args = VariablePairs.read(shortName(key), args(fields, key, own), loading);
+          String module = module(key, own).orElse(key);
+          Value args = VariablePairs.read(module, args(fields, key, own), loading);
           Task task =
               new Task(
                   name.orElse(Value.text(shortName(key))),
-                  shortName(key),
+                  module,
                   args,
-                  loading.modules().traits(shortName(key), args),
+                  loading.modules().traits(module, args),
                   own.location(entries.place(), fields.keyPlace(key)),
                   own.inherited(),
                   loop,
@@ -99,8 +115,24 @@ final class TaskReader {
         });
   }
 
-  /** Returns the key that names the module, and reports every unknown key. */
-  private Optional<String> moduleKey(Fields fields) {
+  /**
+   * Returns the name of the module that a key stands for. A module of plumb is always preferred.
+   */
+  private Optional<String> module(String key, InheritedKeywords around) {
+    if (loading.modules().names().contains(shortName(key))) {
+      return Optional.of(shortName(key));
+    }
+    return Stream.concat(
+            around.collections().stream().map(each -> each + "." + key), Stream.of(key))
+        .filter(name -> loading.modules().find(name).isPresent())
+        .findFirst();
+  }
+
+  /**
+   * Returns the key that names the module, and reports every unknown key. In Ansible content, the
+   * module may be unknown.
+   */
+  private Optional<String> moduleKey(Fields fields, InheritedKeywords around) {
     List<String> modules = new ArrayList<>();
     List<String> unknown = new ArrayList<>();
     boolean anyUnsupported = false;
@@ -108,12 +140,18 @@ final class TaskReader {
       if (PlaybookKeywords.TASK.contains(key)) {
         continue;
       }
-      if (loading.modules().names().contains(shortName(key))) {
+      if (module(key, around).isPresent()) {
         modules.add(key);
       } else if (fields.reportUnsupported(key)) {
         anyUnsupported = true;
       } else {
         unknown.add(key);
+      }
+    }
+    if (modules.isEmpty() && fields.isAnsible()) {
+      Optional<String> foreign = foreignModule(fields, unknown);
+      if (foreign.isPresent()) {
+        return foreign;
       }
     }
     if (modules.size() > 1) {
@@ -146,6 +184,32 @@ final class TaskReader {
     return modules.stream().findFirst();
   }
 
+  /** Returns and reports the key of a module that Ansible may have. */
+  private Optional<String> foreignModule(Fields fields, List<String> unknown) {
+    if (unknown.size() == 1) {
+      reportUnknownModule(fields, unknown.getFirst());
+      return Optional.of(unknown.getFirst());
+    }
+    Optional<String> computed = Stream.of("action", "local_action").filter(fields::has).findFirst();
+    computed.ifPresent(
+        key -> fields.reportUnsupported(key, "The name of the module must not be a template."));
+    return computed;
+  }
+
+  private void reportUnknownModule(Fields fields, String key) {
+    fields.reportError(
+        "Unknown module",
+        fields.keyPlace(key),
+        "There is no module \"%s\". %s%s"
+            .formatted(
+                key,
+                loading
+                    .layout()
+                    .remedyForModule(key)
+                    .orElse("To list all modules, run:\n    plumb doc"),
+                DidYouMean.suggestion(shortName(key), loading.modules().names())));
+  }
+
   /** Returns what is written beside a module without arguments, but is one of its arguments. */
   private Value.Entries argumentsBeside(Fields fields, String key) {
     Map<String, Value> arguments = new LinkedHashMap<>();
@@ -173,11 +237,7 @@ final class TaskReader {
       Optional<String> module = DidYouMean.nearest(shortName(key), loading.modules().names());
       if (moduleMissing && !moduleReported && (module.isPresent() || keyword.isEmpty())) {
         moduleReported = true;
-        fields.reportError(
-            "Unknown module",
-            fields.keyPlace(key),
-            "There is no module \"%s\". To list all modules, run:\n    plumb doc%s"
-                .formatted(key, DidYouMean.suggestion(shortName(key), loading.modules().names())));
+        reportUnknownModule(fields, key);
       } else {
         fields.reportError(
             "Unknown keyword",
@@ -193,8 +253,8 @@ final class TaskReader {
     Value given = fields.entries().get(key).orElseThrow();
     Optional<Value.Entries> beside = fields.mapping("args");
     Optional<Value.Entries> defaults =
-        around.inherited().moduleDefaults().get(shortName(key)).map(value -> (Value.Entries) value);
-    if (defaults.isPresent()
+        defaults(shortName(key), around.inherited().moduleDefaults());
+    if ((defaults.isPresent() || (beside.isPresent() && fields.isAnsible()))
         && given instanceof Value.Text text
         && text.text().matches("(?s)\\w+=.*")
         && !takesCommandLine(key, given)) {
@@ -240,6 +300,19 @@ final class TaskReader {
     };
   }
 
+  /**
+   * Returns the default arguments of a module: those of its group, such as docker, then its own.
+   */
+  private static Optional<Value.Entries> defaults(String module, Value.Entries all) {
+    return all.map().isEmpty()
+        ? Optional.empty()
+        : Stream.concat(
+                Stream.of(module.split("[._]")).map(word -> "group/" + word), Stream.of(module))
+            .flatMap(name -> all.get(name).stream())
+            .map(Value.Entries.class::cast)
+            .reduce(Value.Entries::overriddenBy);
+  }
+
   private static Optional<List<Value>> conditions(Fields fields, String key) {
     return fields.value(key).isEmpty() ? Optional.empty() : Optional.of(fields.expressions(key));
   }
@@ -259,7 +332,7 @@ final class TaskReader {
       }
     }
     if (loop.isEmpty() && fields.has("loop_control")) {
-      fields.reportError(
+      fields.reportTolerated(
           "Keyword without effect",
           fields.keyPlace("loop_control"),
           "\"loop_control\" configures a loop, but the task has no loop.");
@@ -271,7 +344,12 @@ final class TaskReader {
     Fields control =
         loading.fields(
             task.mapping("loop_control").orElse(Value.Entries.EMPTY), "in loop_control", task);
-    control.checkKeywords("\"loop_control\"", PlaybookKeywords.LOOP_CONTROL);
+    Set<String> known = new HashSet<>(PlaybookKeywords.LOOP_CONTROL);
+    if (task.isAnsible()) {
+      // It only saves memory in Ansible.
+      known.add("extended_allitems");
+    }
+    control.checkKeywords("\"loop_control\"", known);
     return new Loop(
         form,
         over,
@@ -288,24 +366,7 @@ final class TaskReader {
         .value(key)
         .filter(
             value -> {
-              boolean fits =
-                  switch (form) {
-                    case DICT -> value instanceof Value.Entries;
-                    case SEQUENCE -> value instanceof Value.Text;
-                    case FILEGLOB, FIRST_FOUND, INVENTORY_HOSTNAMES ->
-                        value instanceof Value.Text || value instanceof Value.Items;
-                    case LOOP,
-                        LIST,
-                        ITEMS,
-                        FLATTENED,
-                        INDEXED,
-                        NESTED,
-                        CARTESIAN,
-                        TOGETHER,
-                        SUBELEMENTS ->
-                        value instanceof Value.Items;
-                  };
-              if (!fits && !(value instanceof Value.Text text && text.template())) {
+              if (!fits(form, value)) {
                 fields.reportError(
                     "Invalid keyword value",
                     value.place(),
@@ -327,10 +388,23 @@ final class TaskReader {
             });
   }
 
+  /** Returns whether a form of loop accepts a value, or may accept what it yields. */
+  static boolean fits(Loop.Form form, Value value) {
+    return (value instanceof Value.Text text && text.template())
+        || switch (form) {
+          case DICT -> value instanceof Value.Entries;
+          case SEQUENCE -> value instanceof Value.Text;
+          case FILEGLOB, FIRST_FOUND, INVENTORY_HOSTNAMES ->
+              value instanceof Value.Text || value instanceof Value.Items;
+          case LOOP, LIST, ITEMS, FLATTENED, INDEXED, NESTED, CARTESIAN, TOGETHER, SUBELEMENTS ->
+              value instanceof Value.Items;
+        };
+  }
+
   private static Optional<Retry> retry(Fields fields) {
     if (!fields.has("until") && !fields.has("retries")) {
       if (fields.has("delay")) {
-        fields.reportError(
+        fields.reportTolerated(
             "Keyword without effect",
             fields.keyPlace("delay"),
             "\"delay\" is the time between retries, but the task has neither \"until\" nor"

@@ -1,5 +1,6 @@
 package dev.plumb.playbook.read;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.module.KeyValueArgs;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.value.Value;
@@ -20,7 +21,10 @@ final class VariablePairs {
     }
     Value.Entries pairs = KeyValueArgs.parse(text, loading.problems());
     Map<String, Value> typed = new LinkedHashMap<>(pairs.map());
-    // As in Ansible: this form has no other way to write a truth value.
+    if (text.place().language() == Language.JINJA2) {
+      return pairs;
+    }
+    // As in Ansible before 2.19: this form has no other way to write a boolean.
     typed.replaceAll(
         (_, value) ->
             value.toString().matches("(?i)true|false|yes|no")

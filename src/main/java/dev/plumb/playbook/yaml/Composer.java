@@ -2,6 +2,7 @@ package dev.plumb.playbook.yaml;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.value.Value;
@@ -101,8 +102,8 @@ final class Composer {
     Value value =
         switch (node) {
           case ScalarEvent scalar -> scalar(scalar);
-          case SequenceStartEvent start -> items(start);
-          case MappingStartEvent start -> entries(start);
+          case SequenceStartEvent start -> unsafeIfTagged(start.getTag(), items(start));
+          case MappingStartEvent start -> unsafeIfTagged(start.getTag(), entries(start));
           default ->
               throw new IllegalStateException("No such event. This is a bug in plumb: " + node);
         };
@@ -124,8 +125,18 @@ final class Composer {
     if (lastKey == null || !lastKey.getValue().equals(Decryption.JSON_KEY)) {
       TypingMistakes.checkCiphertext(scalar.getValue(), place, problems);
     }
-    return scalars.resolve(
-        scalar, TypingMistakes.checkSpaces(scalar, afterKey, place, problems), place);
+    return scalars.resolve(scalar, checkedText(scalar, afterKey), place);
+  }
+
+  /** Ansible takes unusual spaces as they are. */
+  private String checkedText(ScalarEvent scalar, boolean afterKey) {
+    return typed && !isAnsible()
+        ? TypingMistakes.checkSpaces(scalar, afterKey, place(scalar), problems)
+        : scalar.getValue();
+  }
+
+  private boolean isAnsible() {
+    return source.language() == Language.JINJA2;
   }
 
   private Value resolveAlias(AliasEvent alias) {
@@ -176,12 +187,17 @@ final class Composer {
         merged.add(value);
       } else if (own.containsKey(key)) {
         Place first = places.getOrDefault(key, Place.NONE);
-        problems.add(
+        Diagnostic duplicate =
             error(
                 "Duplicate key",
                 at,
                 "The key \"%s\" is already in this mapping, at %d:%d. Remove one of them."
-                    .formatted(key, first.line(), first.column())));
+                    .formatted(key, first.line(), first.column()));
+        // In Ansible, the last one counts.
+        problems.add(isAnsible() ? duplicate.asWarning() : duplicate);
+        if (isAnsible()) {
+          own.put(key, value);
+        }
       } else {
         own.put(key, value);
         places.put(key, place(at));
@@ -239,9 +255,7 @@ final class Composer {
             new Anchored(scalars.resolve(scalar, scalar.getValue(), place(scalar)), 1));
       }
       lastKey = scalar;
-      return typed
-          ? TypingMistakes.checkSpaces(scalar, false, place(scalar), problems)
-          : scalar.getValue();
+      return checkedText(scalar, false);
     }
     Value value = composeValue();
     if (value instanceof Value.Text text) {
@@ -252,15 +266,25 @@ final class Composer {
         error(
             "Invalid key",
             event,
-            jinja
-                ? "A key must be text, but this is a mapping. For a template, write \"${name}\""
-                    + " instead of Ansible's \"{{ name }}\"."
-                : "A key must be text, but this is " + value.kind() + "."));
+            jinja && isAnsible()
+                ? "A value that begins with \"{{\" must be in quotes."
+                : jinja
+                    ? "A key must be text, but this is a mapping. For a template, write \"${name}\""
+                        + " instead of Ansible's \"{{ name }}\"."
+                    : "A key must be text, but this is " + value.kind() + "."));
     return null;
   }
 
+  private boolean isUnsafe(@Nullable String tag) {
+    return isAnsible() && "!unsafe".equals(tag);
+  }
+
+  private Value unsafeIfTagged(@Nullable String tag, Value value) {
+    return isUnsafe(tag) ? value.mapTexts(text -> text) : value;
+  }
+
   private void checkTag(@Nullable String tag, String usual, NodeEvent node) {
-    if (tag != null && !tag.equals("!") && !tag.equals(usual)) {
+    if (tag != null && !tag.equals("!") && !tag.equals(usual) && !isUnsafe(tag)) {
       problems.add(ScalarResolver.unknownTag(tag, place(node)));
     }
   }

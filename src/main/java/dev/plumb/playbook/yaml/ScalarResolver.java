@@ -2,18 +2,21 @@ package dev.plumb.playbook.yaml;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Value;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.events.ScalarEvent;
 
 /**
  * Resolves scalars by the rules of YAML 1.1 as PyYAML, and so Ansible, applies them ({@code yes} is
  * true, {@code 0644} is octal, {@code 1e3} is text). Two rules are omitted because they cause
  * surprises: dates and sexagesimal numbers stay text, so {@code 2222:22} stays a pair of ports.
+ * Only Ansible content has sexagesimal integers.
  */
 final class ScalarResolver {
 
@@ -22,6 +25,8 @@ final class ScalarResolver {
   private static final Pattern WHOLE =
       Pattern.compile(
           "[-+]?(?:0b[01_]+|0x[0-9a-fA-F_]+|0[0-7_]*|[1-9][0-9_]*)", Pattern.CASE_INSENSITIVE);
+  private static final Pattern SEXAGESIMAL =
+      Pattern.compile("[1-9][0-9]{0,8}(?::[0-5]?[0-9]){1,4}");
   private static final Pattern FRACTION =
       Pattern.compile("[-+]?(?:[0-9][0-9_]*\\.[0-9_]*|\\.[0-9][0-9_]*)(?:[eE][-+][0-9]{1,4})?");
 
@@ -134,6 +139,13 @@ final class ScalarResolver {
     }
     if (WHOLE.matcher(text).matches()) {
       return integer(text.replace("_", "")).map(n -> new Value.Num(n, place));
+    }
+    if (place.language() == Language.JINJA2 && SEXAGESIMAL.matcher(text).matches()) {
+      long number =
+          Stream.of(text.split(":"))
+              .mapToLong(Long::parseLong)
+              .reduce(0, (high, low) -> high * 60 + low);
+      return Optional.of(new Value.Num(number, place));
     }
     if (FRACTION.matcher(text).matches()) {
       String digits = text.replace("_", "");

@@ -1,6 +1,7 @@
 package dev.plumb.playbook.yaml;
 
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.value.Value;
@@ -42,8 +43,19 @@ public final class YamlReader {
    */
   public static Optional<Value> readFile(
       Path file, String name, Place asked, Diagnostics problems, Decryption decryption) {
+    return readFile(file, name, asked, problems, decryption, Language.FREEMARKER);
+  }
+
+  /** Reads a file whose templates are in a language. */
+  public static Optional<Value> readFile(
+      Path file,
+      String name,
+      Place asked,
+      Diagnostics problems,
+      Decryption decryption,
+      Language language) {
     return SourceFile.read(file, name, asked, problems, decryption)
-        .flatMap(source -> read(source, problems, decryption));
+        .flatMap(source -> read(source.in(language), problems, decryption));
   }
 
   /** Reads the single document of a text; empty after a reported problem. */

@@ -3,6 +3,7 @@ package dev.plumb.cli.doc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.catalog.Modules;
+import dev.plumb.cli.option.ProjectOptions;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.ModuleRegistry;
@@ -54,8 +55,15 @@ class ModuleExamplesTest {
     Path playbook = folder.resolve("site.yml");
     Files.writeString(playbook, "- hosts: all\n  tasks:\n" + tasks.indent(4) + HANDLERS);
     ModuleRegistry modules = Wiring.modules();
-    return Wiring.engine(modules, _ -> {}, TestEnvironments.silent(folder), Decryption.NONE)
-        .staticProblems(Wiring.playbooks(List.of(playbook), modules, Decryption.NONE, Map.of()))
+    return Wiring.engine(
+            modules,
+            _ -> {},
+            TestEnvironments.silent(folder),
+            Decryption.NONE,
+            ProjectOptions.DEFAULT)
+        .staticProblems(
+            Wiring.playbooks(
+                List.of(playbook), modules, Decryption.NONE, ProjectOptions.DEFAULT, Map.of()))
         .stream()
         .filter(Diagnostic::isError)
         .map(problem -> problem.summary() + ": " + problem.detail() + tasks)

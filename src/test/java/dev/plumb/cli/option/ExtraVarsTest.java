@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.playbook.yaml.Decryption;
 import dev.plumb.process.TestEnvironments;
 import dev.plumb.value.Value;
@@ -78,6 +79,7 @@ class ExtraVarsTest {
     return ExtraVars.read(
         List.of(given),
         TestEnvironments.of(nowhere, nowhere, false, Map.of(), folder, Optional.empty()),
-        Decryption.NONE);
+        Decryption.NONE,
+        Language.FREEMARKER);
   }
 }

@@ -44,7 +44,9 @@ class HostVarsGrowthTest {
     Playbook playbook =
         new PlaybookLoader(new ModuleRegistry(Modules.all()))
             .load(Files.writeString(folder.resolve("site.yml"), "- {hosts: all, tasks: []}\n"));
-    RunVars run = new RunVars(inventory, List.of(playbook), Map.of(), Map.of(), true, _ -> false);
+    RunVars run =
+        new RunVars(
+            inventory, List.of(playbook), Map.of(), VariableRules.DEFAULT, true, _ -> false);
     // Each collection asks once whether this variable is set.
     run.addNames(Set.of("registered"));
     AtomicInteger built = new AtomicInteger();

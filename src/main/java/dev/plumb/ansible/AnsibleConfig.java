@@ -1,0 +1,299 @@
+package dev.plumb.ansible;
+
+import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.InputFile;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.SourceText;
+import dev.plumb.value.Value;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The settings of Ansible: its {@code ansible.cfg}, overridden by its environment variables. */
+public final class AnsibleConfig {
+
+  private static final String FILE = "ansible.cfg";
+  private static final Pattern VARIABLE = Pattern.compile("\\$(?:(\\w+)|\\{(\\w+)})");
+
+  private final Path directory;
+  private final Map<String, String> environment;
+  private final Optional<Path> file;
+  private final Map<Setting, List<Value.Text>> values = new LinkedHashMap<>();
+
+  private AnsibleConfig(
+      Path directory, Map<String, String> environment, Optional<Path> file, boolean overrides) {
+    this.directory = directory;
+    this.environment = environment;
+    this.file = file;
+    Map<String, Value.Text> written = file.map(this::parse).orElse(Map.of());
+    Path folder = file.map(Path::getParent).orElse(directory);
+    for (Setting setting : Setting.ALL) {
+      String variable = overrides ? environment.getOrDefault(setting.variable(), "") : "";
+      if (variable.isEmpty()) {
+        setting.keys().stream()
+            .flatMap(key -> Stream.ofNullable(written.get(key)))
+            .findFirst()
+            .filter(text -> !text.text().isEmpty())
+            .ifPresent(text -> values.put(setting, convert(setting, text, folder)));
+      } else {
+        Place place =
+            new Place(SourceText.hidden("the variable " + setting.variable(), ""), 0, 0, 0);
+        values.put(setting, convert(setting, new Value.Text(variable, false, place), directory));
+      }
+    }
+  }
+
+  /**
+   * Reads the first file that exists, in Ansible's order.
+   *
+   * @param directory the working directory
+   * @param doubt returns why a file in it is not safe
+   * @throws BadInputException if the file is invalid or not safe
+   */
+  public static AnsibleConfig read(
+      Path directory, Map<String, String> environment, Function<Path, Optional<String>> doubt) {
+    Optional<Path> named =
+        Optional.ofNullable(environment.get("ANSIBLE_CONFIG"))
+            .map(directory::resolve)
+            .map(path -> Files.isDirectory(path) ? path.resolve(FILE) : path)
+            .filter(Files::isRegularFile);
+    Path own = directory.resolve(FILE);
+    Optional<String> unsafe =
+        named.isEmpty() && Files.exists(own) ? doubt.apply(own) : Optional.empty();
+    if (unsafe.isPresent()) {
+      throw new BadInputException(
+          "Unsafe settings",
+          "%s could make plumb run programs of other users. %s To use it anyway, name it:\n    export ANSIBLE_CONFIG=%s"
+              .formatted(FILE, unsafe.get(), own));
+    }
+    Optional<Path> file =
+        named.or(
+            () ->
+                Stream.of(own, home(environment).resolve("." + FILE), Path.of("/etc/ansible", FILE))
+                    .filter(Files::isRegularFile)
+                    .findFirst());
+    return new AnsibleConfig(directory, environment, file, true);
+  }
+
+  /** Reads only the file in a directory: the settings that are the same on every machine. */
+  public static AnsibleConfig ofProject(Path directory, Map<String, String> environment) {
+    return new AnsibleConfig(
+        directory,
+        environment,
+        Optional.of(directory.resolve(FILE)).filter(Files::isRegularFile),
+        false);
+  }
+
+  /** Returns Ansible's defaults. */
+  public static AnsibleConfig defaults(Path directory, Map<String, String> environment) {
+    return new AnsibleConfig(directory, environment, Optional.empty(), false);
+  }
+
+  /** Returns whether a fleet's workers, which get only the project, have the same settings. */
+  public boolean isOfProject() {
+    return values.equals(ofProject(directory, environment).values)
+        && values.keySet().stream().noneMatch(setting -> setting.target().endsWith("_password"));
+  }
+
+  private Map<String, Value.Text> parse(Path path) {
+    try {
+      return ConfigFile.parse(new SourceText(shown(path).toString(), InputFile.text(path)));
+    } catch (IOException e) {
+      throw new BadInputException(
+          "File cannot be read", path + " cannot be read: " + e.getMessage() + ".");
+    }
+  }
+
+  private List<Value.Text> convert(Setting setting, Value.Text written, Path folder) {
+    String text = written.text();
+    Stream<String> parts =
+        switch (setting.type()) {
+          case STRING -> Stream.of(text);
+          case BOOLEAN -> Stream.of(String.valueOf(text.matches("(?i)y|yes|on|1|t|true")));
+          case PATH -> Stream.of(path(text, folder));
+          case STRINGS ->
+              split(text, ",").map(each -> each.replace("@~/", "@" + home(environment) + "/"));
+          case PATHS -> split(text, ",").map(each -> path(each, folder));
+          case SEARCH_PATH -> split(text, ":").map(each -> path(each, folder));
+        };
+    return parts.map(part -> new Value.Text(part, false, written.place())).toList();
+  }
+
+  private static Stream<String> split(String text, String separator) {
+    return Stream.of(text.split(separator)).map(String::strip).filter(part -> !part.isEmpty());
+  }
+
+  private String path(String written, Path folder) {
+    String expanded =
+        VARIABLE
+            .matcher(written.replace("{{CWD}}", directory.toString()))
+            .replaceAll(
+                found ->
+                    Matcher.quoteReplacement(
+                        environment.getOrDefault(
+                            Objects.requireNonNullElse(found.group(1), found.group(2)),
+                            found.group())));
+    return shown(
+            expanded.matches("~(/.*)?")
+                ? Path.of(home(environment) + expanded.substring(1))
+                : folder.resolve(expanded))
+        .toString();
+  }
+
+  /** Returns a path as a user would write it. */
+  private Path shown(Path path) {
+    Path current = Path.of("").toAbsolutePath();
+    Path whole = path.normalize();
+    return whole.startsWith(current) && !whole.equals(current) ? current.relativize(whole) : whole;
+  }
+
+  private static Path home(Map<String, String> environment) {
+    return Path.of(environment.getOrDefault("HOME", "/nonexistent"));
+  }
+
+  Optional<Path> file() {
+    return file;
+  }
+
+  /** Returns the values of plumb's options by their names; a flag that is set has none. */
+  public Map<String, List<String>> options() {
+    Map<String, List<String>> options = new LinkedHashMap<>();
+    each(
+        Setting.Use.OPTION,
+        (setting, given) -> {
+          List<String> words = given.stream().map(Value.Text::text).toList();
+          if (setting.type() != Setting.Type.BOOLEAN) {
+            options.put(setting.target(), words);
+          } else if (words.contains("true")) {
+            options.put(setting.target(), List.of());
+          }
+        });
+    // As in Ansible, a project may name an inventory that each user creates.
+    List<String> inventories =
+        options.getOrDefault("--inventory", List.of("/etc/ansible/hosts")).stream()
+            .filter(name -> Files.exists(Path.of(name)))
+            .toList();
+    options.compute("--inventory", (_, _) -> inventories.isEmpty() ? null : inventories);
+    return options;
+  }
+
+  /** Returns the weakest values of variables. */
+  Map<String, Value> variables() {
+    Map<String, Value> variables = new LinkedHashMap<>();
+    each(
+        Setting.Use.VARIABLE,
+        (setting, given) -> variables.put(setting.target(), given.getFirst()));
+    return variables;
+  }
+
+  /** Returns the passwords that are in files, by the names of their variables. */
+  Map<String, Value> passwords() {
+    Map<String, Value> passwords = new LinkedHashMap<>();
+    for (String name : List.of("ansible_password", "ansible_become_password")) {
+      own(name).ifPresent(path -> passwords.put(name, Value.text(PasswordFile.read(path))));
+    }
+    return passwords;
+  }
+
+  /** Returns the defaults of the keywords of plays. */
+  Value.Entries playKeywords() {
+    Map<String, Value> keywords = new LinkedHashMap<>();
+    each(Setting.Use.KEYWORD, (setting, given) -> keywords.put(setting.target(), given.getFirst()));
+    if (is("gathering", "explicit")) {
+      keywords.put("gather_facts", Value.bool(false));
+    }
+    own("task_timeout")
+        .filter(seconds -> !seconds.text().equals("0"))
+        .ifPresent(seconds -> keywords.put("timeout", seconds));
+    return Value.map(keywords);
+  }
+
+  /**
+   * Returns a warning for each setting that would change a result, and that plumb does not follow.
+   */
+  public List<Diagnostic> warnings() {
+    List<Diagnostic> warnings = new ArrayList<>();
+    values.forEach(
+        (setting, given) -> {
+          String key = setting.keys().getFirst().replaceFirst(".*\\.", "");
+          for (Value.Text value : given) {
+            boolean ignored =
+                setting.use() == Setting.Use.FIXED
+                    ? !value.text().matches(setting.target())
+                    : key.equals("ansible_managed") && value.text().matches(".*[{%].*");
+            if (ignored) {
+              warnings.add(
+                  Diagnostic.warning(
+                      "Setting of Ansible not supported",
+                      value.place(),
+                      "plumb does not follow this value of \"%s\", so results may differ from Ansible's."
+                          .formatted(key)));
+            } else if (key.equals("inventory") && !Files.exists(Path.of(value.text()))) {
+              warnings.add(
+                  Diagnostic.warning(
+                      "Inventory not found",
+                      value.place(),
+                      "The file " + value + " does not exist."));
+            }
+          }
+        });
+    return warnings;
+  }
+
+  private void each(Setting.Use use, BiConsumer<Setting, List<Value.Text>> action) {
+    values.forEach(
+        (setting, given) -> {
+          if (setting.use() == use) {
+            action.accept(setting, given);
+          }
+        });
+  }
+
+  private List<Value.Text> all(String name) {
+    return values.entrySet().stream()
+        .filter(
+            entry ->
+                entry.getKey().use() == Setting.Use.OWN && entry.getKey().target().equals(name))
+        .flatMap(entry -> entry.getValue().stream())
+        .toList();
+  }
+
+  Optional<Value.Text> own(String name) {
+    return all(name).stream().findFirst();
+  }
+
+  boolean is(String name, String value) {
+    return own(name).filter(text -> text.text().equals(value)).isPresent();
+  }
+
+  /**
+   * Returns the directories in which Ansible searches for a kind of content.
+   *
+   * @param kind its directory below Ansible's home: {@code roles}, {@code plugins/filter}
+   */
+  List<Path> searchPath(String kind) {
+    List<Path> given = all(kind).stream().map(path -> Path.of(path.text())).toList();
+    if (!given.isEmpty()) {
+      return given;
+    }
+    Path home =
+        own("home").map(path -> Path.of(path.text())).orElse(home(environment).resolve(".ansible"));
+    Stream<Path> system =
+        Stream.of("/usr/share/ansible", "/etc/ansible")
+            .limit(kind.equals("roles") ? 2 : 1)
+            .map(Path::of);
+    return Stream.concat(Stream.of(home), system).map(folder -> folder.resolve(kind)).toList();
+  }
+}

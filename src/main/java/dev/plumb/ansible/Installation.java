@@ -1,0 +1,55 @@
+package dev.plumb.ansible;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The Ansible that is installed on the control machine.
+ *
+ * @param programs the directory of {@code ansible-playbook}
+ * @param packages the directory with the Python package {@code ansible}
+ */
+record Installation(Path programs, Path packages) {
+
+  private static final String PROGRAM = "ansible-playbook";
+
+  /** Finds the first one in a {@code PATH}, without running it. */
+  static Optional<Installation> find(String path) {
+    for (String folder : path.split(":", -1)) {
+      Path program = Path.of(folder, PROGRAM);
+      if (program.isAbsolute() && Files.isExecutable(program)) {
+        try {
+          Path programs = program.toRealPath().resolveSibling("");
+          Optional<Path> packages = packages(programs.resolveSibling("lib"));
+          if (packages.isPresent()) {
+            return Optional.of(new Installation(programs, packages.get()));
+          }
+        } catch (IOException _) {
+          // A wrapper that is not installed next to its packages; a later one may be.
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Path> packages(Path libraries) throws IOException {
+    try (Stream<Path> versions = Files.list(libraries)) {
+      return versions
+          .filter(folder -> String.valueOf(folder.getFileName()).startsWith("python"))
+          .sorted(Comparator.reverseOrder())
+          .flatMap(
+              folder -> Stream.of(folder.resolve("site-packages"), folder.resolve("dist-packages")))
+          .filter(folder -> Files.isRegularFile(folder.resolve("ansible/release.py")))
+          .findFirst();
+    }
+  }
+
+  /** Returns the directory of the package {@code ansible}. */
+  Path core() {
+    return packages.resolve("ansible");
+  }
+}

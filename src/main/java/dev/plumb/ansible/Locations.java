@@ -1,0 +1,92 @@
+package dev.plumb.ansible;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+/**
+ * Where collections and plugins are. As in Ansible, each playbook and role that is read adds its
+ * own directories for the rest of the run. Thread-safe.
+ */
+final class Locations {
+
+  private final AnsibleConfig config;
+  private final List<Path> content;
+  private final Optional<Installation> installation;
+  private final CopyOnWriteArrayList<Path> visited =
+      new CopyOnWriteArrayList<>(List.of(Path.of("")));
+
+  /**
+   * @param content directories of Ansible content in a project of plumb
+   */
+  Locations(AnsibleConfig config, List<Path> content, Optional<Installation> installation) {
+    this.config = config;
+    this.content = content;
+    this.installation = installation;
+  }
+
+  void add(Path folder) {
+    visited.addIfAbsent(folder.normalize());
+  }
+
+  List<Path> visited() {
+    return List.copyOf(visited);
+  }
+
+  Optional<Installation> installation() {
+    return installation;
+  }
+
+  /**
+   * @param name {@code NAMESPACE.NAME}
+   */
+  Optional<Path> collection(String name) {
+    return Stream.of(
+            visited.stream().map(folder -> folder.resolve("collections")),
+            content.stream(),
+            installedCollections())
+        .flatMap(folders -> folders)
+        .map(folder -> collectionsIn(folder).resolve(name.replace('.', '/')))
+        .filter(Files::isDirectory)
+        .findFirst();
+  }
+
+  boolean isInInstalledCollection(Path file) {
+    return installedCollections()
+        .anyMatch(folder -> file.startsWith(collectionsIn(folder).toAbsolutePath()));
+  }
+
+  private Stream<Path> installedCollections() {
+    return Stream.concat(
+        config.searchPath("collections").stream(),
+        installation.map(Installation::packages).stream());
+  }
+
+  private static Path collectionsIn(Path folder) {
+    return folder.endsWith("ansible_collections") ? folder : folder.resolve("ansible_collections");
+  }
+
+  /**
+   * Returns the existing directories with one kind of plugin outside of collections.
+   *
+   * @param kind {@code modules}, {@code module_utils}, {@code filter}, {@code test} or {@code
+   *     action}
+   */
+  List<Path> plugins(String kind) {
+    String local =
+        switch (kind) {
+          case "modules" -> "library";
+          case "module_utils" -> kind;
+          default -> kind + "_plugins";
+        };
+    return Stream.concat(
+            visited.stream().map(folder -> folder.resolve(local)),
+            config.searchPath("plugins/" + kind).stream())
+        .filter(Files::isDirectory)
+        .distinct()
+        .toList();
+  }
+}

@@ -1,0 +1,124 @@
+package dev.plumb.ansible;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A setting of Ansible that can change the result of a run. The others concern its output and its
+ * speed.
+ *
+ * @param keys as {@code SECTION.KEY}; the first that a file has counts
+ * @param variable the environment variable that overrides the file
+ * @param target depends on the use: an option, a variable, a keyword, or a pattern
+ */
+record Setting(List<String> keys, String variable, Type type, Use use, String target) {
+
+  enum Type {
+    STRING,
+    BOOLEAN,
+    PATH,
+    /** Separated by commas. */
+    STRINGS,
+    /** Separated by commas. */
+    PATHS,
+    /** Directories, separated by colons. */
+    SEARCH_PATH
+  }
+
+  enum Use {
+    /** The default of an option of plumb. */
+    OPTION,
+    /** The weakest value of a variable. */
+    VARIABLE,
+    /** The default of a keyword of plays. */
+    KEYWORD,
+    /** This package asks for it by the name in the target. */
+    OWN,
+    /** plumb behaves as with the values that the target matches; others are reported. */
+    FIXED
+  }
+
+  /** Keys, environment variable without {@code ANSIBLE_}, type, use, target. */
+  private static final String TABLE =
+      """
+      defaults.inventory INVENTORY paths option --inventory
+      defaults.remote_user REMOTE_USER string option --user
+      defaults.private_key_file PRIVATE_KEY_FILE path option --private-key
+      defaults.forks FORKS string option --forks
+      ssh_connection.timeout,defaults.timeout TIMEOUT string option --timeout
+      defaults.ask_pass ASK_PASS boolean option --ask-pass
+      defaults.vault_password_file VAULT_PASSWORD_FILE path option --vault-password-file
+      defaults.vault_identity_list VAULT_IDENTITY_LIST strings option --vault-id
+      defaults.ask_vault_pass ASK_VAULT_PASS boolean option --ask-vault-pass
+      defaults.force_handlers FORCE_HANDLERS boolean option --force-handlers
+      defaults.module_name MODULE_NAME string option --module-name
+      privilege_escalation.become BECOME boolean option --become
+      privilege_escalation.become_user BECOME_USER string option --become-user
+      privilege_escalation.become_ask_pass BECOME_ASK_PASS boolean option --ask-become-pass
+      diff.always DIFF_ALWAYS boolean option --diff
+      tags.run RUN_TAGS strings option --tags
+      tags.skip SKIP_TAGS strings option --skip-tags
+      defaults.ansible_managed MANAGED string variable ansible_managed
+      defaults.remote_port REMOTE_PORT string variable ansible_port
+      ssh_connection.host_key_checking,defaults.host_key_checking HOST_KEY_CHECKING boolean variable ansible_host_key_checking
+      ssh_connection.ssh_args SSH_ARGS string variable ansible_ssh_args
+      ssh_connection.ssh_common_args SSH_COMMON_ARGS string variable ansible_ssh_common_args
+      ssh_connection.ssh_extra_args SSH_EXTRA_ARGS string variable ansible_ssh_extra_args
+      ssh_connection.ssh_executable SSH_EXECUTABLE string variable ansible_ssh_executable
+      ssh_connection.retries,connection.retries SSH_RETRIES string variable ansible_ssh_retries
+      privilege_escalation.become_method BECOME_METHOD string variable ansible_become_method
+      sudo_become_plugin.executable,privilege_escalation.become_exe BECOME_EXE string variable ansible_become_exe
+      sudo_become_plugin.flags,privilege_escalation.become_flags BECOME_FLAGS string variable ansible_become_flags
+      defaults.transport TRANSPORT string option --connection
+      defaults.any_errors_fatal ANY_ERRORS_FATAL boolean keyword any_errors_fatal
+      defaults.no_log NO_LOG boolean keyword no_log
+      defaults.strategy STRATEGY string keyword strategy
+      defaults.gathering GATHERING string own gathering
+      defaults.task_timeout TASK_TIMEOUT string own task_timeout
+      defaults.become_password_file BECOME_PASSWORD_FILE path own ansible_become_password
+      defaults.connection_password_file CONNECTION_PASSWORD_FILE path own ansible_password
+      defaults.hash_behaviour HASH_BEHAVIOUR string own hash_behaviour
+      defaults.home HOME path own home
+      defaults.interpreter_python PYTHON_INTERPRETER string own interpreter
+      defaults.roles_path ROLES_PATH search_path own roles
+      defaults.collections_path,defaults.collections_paths COLLECTIONS_PATH search_path own collections
+      defaults.library LIBRARY search_path own plugins/modules
+      defaults.module_utils MODULE_UTILS search_path own plugins/module_utils
+      defaults.filter_plugins FILTER_PLUGINS search_path own plugins/filter
+      defaults.test_plugins TEST_PLUGINS search_path own plugins/test
+      defaults.action_plugins ACTION_PLUGINS search_path own plugins/action
+      defaults.allow_broken_conditionals ALLOW_BROKEN_CONDITIONALS boolean fixed false
+      defaults.error_on_missing_handler ERROR_ON_MISSING_HANDLER boolean fixed true
+      defaults.error_on_undefined_vars ERROR_ON_UNDEFINED_VARS boolean fixed true
+      defaults.executable EXECUTABLE string fixed /bin/sh
+      defaults.fact_caching CACHE_PLUGIN string fixed (.*\\.)?memory
+      defaults.facts_modules FACTS_MODULES string fixed smart|(.*\\.)?setup
+      defaults.force_valid_group_names TRANSFORM_INVALID_GROUP_CHARS string fixed never|ignore
+      defaults.inject_facts_as_vars INJECT_FACT_VARS boolean fixed true
+      defaults.jinja2_extensions JINJA2_EXTENSIONS string fixed -
+      defaults.null_representation NULL_REPRESENTATION string fixed -
+      defaults.playbook_dir PLAYBOOK_DIR string fixed -
+      defaults.playbook_vars_root PLAYBOOK_VARS_ROOT string fixed top
+      defaults.precedence PRECEDENCE string fixed -
+      defaults.private_role_vars PRIVATE_ROLE_VARS boolean fixed false
+      defaults.vars_plugins VARS_PLUGINS string fixed -
+      defaults.vars_plugins_enabled VARS_ENABLED string fixed (.*\\.)?host_group_vars
+      defaults.vault_id_match VAULT_ID_MATCH boolean fixed false
+      defaults.yaml_valid_extensions YAML_FILENAME_EXT string fixed -
+      inventory.ignore_extensions,defaults.inventory_ignore_extensions INVENTORY_IGNORE string fixed -
+      inventory.ignore_patterns,defaults.inventory_ignore_patterns INVENTORY_IGNORE_REGEX string fixed -
+      privilege_escalation.become_allow_same_user BECOME_ALLOW_SAME_USER boolean fixed false
+      """;
+
+  static final List<Setting> ALL = TABLE.lines().map(Setting::parse).toList();
+
+  private static Setting parse(String line) {
+    String[] words = line.split(" ", 5);
+    return new Setting(
+        List.of(words[0].split(",")),
+        "ANSIBLE_" + words[1],
+        Type.valueOf(words[2].toUpperCase(Locale.ROOT)),
+        Use.valueOf(words[3].toUpperCase(Locale.ROOT)),
+        words[4]);
+  }
+}

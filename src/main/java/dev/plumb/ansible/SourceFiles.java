@@ -1,0 +1,32 @@
+package dev.plumb.ansible;
+
+import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.InputFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Reads files that may not exist. */
+final class SourceFiles {
+
+  private SourceFiles() {}
+
+  /**
+   * Returns the bytes of a file; none if there is no such file.
+   *
+   * @throws BadInputException if it is not readable
+   */
+  static byte[] bytes(Path file) {
+    try {
+      return Files.isRegularFile(file) ? InputFile.bytes(file) : new byte[0];
+    } catch (IOException e) {
+      throw new BadInputException(
+          "File cannot be read", file + " cannot be read: " + e.getMessage() + ".");
+    }
+  }
+
+  static String text(Path file) {
+    return new String(bytes(file), StandardCharsets.UTF_8);
+  }
+}

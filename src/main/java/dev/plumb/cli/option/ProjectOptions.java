@@ -1,0 +1,118 @@
+package dev.plumb.cli.option;
+
+import dev.plumb.ansible.AnsibleConfig;
+import dev.plumb.ansible.AnsibleProject;
+import dev.plumb.diagnostic.Language;
+import dev.plumb.engine.vars.VariableRules;
+import dev.plumb.inventory.InventoryRules;
+import dev.plumb.playbook.read.ProjectLayout;
+import dev.plumb.process.PrivateFiles;
+import dev.plumb.process.ProcessEnvironment;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+/** The options that say where roles are, and which files are Ansible content. */
+public record ProjectOptions(ProjectLayout layout, Optional<AnsibleProject> ansible) {
+
+  static final String ANSIBLE = "--ansible";
+  static final String CONTENT = "--ansible-content";
+  static final String PLUGINS = "--ansible-plugins";
+  static final String ROLES = "--roles-path";
+
+  /** No option is given. */
+  public static final ProjectOptions DEFAULT =
+      new ProjectOptions(ProjectLayout.withRoles(List.of(Path.of("roles"))), Optional.empty());
+
+  public static void declare(CommandSpec spec) {
+    Flags.flag(
+        spec, "Read the project as Ansible does: Jinja2, ansible.cfg, Galaxy's roles.", ANSIBLE);
+    Flags.values(spec, "DIR", "Read only this directory as Ansible content.", CONTENT);
+    Flags.flag(spec, "Run Ansible's modules and plugins where plumb has none.", PLUGINS);
+    Flags.values(spec, "DIR", "Search this directory for roles as well.", ROLES);
+  }
+
+  public static ProjectOptions read(ParseResult given, ProcessEnvironment environment) {
+    return read(given, environment, () -> config(environment));
+  }
+
+  /** Reads the options of a fleet's worker, for which only the settings of the project count. */
+  public static ProjectOptions readForWorker(ParseResult given, ProcessEnvironment environment) {
+    return read(
+        given,
+        environment,
+        () -> AnsibleConfig.ofProject(environment.workingDirectory(), environment.variables()));
+  }
+
+  private static ProjectOptions read(
+      ParseResult given, ProcessEnvironment environment, Supplier<AnsibleConfig> settings) {
+    List<Path> roles = new ArrayList<>(directories(given, ROLES, environment));
+    List<Path> content = directories(given, CONTENT, environment);
+    boolean whole = Flags.has(given, ANSIBLE);
+    boolean plugins = Flags.has(given, PLUGINS);
+    if (!whole) {
+      roles.add(Path.of("roles"));
+    }
+    if (!whole && !plugins && content.isEmpty()) {
+      return new ProjectOptions(ProjectLayout.withRoles(roles), Optional.empty());
+    }
+    AnsibleProject project =
+        new AnsibleProject(
+            new AnsibleProject.Choice(whole, content, roles, plugins),
+            whole
+                ? settings.get()
+                : AnsibleConfig.defaults(environment.workingDirectory(), environment.variables()),
+            environment.variables().getOrDefault("PATH", ""));
+    return new ProjectOptions(project, Optional.of(project));
+  }
+
+  static AnsibleConfig config(ProcessEnvironment environment) {
+    return AnsibleConfig.read(
+        environment.workingDirectory(),
+        environment.variables(),
+        file -> PrivateFiles.doubt(file, environment));
+  }
+
+  private static List<Path> directories(
+      ParseResult given, String option, ProcessEnvironment environment) {
+    List<Path> found = new ArrayList<>();
+    for (String name : Flags.all(given, option)) {
+      // Messages show the paths of files as the user wrote them.
+      Path here = environment.workingDirectory();
+      Path folder = here.equals(Path.of("").toAbsolutePath()) ? Path.of(name) : here.resolve(name);
+      if (!Files.isDirectory(folder)) {
+        throw Flags.invalid(option, "must name a directory, but is \"" + name + "\"");
+      }
+      found.add(folder);
+    }
+    return found;
+  }
+
+  /** Returns whether the whole project is Ansible content. */
+  public boolean isAnsible() {
+    return ansible.isPresent() && ansible.get().choice().whole();
+  }
+
+  /** Returns the language of templates on the command line. */
+  public Language language() {
+    return isAnsible() ? Language.JINJA2 : Language.FREEMARKER;
+  }
+
+  public InventoryRules inventoryRules() {
+    return ansible.isPresent() ? ansible.get() : InventoryRules.DEFAULT;
+  }
+
+  /**
+   * @param connects whether the command connects to hosts
+   */
+  public VariableRules variableRules(boolean connects) {
+    return ansible.isPresent()
+        ? new VariableRules(ansible.get().variables(connects), layout.mergesMappings())
+        : VariableRules.DEFAULT;
+  }
+}

@@ -1,0 +1,50 @@
+package dev.plumb.inventory;
+
+import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.value.Value;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** How the inventories of a project are read. Thread-safe. */
+public interface InventoryRules {
+
+  /** Those of a project without Ansible content. */
+  InventoryRules DEFAULT = new InventoryRules() {};
+
+  default Language language(Path file) {
+    return Language.FREEMARKER;
+  }
+
+  /**
+   * Returns whether a mapping in a variable is merged with a weaker one, instead of replacing it.
+   */
+  default boolean mergesMappings() {
+    return false;
+  }
+
+  /** Adds stronger variables to others. */
+  default void override(Map<String, Value> vars, Map<String, Value> stronger) {
+    if (mergesMappings()) {
+      stronger.forEach((name, value) -> vars.merge(name, value, Value.Entries::merge));
+    } else {
+      vars.putAll(stronger);
+    }
+  }
+
+  /**
+   * Returns the command that prints the inventory of a file with {@code plugin:}, as an executable
+   * inventory does with {@code --list}.
+   *
+   * @param place of the plugin's name
+   * @throws BadInputException if plugins cannot be run
+   */
+  default List<String> pluginCommand(Path file, Place place) {
+    throw new BadInputException(
+        "Inventory plugin",
+        place,
+        "This file configures an inventory plugin of Ansible. To run it with the installed Ansible, add the option:\n    --ansible-plugins");
+  }
+}

@@ -1,0 +1,74 @@
+package dev.plumb.playbook.read;
+
+import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.playbook.Loop;
+import dev.plumb.value.Value;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Rewrites forms of a task that only Ansible content may have into forms that plumb has. */
+final class AnsibleForms {
+
+  private static final String TERMS = "ansible_loop_terms";
+
+  private AnsibleForms() {}
+
+  static Value.Entries rewrite(Value.Entries task) {
+    if (task.place().language() != Language.JINJA2) {
+      return task;
+    }
+    Value.Entries rewritten = task;
+    for (Map.Entry<String, Value> entry : task.map().entrySet()) {
+      String key = entry.getKey();
+      if (key.startsWith("with_") && !isPlainLoop(key, entry.getValue())) {
+        rewritten = withLookup(rewritten, key, entry.getValue());
+      } else if (TaskReader.shortName(key).equals("include")) {
+        rewritten = withoutBareInclude(rewritten, key);
+      }
+    }
+    return rewritten;
+  }
+
+  private static boolean isPlainLoop(String key, Value over) {
+    return Stream.of(Loop.Form.values())
+        .anyMatch(
+            form ->
+                form.keyword().equals(key)
+                    && (over instanceof Value.Null || TaskReader.fits(form, over)));
+  }
+
+  /** {@code with_NAME} loops over the results of the lookup NAME. */
+  private static Value.Entries withLookup(Value.Entries task, String key, Value terms) {
+    String query =
+        "{{ query('%s', *(T if T is sequence and T is not string and T is not mapping else [T])) }}"
+            .replace("T", TERMS)
+            .formatted(key.substring("with_".length()));
+    Value vars = Fields.merged(task.get("vars").orElse(Value.Entries.EMPTY));
+    Map<String, Value> keys = new LinkedHashMap<>(task.map());
+    keys.put(key, new Value.Text(query, true, terms.place()));
+    keys.put("vars", Value.Entries.merge(vars, Value.map(Map.of(TERMS, terms))));
+    return renamed(new Value.Entries(keys, task.keyPlaces(), false, task.place()), key, "loop");
+  }
+
+  /** Ansible had {@code include} until version 2.15. Its keywords apply to the included tasks. */
+  private static Value.Entries withoutBareInclude(Value.Entries task, String key) {
+    boolean loops = task.map().keySet().stream().anyMatch(each -> each.matches("loop|with_.*"));
+    Map<String, Value> keys = new LinkedHashMap<>(task.map());
+    keys.remove("static");
+    return renamed(
+        new Value.Entries(keys, task.keyPlaces(), false, task.place()),
+        key,
+        loops ? "include_tasks" : "import_tasks");
+  }
+
+  private static Value.Entries renamed(Value.Entries task, String from, String to) {
+    Map<String, Value> keys = new LinkedHashMap<>();
+    task.map().forEach((key, value) -> keys.put(key.equals(from) ? to : key, value));
+    Map<String, Place> places = new HashMap<>(task.keyPlaces());
+    places.put(to, task.keyPlace(from));
+    return new Value.Entries(keys, places, false, task.place());
+  }
+}
