@@ -1,4 +1,5 @@
 # shellcheck shell=bash
+# shellcheck disable=SC2154 # lab/lab sources common.sh and network.sh first
 # A closed lab: its hosts reach each other, the control machine, the resolver and the package sources, and nothing else.
 
 readonly npm_registry=registry.npmjs.org
@@ -13,7 +14,7 @@ choose_access() { # closed, open, or nothing for what the lab has
 }
 
 check_access_variable() {
-  [[ ${PLUMB_LAB_CLOSED:-yes} == yes ]] || fail $exit_usage "PLUMB_LAB_CLOSED must be 'yes' or empty; it is '$PLUMB_LAB_CLOSED'"
+  [[ ${PLUMB_LAB_CLOSED:-yes} == yes ]] || fail "$exit_usage" "PLUMB_LAB_CLOSED must be 'yes' or empty; it is '$PLUMB_LAB_CLOSED'"
 }
 
 must_be_closed() {

@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # The host's part of InterruptionsLabTest. /srv/given has the inputs; each case works in /srv/cut.
 
 prepare() {
@@ -5,7 +6,7 @@ prepare() {
   apt-get install -y -qq --no-install-recommends git busybox curl zip unzip gpg cron acl sudo openssl locales tzdata python3-venv
   rm -rf /srv/given
   mkdir -p /srv/given/tree/a/b /srv/given/skel/.config /srv/given/lists/partial
-  cd /srv/given
+  cd /srv/given || exit
   for i in $(seq 100); do
     for folder in tree tree/a tree/a/b skel/.config; do echo "$folder $i" >"$folder/f$i"; done
   done

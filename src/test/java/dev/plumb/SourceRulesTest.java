@@ -101,6 +101,30 @@ class SourceRulesTest {
     assertThat(named).isEmpty();
   }
 
+  /** A longer script is a resource, where it needs no escapes and shellcheck reads it. */
+  @Test
+  void noTextBlockHasMoreThan15LinesOfShell() throws IOException {
+    Pattern shell =
+        Pattern.compile("(?m)(^ *|; )(fi|done|esac)\\b|\"\\$[1-9@]\"|\\|\\| (exit|return)\\b");
+    List<String> found = new ArrayList<>();
+    int shellBlocks = 0;
+    for (Path file : files()) {
+      String[] pieces = Files.readString(file).split("\"\"\"");
+      for (int block = 1; block < pieces.length; block += 2) {
+        // A systemd unit may have a line of shell among its settings.
+        if (shell.matcher(pieces[block]).find() && !pieces[block].contains("[Unit]")) {
+          shellBlocks++;
+          List<String> lines = pieces[block].strip().lines().toList();
+          if (lines.size() > 15) {
+            found.add(SOURCES.relativize(file) + ": " + lines.getFirst());
+          }
+        }
+      }
+    }
+    assertThat(shellBlocks).isPositive();
+    assertThat(found).as("scripts to load with ShellScript").isEmpty();
+  }
+
   private static List<Path> files() throws IOException {
     try (Stream<Path> all = Files.walk(SOURCES)) {
       return all.filter(path -> path.toString().endsWith(".java")).sorted().toList();

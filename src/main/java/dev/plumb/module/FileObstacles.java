@@ -33,6 +33,9 @@ record FileObstacles(String attributes, String entry, String folder) {
   private static final Pattern ABOUT_OWNER =
       Pattern.compile("There is no (user|group) |Only root can give ");
 
+  /** Is in every version of {@link PlacementFunctions#ENTER}, also those compiled into a jar. */
+  private static final String DEFINES_ENTER = "\nenter() {\n";
+
   /** How programs use {@link PlacementFunctions#ENTER} to create what is missing of a path. */
   private static final Pattern CREATES_FOLDERS = Pattern.compile("visit \"[^\"]+\" ");
 
@@ -103,7 +106,7 @@ record FileObstacles(String attributes, String entry, String folder) {
     return switch (step) {
       case Step.Write write -> path.contains(write.path().value());
       case Step.Run(Command command) ->
-          command.words().stream().anyMatch(word -> word.contains(PlacementFunctions.ENTER))
+          command.words().stream().anyMatch(word -> word.contains(DEFINES_ENTER))
               && command.words().stream().anyMatch(path::contains);
       default -> false;
     };

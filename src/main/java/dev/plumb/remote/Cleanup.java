@@ -6,16 +6,16 @@ package dev.plumb.remote;
  */
 public final class Cleanup {
 
+  /** The function {@code sweep DIRECTORY}, which removes what ended processes left there. */
   public static final String SWEEP = ShellScript.of(Cleanup.class, "sweep.sh").text();
 
   /**
    * Sets {@code _journal} to the user's list of temporary files in other places, which {@link
    * PlacementFunctions#PLACE} keeps. Several hosts may share a home directory.
    */
-  public static final String JOURNAL =
-      "_journal=/var/lib/plumb/temporary; [ -O / ] || { read -r _x </proc/sys/kernel/hostname;"
-          + " _journal=${XDG_STATE_HOME:-$HOME/.local/state}/plumb/temporary.$_x; };";
+  public static final String JOURNAL = ShellScript.of(Cleanup.class, "journal.sh").text().strip();
 
+  /** The functions {@code at_exit TEXT} and {@code temporary [DIRECTORY]}; see cleanup.sh. */
   public static final String FUNCTIONS = ShellScript.of(Cleanup.class, "cleanup.sh").text();
 
   private Cleanup() {}

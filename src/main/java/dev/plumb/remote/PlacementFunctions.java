@@ -1,8 +1,15 @@
 package dev.plumb.remote;
 
+import java.util.Map;
+import java.util.regex.Pattern;
+
 /**
  * Shell functions that change files in directories that belong to other users, who can exchange
  * everything in them at any time. They need a POSIX shell, coreutils or BusyBox, and {@code /proc}.
+ *
+ * <p>{@code enter.sh}, {@code place.sh} and {@code merge.sh} define and describe the functions;
+ * plumb's own scripts include these files. The constants of this class are the same functions for
+ * modules of other jars, with the variable names that were released.
  */
 public final class PlacementFunctions {
 
@@ -18,33 +25,42 @@ public final class PlacementFunctions {
    */
   public static final String WRITTEN = "PLUMB_WRITTEN";
 
-  public static final String ENTER = ShellScript.of(PlacementFunctions.class, "enter.sh").text();
+  /** The variables that callers and hooks can read or set, and their released names. */
+  private static final Map<String, String> RELEASED_NAMES =
+      Map.ofEntries(
+          Map.entry("entry_name", "a"),
+          Map.entry("work_dir", "h"),
+          Map.entry("entry_path", "p"),
+          Map.entry("expected_path", "e"),
+          Map.entry("link_hops", "j"),
+          Map.entry("link_target", "l"),
+          Map.entry("place_mode", "m"),
+          Map.entry("place_owner", "u"),
+          Map.entry("place_group", "g"),
+          Map.entry("place_backup", "b"),
+          Map.entry("place_follow", "w"),
+          Map.entry("place_id", "i"),
+          Map.entry("staged_file", "t"),
+          Map.entry("stage_dir", "s"),
+          Map.entry("old_file", "o"),
+          Map.entry("old_digest", "q"),
+          Map.entry("into_mount_point", "n"),
+          Map.entry("has_validation", "v"));
 
-  /*
-   * place PATH MODE USER GROUP BACKUP FOLLOW ID [WORD...]
-   *
-   * The caller defines: fill, which writes the content to standard output; received, called with the staged
-   * content in "$t"; check, which approves of the file "$1" (the words behind it are WORD...), when "$v" or
-   * a WORD states that there is a validation. It sets "$q" to the SHA-256 digest that the old file must have,
-   * if any, and "$n" if a mount point may be written into.
-   *
-   * stage                makes a new directory that nobody else can enter the working directory; "$s" is its
-   *                      name in the old one. Not with mkdir -m: BusyBox then changes the mode of whatever has the name.
-   * scratch              as stage; when the shell ends, the directory is emptied through descriptor 8, because another
-   *                      user may have given its name to another directory, and then removed
-   *
-   * The content is staged beside its destination when the directory is "mine", else in a new directory that
-   * is. Validators check names, so they see the file under its own. An old file is kept by a hard link
-   * with a name that cannot be guessed.
-   *
-   * Each temporary file and directory is noted in a journal before it is created.
-   * prune removes those that a process left, because the power failed or the file system became read-only. Another user may
-   * have given that name to another directory of root, so prune recognizes its own by the mode 1700, which has no other use.
-   * Not by the inode: on some file systems, such as overlays, its number changes with a reboot.
-   */
-  public static final String PLACE = ShellScript.of(PlacementFunctions.class, "place.sh").text();
+  /** The functions that reach a path safely. {@code enter PATH} sets {@code $a} to its name. */
+  public static final String ENTER = released("enter.sh");
 
-  public static final String MERGE = ShellScript.of(PlacementFunctions.class, "merge.sh").text();
+  /** The function {@code place}, which replaces a file, and its helpers; after {@link #ENTER}. */
+  public static final String PLACE = released("place.sh");
+
+  /** The function {@code merge}, which moves a tree into another; after {@link #ENTER}. */
+  public static final String MERGE = released("merge.sh");
 
   private PlacementFunctions() {}
+
+  private static String released(String script) {
+    return Pattern.compile("\\w+")
+        .matcher(ShellScript.of(PlacementFunctions.class, script).text())
+        .replaceAll(word -> RELEASED_NAMES.getOrDefault(word.group(), word.group()));
+  }
 }

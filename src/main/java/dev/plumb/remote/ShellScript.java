@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  *       same directory or, if it contains a slash, in a package below {@code dev.plumb}: {@code
  *       remote/cleanup.sh}.
  * </ul>
+ *
+ * <p>A part that Java code puts after another script names it in a comment {@code # runs after
+ * NAME}, so that both are linted together.
  */
 public final class ShellScript {
 
@@ -62,7 +65,9 @@ public final class ShellScript {
   public String text() {
     String assembled = text;
     if (assembled == null) {
-      assembled = assemble(owner, path, false);
+      StringBuilder script = new StringBuilder();
+      append(script, owner, path);
+      assembled = script.toString();
       for (Map.Entry<String, String> placeholder : placeholders.entrySet()) {
         if (!assembled.contains(placeholder.getKey())) {
           throw new IllegalStateException(path + " must contain " + placeholder.getKey());
@@ -80,27 +85,20 @@ public final class ShellScript {
     return text();
   }
 
-  /** Returns a script with its includes; a linter needs the comments, too. */
-  static String assemble(Class<?> owner, String path, boolean withComments) {
-    StringBuilder script = new StringBuilder();
-    append(script, owner, path, withComments);
-    return script.toString();
-  }
-
   private static void append(
-      StringBuilder script, Class<?> owner, String path, boolean withComments) {
+      StringBuilder script, Class<?> owner, String path) {
     for (String line : read(owner, path).split("\n")) {
       String content = line.stripLeading();
       if (content.startsWith(INCLUDE)) {
         String name = content.substring(INCLUDE.length());
         if (name.contains("/")) {
-          append(script, ShellScript.class, "dev/plumb/" + name, withComments);
+          append(script, ShellScript.class, "dev/plumb/" + name);
         } else {
-          append(script, owner, path.substring(0, path.lastIndexOf('/') + 1) + name, withComments);
+          append(script, owner, path.substring(0, path.lastIndexOf('/') + 1) + name);
         }
       } else if (line.startsWith(TITLE) && script.isEmpty()) {
         script.append("# ").append(line, TITLE.length(), line.length()).append('\n');
-      } else if (withComments || !(content.isEmpty() || content.startsWith("#"))) {
+      } else if (!content.isEmpty() && !content.startsWith("#")) {
         script.append(line).append('\n');
       }
     }

@@ -3,7 +3,7 @@
 # starts others only for symbolic links on the way and for users that are not in /etc/passwd.
 
 # include remote/enter.sh
-L='
+newline='
 '
 known() {
   case $1 in *[!0-9]*) ;; *) return 0 ;; esac
@@ -11,41 +11,41 @@ known() {
   getent "$2" "$1" >/dev/null 2>&1
 }
 reasons() {
-  x= y=
-  if [ -e "./$a" ] && [ ! -L "./$a" ] && [ ! -w "./$a" ]; then
-    if [ "$o" ]; then x="$p is immutable or on a read-only file system" y=$x
-    elif [ ! -O "./$a" ]; then x="$p belongs to another user"; fi
+  attribute_obstacle= entry_obstacle=
+  if [ -e "./$entry_name" ] && [ ! -L "./$entry_name" ] && [ ! -w "./$entry_name" ]; then
+    if [ "$is_root" ]; then attribute_obstacle="$entry_path is immutable or on a read-only file system" entry_obstacle=$attribute_obstacle
+    elif [ ! -O "./$entry_name" ]; then attribute_obstacle="$entry_path belongs to another user"; fi
   fi
   if [ -w . ]; then :
-  elif [ "$o" ]; then y="The directory $PWD is immutable or on a read-only file system"
-  else y="This user has no permission to write to the directory $PWD; to run the task as root, set become: true"; fi
-  [ "$m" ] || case $all in *" ${PWD%/}/$a "*)
-    y="$p is a mount point, so it cannot be replaced; with unsafe_writes: true, copy, template, lineinfile and get_url write into it" ;;
+  elif [ "$is_root" ]; then entry_obstacle="The directory $PWD is immutable or on a read-only file system"
+  else entry_obstacle="This user has no permission to write to the directory $PWD; to run the task as root, set become: true"; fi
+  [ "$into_mount_point" ] || case $all in *" ${PWD%/}/$entry_name "*)
+    entry_obstacle="$entry_path is a mount point, so it cannot be replaced; with unsafe_writes: true, copy, template, lineinfile and get_url write into it" ;;
   esac
 }
 all=$(grep '' /etc/passwd /etc/group /proc/self/mounts 2>/dev/null)
-o=
-if [ -O / ] || [ "$(id -u)" = 0 ]; then o=root; fi
-for k; do
-  w=${k%%:*} v=${k#*:}
-  m=${v%%:*} v=${v#*:}
-  u=${v%%:*} v=${v#*:}
-  g=${v%%:*} v=${v#*:}
-  t=${v%%:*} v=${v#*:}
-  n=${v%%/*} p=${v#*/}
-  [ -z "$n" ] || [ ! -d "$p" ] || p=${p%/}/$n
-  d=${p%/*} a=${p##*/}
-  f=
-  while d=${d:-/}; [ ! -e "$d" ] && [ ! -L "$d" ]; do
-    f="There is no directory ${p%/*} on the host" a=${d##*/} d=${d%/*}
+is_root=
+if [ -O / ] || [ "$(id -u)" = 0 ]; then is_root=root; fi
+for request; do
+  follow=${request%%:*} fields=${request#*:}
+  into_mount_point=${fields%%:*} fields=${fields#*:}
+  owner=${fields%%:*} fields=${fields#*:}
+  group=${fields%%:*} fields=${fields#*:}
+  validator=${fields%%:*} fields=${fields#*:}
+  name_in_directory=${fields%%/*} entry_path=${fields#*/}
+  [ -z "$name_in_directory" ] || [ ! -d "$entry_path" ] || entry_path=${entry_path%/}/$name_in_directory
+  directory=${entry_path%/*} entry_name=${entry_path##*/}
+  missing_directory=
+  while directory=${directory:-/}; [ ! -e "$directory" ] && [ ! -L "$directory" ]; do
+    missing_directory="There is no directory ${entry_path%/*} on the host" entry_name=${directory##*/} directory=${directory%/*}
   done
-  if ! known "$u" passwd; then x="There is no user $u on the host" y=$x
-  elif ! known "$g" group; then x="There is no group $g on the host" y=$x
-  elif [ "$u" ] && [ -z "$o" ] && [ "$u" != "$(id -un)" ]; then x="Only root can give a file to user $u" y=$x
-  elif cd -P -- "$d" 2>/dev/null && [ "$PWD" = "$d" ] && { [ -z "$w" ] || [ ! -L "./$a" ]; }; then reasons
-  elif z=$(enter "${d%/}/$a" "$w" 2>&1 && reasons && printf '%s\n%s' "$x" "$y"); then
-    x=${z%%"$L"*} y=${z#*"$L"}
-  else x=${z#plumb: } y=$x; fi
-  [ -z "$t" ] || command -v "$t" >/dev/null || y="There is no program $t on the host to validate the file with"
-  printf '%s\0' "$x$L$y$L$f$L$k"
+  if ! known "$owner" passwd; then attribute_obstacle="There is no user $owner on the host" entry_obstacle=$attribute_obstacle
+  elif ! known "$group" group; then attribute_obstacle="There is no group $group on the host" entry_obstacle=$attribute_obstacle
+  elif [ "$owner" ] && [ -z "$is_root" ] && [ "$owner" != "$(id -un)" ]; then attribute_obstacle="Only root can give a file to user $owner" entry_obstacle=$attribute_obstacle
+  elif cd -P -- "$directory" 2>/dev/null && [ "$PWD" = "$directory" ] && { [ -z "$follow" ] || [ ! -L "./$entry_name" ]; }; then reasons
+  elif answer=$(enter "${directory%/}/$entry_name" "$follow" 2>&1 && reasons && printf '%s\n%s' "$attribute_obstacle" "$entry_obstacle"); then
+    attribute_obstacle=${answer%%"$newline"*} entry_obstacle=${answer#*"$newline"}
+  else attribute_obstacle=${answer#plumb: } entry_obstacle=$attribute_obstacle; fi
+  [ -z "$validator" ] || command -v "$validator" >/dev/null || entry_obstacle="There is no program $validator on the host to validate the file with"
+  printf '%s\0' "$attribute_obstacle$newline$entry_obstacle$newline$missing_directory$newline$request"
 done

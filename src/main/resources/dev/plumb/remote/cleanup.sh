@@ -9,6 +9,7 @@ unset _exit _tmp
 leave() { trap '' HUP INT TERM PIPE; eval "$_exit"; _exit=; }
 at_exit() {
   _exit="$1; $_exit"
+  # shellcheck disable=SC2154 # set by the trap itself
   trap '_status=$?; leave; exit $_status' EXIT
   trap 'trap - EXIT; leave; exit 129' HUP
   trap 'trap - EXIT; leave; exit 130' INT
@@ -23,7 +24,7 @@ temporary() {
 }
 name_in() {
   set +f
-  unset IFS _b _u
+  unset IFS _init _boot
 # include sweep.sh
   sweep "$1"
   printf %s "$1/$_own-XXXXXXXXXX"

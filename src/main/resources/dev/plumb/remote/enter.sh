@@ -1,22 +1,24 @@
-# enter PATH [FOLLOW]  makes the directory of PATH the working directory, which cannot be exchanged, and
-#                      sets "$a" to the name in it. With FOLLOW, a link with that name is followed.
-# walk FOLDER [MADE]   makes it the working directory component by component. With MADE, missing ones are
-#                      created, and the function MADE is called in each new one.
-# visit FOLDER [MADE]  as walk, but begins a new path
-# into NAME            makes the directory NAME of the working directory the working directory
-# mine                 whether only root and this user can create entries in the working directory
-# alone                whether the same is true of all directories below it
-# opened               opens the file "$a" as descriptor 3, surely that entry itself and no other file's link.
-#                      A program must be given it (3<&3): mksh keeps descriptors above 2 to itself.
-# contents PATH        prints a file; a link at the path is followed
-# on COMMAND...        runs it with the entry "$a", surely that entry itself, as its last word
+# Reaches paths in directories of other users, who can exchange everything in them at any time.
 #
-# The kernel reports the working directory: bash keeps its own idea of it. A link is followed only
-# in a directory that is "mine".
+# A path is never used twice: its directory becomes the working directory, which cannot be exchanged, and
+# programs get only a name in it. A symbolic link is followed only in a directory that is "mine".
+#
+# Callers can read:
+#   $entry_name   the last name of the path, after enter; opened and on work on it
+#   $entry_path   the path, for messages
+#   $work_dir     the working directory, after enter, visit, into and here
 
+# no MESSAGE: ends the script with an error.
 no() { printf 'plumb: %s\n' "$1" >&2; exit 1; }
-here() { h=$(readlink /proc/self/cwd && echo .) || no "/proc is not mounted"; h=${h%??}; }
+
+# Sets "$work_dir". The kernel is asked, because bash keeps its own idea of it. The dot protects final newlines.
+here() { work_dir=$(readlink /proc/self/cwd && echo .) || no "/proc is not mounted"; work_dir=${work_dir%??}; }
+
+# Whether only root and this user can create entries in the working directory.
+# shellcheck disable=SC2046 # split on purpose
 mine() { exclusive $(stat -c '%u %g %a %U %G' .); }
+
+# exclusive UID GID MODE USER GROUP
 exclusive() {
   [ "$1" = 0 ] || [ -O . ] || return 1
   case $3 in
@@ -29,86 +31,108 @@ exclusive() {
     *) [ "$3" ] ;;
   esac
 }
+
+# Whether all directories below the working directory belong to this user, and nobody else can write to them.
 alone() { [ -z "$(find . -type d '(' ! -user "$(id -u)" -o -perm -020 -o -perm -002 ')' | head -n 1)" ]; }
 swapped() { no "$1 was replaced by another user during the task"; }
 absent() {
   [ ! -e "$1" ] || no "the directory $1 cannot be entered"
   no "the directory $1 does not exist"
 }
+
+# hop NAME: sets "$link_target", if that link of the working directory may be followed.
 hop() {
-  j=$((j + 1))
-  [ $j -le 40 ] || no "too many symbolic links in $p"
-  mine || { here; no "${h%/}/$1 is a symbolic link in a directory that other users can write to, so it is not followed; remove it, or run the task as its owner (become_user)"; }
-  l=$(readlink -- "./$1" && echo .) || exit 1
-  l=${l%??}
+  link_hops=$((link_hops + 1))
+  [ $link_hops -le 40 ] || no "too many symbolic links in $entry_path"
+  mine || { here; no "${work_dir%/}/$1 is a symbolic link in a directory that other users can write to, so it is not followed; remove it, or run the task as its owner (become_user)"; }
+  link_target=$(readlink -- "./$1" && echo .) || exit 1
+  link_target=${link_target%??}
 }
+
+# walk DIRECTORY [MADE]: makes it the working directory, name by name. With MADE, missing directories are
+# created, and the function MADE is called in each new one.
 walk() {
-  r=${1#/}/ h=
+  path_left=${1#/}/ work_dir=
   cd / || exit 1
-  while [ "$r" ]; do
-    c=${r%%/*} r=${r#*/}
-    case $c in
+  while [ "$path_left" ]; do
+    path_part=${path_left%%/*} path_left=${path_left#*/}
+    case $path_part in
       '' | .) continue ;;
       ..) cd -P .. && here && continue ;;
     esac
-    if [ -L "./$c" ]; then
-      hop "$c"
-      case $l in /*) cd / ;; esac
-      r=$l/$r
+    if [ -L "./$path_part" ]; then
+      hop "$path_part"
+      case $link_target in /*) cd / ;; esac
+      path_left=$link_target/$path_left
       here
       continue
     fi
-    e=${h%/}/$c made=
-    if [ "$2" ] && [ ! -e "./$c" ]; then mkdir -- "./$c" && made=1 || exit 1; fi
-    cd -P -- "./$c" 2>/dev/null || absent "$e"
+    expected_path=${work_dir%/}/$path_part made=
+    if [ "$2" ] && [ ! -e "./$path_part" ]; then mkdir -- "./$path_part" && made=1 || exit 1; fi
+    cd -P -- "./$path_part" 2>/dev/null || absent "$expected_path"
     here
-    [ "$h" = "$e" ] || swapped "$e"
+    [ "$work_dir" = "$expected_path" ] || swapped "$expected_path"
     if [ "$made" ]; then
-      [ -z "$(ls -A)" ] || swapped "$e"
+      [ -z "$(ls -A)" ] || swapped "$expected_path"
       "$2" || exit 1
     fi
   done
 }
-visit() { p=$1 j=0; walk "$@"; }
+
+# visit DIRECTORY [MADE]: as walk, but begins a new path.
+visit() { entry_path=$1 link_hops=0; walk "$@"; }
+
+# into NAME: enters that directory of the working directory, and no link in its place.
 into() {
   here
-  e=${h%/}/$1
-  cd -P -- "./$1" && here && [ "$h" = "$e" ] || swapped "$e"
+  expected_path=${work_dir%/}/$1
+  cd -P -- "./$1" && here && [ "$work_dir" = "$expected_path" ] || swapped "$expected_path"
 }
+
+# enter PATH [FOLLOW]: makes the directory of PATH the working directory and sets "$entry_name". With FOLLOW,
+# a link with that name is followed.
 enter() {
-  p=$1 j=0
+  entry_path=$1 link_hops=0
   while :; do
-    a=${p##*/} f=${p%/*}
-    f=${f:-/}
-    cd -P -- "$f" 2>/dev/null || absent "$f"
+    entry_name=${entry_path##*/} parent_dir=${entry_path%/*}
+    parent_dir=${parent_dir:-/}
+    cd -P -- "$parent_dir" 2>/dev/null || absent "$parent_dir"
     here
-    [ "$h" = "$f" ] || { walk "$f"; here; }
-    [ "$2" ] && [ -L "./$a" ] || return 0
-    hop "$a"
-    case $l in
-      /*) p=$l ;;
-      *) p=${h%/}/$l ;;
+    # Another path means that there was a link on the way. Only then is each name examined.
+    [ "$work_dir" = "$parent_dir" ] || { walk "$parent_dir"; here; }
+    [ "$2" ] && [ -L "./$entry_name" ] || return 0
+    hop "$entry_name"
+    case $link_target in
+      /*) entry_path=$link_target ;;
+      *) entry_path=${work_dir%/}/$link_target ;;
     esac
   done
 }
+
+# Opens the file "$entry_name" as descriptor 3: that entry itself, and no link to another file.
+# A program must be given the descriptor (3<&3): mksh keeps descriptors above 2 to itself.
 opened() {
-  e=${h%/}/$a
-  [ -e "./$a" ] || no "$e does not exist"
-  [ -f "./$a" ] || no "$e is not a regular file"
-  mine && { command exec 3<"./$a" || exit 1; return; }
+  expected_path=${work_dir%/}/$entry_name
+  [ -e "./$entry_name" ] || no "$expected_path does not exist"
+  [ -f "./$entry_name" ] || no "$expected_path is not a regular file"
+  mine && { command exec 3<"./$entry_name" || exit 1; return; }
   # Opening a pipe, should it be one by now, would block.
   sh -c 'sleep 9; kill "$PPID"' >/dev/null 2>&1 &
-  command exec 3<"./$a"
-  x=$?
+  command exec 3<"./$entry_name"
+  open_status=$?
   kill $!
-  [ $x = 0 ] || exit 1
+  [ $open_status = 0 ] || exit 1
   # A single stat: the links that it counts include this name.
-  l=$(stat -c %d:%i:%h -- "./$a")
-  [ "${l%:*}" = "$(stat -L -c %d:%i /proc/self/fd/3 3<&3)" ] || swapped "$e"
-  [ "${l##*:}" = 1 ] || no "$e has several hard links, in a directory that other users can write to"
+  entry_id=$(stat -c %d:%i:%h -- "./$entry_name")
+  [ "${entry_id%:*}" = "$(stat -L -c %d:%i /proc/self/fd/3 3<&3)" ] || swapped "$expected_path"
+  [ "${entry_id##*:}" = 1 ] || no "$expected_path has several hard links, in a directory that other users can write to"
 }
+
+# contents PATH: prints a file; a link at the path is followed.
 contents() { enter "$1" yes; opened; cat <&3; }
+
+# on COMMAND...: runs it with the entry "$entry_name" itself as its last word.
 on() {
-  if [ -d "./$a" ]; then into "$a"; "$@" .
+  if [ -d "./$entry_name" ]; then into "$entry_name"; "$@" .
   else here; opened; "$@" /proc/self/fd/3 3<&3; fi
 }

@@ -1,55 +1,90 @@
+# Replaces a file at once, also in a directory of another user. Include enter.sh first.
+#
+# The content is staged next to its destination if the directory is "mine", else in a new directory that is.
+# Each temporary file and directory is noted in a journal before it is created.
+#
+# Before it calls place, a script defines:
+#   fill               writes the content to standard output
+#   received           is called with the content in "$staged_file"
+#   check FILE WORD... validates the content; needed if "$has_validation" is set or place gets a WORD
+# and sets, if only to nothing:
+#   $old_digest        the SHA-256 digest that the old file must have
+#   $into_mount_point  whether a mount point may be written into
+#   $has_validation
+
 # include cleanup.sh
 # include journal.sh
+
+# note file|directory NAME: adds an entry of the working directory to the journal.
 note() {
-  case $h$2 in *[[:cntrl:]]*) return 0 ;; esac
+  case $work_dir$2 in *[[:cntrl:]]*) return 0 ;; esac
   # The directory of another user exists since it has locked the host.
   [ -e "$_journal" ] || ( umask 022; [ ! -O / ] || mkdir -p "${_journal%/*}"; umask 077; true >>"$_journal" )
   [ -O "$_journal" ] && read -r boot </proc/sys/kernel/random/boot_id &&
-    printf '%s\n' "$boot $$ $1 ${h%/}/$2" >>"$_journal" || true
+    printf '%s\n' "$boot $$ $1 ${work_dir%/}/$2" >>"$_journal" || true
 } 2>/dev/null
+
+# Removes what an ended process left, because the power failed or the file system became read-only.
 prune() {
   [ -O "$_journal" ] && read -r boot </proc/sys/kernel/random/boot_id || return 0
   set --
-  while IFS=' ' read -r b i k f; do
-    [ -e "$f" ] || continue
-    { [ "$b" = "$boot" ] && [ -d "/proc/$i" ]; } || discard "$k" "$f" || true
-    [ ! -e "$f" ] || set -- "$@" "$b $i $k $f"
+  while IFS=' ' read -r noted_boot noted_pid noted_kind noted_path; do
+    [ -e "$noted_path" ] || continue
+    { [ "$noted_boot" = "$boot" ] && [ -d "/proc/$noted_pid" ]; } || discard "$noted_kind" "$noted_path" || true
+    [ ! -e "$noted_path" ] || set -- "$@" "$noted_boot $noted_pid $noted_kind $noted_path"
   done <"$_journal"
-  for k; do printf '%s\n' "$k"; done >"$_journal" || true
+  for kept_line; do printf '%s\n' "$kept_line"; done >"$_journal" || true
 } 2>/dev/null
+
+# discard file|directory PATH
+# Another user may have given the name to another directory of root, so ours is recognized by the mode 1700,
+# which has no other use. Not by the inode: on some file systems, such as overlays, it changes with a reboot.
 discard() (
   enter "$2"
-  case $1:$a in
-    file:.plumb-*) mine && rm -f -- "./$a" ;;
+  case $1:$entry_name in
+    file:.plumb-*) mine && rm -f -- "./$entry_name" ;;
     directory:.plumb-*)
-      ! rmdir -- "./$a" || exit 0
-      into "$a"
-      case $(stat -c %a .) in [13]700) [ -O . ] && find . -xdev -mindepth 1 -delete && cd .. && rmdir -- "./$a" ;; esac
+      ! rmdir -- "./$entry_name" || exit 0
+      into "$entry_name"
+      case $(stat -c %a .) in [13]700) [ -O . ] && find . -xdev -mindepth 1 -delete && cd .. && rmdir -- "./$entry_name" ;; esac
       ;;
   esac
 )
+
+# Removes what place has staged.
 tidy() {
-  [ -z "$t" ] || rm -f -- "$t"
-  [ -z "$s" ] || { cd .. && rmdir -- "$s"; } 2>/dev/null
+  [ -z "$staged_file" ] || rm -f -- "$staged_file"
+  [ -z "$stage_dir" ] || { cd .. && rmdir -- "$stage_dir"; } 2>/dev/null
   prune
 }
-vacant() { for x in ./* ./.[!.]* ./..?*; do [ ! -e "$x" ] && [ ! -L "$x" ] || return 1; done; }
+
+# Whether the working directory is empty.
+vacant() { for any_entry in ./* ./.[!.]* ./..?*; do [ ! -e "$any_entry" ] && [ ! -L "$any_entry" ] || return 1; done; }
+
+# staged MODE ID PARENT_MODE PARENT_ID: whether the working directory is the one that stage created.
 staged() {
-  [ -O . ] && [ "$4" = "$x" ] && vacant && chmod 1700 . && vacant || return 1
-  case $1 in *00) ;; *) x=$(stat -c %a .); [ "${x%00}" != "$x" ] ;; esac
+  [ -O . ] && [ "$4" = "$parent_id" ] && vacant && chmod 1700 . && vacant || return 1
+  case $1 in *00) ;; *) stage_mode=$(stat -c %a .); [ "${stage_mode%00}" != "$stage_mode" ] ;; esac
 }
+
+# Enters a new directory that nobody else can enter; "$stage_dir" is its name in the old working directory.
+# Not with mkdir -m: BusyBox then changes the mode of whatever has the name.
 stage() {
-  x=$(stat -c %d:%i .)
-  read -r k </proc/sys/kernel/random/uuid || exit 1
-  k=./.plumb-${k##*-}
-  note directory "${k#./}"
-  ( umask 077; mkdir -- "$k" ) || exit 1
-  cd -P -- "$k" 2>/dev/null && staged $(stat -c '%a %d:%i' . ..) || swapped "${h%/}/${k#./}"
-  s=$k
+  parent_id=$(stat -c %d:%i .)
+  read -r stage_name </proc/sys/kernel/random/uuid || exit 1
+  stage_name=./.plumb-${stage_name##*-}
+  note directory "${stage_name#./}"
+  ( umask 077; mkdir -- "$stage_name" ) || exit 1
+  # shellcheck disable=SC2046 # split on purpose
+  cd -P -- "$stage_name" 2>/dev/null && staged $(stat -c '%a %d:%i' . ..) || swapped "${work_dir%/}/${stage_name#./}"
+  stage_dir=$stage_name
 }
+
+# As stage. When the shell ends, the directory is emptied through descriptor 8, because another user may
+# have given its name to another directory, and then removed.
 scratch() {
-  s=
-  at_exit '[ -z "$s" ] || unstage; prune'
+  stage_dir=
+  at_exit '[ -z "$stage_dir" ] || unstage; prune'
   stage
   exec 8<.
 }
@@ -57,70 +92,82 @@ unstage() {
   cd -P /proc/self/fd/8 || return
   set +f
   rm -rf -- ./* 2>/dev/null || { find . -type d ! -perm -700 -exec chmod u+rwx {} ';'; rm -rf -- ./*; }
-  cd -P .. && rmdir -- "$s" 2>/dev/null
+  cd -P .. && rmdir -- "$stage_dir" 2>/dev/null
 }
+
+# inherit UID GID MODE TYPE OLD_UID OLD_GID OLD_MODE OLD_TYPE: keeps what the task does not set.
 inherit() {
   case $8 in 8*) ;; *) return ;; esac
-  x=$7
+  old_mode=$7
   # An old file that somebody else may have put there does not lend its set-id bits.
-  if [ "$s" ]; then case $x in ????) x=${x#?} ;; esac; fi
-  m=${m:-$x}
-  if [ -n "$u$g" ] || [ "$1:$2" != "$5:$6" ]; then u=${u:-$5} g=${g:-$6}; fi
+  if [ "$stage_dir" ]; then case $old_mode in ????) old_mode=${old_mode#?} ;; esac; fi
+  place_mode=${place_mode:-$old_mode}
+  if [ -n "$place_owner$place_group" ] || [ "$1:$2" != "$5:$6" ]; then place_owner=${place_owner:-$5} place_group=${place_group:-$6}; fi
 }
-secure() ( while mine; do here; [ "$h" != / ] || exit 0; cd -P ..; done; exit 1 )
+
+# Whether the working directory and all above it are "mine".
+# shellcheck disable=SC2164
+secure() ( while mine; do here; [ "$work_dir" != / ] || exit 0; cd -P ..; done; exit 1 )
+
+# approve [WORD...]: validates the staged file. Outside a secure directory, the validator gets a private copy.
 approve() {
-  [ "$v$*" ] || return 0
-  if [ -z "$s" ] && secure; then x=${h%/}/${t#./}
+  [ "$has_validation$*" ] || return 0
+  if [ -z "$stage_dir" ] && secure; then checked_file=${work_dir%/}/${staged_file#./}
   else
-    temporary /tmp && cp -p -- "$t" "$_tmp/$a" || exit 1
-    x=$_tmp/$a
+    temporary /tmp && cp -p -- "$staged_file" "$_tmp/$entry_name" || exit 1
+    checked_file=$_tmp/$entry_name
   fi
-  check "$x" "$@" || { x=$?; no "the file was not replaced: its validation exited with status $x"; }
+  check "$checked_file" "$@" || no "the file was not replaced: its validation exited with status $?"
 }
+
+# Keeps the old file by a hard link with a name that cannot be guessed, and prints its path.
 keep() {
-  x=${o%/*}/$a.$(date -u +%Y%m%dT%H%M%SZ).$(od -An -N5 -tx1 /dev/urandom | tr -d ' \n')~
-  if [ -L "$o" ]; then [ "$s" ] || cp -p -- "$o" "$x"
-  else ln -T -- "$o" "$x" 2>/dev/null || { [ -z "$s" ] && cp -p -- "$o" "$x"; }
-  fi && [ ! -L "$x" ] || no "the old content of $p could not be kept"
-  [ ! -e "$x" ] || printf '%s\n' "${h%/}/${x##*/}"
+  backup_file=${old_file%/*}/$entry_name.$(date -u +%Y%m%dT%H%M%SZ).$(od -An -N5 -tx1 /dev/urandom | tr -d ' \n')~
+  if [ -L "$old_file" ]; then [ "$stage_dir" ] || cp -p -- "$old_file" "$backup_file"
+  else ln -T -- "$old_file" "$backup_file" 2>/dev/null || { [ -z "$stage_dir" ] && cp -p -- "$old_file" "$backup_file"; }
+  fi && [ ! -L "$backup_file" ] || no "the old content of $entry_path could not be kept"
+  [ ! -e "$backup_file" ] || printf '%s\n' "${work_dir%/}/${backup_file##*/}"
 }
+
+# place PATH MODE USER GROUP BACKUP FOLLOW ID [WORD...]
 place() {
-  m=$2 u=$3 g=$4 b=$5 w=$6 i=$7 t= s=
+  place_mode=$2 place_owner=$3 place_group=$4 place_backup=$5 place_follow=$6 place_id=$7 staged_file= stage_dir=
   at_exit tidy
-  enter "$1" "$w"
+  enter "$1" "$place_follow"
   shift 7
-  p=${h%/}/$a
-  if [ ! -L "./$a" ]; then
-    [ ! -d "./$a" ] || no "$p is a directory"
-    [ ! -e "./$a" ] || [ -f "./$a" ] || no "$p is not a regular file"
+  entry_path=${work_dir%/}/$entry_name
+  if [ ! -L "./$entry_name" ]; then
+    [ ! -d "./$entry_name" ] || no "$entry_path is a directory"
+    [ ! -e "./$entry_name" ] || [ -f "./$entry_name" ] || no "$entry_path is not a regular file"
   fi
-  if [ "$q" ]; then
+  if [ "$old_digest" ]; then
     opened
-    x=$(sha256sum <&3)
-    [ "${x%% *}" = "$q" ] || no "$p was changed by somebody else during the task, so it was not replaced; run plumb again"
+    found_digest=$(sha256sum <&3)
+    [ "${found_digest%% *}" = "$old_digest" ] || no "$entry_path was changed by somebody else during the task, so it was not replaced; run plumb again"
   fi
   if mine; then
-    o=./$a t=./.plumb-$i.$a
-    [ "${#a}" -le 200 ] || t=./.plumb-$i
-    note file "${t#./}"
+    old_file=./$entry_name staged_file=./.plumb-$place_id.$entry_name
+    [ "${#entry_name}" -le 200 ] || staged_file=./.plumb-$place_id
+    note file "${staged_file#./}"
   else
     stage
-    o=../$a t=./$a
+    old_file=../$entry_name staged_file=./$entry_name
   fi
-  ( _exit=; umask 077; set -C; fill >"$t" ) || exit
+  ( _exit=; umask 077; set -C; fill >"$staged_file" ) || exit
   received
-  if [ "$q" ]; then inherit $(stat -L -c '%u %g %a %f' -- "$t" /proc/self/fd/3 3<&3)
-  elif [ ! -L "$o" ] && [ -e "$o" ]; then inherit $(stat -c '%u %g %a %f' -- "$t" "$o"); fi
-  if [ -n "$u$g" ]; then chown -h -- "$u${g:+:$g}" "$t" || exit 1; fi
-  chmod -- "${m:-+r}" "$t" || exit 1
-  sync -- "$t" 2>/dev/null
+  # shellcheck disable=SC2046 # split on purpose
+  if [ "$old_digest" ]; then inherit $(stat -L -c '%u %g %a %f' -- "$staged_file" /proc/self/fd/3 3<&3)
+  elif [ ! -L "$old_file" ] && [ -e "$old_file" ]; then inherit $(stat -c '%u %g %a %f' -- "$staged_file" "$old_file"); fi
+  if [ -n "$place_owner$place_group" ]; then chown -h -- "$place_owner${place_group:+:$place_group}" "$staged_file" || exit 1; fi
+  chmod -- "${place_mode:-+r}" "$staged_file" || exit 1
+  sync -- "$staged_file" 2>/dev/null
   approve "$@"
-  [ -z "$b" ] || [ ! -f "$o" ] || keep
-  if x=$(mv -fT -- "$t" "$o" 2>&1); then t=; return; fi
-  case $x in *busy | *'busy (os error '*) ;; *) no "$x" ;; esac
-  [ "$n" ] || no "$p is a mount point, so it cannot be replaced; to write into it, set unsafe_writes: true"
+  [ -z "$place_backup" ] || [ ! -f "$old_file" ] || keep
+  if move_error=$(mv -fT -- "$staged_file" "$old_file" 2>&1); then staged_file=; return; fi
+  case $move_error in *busy | *'busy (os error '*) ;; *) no "$move_error" ;; esac
+  [ "$into_mount_point" ] || no "$entry_path is a mount point, so it cannot be replaced; to write into it, set unsafe_writes: true"
   # Nobody can exchange a mount point.
-  cat -- "$t" >"$o" || exit 1
-  if [ -n "$u$g" ]; then chown -- "$u${g:+:$g}" "$o" || exit 1; fi
-  chmod -- "${m:-+r}" "$o" || exit 1
+  cat -- "$staged_file" >"$old_file" || exit 1
+  if [ -n "$place_owner$place_group" ]; then chown -- "$place_owner${place_group:+:$place_group}" "$old_file" || exit 1; fi
+  chmod -- "${place_mode:-+r}" "$old_file" || exit 1
 }

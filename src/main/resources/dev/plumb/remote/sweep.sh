@@ -6,17 +6,18 @@
 #
 # The text is part of the loop on a host, and has its restrictions.
 
-init() { _b=${20}; }; read -r _x </proc/1/stat && init ${_x##*\) };
-read -r _u </proc/sys/kernel/random/boot_id; _u=${_u%%-*}; _own=plumb.$$.$_b-$_u;
+# shellcheck disable=SC2086 # split on purpose
+init() { _init=${20}; }; read -r _word </proc/1/stat && init ${_word##*\) };
+read -r _boot </proc/sys/kernel/random/boot_id; _boot=${_boot%%-*}; _own=plumb.$$.$_init-$_boot;
 sweep() {
- for _o in "$1"/plumb.[0-9]*.*-*; do
-  [ -O "$_o" ] || continue;
-  _x=${_o##*/plumb.};
-  case $_x in
-   *.$_b-$_u-*) kill -s 0 "${_x%%.*}" || rm -rf "$_o" ;;
-   *-$_u-*) ;;
-   *-????????-??????????) [ -z "$_u" ] || rm -rf "$_o" ;;
-   *.$_b-*) kill -s 0 "${_x%%.*}" || rm -rf "$_o" ;;
+ for _found in "$1"/plumb.[0-9]*.*-*; do
+  [ -O "$_found" ] || continue;
+  _word=${_found##*/plumb.};
+  case $_word in
+   *.$_init-$_boot-*) kill -s 0 "${_word%%.*}" || rm -rf "$_found" ;;
+   *-$_boot-*) ;;
+   *-????????-??????????) [ -z "$_boot" ] || rm -rf "$_found" ;;
+   *.$_init-*) kill -s 0 "${_word%%.*}" || rm -rf "$_found" ;;
   esac;
  done;
 };

@@ -1,54 +1,82 @@
 package dev.plumb.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the shell scripts with shellcheck, where it is installed; CI installs it. */
+/** Checks shell code with shellcheck, where it is installed; CI installs it. */
 class ShellcheckTest {
 
+  private static final Path RESOURCES = Path.of("src/main/resources/dev/plumb");
+  private static final Pattern PART = Pattern.compile("\\s*# (?:include|runs after) (\\S+\\.sh)");
+
+  /**
+   * What scripts for hosts do on purpose: {@code a= b=}, {@code A && B || fail}, code in single
+   * quotes, library functions that a script does not call, and {@code test -ef} (POSIX.1-2024).
+   */
+  private static final String IDIOMS = "--exclude=SC1007,SC2015,SC2016,SC2317,SC2329,SC3013";
+
   @Test
-  void findsNothingInAnyScript() throws Exception {
-    List<String> command =
-        new ArrayList<>(List.of("shellcheck", "--external-sources", "--source-path=lab"));
-    try (Stream<Path> files = Files.list(Path.of("lab"))) {
-      files
-          .filter(ShellcheckTest::isShellScript)
-          .map(Path::toString)
-          .sorted()
-          .forEach(command::add);
+  void findsNothingInTheScriptsForHosts(@TempDir Path directory) throws Exception {
+    List<Path> scripts = shellFiles().stream().filter(ShellcheckTest::isForHosts).toList();
+    Set<Path> parts = new HashSet<>();
+    for (Path script : scripts) {
+      Path assembled = directory.resolve(RESOURCES.relativize(script));
+      Files.createDirectories(assembled.getParent());
+      Files.write(assembled, assemble(script, parts));
     }
-    assertThat(command).contains("lab/lab", "lab/accept", "lab/test");
-    command.addAll(List.of("plumb", ".ci/run", "lab/base-files/usr/local/sbin/lab-sysctl"));
+    // A part is checked within each script that has it.
+    List<Path> whole =
+        scripts.stream()
+            .filter(script -> !parts.contains(script))
+            .map(script -> directory.resolve(RESOURCES.relativize(script)))
+            .toList();
 
-    Process shellcheck;
-    try {
-      shellcheck = new ProcessBuilder(command).redirectErrorStream(true).start();
-    } catch (IOException e) {
-      abort("shellcheck is not installed: " + e.getMessage());
-      return;
-    }
-    String output = new String(shellcheck.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-    assertThat(output).isEmpty();
-    assertThat(shellcheck.waitFor()).isZero();
+    assertThat(parts).contains(RESOURCES.resolve("remote/place.sh"));
+    Linter.findsNothing(List.of("shellcheck", "--shell=sh", IDIOMS), whole);
   }
 
-  private static boolean isShellScript(Path file) {
-    try {
-      return Files.isRegularFile(file)
-          && Files.isExecutable(file)
-          && Files.readAllLines(file).getFirst().matches("#!/bin/(ba)?sh");
-    } catch (IOException e) {
-      throw new AssertionError(e);
+  @Test
+  void findsNothingInOtherShellFiles() throws Exception {
+    List<Path> files = shellFiles().stream().filter(file -> !isForHosts(file)).toList();
+
+    assertThat(files).contains(Path.of("plumb"), Path.of(".ci/run"), Path.of("lab/lab"));
+    Linter.findsNothing(
+        List.of("shellcheck", "--external-sources", "--source-path=SCRIPTDIR:lab"), files);
+  }
+
+  private static List<Path> shellFiles() throws IOException {
+    return Linter.files(".sh", "\\b(ba|da|k)?sh\\b");
+  }
+
+  private static boolean isForHosts(Path file) {
+    return file.startsWith(RESOURCES) && !Linter.firstLine(file).startsWith("#!");
+  }
+
+  /** As {@code ShellScript}, but with the comments, which include directives for shellcheck. */
+  private static List<String> assemble(Path script, Set<Path> parts) throws IOException {
+    List<String> lines = new ArrayList<>();
+    for (String line : Files.readAllLines(script)) {
+      Matcher named = PART.matcher(line);
+      if (named.matches()) {
+        String name = named.group(1);
+        Path part = name.contains("/") ? RESOURCES.resolve(name) : script.resolveSibling(name);
+        parts.add(part);
+        lines.addAll(assemble(part, parts));
+      } else {
+        lines.add(line);
+      }
     }
+    return lines;
   }
 }

@@ -224,7 +224,7 @@ public final class ArchiveModule
               "current",
               new Step.Run(
                   spec.with(
-                      PlacementScript.command(
+                      PlacementScript.withHooks(
                           "archive",
                           ArchiveScripts.HOOKS.text(),
                           spec.path().getFirst().value(),

@@ -74,7 +74,7 @@ record DerivedFile(
   private static final String PLACE =
       """
       fill() { make; }
-      received() { [ -s "$t" ] || no "openssl printed nothing"; }
+      received() { [ -s "$staged_file" ] || no "openssl printed nothing"; }
       """;
 
   /** Returns a file that must not exist, whatever it was made from. */
@@ -148,7 +148,7 @@ record DerivedFile(
 
   private Command place(Optional<FileMode> mode) {
     Command place =
-        PlacementScript.command(name, functions + PLACE, options.path().value(), options, mode);
+        PlacementScript.withHooks(name, functions + PLACE, options.path().value(), options, mode);
     return with(place);
   }
 }

@@ -220,7 +220,7 @@ public final class OpensshKeypairModule
               false,
               false);
       Command restore =
-          PlacementScript.command(
+          PlacementScript.withHooks(
               "restore public key",
               RESTORE,
               spec.path().value(),

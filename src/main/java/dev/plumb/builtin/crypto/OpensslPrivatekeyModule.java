@@ -220,7 +220,7 @@ public final class OpensslPrivatekeyModule
   private static Plan<Found> create(Spec spec, String before, FileEntry.Present file) {
     Permissions access = spec.options().access();
     Command command =
-        PlacementScript.command(
+        PlacementScript.withHooks(
                 "create private key",
                 HOOKS,
                 spec.path().value(),

@@ -124,7 +124,7 @@ public final class MountModule
       "# umount\n"
           + SHARED.text()
           + """
-          if secure; then exec umount "$1"; else exec umount --no-canonicalize "./$a"; fi
+          if secure; then exec umount "$1"; else exec umount --no-canonicalize "./$entry_name"; fi
           """;
 
   @Override

@@ -16,7 +16,7 @@ import java.util.Map;
 record FactSections(Map<String, List<String>> lines) {
 
   private static final ShellScript SCRIPT =
-      ShellScript.of(FactSections.class, "fact-sections.sh").with("DETECT\n", InitSystem.DETECT);
+      ShellScript.of(FactSections.class, "fact-sections.sh");
 
   static Command command() {
     return SCRIPT.command();

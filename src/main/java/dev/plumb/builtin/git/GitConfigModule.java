@@ -94,7 +94,7 @@ public final class GitConfigModule implements TaskModule<GitConfigModule.Spec, L
       FileOptions options =
           new FileOptions(
               path, Permissions.NONE, new WriteOptions(false, false), Optional.empty(), true, true);
-      return PlacementScript.command("git config", EDIT, path.value(), options, Optional.empty())
+      return PlacementScript.withHooks("git config", EDIT, path.value(), options, Optional.empty())
           .withEnvironment(
               Map.of(
                   "PLUMB_ACTION", words[0],
@@ -118,7 +118,7 @@ public final class GitConfigModule implements TaskModule<GitConfigModule.Spec, L
       received() {
         set -- "$PLUMB_ACTION" "$PLUMB_NAME"
         [ -z "$PLUMB_VALUE" ] || set -- "$@" "$PLUMB_VALUE"
-        git config --file "$t" "$@" || exit 1
+        git config --file "$staged_file" "$@" || exit 1
       }
       """;
 

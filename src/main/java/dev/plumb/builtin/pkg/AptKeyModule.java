@@ -87,8 +87,8 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
           each_keyring "$3" prints || exit 2
           echo
           [ "$1" ] || exit 0
-          k=$(key "$1" "$2" | prints) && [ "$k" ] || { echo "no key could be read from the $1" >&2; exit 2; }
-          printf '%s\\n' "$k"
+          keys=$(key "$1" "$2" | prints) && [ "$keys" ] || { echo "no key could be read from the $1" >&2; exit 2; }
+          printf '%s\\n' "$keys"
           """;
 
   private static final String ADD =
@@ -109,11 +109,11 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
           + """
       id=$1
       remove() {
-        k=$(prints "$1") || return
-        case $k in *"$id"*) ;; *) return 0 ;; esac
-        rm -f "$d"/pubring.*
-        gpg --no-autostart --import "$1" && gpg --no-autostart --yes --delete-keys "$id" && k=$(gpg --list-keys) || return
-        if [ "$k" ]; then save "$1"; else ( enter "$1"; rm -- "./$a" ); fi
+        keys=$(prints "$1") || return
+        case $keys in *"$id"*) ;; *) return 0 ;; esac
+        rm -f "$gpg_home"/pubring.*
+        gpg --no-autostart --import "$1" && gpg --no-autostart --yes --delete-keys "$id" && keys=$(gpg --list-keys) || return
+        if [ "$keys" ]; then save "$1"; else ( enter "$1"; rm -- "./$entry_name" ); fi
       }
       each_keyring "$2" remove
       """;

@@ -28,11 +28,11 @@ final class AptProbe {
       search() {
         command -v apt-cache >/dev/null || return 0
         # What is wrong then, apt-get reports when it installs the package.
-        x=$(apt-cache policy -- "$p" 2>/dev/null) || return 0
-        if [ -z "$x" ]; then r="ux $tab"
-        elif [ "$x" != "${x#*Candidate: (none)}" ]; then
-          x=$(apt-cache showpkg -- "$p" | sed '1,/^Reverse Provides/d')
-          [ -z "$x" ] || r="uv $tab"
+        answer=$(apt-cache policy -- "$package" 2>/dev/null) || return 0
+        if [ -z "$answer" ]; then record="ux $tab"
+        elif [ "$answer" != "${answer#*Candidate: (none)}" ]; then
+          answer=$(apt-cache showpkg -- "$package" | sed '1,/^Reverse Provides/d')
+          [ -z "$answer" ] || record="uv $tab"
         fi
       }
       """

@@ -45,7 +45,7 @@ final class AptSteps {
           "-o",
           "APT::Cmd::Pattern-Only=true");
 
-  private static final ShellScript APT_GET = ShellScript.of(AptSteps.class, "apt-apt-get.sh");
+  private static final ShellScript APT_GET = ShellScript.of(AptSteps.class, "apt-get.sh");
 
   /**
    * Replaces the file that decides whether packages start their services, until the shell ends. A

@@ -247,7 +247,7 @@ public final class Deb822RepositoryModule
             false,
             true);
     return new Step.Run(
-        PlacementScript.command(
+        PlacementScript.withHooks(
                 "download key",
                 HOOKS.text(),
                 spec.signedBy().orElseThrow(),

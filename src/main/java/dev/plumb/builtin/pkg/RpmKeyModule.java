@@ -39,8 +39,8 @@ public final class RpmKeyModule implements TaskModule<RpmKeyModule.Spec, Boolean
       "# remove key\n"
           + ID.text()
           + """
-          for v in $found; do
-            if [ ${#v} = 8 ]; then rpm --erase --allmatches "gpg-pubkey-$v"; else rpmkeys --delete "$v"; fi || exit
+          for id in $found; do
+            if [ ${#id} = 8 ]; then rpm --erase --allmatches "gpg-pubkey-$id"; else rpmkeys --delete "$id"; fi || exit
           done
           """;
 

@@ -1,5 +1,6 @@
 package dev.plumb.engine.task;
 
+import dev.plumb.remote.ShellScript;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.prepare.UnrenderedArgs;
@@ -83,7 +84,7 @@ public final class FactsGatherer implements RunVars.FactsSource {
     }
     Command question =
         Command.shell(
-            "# cd\n" + PlacementFunctions.ENTER + "visit \"$1\"; printf %s/ \"$h\"", directory);
+            "# cd\n" + ShellScript.of(PlacementFunctions.class, "enter.sh").text() + "visit \"$1\"; printf %s/ \"$work_dir\"", directory);
     return switch (session.query(as, Probe.output(question))) {
       case Reading.Observed<String>(String path) -> path;
       case Reading.Unreadable<String>(String why) ->

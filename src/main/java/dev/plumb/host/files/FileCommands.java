@@ -17,6 +17,8 @@ import java.util.Optional;
  */
 public final class FileCommands {
 
+  private static final ShellScript ENTER = ShellScript.of(PlacementFunctions.class, "enter.sh");
+
   private static final ShellScript ATTRIBUTE =
       ShellScript.of(FileCommands.class, "file-commands-attribute.sh");
 
@@ -31,7 +33,7 @@ public final class FileCommands {
   private FileCommands() {}
 
   private static Command script(String name, String program, String... arguments) {
-    return Command.shell("# " + name + "\n" + PlacementFunctions.ENTER + program, arguments);
+    return Command.shell("# " + name + "\n" + ENTER.text() + program, arguments);
   }
 
   /**
@@ -42,7 +44,7 @@ public final class FileCommands {
    */
   static Step attribute(String program, boolean follow, Object value, RemotePath path) {
     String main =
-        "z=%s w=%s v=$1\nshift\nattribute \"$@\"\n".formatted(program, follow ? "yes" : "");
+        "program=%s follow=%s value=$1\nshift\nattribute \"$@\"\n".formatted(program, follow ? "yes" : "");
     return new Step.Run(script(program, ATTRIBUTE.text() + main, value.toString(), path.value()));
   }
 
@@ -64,17 +66,17 @@ public final class FileCommands {
         script(
             "chcon",
             """
-            q=$2
-            [ -z "$3" ] || [ ! -d "$q" ] || q=${q%%/}/$3
-            enter "$q" %s
-            exec chcon -h %s $1 -- "./$a"
+            path=$2
+            [ -z "$3" ] || [ ! -d "$path" ] || path=${path%%/}/$3
+            enter "$path" %s
+            exec chcon -h %s $1 -- "./$entry_name"
             """
                 .formatted(follow ? "yes" : "", tree ? "-R" : ""),
             arguments.toArray(String[]::new)));
   }
 
   /**
-   * Sets attributes of a file system for a path.
+   * Sets attributes of a file system for entry_name path.
    *
    * @param nameInFolder what gets them should the path be a directory
    * @param options of chattr, without spaces
@@ -87,10 +89,10 @@ public final class FileCommands {
         script(
             "chattr",
             """
-            q=$2
-            [ -z "$3" ] || [ ! -d "$q" ] || q=${q%%/}/$3
-            enter "$q" %s
-            exec chattr $1 "./$a"
+            path=$2
+            [ -z "$3" ] || [ ! -d "$path" ] || path=${path%%/}/$3
+            enter "$path" %s
+            exec chattr $1 "./$entry_name"
             """
                 .formatted(follow ? "yes" : ""),
             arguments.toArray(String[]::new)));
@@ -131,7 +133,7 @@ public final class FileCommands {
             directory ? "rm -rf" : "rm -f",
             """
             enter "$1"
-            exec rm %s -- "./$a"
+            exec rm %s -- "./$entry_name"
             """
                 .formatted(options),
             path.value()));
@@ -144,7 +146,7 @@ public final class FileCommands {
             "rmdir",
             """
             enter "$1"
-            exec rmdir -- "./$a"
+            exec rmdir -- "./$entry_name"
             """,
             path.value()));
   }
@@ -157,13 +159,13 @@ public final class FileCommands {
             ? """
             enter "$1"
             exec 3<.
-            b=$a
+            target_name=$entry_name
             enter "$2"
-            exec ln -fT -- "/proc/self/fd/3/$b" "./$a" 3<&3
+            exec ln -fT -- "/proc/self/fd/3/$target_name" "./$entry_name" 3<&3
             """
             : """
             enter "$2"
-            exec ln -sfT -- "$1" "./$a"
+            exec ln -sfT -- "$1" "./$entry_name"
             """;
     return new Step.Run(script(hard ? "ln" : "ln -s", program, target, path.value()));
   }
@@ -179,7 +181,7 @@ public final class FileCommands {
             "touch",
             """
             enter "$1" %s
-            exec touch -c -h %s -- "./$a"
+            exec touch -c -h %s -- "./$entry_name"
             """
                 .formatted(follow ? "yes" : "", options),
             path.value()));

@@ -156,7 +156,7 @@ public record FilePlacement(FileOptions options, ContentSource source, boolean o
               "content",
               before,
               after,
-              new Step.Run(PlacementScript.command("copy", COPY, source.value(), options, mode)));
+              new Step.Run(PlacementScript.withHooks("copy", COPY, source.value(), options, mode)));
     };
   }
 

@@ -16,12 +16,12 @@ import java.util.TreeMap;
  */
 public final class PlacementScript {
 
-  private static final ShellScript CHECK =
-      ShellScript.of(PlacementScript.class, "placement-check.sh");
+  private static final ShellScript FUNCTIONS = ShellScript.of(PlacementScript.class, "placement-functions.sh");
+
+  private static final ShellScript CHECK = ShellScript.of(PlacementScript.class, "placement-check.sh");
 
   private static final String MAIN =
       """
-      source=$1 dest=$2 v= q= n=$PLUMB_INTO_MOUNT_POINT
       shift 2
       place "$dest" "$PLUMB_MODE" "$PLUMB_OWNER" "$PLUMB_GROUP" "$PLUMB_BACKUP" "$PLUMB_FOLLOW" $$ "$@"
       placed
@@ -34,11 +34,27 @@ public final class PlacementScript {
    *
    * @param name what people see in place of the program
    * @param hooks the functions {@code fill}, which writes the content of {@code "$source"} to its
-   *     standard output, and {@code received}, which may reject it in {@code "$t"}; they may define
+   *     standard output, and {@code received}, which may reject it in {@code "$staged_file"}; they may define
    *     {@code placed}, which runs last
+   */
+  public static Command withHooks(
+      String name, String hooks, String source, FileOptions options, Optional<FileMode> mode) {
+    return build(name, FUNCTIONS.text() + hooks, source, options, mode);
+  }
+
+  /**
+   * As {@link #withHooks}, for hooks that use the variable names of {@link PlacementFunctions}: the
+   * staged file is {@code "$t"}.
    */
   public static Command command(
       String name, String hooks, String source, FileOptions options, Optional<FileMode> mode) {
+    String functions =
+        PlacementFunctions.ENTER + PlacementFunctions.PLACE + CHECK.text() + hooks + "source=$1 dest=$2 v= q= n=$PLUMB_INTO_MOUNT_POINT\n";
+    return build(name, functions, source, options, mode);
+  }
+
+  private static Command build(
+      String name, String functions, String source, FileOptions options, Optional<FileMode> mode) {
     List<String> arguments = new ArrayList<>(List.of(source, options.path().value()));
     options.validate().ifPresent(validate -> arguments.addAll(validate.command().words()));
     Map<String, String> environment = new TreeMap<>();
@@ -48,13 +64,7 @@ public final class PlacementScript {
     environment.put("PLUMB_BACKUP", options.write().backup() ? "yes" : "");
     environment.put("PLUMB_FOLLOW", options.follow() ? "yes" : "");
     environment.put("PLUMB_INTO_MOUNT_POINT", options.write().unsafeWrites() ? "yes" : "");
-    String program =
-        "# %s\n".formatted(name)
-            + PlacementFunctions.ENTER
-            + PlacementFunctions.PLACE
-            + CHECK.text()
-            + hooks
-            + MAIN;
+    String program = "# " + name + "\n" + functions + MAIN;
     return Command.shell(program, arguments.toArray(String[]::new)).withEnvironment(environment);
   }
 }

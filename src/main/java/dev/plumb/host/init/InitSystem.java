@@ -14,15 +14,7 @@ public enum InitSystem {
    * Shell text that sets {@code $init} to {@code openrc}, {@code sysvinit}, or nothing. A root that
    * systemd would boot has neither, so that plumb starts no daemon in its chroot.
    */
-  public static final String DETECT =
-      """
-      init=
-      if [ ! -d /run/systemd/system ] && [ -d /etc/init.d ]; then
-        init=sysvinit
-        if command -v rc-service >/dev/null; then init=openrc; fi
-        if readlink /sbin/init | grep -q systemd; then init=; fi
-      fi
-      """;
+  public static final String DETECT = ShellScript.of(InitSystem.class, "detect.sh").text();
 
   /**
    * Shell functions for the script NAME, after {@link #DETECT}.

@@ -35,11 +35,11 @@ public final class ConfirmedChange {
       umask 077
       shift
       # The trial of the task before may not have noticed its confirmation yet.
-      i=0
-      while [ -d "$d/decided" ] && watched && [ $i -lt 60 ]; do sleep 1; i=$((i + 1)); done
+      waited=0
+      while [ -d "$trial/decided" ] && watched && [ $waited -lt 60 ]; do sleep 1; waited=$((waited + 1)); done
       if watched; then echo "another trial is under way on this host" >&2; exit 1; fi
-      rm -rf "$d" && mkdir -p "$d" || exit
-      exec "$@" >"$d/before"
+      rm -rf "$trial" && mkdir -p "$trial" || exit
+      exec "$@" >"$trial/before"
       """;
 
   private static final ShellScript WATCH =
@@ -53,10 +53,10 @@ public final class ConfirmedChange {
           + """
       umask 077
       shift
-      cat >"$d/change" && read -r now x </proc/uptime || exit
-      echo "${now%.*}" >"$d/began"
-      PLUMB_BEGAN=${now%.*}${now#*.} setsid /bin/sh -c 'WATCH' plumb-trial "$d" "$@" </dev/null >/dev/null 2>&1 &
-      echo $! >"$d/pid"
+      cat >"$trial/change" && read -r now _ </proc/uptime || exit
+      echo "${now%.*}" >"$trial/began"
+      PLUMB_BEGAN=${now%.*}${now#*.} setsid /bin/sh -c 'WATCH' plumb-trial "$trial" "$@" </dev/null >/dev/null 2>&1 &
+      echo $! >"$trial/pid"
       """
               .replace("WATCH", WATCH.text());
 
@@ -68,14 +68,14 @@ public final class ConfirmedChange {
       "# end of a change on trial\n"
           + FUNCTIONS.text()
           + """
-      i=0
-      while watched && [ ! -e "$d/confirmed" ]; do
-        if [ $i -ge "$2" ]; then
+      waited=0
+      while watched && [ ! -e "$trial/confirmed" ]; do
+        if [ $waited -ge "$2" ]; then
           echo "An unconfirmed change of an earlier run is pending, and the host will roll it back. Run plumb again then." >&2
           exit 1
         fi
         sleep 1
-        i=$((i + 1))
+        waited=$((waited + 1))
       done
       """;
 

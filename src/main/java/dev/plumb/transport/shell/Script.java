@@ -72,7 +72,7 @@ public final class Script {
       script.text.append(LockScript.FUNCTION.text());
     }
     if (request.steps().stream().anyMatch(Step.Write.class::isInstance)) {
-      script.text.append(WriteScript.FUNCTION);
+      script.text.append(WriteScript.FUNCTION.text());
     }
     List<Step> steps = request.steps();
     int toCome = (int) steps.stream().filter(Script::hasPayload).count();
@@ -91,11 +91,11 @@ public final class Script {
                         && write.content().size() >= PlacementFunctions.LARGE);
     if (writesLarge) {
       String name = PlacementFunctions.WRITTEN;
-      script.text.append(name).append("=$_d/written; export ").append(name).append('\n');
+      script.text.append(name).append("=$_dir/written; export ").append(name).append('\n');
     }
     QuestionMerger.merge(request.questions()).forEach(script::add);
     if (writesLarge) {
-      script.text.append("rm -f \"$_d/written\"; unset ");
+      script.text.append("rm -f \"$_dir/written\"; unset ");
       script.text.append(PlacementFunctions.WRITTEN).append('\n');
     }
     script.text.append("finish stay\n");
@@ -180,17 +180,17 @@ public final class Script {
       case Step.Pipe _, Step.Save _, Step.Ask _ ->
           throw new IllegalArgumentException("must not be part of a request: " + step);
       case Step.Await(Command until, Duration atMost, Duration every, Duration delay) -> {
-        text.append("_e=$(( $(date +%s) + ").append(seconds(atMost)).append(" )); ");
+        text.append("_deadline=$(( $(date +%s) + ").append(seconds(atMost)).append(" )); ");
         text.append(storeInput(job, until));
         if (delay.isPositive()) {
           text.append("sleep ").append(decimal(delay)).append("; ");
         }
         text.append("while :; do begin ").append(job).append("; ");
         text.append(body(job, until, until.words(), true));
-        text.append("; _s=$?; [ $_s = 0 ] && break; ");
-        text.append("[ $(date +%s) -ge $_e ] && { _s=late; break; }; ");
+        text.append("; _code=$?; [ $_code = 0 ] && break; ");
+        text.append("[ $(date +%s) -ge $_deadline ] && { _code=late; break; }; ");
         text.append("sleep ").append(decimal(every)).append(" || sleep 1; done; ");
-        text.append("sent ").append(job).append(" $_s");
+        text.append("sent ").append(job).append(" $_code");
         Duration limit =
             atMost.plus(until.timeout().orElse(limits.question())).plus(limits.grace());
         jobs.add(new Job.StepJob(limit, atMost));
@@ -204,7 +204,7 @@ public final class Script {
       case Step.Reconnect _ ->
           throw new IllegalArgumentException("must be steps over one connection");
     }
-    text.append("; [ $_s = 0 ] || ").append(otherwise).append('\n');
+    text.append("; [ $_code = 0 ] || ").append(otherwise).append('\n');
   }
 
   /** Adds a file's content, once if several files have it. Returns the redirection to read it. */
@@ -213,12 +213,12 @@ public final class Script {
       payloads.add(content);
       return "";
     }
-    String file = "\"$_d/" + content.sha256().hex() + "\"";
+    String file = "\"$_dir/" + content.sha256().hex() + "\"";
     if (stored.add(content.sha256())) {
       payloads.add(content);
       // Without space for it the step fails, and its task then runs by itself.
       text.append("ready; { take ").append(content.size());
-      text.append(" && IFS= read -r _x && echo \"$_x\"; } >").append(file).append("; ");
+      text.append(" && IFS= read -r _word && echo \"$_word\"; } >").append(file).append("; ");
     }
     return " <" + file;
   }
@@ -252,7 +252,7 @@ public final class Script {
   }
 
   private static String body(int job, Command command, List<String> words, boolean atOnce) {
-    String input = hasInput(command) ? "\"$_d/" + job + ".i\"" : "/dev/null";
+    String input = hasInput(command) ? "\"$_dir/" + job + ".i\"" : "/dev/null";
     return Subshell.text(command, words, Optional.empty())
         + " <"
         + input
@@ -263,7 +263,7 @@ public final class Script {
   private static String redirections(int job, boolean atOnce) {
     return atOnce
         ? OPENED + " 3<&- 4<&- 5>&- 6>&- 9>&-"
-        : " >\"$_d/" + job + ".o\" 2>\"$_d/" + job + ".e\" 9>&-";
+        : " >\"$_dir/" + job + ".o\" 2>\"$_dir/" + job + ".e\" 9>&-";
   }
 
   private static boolean hasPayload(Step step) {

@@ -41,9 +41,9 @@ public final class StreamedScript {
   public byte[] header() {
     String body =
         Subshell.text(command, command.words(), Optional.empty())
-            + " 2>\"$_d/0.e\"; _s=$?; printf '\\n%s %s\\n' \"$_N\" $_s; tail -c "
+            + " 2>\"$_dir/0.e\"; _code=$?; printf '\\n%s %s\\n' \"$_nonce\" $_code; tail -c "
             + MAX_ERROR_BYTES
-            + " \"$_d/0.e\"; exit\n";
+            + " \"$_dir/0.e\"; exit\n";
     int size = Bytes.utf8(body).size();
     return Bytes.utf8(nonce + " " + size + "\n" + body).toArray();
   }

@@ -1,5 +1,6 @@
 package dev.plumb.transport.shell;
 
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.PlacementFunctions;
 import dev.plumb.remote.Step;
@@ -15,48 +16,20 @@ final class WriteScript {
 
   private WriteScript() {}
 
-  /*
-   * The content comes with a last word ("ok") behind it. Without it nothing is put in place: the
-   * connection broke, or the data is not the promised one. $z is its size in bytes, then the same in blocks
-   * and the rest, and for a large file its digest: head copies in small pieces, which takes the host twice as long as dd, and some shells
-   * cannot divide numbers of more than 31 bits.
-   */
-  static final String FUNCTION =
-      PlacementFunctions.ENTER
-          + PlacementFunctions.PLACE
-          + """
-          received() {
-            set -- $z
-            [ -z "$4" ] || printf '%s %s\n' "$4" "$(stat -c STATE -- "$t")" >>"$_d/written"
-          }
-          unfilled() { no "the new content of $p could not be written"; }
-          fill() {
-            set -- $z
-            if [ "$2" != 0 ] && dd count=0 iflag=fullblock </dev/null >/dev/null 2>&1; then
-              dd bs=BLOCK "count=$2" iflag=fullblock 2>/dev/null || unfilled
-              shift 2
-            fi
-            take "$1" || unfilled
-            IFS= read -r x || no "the connection ended before all content was transferred"
-            [ "$x" = ok ] || no "$x"
-          }
-          """
-              .replace("BLOCK", String.valueOf(BLOCK))
-              .replace("STATE", PlacementFunctions.STATE);
-
-  /** The variables of the functions, which would stay exported if the host exported them. */
-  private static final String UNSET =
-      "( unset a b c d e f g h i j k l m n o p q r s t u v w x y z; ";
+  static final ShellScript FUNCTION =
+      ShellScript.of(WriteScript.class, "write.sh")
+          .with("BLOCK", String.valueOf(BLOCK))
+          .with("STATE", PlacementFunctions.STATE);
 
   /** Returns the call without redirections. */
   static String call(int job, Step.Write write, String nonce) {
-    return UNSET
-        + write.validate().map(WriteScript::validation).orElse("v=; ")
-        + "z="
+    return "( unexport; "
+        + write.validate().map(WriteScript::validation).orElse("has_validation=; ")
+        + "content_size="
         + size(write.content())
-        + "; q="
+        + "; old_digest="
         + write.replaces().map(Sha256::hex).orElse("")
-        + (write.intoMountPoint() ? "; n=yes" : "; n=")
+        + (write.intoMountPoint() ? "; into_mount_point=yes" : "; into_mount_point=")
         + "; place "
         + ShellQuote.word(write.path().value())
         + " "
@@ -82,7 +55,7 @@ final class WriteScript {
     if (!command.input().equals(Bytes.EMPTY)) {
       throw new IllegalArgumentException("must be a validation without input");
     }
-    return "v=yes; check() { "
+    return "has_validation=yes; check() { "
         + Subshell.text(command, command.words(), Optional.of("\"$1\""))
         + " </dev/null; }; ";
   }

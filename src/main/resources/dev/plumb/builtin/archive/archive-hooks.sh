@@ -1,3 +1,4 @@
+# runs after host/files/placement-functions.sh
 # include archive-refuse.sh
 trap 'exit 1' USR1
 fill() {
@@ -5,16 +6,16 @@ fill() {
 pack "$@"
 }
 received() {
-  [ -s "$t" ] || no "nothing was packed"
-  k=$(date -r . +%s)
+  [ -s "$staged_file" ] || no "nothing was packed"
+  directory_time=$(date -r . +%s)
 }
 # The archive itself must not change the time of a directory that it contains.
 placed() {
-  n=$IFS
+  saved_ifs=$IFS
   IFS='
 '
-  for x in $PLUMB_PATHS; do
-    case $h/ in "${x%/}"/*) touch -d "@$k" . ;; esac
+  for path in $PLUMB_PATHS; do
+    case $work_dir/ in "${path%/}"/*) touch -d "@$directory_time" . ;; esac
   done
-  IFS=$n
+  IFS=$saved_ifs
 }

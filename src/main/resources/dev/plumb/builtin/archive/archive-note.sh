@@ -2,5 +2,5 @@
 # not be packed: that archive would replace the complete one.
 
 if [ "$(id -u)" = 0 ]; then note=/var/lib/plumb; else note=${XDG_STATE_HOME:-$HOME/.local/state}/plumb; fi
-k=$(stat -L -c '%n %s %y' -- "$PLUMB_ARCHIVE" 2>/dev/null | sha256sum)
-note=$note/archives/${k%% *}.unfinished
+archive_id=$(stat -L -c '%n %s %y' -- "$PLUMB_ARCHIVE" 2>/dev/null | sha256sum)
+note=$note/archives/${archive_id%% *}.unfinished

@@ -6,31 +6,33 @@ IFS='
 '
 # Compares a pattern with a path name by name, until one of them ends. "$rest" is left of the pattern.
 agree() {
-  rest=$1 z=$2
-  while [ "$rest" ] && [ "$z" ]; do
-    rest=${rest#/} z=${z#/}
-    c=${rest%%/*} e=${z%%/*}
-    case $e in $c) ;; *) return 1 ;; esac
-    rest=${rest#"$c"} z=${z#"$e"}
+  rest=$1 rest_of_path=$2
+  while [ "$rest" ] && [ "$rest_of_path" ]; do
+    rest=${rest#/} rest_of_path=${rest_of_path#/}
+    wanted=${rest%%/*} actual=${rest_of_path%%/*}
+    # shellcheck disable=SC2254 # a pattern
+    case $actual in $wanted) ;; *) return 1 ;; esac
+    rest=${rest#"$wanted"} rest_of_path=${rest_of_path#"$actual"}
   done
 }
 files=
-for x in $PLUMB_PATHS; do
+for path in $PLUMB_PATHS; do
   set -f
-  for y in $PLUMB_EXCLUDED; do if agree "$y" "$x" && [ -z "$rest" ]; then continue 2; fi; done
-  case $x in
+  for pattern in $PLUMB_EXCLUDED; do if agree "$pattern" "$path" && [ -z "$rest" ]; then continue 2; fi; done
+  case $path in
     "$PLUMB_ARCHIVE".*~) continue ;;
-    *"$IFS"*) refuse LINE_BREAK "$x" ;;
+    *"$IFS"*) refuse LINE_BREAK "$path" ;;
   esac
-  if [ "$x" != "$PLUMB_ARCHIVE" ] && { [ -e "$x" ] || [ -L "$x" ]; }; then files="$files$IFS$x"; fi
+  if [ "$path" != "$PLUMB_ARCHIVE" ] && { [ -e "$path" ] || [ -L "$path" ]; }; then files="$files$IFS$path"; fi
 done
 set -f
+# shellcheck disable=SC2086 # split on purpose
 set -- $files
 root=
-for x; do
-  d=${x%/*}/
-  root=${root:-$d}
-  while case $d in "$root"*) false ;; esac; do root=${root%/} root=${root%/*}/; done
+for path; do
+  directory=${path%/*}/
+  root=${root:-$directory}
+  while case $directory in "$root"*) false ;; esac; do root=${root%/} root=${root%/*}/; done
 done
 squeeze() {
   case $PLUMB_FORMAT in
@@ -42,7 +44,7 @@ squeeze() {
 }
 # tar itself enters the directories, so nobody can exchange one for a link meanwhile; zip would follow links.
 pack() {
-  n=$IFS
+  newline=$IFS
   IFS=$space
   case $#$PLUMB_FORMAT in
     1gz | 1bz2 | 1xz)
@@ -54,25 +56,25 @@ pack() {
       fi ;;
   esac
   visit "$root"
-  IFS=$n
-  x=$(printf %s "${PLUMB_ARCHIVE#"$root"}" | sed 's/[[*?\]/\\&/g')
-  set -- '--exclude=.plumb-*' '--exclude=*/.plumb-*' --no-wildcards-match-slash "--exclude=$x" "--exclude=$x.*~"
-  for x in $PLUMB_EXCLUDED; do
-    if agree "$x" "${root%/}" && [ "$rest" ]; then set -- "$@" "--exclude=${rest#/}"; fi
+  IFS=$newline
+  own_name=$(printf %s "${PLUMB_ARCHIVE#"$root"}" | sed 's/[[*?\]/\\&/g')
+  set -- '--exclude=.plumb-*' '--exclude=*/.plumb-*' --no-wildcards-match-slash "--exclude=$own_name" "--exclude=$own_name.*~"
+  for pattern in $PLUMB_EXCLUDED; do
+    if agree "$pattern" "${root%/}" && [ "$rest" ]; then set -- "$@" "--exclude=${rest#/}"; fi
   done
-  for x in $files; do
-    for y in $files; do case $x in "$y"/*) continue 2 ;; esac; done
-    printf '%s\n' "${x#"$root"}"
+  for path in $files; do
+    for other in $files; do case $path in "$other"/*) continue 2 ;; esac; done
+    printf '%s\n' "${path#"$root"}"
   done | LC_ALL=C sort -u | {
     # The pipe hides a failure, and the archive would lack files. Status 1 means that one changed meanwhile.
     tar -cf - --sort=name --anchored "$@" --verbatim-files-from -T - || [ "$?$PLUMB_REMOVE" = 1 ] || kill -s USR1 $$
   } | if [ "$PLUMB_FORMAT" = zip ]; then
     _exit=
     temporary /var/tmp && mkdir "$_tmp/files" && cd -- "$_tmp/files" && tar -xf - || exit 1
-    x=$(find . -name "$(printf '*[\n\r]*')" -o ! -type f ! -type d ! -type l)
-    [ -z "$x" ] || printf 'plumb: zip cannot pack special files and names with line breaks; use another format for %s\n' "$x" >&2
+    special=$(find . -name "$(printf '*[\n\r]*')" -o ! -type f ! -type d ! -type l)
+    [ -z "$special" ] || printf 'plumb: zip cannot pack special files and names with line breaks; use another format for %s\n' "$special" >&2
     find . -name . -o -print | LC_ALL=C sort | {
-      { [ -z "$x" ] && zip -qXy -nw -MM - -@; } || kill -s USR1 $$
+      { [ -z "$special" ] && zip -qXy -nw -MM - -@; } || kill -s USR1 $$
     } | cat
   else squeeze; fi
 }

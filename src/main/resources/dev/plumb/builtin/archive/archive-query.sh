@@ -12,16 +12,16 @@ if [ -e "$note" ]; then
 fi
 [ "$files" ] || { echo NO_FILES; exit 0; }
 trap 'exit 2' USR1
-for x in $PLUMB_PATHS; do
-  [ -L "$x" ] && [ -d "$x" ] || continue
-  for y; do [ "$x" != "$y" ] || refuse LINK_TO_DIRECTORY "$x"; done
+for path in $PLUMB_PATHS; do
+  [ -L "$path" ] && [ -d "$path" ] || continue
+  for other; do [ "$path" != "$other" ] || refuse LINK_TO_DIRECTORY "$path"; done
 done
-for x in ${PLUMB_REMOVE:+$files}; do
+for path in ${PLUMB_REMOVE:+$files}; do
   more=$(
-    find "$x" -samefile "${PLUMB_ARCHIVE%/*}/." 2>/dev/null
-    find "$x" -name '.plumb-*'
+    find "$path" -samefile "${PLUMB_ARCHIVE%/*}/." 2>/dev/null
+    find "$path" -name '.plumb-*'
     # The wildcards of find match slashes too, so deeper paths are left out.
-    for y in $PLUMB_EXCLUDED; do find "$x" -path "$y" ! -path "$(printf %s "$y" | sed 's|[^/][^/]*|*|g')/*"; done
+    for other in $PLUMB_EXCLUDED; do find "$path" -path "$other" ! -path "$(printf %s "$other" | sed 's|[^/][^/]*|*|g')/*"; done
   )
   [ -z "$more" ] || refuse CONTAINS_MORE "${more%%"$IFS"*}"
 done

@@ -1,6 +1,7 @@
 # title: remove packed files
 
 # include remote/enter.sh
+# include remote/cleanup.sh
 # include archive-refuse.sh
 # include archive-pack.sh
 # include archive-note.sh
@@ -8,5 +9,5 @@ if [ "$files" ] && [ ! -e "$note" ]; then
   ( umask 077; mkdir -p -- "${note%/*}" && find "$@" >"$note.new" && mv -f -- "$note.new" "$note" ) || exit
   sync -- "$note" 2>/dev/null
 fi
-for x; do ( IFS=$space; enter "$x" && rm -rf --one-file-system -- "./$a" ) || exit; done
+for path; do ( IFS=$space; enter "$path" && rm -rf --one-file-system -- "./$entry_name" ) || exit; done
 rm -f -- "$note"

@@ -4,7 +4,7 @@
 # While files are moved, a note states that "creates" and the list prove nothing.
 
 # include host/files/exists.sh
-if [ "$(id -u)" = 0 ]; then st=/var/lib/plumb/archives; else st=${XDG_STATE_HOME:-$HOME/.local/state}/plumb/archives; fi
-list() { k=$(printf '%s\n' "$@" | sha256sum) && l=$st/${k%% *}; }
-seal() { k=$(cat -- "$l" "$l.others" "$l.names" | sha256sum) && echo "1 ${k%% *}"; }
-unfinished() { list "$1" "${2:-$3}" && moving=$l.unfinished; }
+if [ "$(id -u)" = 0 ]; then state_dir=/var/lib/plumb/archives; else state_dir=${XDG_STATE_HOME:-$HOME/.local/state}/plumb/archives; fi
+list() { sum=$(printf '%s\n' "$@" | sha256sum) && listing=$state_dir/${sum%% *}; }
+seal() { sum=$(cat -- "$listing" "$listing.others" "$listing.names" | sha256sum) && echo "1 ${sum%% *}"; }
+unfinished() { list "$1" "${2:-$3}" && moving=$listing.unfinished; }

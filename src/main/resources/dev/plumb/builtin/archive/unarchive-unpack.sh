@@ -10,37 +10,40 @@
 # include remote/merge.sh
 # include unarchive-functions.sh
 met() {
-  x=${1#/proc/self/fd/4/}
-  if [ "$dirs" ] && { grep -qxF -e "$x" -e "./$x" </proc/self/fd/4/../names ||
-    { [ "$owner$mode" ] && grep -qxF -e "${x%/}" </proc/self/fd/4/../top; }; }; then
-    x=$(stat -c %u:%g "$1." 4<&4) || exit
-    [ "$x" = "$(stat -c %u:%g .)" ] || chown -- "$x" . || exit
+  directory=${1#/proc/self/fd/4/}
+  if [ "$dirs" ] && { grep -qxF -e "$directory" -e "./$directory" </proc/self/fd/4/../names ||
+    { [ "$owner$mode" ] && grep -qxF -e "${directory%/}" </proc/self/fd/4/../top; }; }; then
+    new_owner=$(stat -c %u:%g "$1." 4<&4) || exit
+    [ "$new_owner" = "$(stat -c %u:%g .)" ] || chown -- "$new_owner" . || exit
     chmod -- "$(stat -c %a "$1." 4<&4)" . || exit
   fi
 }
 dest=$1 archive=$2 options=$3 mode=$4 owner=$5 exclude=$6 include=$7 newer=$8 dirs=yes
 shift 8
-for x; do [ "$x" != --no-overwrite-dir ] || dirs=; done
+for option; do [ "$option" != --no-overwrite-dir ] || dirs=; done
 visit "$dest"
 exec 6<.
 scratch
 if [ -z "$archive" ]; then tar -xf - || exit; archive=../archive; fi
 mkdir files && cd files || exit
-d=$(sha256sum -- "$archive") || exit
+digest=$(sha256sum -- "$archive") || exit
 unfinished "$dest" "$PLUMB_CREATES" "$options" || exit
-list "$dest" "${d%% *}" "$options" || exit
+list "$dest" "${digest%% *}" "$options" || exit
 set -f
 space=$IFS
 IFS='
 '
 if tar -tf "$archive" >../names 2>../error; then
-  for e in $exclude; do set -- "$@" "--exclude=$e"; done
+  for pattern in $exclude; do set -- "$@" "--exclude=$pattern"; done
   # BusyBox prints the names that it writes; GNU tar must be asked to.
-  v=--show-transformed-names
-  if tar --help 2>&1 | grep -q -e "$v"; then set -- "$v" --quoting-style=literal "$@"; else set -- -v "$@"; fi
+  show_names=--show-transformed-names
+  if tar --help 2>&1 | grep -q -e "$show_names"; then set -- "$show_names" --quoting-style=literal "$@"; else set -- -v "$@"; fi
+  # shellcheck disable=SC2086 # split on purpose
   tar -xvf "$archive" "$@" -- $include >../names || exit
 elif unzip -Z1 "$archive" >../names 2>>../error; then
+  # shellcheck disable=SC2086 # split on purpose
   set -- "$@" "$archive" $include
+  # shellcheck disable=SC2086 # split on purpose
   [ -z "$exclude" ] || set -- "$@" -x $exclude
   unzip -o -q "$@" || exit
 else
@@ -55,7 +58,7 @@ cat ../top >>../names
 top=1
 if grep -qxF ./ ../names; then top=0; fi
 [ -z "$newer" ] ||
-  find . -type f -exec sh -c 'for f; do if [ "../../$f" -nt "$f" ]; then rm -f -- "$f" || exit; fi; done' sh {} + || exit
+  find . -type f -exec sh -c 'for file; do if [ "../../$file" -nt "$file" ]; then rm -f -- "$file" || exit; fi; done' sh {} + || exit
 find . -type f -exec sha256sum -- {} + >../list && find . -mindepth 1 ! -type f -print0 >../others || exit
 [ -z "$owner" ] || find . -mindepth $top -exec chown -h -- "$owner" {} + || exit
 [ -z "$mode" ] || find . -mindepth $top -depth ! -type l -exec chmod -- "$mode" {} + || exit
@@ -63,21 +66,21 @@ find . -type f -exec sha256sum -- {} + >../list && find . -mindepth 1 ! -type f 
 if [ "$(id -u)" != 0 ]; then
   find . -type d ! -perm -700 ! -path "*$IFS*" -exec stat -c '%a %n' {} ';' -exec chmod u+rwx {} ';' || exit
 fi >../modes
-while IFS= read -r f; do
-  if [ "$dirs" ] || [ ! -d "../../${f#* }" ]; then printf '%s\n' "$f"; fi
+while IFS= read -r mode_and_path; do
+  if [ "$dirs" ] || [ ! -d "../../${mode_and_path#* }" ]; then printf '%s\n' "$mode_and_path"; fi
 done <../modes >../locked
 set +f
 IFS=$space
 exec 4<.
 cd -P /proc/self/fd/6 || exit
-( umask 077; mkdir -p -- "$st" && true >"$moving" ) || exit
+( umask 077; mkdir -p -- "$state_dir" && true >"$moving" ) || exit
 sync -- "$moving" 2>/dev/null
 merge /proc/self/fd/4/
-LC_ALL=C sort -r -k 2 </proc/self/fd/4/../locked | while IFS= read -r f; do
-  ( visit "$dest/${f#* }" && chmod -- "${f%% *}" . ) || exit
+LC_ALL=C sort -r -k 2 </proc/self/fd/4/../locked | while IFS= read -r mode_and_path; do
+  ( visit "$dest/${mode_and_path#* }" && chmod -- "${mode_and_path%% *}" . ) || exit
 done || exit
 umask 077
-cat </proc/self/fd/4/../others >"$l.others" || exit
-cat </proc/self/fd/4/../members >"$l.names" && cat </proc/self/fd/4/../list >"$l.new" && mv -f -- "$l.new" "$l" || exit
-seal >"$l.format" || exit
+cat </proc/self/fd/4/../others >"$listing.others" || exit
+cat </proc/self/fd/4/../members >"$listing.names" && cat </proc/self/fd/4/../list >"$listing.new" && mv -f -- "$listing.new" "$listing" || exit
+seal >"$listing.format" || exit
 rm -f -- "$moving"

@@ -3,18 +3,18 @@
 
 # include host/files/exists.sh
 is_file "$1" || { echo ABSENT; exit 0; }
-h=
-while IFS= read -r l || [ "$l" ]; do
-  case $l in "$2":*) h=${l#*:}; break ;; esac
+hash=
+while IFS= read -r line || [ "$line" ]; do
+  case $line in "$2":*) hash=${line#*:}; break ;; esac
 done <"$1" || exit 2
-case $h in
+case $hash in
   '') echo ABSENT; exit 0 ;;
-  '$apr1$'*) k=-apr1 ;;
-  '$1$'*) k=-1 ;;
-  '$5$'*) k=-5 ;;
-  '$6$'*) k=-6 ;;
+  '$apr1$'*) scheme=-apr1 ;;
+  '$1$'*) scheme=-1 ;;
+  '$5$'*) scheme=-5 ;;
+  '$6$'*) scheme=-6 ;;
   *) echo OTHER_PASSWORD; exit 0 ;;
 esac
-s=${h#?*\$} s=${s%%\$*}
-n=$(openssl passwd "$k" -salt "$s" -stdin) || exit 2
-if [ "$n" = "$h" ]; then echo PRESENT; else echo OTHER_PASSWORD; fi
+salt=${hash#?*\$} salt=${salt%%\$*}
+new_hash=$(openssl passwd "$scheme" -salt "$salt" -stdin) || exit 2
+if [ "$new_hash" = "$hash" ]; then echo PRESENT; else echo OTHER_PASSWORD; fi

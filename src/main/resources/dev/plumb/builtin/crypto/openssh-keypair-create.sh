@@ -8,4 +8,4 @@ shift
 scratch
 ssh-keygen -q -N '' -f ./key "$@" </dev/null || exit
 # A missing public key is restored; that of the old key would stay.
-rm -f -- "../$a.pub" && mv -fT -- key "../$a" && mv -fT -- key.pub "../$a.pub"
+rm -f -- "../$entry_name.pub" && mv -fT -- key "../$entry_name" && mv -fT -- key.pub "../$entry_name.pub"

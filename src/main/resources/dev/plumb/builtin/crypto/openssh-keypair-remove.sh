@@ -2,4 +2,4 @@
 
 # include remote/enter.sh
 enter "$1"
-rm -f -- "./$a.pub" "./$a"
+rm -f -- "./$entry_name.pub" "./$entry_name"

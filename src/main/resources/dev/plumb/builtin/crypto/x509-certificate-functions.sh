@@ -3,6 +3,7 @@
 
 make() {
   if [ "$PLUMB_CA" ]; then set -- -CA "$PLUMB_CA" -CAkey "$PLUMB_KEY"; else set -- -signkey "$PLUMB_KEY"; fi
+  # shellcheck disable=SC2153 # set by the caller
   openssl x509 -req -in "$PLUMB_CSR" "$@" -passin stdin "-$PLUMB_DIGEST" -days "$PLUMB_DAYS" \
     -set_serial "0x$(openssl rand -hex 16)" -copy_extensions copy -extfile /proc/self/fd/3 3<<END
 subjectKeyIdentifier = hash
@@ -10,8 +11,8 @@ authorityKeyIdentifier = keyid:always
 END
 }
 show() {
-  c=$(cat)
-  printf '%s\n' "$c" | openssl x509 -noout -checkend 0 >/dev/null || return
-  printf '%s\n' "$c" | openssl x509 -noout -text |
+  certificate=$(cat)
+  printf '%s\n' "$certificate" | openssl x509 -noout -checkend 0 >/dev/null || return
+  printf '%s\n' "$certificate" | openssl x509 -noout -text |
     sed '/^        Serial Number/,/^        Signature Algorithm/d; /^        Validity/,/^            Not After/d; /^    Signature Algorithm/,$d'
 }

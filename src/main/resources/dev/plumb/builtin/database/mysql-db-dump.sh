@@ -5,15 +5,15 @@
 enter "$1"
 mine || no "other users can write to ${1%/*}; choose another directory for the dump"
 shift
-t=./.plumb-$$
-at_exit 'rm -f -- "$t" "$t.z"; prune'
-note file "${t#./}"
-note file "${t#./}.z"
+dump=./.plumb-$$
+at_exit 'rm -f -- "$dump" "$dump.z"; prune'
+note file "${dump#./}"
+note file "${dump#./}.z"
 umask 077
-mysqldump "$@" >"$t" || exit
-case $a in
+mysqldump "$@" >"$dump" || exit
+case $entry_name in
   *.gz) gzip -c ;;
   *.bz2) bzip2 -c ;;
   *.xz) xz -c ;;
   *) cat ;;
-esac <"$t" >"$t.z" && mv -fT -- "$t.z" "./$a"
+esac <"$dump" >"$dump.z" && mv -fT -- "$dump.z" "./$entry_name"

@@ -1,5 +1,6 @@
 # api PATH [OPTION OF CURL...] prints the answer of dockerd.
 
+# shellcheck disable=SC2242 # a placeholder
 command -v curl >/dev/null || { echo 'curl is not installed. Install it first.' >&2; exit NO_CURL; }
 socket=${DOCKER_HOST:-unix:///var/run/docker.sock}
 [ "$socket" != "${socket#unix://}" ] || { echo 'DOCKER_HOST must begin with unix://' >&2; exit 1; }

@@ -4,19 +4,19 @@
 # include remote/enter.sh
 tree() {
   setfacl "$@" -- . || exit
-  for a in * .[!.]* ..?*; do
-    if [ -L "./$a" ]; then continue
-    elif [ -d "./$a" ]; then ( into "$a"; tree "$@" ) || exit
-    elif [ -f "./$a" ]; then ( on setfacl -R "$@" -- ) || exit
+  for entry_name in * .[!.]* ..?*; do
+    if [ -L "./$entry_name" ]; then continue
+    elif [ -d "./$entry_name" ]; then ( into "$entry_name"; tree "$@" ) || exit
+    elif [ -f "./$entry_name" ]; then ( on setfacl -R "$@" -- ) || exit
     fi
   done
 }
 enter "$3" "$PLUMB_FOLLOW"
 set -- "$1" "$2"
-if [ -L "./$a" ]; then no "$p is a symbolic link, and the task does not follow it"
-elif [ -d "./$a" ] && [ "$PLUMB_RECURSE" ]; then
-  into "$a"
+if [ -L "./$entry_name" ]; then no "$entry_path is a symbolic link, and the task does not follow it"
+elif [ -d "./$entry_name" ] && [ "$PLUMB_RECURSE" ]; then
+  into "$entry_name"
   if alone; then exec setfacl -R "$@" -- .; fi
   tree "$@"
-elif mine; then exec setfacl "$@" -- "./$a"
+elif mine; then exec setfacl "$@" -- "./$entry_name"
 else on setfacl "$@" --; fi

@@ -1,8 +1,10 @@
 # title: compare directories
 # Prints the first difference. What only the copy has does not count, nor do two pipes.
 
+# shellcheck disable=SC2154 # set by the caller
 [ -d "$source" ] || exit 0
 cd -- "$source" || exit 2
+# shellcheck disable=SC2154 # set by the caller
 [ -d "$root" ] || { echo 'Only in .: all'; exit 0; }
 set -- -rq
 [ "$follow" ] || set -- "$@" --no-dereference

@@ -7,6 +7,7 @@
 # include remote/merge.sh
 own() { [ -z "$owner$group" ] || chown "$@" -- "$owner${group:+:$group}" . || exit; }
 links=
+# shellcheck disable=SC2154 # set by the caller
 visit "$source"
 if [ "$follow" ]; then
   if mine && alone; then links=-h
@@ -15,6 +16,7 @@ if [ "$follow" ]; then
   fi
 fi
 exec 7<.
+# shellcheck disable=SC2154 # set by the caller
 visit "$root" own
 exec 6<.
 scratch
@@ -23,8 +25,8 @@ mkdir files && cd files || exit
 [ -e ../complete ] || exit 1
 own -hR
 if [ -z "$force" ]; then
-  find . ! -type d | while IFS= read -r f; do
-    if [ -e "/proc/self/fd/6/$f" ] || [ -L "/proc/self/fd/6/$f" ]; then rm -f -- "$f"; fi
+  find . ! -type d | while IFS= read -r file; do
+    if [ -e "/proc/self/fd/6/$file" ] || [ -L "/proc/self/fd/6/$file" ]; then rm -f -- "$file"; fi
   done 6<&6
 fi
 exec 4<.

@@ -5,9 +5,9 @@
 # git quotes names with control characters; such files stay, and the checkout then reports them.
 
 unlock() {
-  for p in /proc/[0-9]*; do
-    { [ "$p/cwd" -ef . ] && read -r x <"$p/comm"; } 2>/dev/null || continue
-    [ "$x" != git ] || no "git still runs in $d, as process ${p#/proc/}; run plumb again when it has ended"
+  for process in /proc/[0-9]*; do
+    { [ "$process/cwd" -ef . ] && read -r program <"$process/comm"; } 2>/dev/null || continue
+    [ "$program" != git ] || no "git still runs in $dest, as process ${process#/proc/}; run plumb again when it has ended"
   done
   find "$1" -type f '(' -name '*.lock' -o -path '*/objects/*/tmp_*' ')' -exec rm -f -- {} +
 }
@@ -19,36 +19,36 @@ remove_written() {
   compare "$1" || return
   { names diff-files && names diff-tree -r --diff-filter=A "$1" "$2"; } >"$_tmp/touched" || return
   # Without a pattern, some versions of grep select every line.
-  for x in other changed touched; do echo / >>"$_tmp/$x"; done
+  for list in other changed touched; do echo / >>"$_tmp/$list"; done
   grep -xFf "$_tmp/touched" "$_tmp/due" >"$_tmp/written"
   {
     grep -vxFf "$_tmp/other" "$_tmp/written"
-    grep -xFf "$_tmp/changed" "$_tmp/written" | while IFS= read -r f; do
-      [ -f "./$f" ] && [ ! -L "./$f" ] || continue
-      if "$git" cat-file --filters "$2:$f" | head -c "$(wc -c <"./$f")" | cmp -s - "./$f"; then printf '%s\n' "$f"; fi
+    grep -xFf "$_tmp/changed" "$_tmp/written" | while IFS= read -r file; do
+      [ -f "./$file" ] && [ ! -L "./$file" ] || continue
+      if "$git" cat-file --filters "$2:$file" | head -c "$(wc -c <"./$file")" | cmp -s - "./$file"; then printf '%s\n' "$file"; fi
     done
   } | tr '\n' '\0' | xargs -0 rm -f -- || return
   # Without --force it only writes files that are missing.
   "$git" checkout-index -a -q -u || :
 }
 take_back() (
-  g=$("$git" rev-parse --absolute-git-dir) || exit
+  git_dir=$("$git" rev-parse --absolute-git-dir) || exit
   "$git" cat-file -e "$1^{commit}" 2>/dev/null || exit 0
   if [ "$2" ] || ! old=$("$git" rev-parse -q --verify 'HEAD^{commit}'); then old=$("$git" mktree </dev/null) || exit; fi
   remove_written "$old" "$1" || exit
   "$git" config --blob "$1:.gitmodules" --get-regexp '^submodule[.].*[.]path$' 2>/dev/null | while read -r key path; do
     key=${key#submodule.}
-    m=$g/modules/${key%.path}
+    module_dir=$git_dir/modules/${key%.path}
     case /$key/$path/ in *../* | */..*) continue ;; esac
-    [ -d "$m" ] && commit=$("$git" rev-parse -q --verify "$1:$path") || continue
+    [ -d "$module_dir" ] && commit=$("$git" rev-parse -q --verify "$1:$path") || continue
     # A submodule without an index was never checked out: it is cloned again.
-    [ -e "$m/index" ] || true >"$m/NOTE"
+    [ -e "$module_dir/index" ] || true >"$module_dir/NOTE"
     first=
-    [ ! -e "$m/NOTE" ] || first=yes
+    [ ! -e "$module_dir/NOTE" ] || first=yes
     (
       visit "$(pwd -P)/$path" :
       if [ -f .git ] && "$git" rev-parse --git-dir >/dev/null 2>&1; then take_back "$commit" "$first" || exit; fi
-      [ -z "$first" ] || { rm -f .git && rm -rf -- "$m"; }
+      [ -z "$first" ] || { rm -f .git && rm -rf -- "$module_dir"; }
     ) </dev/null || exit
   done
 )

@@ -1,16 +1,16 @@
 # title: the rules of table
 # Prints the rules and, after a line "=", those of the other packet filter if it may hold any, because packets pass through both. The legacy program runs only if needed, because it creates the legacy tables.
 
-r=$("$2-save" -t "$1") || exit
-printf '%s\n' "$r"
-case $r in
+rules=$("$2-save" -t "$1") || exit
+printf '%s\n' "$rules"
+case $rules in
   *'(nf_tables)'*)
     grep -qx "$1" "/proc/net/$3_names" 2>/dev/null || exit 0
-    echo =
+    echo '='
     "$4-legacy-save" -t "$1" 2>/dev/null ;;
   *)
-    [ -n "$r" ] && command -v "$4-nft-save" >/dev/null || exit 0
-    echo =
+    [ -n "$rules" ] && command -v "$4-nft-save" >/dev/null || exit 0
+    echo '='
     "$4-nft-save" -t "$1" 2>/dev/null ;;
 esac
 exit 0

@@ -5,13 +5,13 @@ if [ "$(systemctl is-active systemd-networkd 2>/dev/null)" = active ]; then echo
 elif [ -d /etc/network/interfaces.d ]; then echo ifupdown
 else echo unit; fi
 systemctl is-enabled plumb-links.service 2>/dev/null || echo none
-for f in /sys/class/net/*/ifindex; do
-  [ -e "$f" ] && read -r i <"$f" || continue
-  n=$(sed -n 's/^NETWORK_FILE=//p' "/run/systemd/netif/links/$i" 2>/dev/null)
-  f=${f%/ifindex}
-  [ -z "$n" ] || printf '%s %s\n' "${f##*/}" "$n"
+for file in /sys/class/net/*/ifindex; do
+  [ -e "$file" ] && read -r index <"$file" || continue
+  network_file=$(sed -n 's/^NETWORK_FILE=//p' "/run/systemd/netif/links/$index" 2>/dev/null)
+  file=${file%/ifindex}
+  [ -z "$network_file" ] || printf '%s %s\n' "${file##*/}" "$network_file"
 done
-for f in /etc/systemd/network/30-plumb-* /etc/systemd/network/*.network.d/plumb-*.conf     /etc/network/interfaces.d/plumb-* /etc/plumb/links/*.ip /etc/systemd/system/plumb-links.service; do
-  [ -f "$f" ] && printf '=%s\n' "$f" && cat "$f"
+for file in /etc/systemd/network/30-plumb-* /etc/systemd/network/*.network.d/plumb-*.conf     /etc/network/interfaces.d/plumb-* /etc/plumb/links/*.ip /etc/systemd/system/plumb-links.service; do
+  [ -f "$file" ] && printf '=%s\n' "$file" && cat "$file"
 done
 exit 0

@@ -5,15 +5,15 @@
 # include remote/cleanup.sh
 fine=$1; shift
 temporary || exit 1
-t=$_tmp/response
-"$@" >"$t"; s=$?
-cat "$t"
-if [ "$s" != 0 ]; then
+response=$_tmp/response
+"$@" >"$response"; status=$?
+cat "$response"
+if [ "$status" != 0 ]; then
   case " $fine " in *' -1 '*) exit 0 ;; esac
-  exit "$s"
+  exit "$status"
 fi
-last=$(tail -n 1 "$t"); code=${last%% *}; size=${last#* }; size=${size%% *}
+last=$(tail -n 1 "$response"); code=${last%% *}; size=${last#* }; size=${size%% *}
 case " $fine " in *" $code "*) exit 0 ;; esac
 echo "The response has status $code; accepted: $fine." >&2
-tail -c "+$((size + 1))" "$t" | sed '$d' | head -c 2000 >&2
+tail -c "+$((size + 1))" "$response" | sed '$d' | head -c 2000 >&2
 exit 22

@@ -1,20 +1,20 @@
 if command -v timeout >/dev/null 2>&1; then limit="timeout $3"; else limit=; fi
-r=3
+status=3
 if command -v bash >/dev/null 2>&1; then
-  e=$($limit bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$1" "$2" 2>&1)
-  r=$?
-  case $e in *"No such file or directory"*) r=3 ;; esac
+  error=$($limit bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$1" "$2" 2>&1)
+  status=$?
+  case $error in *"No such file or directory"*) status=3 ;; esac
 fi
-if [ "$r" = 3 ] && command -v python3 >/dev/null 2>&1; then
+if [ "$status" = 3 ] && command -v python3 >/dev/null 2>&1; then
   python3 -c 'import socket,sys
 try: socket.create_connection((sys.argv[1],int(sys.argv[2])),float(sys.argv[3]))
 except OSError: sys.exit(1)' "$1" "$2" "$3"
-  r=$?
+  status=$?
 fi
-if [ "$r" = 3 ] && command -v nc >/dev/null 2>&1; then
+if [ "$status" = 3 ] && command -v nc >/dev/null 2>&1; then
   nc -z -w "$3" "$1" "$2" </dev/null >/dev/null 2>&1
-  r=$?
+  status=$?
 fi
-if [ "$r" = 3 ]; then exit 3; fi
-if [ "$r" = 0 ]; then found=open; else found=closed; fi
+if [ "$status" = 3 ]; then exit 3; fi
+if [ "$status" = 0 ]; then found=open; else found=closed; fi
 [ "$found" = "$4" ]

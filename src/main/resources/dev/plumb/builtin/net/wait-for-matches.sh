@@ -2,19 +2,19 @@
 # $1 path, $2 "there" or "gone", $3 expression, $4 the same for a grep without -P
 
 # include host/files/exists.sh
-f=gone
+found=gone
 if exists "$1" && [ -e "$1" ]; then
   [ -f "$1" ] || { echo "$1 is not a regular file" >&2; exit 2; }
   grep -Pzq -e "(?m)$3" -- "$1" 2>/dev/null
-  s=$?
-  if [ "$s" = 2 ]; then
+  status=$?
+  if [ "$status" = 2 ]; then
     grep -Eq -e "$4" -- "$1"
-    s=$?
+    status=$?
   fi
-  case $s in
-    0) f=there ;;
+  case $status in
+    0) found=there ;;
     1) ;;
     *) exit 2 ;;
   esac
 fi
-[ "$f" = "$2" ]
+[ "$found" = "$2" ]

@@ -5,14 +5,14 @@ case $1 in
   *://*) if command -v curl >/dev/null; then curl -fsL -- "$1"; else wget -qO- -- "$1"; fi ;;
   *) cat -- "$1" ;;
 esac | {
-  f=$(dpkg-deb -f - Package Version) && [ "$f" ] || { echo "$1 is not a package" >&2; exit 2; }
-  p=${f#Package: } v=${f##*Version: }
-  p=${p%%[!a-z0-9.+-]*}
-  i=$(dpkg-query --show --showformat='${db:Status-Abbrev} ${Version}' -- "$p" 2>/dev/null)
-  case $i in
-    ?i*) i=${i##* } ;;
-    *) i= ;;
+  fields=$(dpkg-deb -f - Package Version) && [ "$fields" ] || { echo "$1 is not a package" >&2; exit 2; }
+  package=${fields#Package: } version=${fields##*Version: }
+  package=${package%%[!a-z0-9.+-]*}
+  installed=$(dpkg-query --show --showformat='${db:Status-Abbrev} ${Version}' -- "$package" 2>/dev/null)
+  case $installed in
+    ?i*) installed=${installed##* } ;;
+    *) installed= ;;
   esac
-  if [ "$i" ] && dpkg --compare-versions "$i" ge "$v"; then c=current; else c=outdated; fi
-  printf '%s\n' "$p" "$v" "$i" "$c"
+  if [ "$installed" ] && dpkg --compare-versions "$installed" ge "$version"; then verdict=current; else verdict=outdated; fi
+  printf '%s\n' "$package" "$version" "$installed" "$verdict"
 }

@@ -1,56 +1,15 @@
 # title: install package from
 # The user of apt that reads the file must be able to enter the directory.
 
-f=$1
+# runs after remote/cleanup.sh
+file=$1
 shift
-case $f in *://*)
+case $file in *://*)
   temporary || exit
-  d=$_tmp
-  chmod 755 "$d"
-  if command -v curl >/dev/null; then curl -fsSL -o "$d/package.deb" -- "$f"; else wget -qO "$d/package.deb" -- "$f"; fi || exit
-  f=$d/package.deb ;;
+  directory=$_tmp
+  chmod 755 "$directory"
+  if command -v curl >/dev/null; then curl -fsSL -o "$directory/package.deb" -- "$file"; else wget -qO "$directory/package.deb" -- "$file"; fi || exit
+  file=$directory/package.deb ;;
 esac
-set -- "$@" -- "$f"
-# apt-get
-states() { dpkg-query --show --showformat='${db:Status-Abbrev}${binary:Package}=${Version}\n' | sed -n "$1"; }
-fix() {
-  apt-get -q -y -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold \
-    --fix-broken --no-remove --no-install-recommends --reinstall install -- "$@"
-}
-# A package that is unpacked in part can only be removed by force, and its file may be gone.
-discard() {
-  case " $* " in *' remove -- '*) how=--remove ;; *' purge -- '*) how=--purge ;; *) return ;; esac
-  for x in $(states 's/^..R//p'); do
-    case " $* " in *" ${x%%=*} "* | *" ${x%%[:=]*} "*) dpkg $how --force-remove-reinstreq -- "${x%%=*}" && gone="$gone ${x%%=*} ${x%%[:=]*}" ;; esac
-  done
-}
-resume() {
-  discard "$@"
-  dpkg --configure -a --force-confdef --force-confold
-  for x in $(states 's/^[rp]H.//p'); do dpkg --remove -- "${x%%=*}"; done
-  x=$(states 's/^iH.//p; s/^i.R//p')
-  # During an upgrade, dpkg still has the old version on record.
-  fix $x || fix $(echo "$x" | sed 's/=.*//')
-}
-x=/usr/sbin/policy-rc.d
-if [ -z "$POLICY_RC_D" ]; then
-  ! grep -qsx '# plumb' $x || rm -f $x
-  [ -e $x ] || [ ! -e $x.plumb ] || mv $x.plumb $x
-fi
-exec 3>&1
-end=$(( $(date +%s) + LOCK_TIMEOUT )) resumed= gone=
-while err=$(apt-get "$@" 2>&1 >&3); s=$?; [ "$s" != 0 ]; do
-  case $resumed$err in
-    *'Could not get lock'* | *'lock was locked by'*) [ "$(date +%s)" -lt "$end" ] || break; sleep 1; continue ;;
-    resumed*) break ;;
-    *'dpkg was interrupted'* | *'needs to be reinstalled'*) ;;
-    *'Unmet dependencies. Try'* | *'dpkg returned an error'*) [ "$(states '/^.[HU]/p; /^..R/p')" ] || break ;;
-    *) break ;;
-  esac
-  resumed=resumed
-  resume "$@" 2>&1
-  # apt no longer knows a discarded package that came from a file.
-  for x do shift; case "$gone " in *" $x "*) ;; *) set -- "$@" "$x" ;; esac; done
-done
-[ -z "$err" ] || printf '%s\n' "$err" >&2
-exit "$s"
+set -- "$@" -- "$file"
+# include apt-get.sh

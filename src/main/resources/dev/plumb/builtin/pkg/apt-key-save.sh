@@ -2,10 +2,10 @@
 
 # include remote/enter.sh
 # include remote/place.sh
-fill() { case $a in *.asc) gpg --armor --export ;; *) gpg --export ;; esac; }
+fill() { case $entry_name in *.asc) gpg --armor --export ;; *) gpg --export ;; esac; }
 received() { :; }
 save() (
-  q= v= n= _exit=
+  old_digest= has_validation= into_mount_point= _exit=
   umask 022
   visit "${1%/*}" :
   place "$1" 644 '' '' '' yes $$

@@ -14,10 +14,10 @@ each_keyring() {
   # apt 3 no longer reads this keyring, and has no setting for it.
   legacy=/etc/apt/trusted.gpg
   if [ -s $legacy ] && command -v apt-config >/dev/null; then
-    x=$(apt-config shell x Dir::Etc::trusted) || return
-    [ "$x" ] || legacy=
+    setting=$(apt-config shell x Dir::Etc::trusted) || return
+    [ "$setting" ] || legacy=
   fi
-  for f in $legacy /etc/apt/trusted.gpg.d/*.gpg /etc/apt/trusted.gpg.d/*.asc; do
-    [ ! -s "$f" ] || "$2" "$f" || return
+  for keyring in $legacy /etc/apt/trusted.gpg.d/*.gpg /etc/apt/trusted.gpg.d/*.asc; do
+    [ ! -s "$keyring" ] || "$2" "$keyring" || return
   done
 }

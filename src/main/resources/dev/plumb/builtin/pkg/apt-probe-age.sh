@@ -5,13 +5,13 @@
 set -- /var/lib/apt/lists/*_Packages*
 [ -e "$1" ] || [ -z "$(apt-get indextargets --no-release-info 2>/dev/null)" ] || exit 0
 now=$(date +%s)
-for f in /var/lib/apt/lists /var/lib/apt/periodic/update-success-stamp; do
-  if t=$(LC_ALL=C LANG=C stat -c %Y "$f" 2>&1); then
-    echo $((now - t))
+for file in /var/lib/apt/lists /var/lib/apt/periodic/update-success-stamp; do
+  if modified=$(LC_ALL=C LANG=C stat -c %Y "$file" 2>&1); then
+    echo $((now - modified))
   else
-    case $t in
+    case $modified in
       *': No such file or directory'*) ;;
-      *) echo "$t" >&2; exit 2 ;;
+      *) echo "$modified" >&2; exit 2 ;;
     esac
   fi
 done

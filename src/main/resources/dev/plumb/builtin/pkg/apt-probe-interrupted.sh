@@ -10,8 +10,9 @@ left() {
   }
 }
 left || exit 0
-for p in $(grep -lsx -e dpkg -e apt-get -e apt /proc/[0-9]*/comm); do
-  p=${p%/comm}/root
-  [ -e "$p/" ] && [ ! "$p/var/lib/dpkg" -ef /var/lib/dpkg ] || exit 0
+# shellcheck disable=SC2013
+for process in $(grep -lsx -e dpkg -e apt-get -e apt /proc/[0-9]*/comm); do
+  process=${process%/comm}/root
+  [ -e "$process/" ] && [ ! "$process/var/lib/dpkg" -ef /var/lib/dpkg ] || exit 0
 done
 ! left || echo interrupted

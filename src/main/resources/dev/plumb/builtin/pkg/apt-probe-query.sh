@@ -6,24 +6,24 @@ nl='
 '
 tab='	'
 out=$(dpkg-query --show --showformat='${Package}\t${db:Status-Abbrev}\t${Version}\n' -- "$@" 2>&1)
-s=$?
-if [ "$s" -gt 1 ]; then printf '%s\n' "$out" >&2; exit "$s"; fi
+status=$?
+if [ "$status" -gt 1 ]; then printf '%s\n' "$out" >&2; exit "$status"; fi
 out=$nl$out$nl
-for p; do
-  k=$nl${p%%:*}$tab
-  r="un $tab"
-  case $out in *"$k"*) r=${out#*"$k"}; r=${r%%"$nl"*} ;; esac
+for package; do
+  needle=$nl${package%%:*}$tab
+  record="un $tab"
+  case $out in *"$needle"*) record=${out#*"$needle"}; record=${record%%"$nl"*} ;; esac
   # dpkg also lists packages that others only mention.
-  case $r in ?n*)
+  case $record in ?n*)
     if [ -z "$provided" ]; then
       provided=,$(dpkg-query --show --showformat='${db:Status-Abbrev},${Provides}\n' \
         | sed -n 's/^.i //; s/ ([^)]*)//g; s/ //g; s/^,..*/&,/p')
     fi
-    k=,${p%%:*},
+    needle=,${package%%:*},
     case $provided in
-      *"$k"*) r="up $tab" ;;
+      *"$needle"*) record="up $tab" ;;
       *) SEARCH ;;
     esac ;;
   esac
-  printf '%s\t%s\000' "$r" "$p"
+  printf '%s\t%s\000' "$record" "$package"
 done

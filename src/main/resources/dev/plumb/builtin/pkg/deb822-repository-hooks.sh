@@ -1,13 +1,14 @@
 # apt reads the kind of a keyring from its name, so a key in ASCII armor is decoded.
 
+# runs after host/files/placement-functions.sh
 fill() {
   temporary || exit 1
-  k=$_tmp/key
-  if command -v curl >/dev/null; then curl -fsSL -o "$k" -- "$source"; else wget -qO "$k" -- "$source"; fi || exit 1
-  if grep -q '^-----BEGIN PGP' "$k"; then
-    tr -d '\r' <"$k" | sed -n '/^$/,/^[=-]/{/^[^=-]/p}' | base64 -d
+  key=$_tmp/key
+  if command -v curl >/dev/null; then curl -fsSL -o "$key" -- "$source"; else wget -qO "$key" -- "$source"; fi || exit 1
+  if grep -q '^-----BEGIN PGP' "$key"; then
+    tr -d '\r' <"$key" | sed -n '/^$/,/^[=-]/{/^[^=-]/p}' | base64 -d
   else
-    cat -- "$k"
+    cat -- "$key"
   fi
 }
-received() { [ -s "$t" ] || no "there is no key at $source"; }
+received() { [ -s "$staged_file" ] || no "there is no key at $source"; }

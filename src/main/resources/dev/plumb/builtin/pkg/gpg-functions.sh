@@ -1,12 +1,12 @@
-# Shell text that creates the temporary directory $d and defines two functions: {@code
-# gpg}, which needs no home directory, and prints [FILE], which lists the fingerprints of
+# Shell text that creates the temporary directory $gpg_home and defines two functions:
+# gpg, which needs no home directory, and prints [FILE], which lists the fingerprints of
 # keys and subkeys.
 
 # include remote/cleanup.sh
 command -v gpg >/dev/null || { echo 'there is no program gpg on the host; install it first' >&2; exit 2; }
 temporary || exit 2
-d=$_tmp
-gpg() { command gpg --batch --quiet --no-options --homedir "$d" "$@"; }
+gpg_home=$_tmp
+gpg() { command gpg --batch --quiet --no-options --homedir "$gpg_home" "$@"; }
 prints() {
-  gpg --with-colons --with-fingerprint --with-fingerprint "$@" >"$d/list" && sed -n 's/^fpr:*\([0-9A-F]*\):*$/\1/p' "$d/list"
+  gpg --with-colons --with-fingerprint --with-fingerprint "$@" >"$gpg_home/list" && sed -n 's/^fpr:*\([0-9A-F]*\):*$/\1/p' "$gpg_home/list"
 }

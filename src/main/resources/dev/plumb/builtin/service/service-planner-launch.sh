@@ -1,13 +1,13 @@
 # title: systemctl VERB --
 # systemctl succeeds as soon as the process of a simple unit exists.
 
-systemctl VERB -- "$1"; s=$?
+systemctl VERB -- "$1"; status=$?
 type=$(systemctl show --property=Type --value -- "$1")
 case $type in
-  simple | exec | idle) [ "$s" != 0 ] || sleep 0.2 2>/dev/null || sleep 1 ;;
+  simple | exec | idle) [ "$status" != 0 ] || sleep 0.2 2>/dev/null || sleep 1 ;;
 esac
-if [ "$s" = 0 ]; then
-  case $type:%1$s:$(systemctl is-active -- "$1") in
+if [ "$status" = 0 ]; then
+  case $type:VERB:$(systemctl is-active -- "$1") in
     oneshot:* | *:active | *:reloading | *:restart:inactive) exit 0 ;;
   esac
   echo "$1 did not keep running after the VERB." >&2

@@ -10,6 +10,7 @@ IFS=: read -r _ _ uid gid _ home _ <<E
 $(getent passwd "$name")
 E
 has() { [ ! -e "$1" ] || cut -d: -f1 "$1" | grep -qxF -e "$name"; }
+# shellcheck disable=SC2020
 listed() { tr ':,' '\n\n' <"$1" | grep -cxF -e "$name"; }
 add_range() {
   count=$(setting "SUB_$2_COUNT") first=$(setting "SUB_$2_MIN")
@@ -21,9 +22,9 @@ add_range() {
   usermod "--add-${1}s" "$first-$((first + count - 1))" -- "$name"
 }
 if [ "$what" = account ]; then
-  for x in passwd shadow group gshadow subuid subgid; do
-    x=/etc/$x
-    [ ! -e "$x.lock" ] || [ -d "/proc/$(tr -cd 0-9 <"$x.lock")" ] || rm -f "$x+" "$x.lock"
+  for database in passwd shadow group gshadow subuid subgid; do
+    database=/etc/$database
+    [ ! -e "$database.lock" ] || [ -d "/proc/$(tr -cd 0-9 <"$database.lock")" ] || rm -f "$database+" "$database.lock"
   done
   has /etc/shadow || { pwconv && usermod -p '!' -- "$name"; } || exit
   getent group "$gid" >/dev/null || groupadd -g "$gid" -- "$name" || exit

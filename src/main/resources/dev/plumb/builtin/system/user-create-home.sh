@@ -10,9 +10,9 @@ E
 mode=$(mode_for "$(setting UMASK)") noted=
 [ -e "$note" ] || { noted=yes && begin - "$mode"; }
 visit "$(dirname -- "$home")" :
-a=$(basename -- "$home")
-( umask 077; mkdir -- "./$a" ) || exit
-into "$a"
+entry_name=$(basename -- "$home")
+( umask 077; mkdir -- "./$entry_name" ) || exit
+into "$entry_name"
 [ -O . ] && [ -z "$(ls -A)" ] || swapped "$home"
 set -e
 [ ! -d "$2" ] || cp -R -- "$2/." .

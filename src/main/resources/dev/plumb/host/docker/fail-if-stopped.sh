@@ -1,9 +1,9 @@
-# title: The pid file has no newline at its end: read sets the variable, but fails.
 # The start of a script that queries docker: it ends the script if docker is missing or stopped.
 # A stopped dockerd is not contacted, because socket activation would start it.
 
-read -r p 2>/dev/null </run/docker.pid
-if [ -z "$DOCKER_HOST" ] && ! [ -d "/proc/${p:-none}" ] &&
+# The pid file has no newline at its end: read sets the variable, but fails.
+read -r docker_pid 2>/dev/null </run/docker.pid
+if [ -z "$DOCKER_HOST" ] && ! [ -d "/proc/${docker_pid:-none}" ] &&
   systemctl is-active --quiet docker.socket 2>/dev/null &&
   ! systemctl is-active --quiet docker.service
 then

@@ -1,15 +1,21 @@
+# attribute PATH... runs "$program" (chown, chgrp or chmod) with "$value" on paths of one directory.
+# A link at the first path is followed if "$follow" is set.
+
+# runs after remote/enter.sh
 attribute() {
-  enter "$1" "$w"
-  if [ $# = 1 ]; then set -- "$a"; else for k; do set -- "$@" "${k##*/}"; shift; done; fi
+  # shellcheck disable=SC2154 # set by the caller
+  enter "$1" "$follow"
+  if [ $# = 1 ]; then set -- "$entry_name"; else for path; do set -- "$@" "${path##*/}"; shift; done; fi
   if mine; then
-    for k; do set -- "$@" "./$k"; shift; done
+    for path; do set -- "$@" "./$path"; shift; done
     alter "$@"
   else
-    for a; do ( single ) || exit; done
+    for entry_name; do ( single ) || exit; done
   fi
 }
-alter() { case $z in chmod) chmod -- "$v" "$@" ;; *) "$z" -h -- "$v" "$@" ;; esac; }
+# shellcheck disable=SC2154 # set by the caller
+alter() { case $program in chmod) chmod -- "$value" "$@" ;; *) "$program" -h -- "$value" "$@" ;; esac; }
 single() {
-  if [ -L "./$a" ] && [ "$z" != chmod ]; then alter "./$a"
-  else on "$z" -- "$v"; fi
+  if [ -L "./$entry_name" ] && [ "$program" != chmod ]; then alter "./$entry_name"
+  else on "$program" -- "$value"; fi
 }

@@ -1,14 +1,14 @@
 # Fixed text: whatever differs comes as an argument or in the environment, never in the program.
 
 check() {
-  x=$1 n=$(($# - 1))
+  checked_file=$1 words_left=$(($# - 1))
   shift
-  while [ "$n" -gt 0 ]; do
+  while [ "$words_left" -gt 0 ]; do
     word=$1
     shift
-    case $word in *%s*) word=${word%%%s*}$x${word#*%s} ;; esac
+    case $word in *%s*) word=${word%%%s*}$checked_file${word#*%s} ;; esac
     set -- "$@" "$word"
-    n=$((n - 1))
+    words_left=$((words_left - 1))
   done
   "$@"
 }

@@ -1,3 +1,4 @@
+# runs after detect.sh
 state() {
   if [ "$init" = openrc ]; then out=$(rc-service "$1" status 2>&1); else out=$(service "$1" status 2>&1); fi
   status=$?

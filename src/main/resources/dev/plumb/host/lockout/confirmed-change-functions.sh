@@ -3,9 +3,9 @@
 # The first to create the directory "decided" decides, so that the last second cannot go both ways.
 # A confirmation then creates "confirmed".
 
-d=$1
+trial=$1
 if [ ! -w /run ]; then
-  read -r x </proc/sys/kernel/hostname
-  d=${XDG_STATE_HOME:-$HOME/.local/state}/plumb/${1##*/}.$x
+  read -r host_name </proc/sys/kernel/hostname
+  trial=${XDG_STATE_HOME:-$HOME/.local/state}/plumb/${1##*/}.$host_name
 fi
-watched() { read -r p 2>/dev/null <"$d/pid" && grep -qsF plumb-trial "/proc/$p/cmdline"; }
+watched() { read -r watcher 2>/dev/null <"$trial/pid" && grep -qsF plumb-trial "/proc/$watcher/cmdline"; }

@@ -5,27 +5,28 @@
 #
 # A shutdown takes the change back: it may be stored in a file.
 
-d=$1 t=$2 n=$3 began=$PLUMB_BEGAN
+trial=$1 seconds=$2 change_words=$3 began=$PLUMB_BEGAN
 shift 3
-undo() { ( shift "$n"; exec "$@" ) <"$d/before"; rm -f "$d/before" "$d/change"; }
+undo() { ( shift "$change_words"; exec "$@" ) <"$trial/before"; rm -f "$trial/before" "$trial/change"; }
 change() {
-  m=$(($# - n)) i=0
-  while [ $i -lt "$n" ]; do set -- "$@" "$1"; shift; i=$((i + 1)); done
-  shift "$m"
-  "$@" <"$d/change" >"$d/output" 2>&1
+  undo_words=$(($# - change_words)) rotated=0
+  while [ $rotated -lt "$change_words" ]; do set -- "$@" "$1"; shift; rotated=$((rotated + 1)); done
+  shift "$undo_words"
+  "$@" <"$trial/change" >"$trial/output" 2>&1
 }
 sleep 1
 ending=
 trap ending=yes HUP INT TERM
 if ! change "$@"; then
   undo "$@"
-  : >"$d/failed"
+  : >"$trial/failed"
   exit
 fi
-read -r now x </proc/uptime
-if [ $((${now%.*}${now#*.} - began)) -lt QUICK ]; then : >"$d/seen"; else t=$((t + 15)); fi
-: >"$d/made"
-i=0
-while [ $i -lt "$t" ] && [ ! -d "$d/decided" ] && [ -z "$ending" ]; do sleep 1; i=$((i + 1)); done
+read -r now _ </proc/uptime
+# shellcheck disable=SC2170 # a placeholder
+if [ $((${now%.*}${now#*.} - began)) -lt QUICK ]; then : >"$trial/seen"; else seconds=$((seconds + 15)); fi
+: >"$trial/made"
+waited=0
+while [ $waited -lt "$seconds" ] && [ ! -d "$trial/decided" ] && [ -z "$ending" ]; do sleep 1; waited=$((waited + 1)); done
 trap "" HUP INT TERM
-if mkdir "$d/decided" 2>/dev/null; then undo "$@"; else mv "$d" "$d.$$" && rm -rf "$d.$$"; fi
+if mkdir "$trial/decided" 2>/dev/null; then undo "$@"; else mv "$trial" "$trial.$$" && rm -rf "$trial.$$"; fi

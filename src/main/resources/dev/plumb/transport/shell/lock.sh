@@ -1,3 +1,6 @@
+# lock RUN HOLDER [HOST LEASE] runs in the loop itself, which keeps the file open as descriptor 9.
+# Status: 0 locked, 75 another run has the lock, 76 locked but probed states are outdated, 77 the lease is lost.
+#
 # The file holds the holder's process id, its run, the run before, and a description. Only its
 # user can open it: a user who can open a file can lock it.
 #
@@ -13,16 +16,17 @@
 #
 # Without flock(1) the holder is the process that the file names, as long as it runs.
 
+# runs after loop.sh
 lock() {
   _run=
-  if [ "$_held" ]; then read -r _pid _run _x <"$_lock"; [ "$_run" != "$1" ] || return 0; fi
+  if [ "$_held" ]; then read -r _pid _run _word <"$_lock"; [ "$_run" != "$1" ] || return 0; fi
   ( umask 077; mkdir -p "${_lock%/*}" && true >>"$_lock" ) || return 0
   exec 9<>"$_lock"
   command -v flock >/dev/null || flock() {
     case $1 in
       -x)
         mkdir "$_lock.new" || return 1
-        read -r _pid _x <"$_lock"
+        read -r _pid _word <"$_lock"
         kill -s 0 "$_pid" || return 0
         rmdir "$_lock.new"
         return 1 ;;
@@ -32,7 +36,7 @@ lock() {
   _mine=
   if flock -x -n 9 9>&9; then
     _run=
-    read -r _pid _run _x <"$_lock"
+    read -r _pid _run _word <"$_lock"
     if [ "$_run" != "$1" ]; then
       _mine=yes
       echo "$$ $1 ${_run:--} $2" >"$_lock"
@@ -46,17 +50,17 @@ lock() {
     # The parent of a shell without a connection is init; those of sudo and su are skipped.
     _name="(su)"
     while case $_name in "(su"*) ;; *) false ;; esac; do
-      read -r _x _x _x _pid _x <"/proc/$_pid/stat" || break
-      read -r _x _name _x <"/proc/$_pid/stat"
+      read -r _word _word _word _pid _word <"/proc/$_pid/stat" || break
+      read -r _word _name _word <"/proc/$_pid/stat"
     done
     [ "$_pid" != 1 ] || _holder="$_holder (its connection is lost, but its last command still runs)"
     echo "$_run $_holder"
     return 75
   fi
   if [ "$3" ]; then
-    _x=
-    [ ! -e "$_lock.$3" ] || read -r _x <"$_lock.$3"
-    if [ "${_x:-0}" -gt "$4" ]; then
+    _word=
+    [ ! -e "$_lock.$3" ] || read -r _word <"$_lock.$3"
+    if [ "${_word:-0}" -gt "$4" ]; then
       _held=
       exec 9>&-
       return 77

@@ -68,7 +68,7 @@ sealed interface ComposeProject {
    */
   String BY_ID = "+id";
 
-  ShellScript AS_CREATED = ShellScript.of(ComposeProject.class, "compose-project-as-created.sh");
+  ShellScript AS_CREATED = ShellScript.of(ComposeProject.class, "compose-project-as-created.awk");
 
   ShellScript QUERY =
       ShellScript.of(ComposeProject.class, "compose-project-query.sh")

@@ -34,7 +34,7 @@ enum Downloader {
       """),
   NONE("");
 
-  private static final ShellScript REST = ShellScript.of(Downloader.class, "downloader-rest.sh");
+  private static final ShellScript HOOKS = ShellScript.of(Downloader.class, "download-hooks.sh");
 
   // $1 the URL, $2 and $3 where the file may be; the standard input is curl's configuration
   private static final String DIGEST =
@@ -96,8 +96,8 @@ enum Downloader {
     settings.put("PLUMB_SUM", spec.checksum().map(c -> c.kind().program()).orElse(""));
     settings.put("PLUMB_DIGEST", spec.checksum().map(Checksum::digits).orElse(""));
     // The URL comes by standard input.
-    return PlacementScript.command(
-            "download", "fill() {\nfailed=0\n" + fill + REST.text(), "to", spec.options(path), mode)
+    return PlacementScript.withHooks(
+            "download", HOOKS.with("  FETCH\n", fill).text(), "to", spec.options(path), mode)
         .withEnvironment(settings)
         .withInput(Bytes.utf8(this == WGET ? wgetConfig(spec) : curlConfig(spec)));
   }

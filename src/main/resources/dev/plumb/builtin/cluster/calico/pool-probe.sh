@@ -25,6 +25,7 @@ else
   if ! systemctl is-active --quiet docker.service; then
     echo 'dockerd is not running.'
   elif networks=$(docker network ls --filter driver=calico --quiet --no-trunc 2>&1); then
+    # shellcheck disable=SC2086 # split on purpose
     if test -n "$networks"; then docker network inspect $networks 2>&1; else echo '[]'; fi
   else
     printf '%s\n' "$networks"

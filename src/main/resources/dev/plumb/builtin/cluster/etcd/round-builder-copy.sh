@@ -2,7 +2,7 @@
 
 # include remote/enter.sh
 enter "$1"
-k=$(mktemp -d "./$a.saved-$(date +%Y%m%dT%H%M%S)-XXXXXX") || exit 1
-e=${h%/}/${k#./}
-cd -P -- "$k" && here && [ "$h" = "$e" ] || swapped "$e"
-exec cp -aT -- "$1" "./$a"
+copy=$(mktemp -d "./$entry_name.saved-$(date +%Y%m%dT%H%M%S)-XXXXXX") || exit 1
+copy_path=${work_dir%/}/${copy#./}
+cd -P -- "$copy" && here && [ "$work_dir" = "$copy_path" ] || swapped "$copy_path"
+exec cp -aT -- "$1" "./$entry_name"

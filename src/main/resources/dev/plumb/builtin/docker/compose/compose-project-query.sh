@@ -9,10 +9,10 @@ name=$(printf '%s\n' "$config" | sed -n 's/^  "name": "\(.*\)",*$/\1/p')
 list() { docker ps --all --no-trunc --filter "label=PROJECT=$name" --filter label=com.docker.compose.oneoff=False --format "$1"; }
 containers=$(list 'CONTAINER') || exit
 differs() {
-  printf '%s\n' "$containers" | while read -r _ _ _ h _; do
-    h=${h%+id}
+  printf '%s\n' "$containers" | while read -r _ _ _ hash _; do
+    hash=${hash%+id}
     case $hashes in
-      *"$h"*) ;;
+      *"$hash"*) ;;
       *) echo yes ;;
     esac
   done

@@ -13,7 +13,7 @@ layers() {
 all=$(layers "$image") || exit
 for held; do
   of=$(layers "$held") || continue
-  case $all in "$of"*) n=$(echo "$of" | wc -l); [ "$n" -le "$common" ] || common=$n ;; esac
+  case $all in "$of"*) count=$(echo "$of" | wc -l); [ "$count" -le "$common" ] || common=$count ;; esac
 done
 save() {
   if [ "$common" = 0 ]; then
@@ -27,6 +27,7 @@ save() {
       sed -n 's/^\("Layers":\[\)\{0,1\}"\([0-9a-f]*\/layer\.tar\)".*/\2/p' |
       head -n "$common" | xargs rm -f || return
   fi
+  # shellcheck disable=SC2035
   mv manifest.json .. && tar -cf - * -C .. manifest.json
 }
 if [ "$common" != 0 ]; then

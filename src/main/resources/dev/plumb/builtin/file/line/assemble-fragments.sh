@@ -4,17 +4,17 @@
 # include remote/enter.sh
 visit "$1"
 ls -a . >/dev/null || exit
-if mine; then m=yes; else m=; fi
-for a in * .*; do
-  [ -f "./$a" ] || continue
-  if [ "$m" ]; then f=./$a
+if mine; then trusted=yes; else trusted=; fi
+for entry_name in * .*; do
+  [ -f "./$entry_name" ] || continue
+  if [ "$trusted" ]; then fragment=./$entry_name
   else
-    [ ! -L "./$a" ] || hop "$a"
+    [ ! -L "./$entry_name" ] || hop "$entry_name"
     here
     opened
-    f=/proc/self/fd/3
+    fragment=/proc/self/fd/3
   fi
-  n=$(wc -c <"$f") || exit
-  printf '%s\0%d\0' "$a" "$n"
-  cat <"$f" || exit
+  size=$(wc -c <"$fragment") || exit
+  printf '%s\0%d\0' "$entry_name" "$size"
+  cat <"$fragment" || exit
 done

@@ -3,4 +3,5 @@
 
 # include remote/enter.sh
 visit "$1"
-n=$(mktemp $3 -- "./$2") && printf '%s\n' "${1%/}/${n#./}"
+# shellcheck disable=SC2086 # split on purpose
+name=$(mktemp $3 -- "./$2") && printf '%s\n' "${1%/}/${name#./}"

@@ -11,26 +11,27 @@ fix() {
 # A package that is unpacked in part can only be removed by force, and its file may be gone.
 discard() {
   case " $* " in *' remove -- '*) how=--remove ;; *' purge -- '*) how=--purge ;; *) return ;; esac
-  for x in $(states 's/^..R//p'); do
-    case " $* " in *" ${x%%=*} "* | *" ${x%%[:=]*} "*) dpkg $how --force-remove-reinstreq -- "${x%%=*}" && gone="$gone ${x%%=*} ${x%%[:=]*}" ;; esac
+  for package in $(states 's/^..R//p'); do
+    case " $* " in *" ${package%%=*} "* | *" ${package%%[:=]*} "*) dpkg $how --force-remove-reinstreq -- "${package%%=*}" && gone="$gone ${package%%=*} ${package%%[:=]*}" ;; esac
   done
 }
 resume() {
   discard "$@"
   dpkg --configure -a --force-confdef --force-confold
-  for x in $(states 's/^[rp]H.//p'); do dpkg --remove -- "${x%%=*}"; done
-  x=$(states 's/^iH.//p; s/^i.R//p')
+  for package in $(states 's/^[rp]H.//p'); do dpkg --remove -- "${package%%=*}"; done
+  unpacked=$(states 's/^iH.//p; s/^i.R//p')
   # During an upgrade, dpkg still has the old version on record.
-  fix $x || fix $(echo "$x" | sed 's/=.*//')
+  # shellcheck disable=SC2046,SC2086 # split on purpose
+  fix $unpacked || fix $(echo "$unpacked" | sed 's/=.*//')
 }
-x=/usr/sbin/policy-rc.d
+policy=/usr/sbin/policy-rc.d
 if [ -z "$POLICY_RC_D" ]; then
-  ! grep -qsx '# plumb' $x || rm -f $x
-  [ -e $x ] || [ ! -e $x.plumb ] || mv $x.plumb $x
+  ! grep -qsx '# plumb' $policy || rm -f $policy
+  [ -e $policy ] || [ ! -e $policy.plumb ] || mv $policy.plumb $policy
 fi
 exec 3>&1
 end=$(( $(date +%s) + LOCK_TIMEOUT )) resumed= gone=
-while err=$(apt-get "$@" 2>&1 >&3); s=$?; [ "$s" != 0 ]; do
+while err=$(apt-get "$@" 2>&1 >&3); status=$?; [ "$status" != 0 ]; do
   case $resumed$err in
     *'Could not get lock'* | *'lock was locked by'*) [ "$(date +%s)" -lt "$end" ] || break; sleep 1; continue ;;
     resumed*) break ;;
@@ -41,7 +42,7 @@ while err=$(apt-get "$@" 2>&1 >&3); s=$?; [ "$s" != 0 ]; do
   resumed=resumed
   resume "$@" 2>&1
   # apt no longer knows a discarded package that came from a file.
-  for x do shift; case "$gone " in *" $x "*) ;; *) set -- "$@" "$x" ;; esac; done
+  for word do shift; case "$gone " in *" $word "*) ;; *) set -- "$@" "$word" ;; esac; done
 done
 [ -z "$err" ] || printf '%s\n' "$err" >&2
-exit "$s"
+exit "$status"

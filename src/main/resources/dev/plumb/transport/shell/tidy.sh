@@ -1,0 +1,5 @@
+# Removes the temporary files that killed processes left next to their destinations.
+
+# include remote/enter.sh
+# include remote/place.sh
+prune

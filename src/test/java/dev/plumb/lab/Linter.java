@@ -1,0 +1,87 @@
+package dev.plumb.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds the files that are written in a script language, and runs a linter on them. */
+final class Linter {
+
+  /** Files that are older than the linters. A moved file keeps its line; a new file gets none. */
+  static final Path EXEMPT = Path.of("src/test/resources/not-linted.txt");
+
+  private static final List<String> PLACES =
+      List.of(
+          ".ci", "bench", "docs", "examples", "inventory", "lab", "playbooks", "plumb", "src", "templates");
+
+  private Linter() {}
+
+  /**
+   * Returns the files of a language that are not exempt.
+   *
+   * @param interpreter a regular expression for the program in the {@code #!} line
+   */
+  static List<Path> files(String extension, String interpreter) throws IOException {
+    List<String> exempt = Files.readAllLines(EXEMPT);
+    List<Path> found = new ArrayList<>();
+    for (String place : PLACES) {
+      try (Stream<Path> files = Files.walk(Path.of(place))) {
+        files
+            .filter(file -> Files.isRegularFile(file) && !Files.isSymbolicLink(file))
+            .filter(file -> !exempt.contains(file.toString()) && !isBuilt(file))
+            .filter(
+                file ->
+                    file.toString().endsWith(extension)
+                        || (!isTemplate(file)
+                            && firstLine(file).matches("#!.*(" + interpreter + ").*")))
+            .sorted()
+            .forEach(found::add);
+      }
+    }
+    return found;
+  }
+
+  private static boolean isBuilt(Path file) {
+    return file.toString().contains("/target/");
+  }
+
+  private static boolean isTemplate(Path file) {
+    return file.toString().matches(".*\\.(ftl|j2)");
+  }
+
+  static String firstLine(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      return new String(in.readNBytes(80), StandardCharsets.ISO_8859_1).split("\n", 2)[0];
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Fails with the output of the linter if it objects; skips the test if it is not installed. */
+  static void findsNothing(List<String> linter, List<Path> files) throws Exception {
+    assertThat(files).isNotEmpty();
+    List<String> command = new ArrayList<>(linter);
+    files.forEach(file -> command.add(file.toString()));
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    builder.environment().put("MYPYPATH", "lab/stand-ins/lib");
+    Process process;
+    try {
+      process = builder.start();
+    } catch (IOException e) {
+      abort(linter.getFirst() + " is not installed: " + e.getMessage());
+      return;
+    }
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+    assertThat(process.waitFor()).as(output).isZero();
+  }
+}
