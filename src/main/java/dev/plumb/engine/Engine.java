@@ -10,17 +10,20 @@ import dev.plumb.engine.files.LocalFiles;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.StaticChecks;
 import dev.plumb.engine.prepare.TagFilter;
+import dev.plumb.engine.prepare.TaskExpressions;
 import dev.plumb.engine.session.Connector;
 import dev.plumb.engine.session.HostExecutor;
 import dev.plumb.engine.session.HostLock;
 import dev.plumb.engine.session.HostSessions;
 import dev.plumb.engine.session.Interruption;
+import dev.plumb.engine.task.ChangeGate;
 import dev.plumb.engine.task.EventPublisher;
 import dev.plumb.engine.task.FactsGatherer;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.InventoryUpdater;
 import dev.plumb.engine.task.RunHosts;
 import dev.plumb.engine.task.TaskContext;
+import dev.plumb.engine.task.TaskMode;
 import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.engine.vars.RunVars;
@@ -86,14 +89,13 @@ public final class Engine implements RunExecutor {
    * Runs the playbooks in order, to their end or until {@link #interrupt()}. Everything that can be
    * found wrong without a host is found first, all of it.
    *
-   * @param filter what a person decides meanwhile
    * @return the content of the last event, RunEnded
    * @throws BadInputException before anything is sent to any host
    */
   @Override
   public Event.RunEnded run(
-      List<Playbook> playbooks, LiveInventory inventory, RunOptions options, TaskFilter filter) {
-    return newRun(playbooks, inventory, options, filter)
+      List<Playbook> playbooks, LiveInventory inventory, RunOptions options, RunHooks hooks) {
+    return newRun(playbooks, inventory, options, hooks)
         .run(new StaticChecks(modules, templates, false).check(playbooks));
   }
 
@@ -113,7 +115,7 @@ public final class Engine implements RunExecutor {
       RunOptions options,
       List<Diagnostic> found) {
     try {
-      return newRun(playbooks, inventory, options, TaskFilter.NONE)
+      return newRun(playbooks, inventory, options, RunHooks.NONE)
           .problems(found, new SharedRenderings()::render);
     } catch (BadInputException e) {
       return e.diagnostics();
@@ -126,8 +128,8 @@ public final class Engine implements RunExecutor {
    * @throws BadInputException with all of it
    */
   public List<List<HostName>> hostsOfPlays(
-      List<Playbook> playbooks, LiveInventory inventory, RunOptions options, TaskFilter filter) {
-    return newRun(playbooks, inventory, options, filter)
+      List<Playbook> playbooks, LiveInventory inventory, RunOptions options, RunHooks hooks) {
+    return newRun(playbooks, inventory, options, hooks)
         .prepare(
             new StaticChecks(modules, templates, false).check(playbooks),
             new SharedRenderings()::render)
@@ -146,11 +148,11 @@ public final class Engine implements RunExecutor {
       LiveInventory inventory,
       RunOptions options,
       Consumer<Diagnostic> unreachable) {
-    return newRun(List.of(), inventory, options, TaskFilter.NONE).gatherFacts(pattern, unreachable);
+    return newRun(List.of(), inventory, options, RunHooks.NONE).gatherFacts(pattern, unreachable);
   }
 
   private EngineRun newRun(
-      List<Playbook> playbooks, LiveInventory inventory, RunOptions options, TaskFilter filter) {
+      List<Playbook> playbooks, LiveInventory inventory, RunOptions options, RunHooks hooks) {
     ConnectionOptions connection = options.connection();
     connection.password().ifPresent(redaction::register);
     connection.becomePassword().ifPresent(redaction::register);
@@ -168,14 +170,14 @@ public final class Engine implements RunExecutor {
             vars,
             modules,
             templates,
-            new LocalFiles(filter.review()::read, decryption),
+            new LocalFiles(hooks.inputs()::read, decryption),
             redaction,
             options.tags(),
             connection);
     HostExecutor executor = new HostExecutor(options.forks(), interruption);
-    AppliedTasks applied = new AppliedTasks(filter.notesAll());
+    AppliedTasks applied = new AppliedTasks(hooks.notesAll());
     EventPublisher publisher =
-        new EventPublisher(events, clock, redaction, options.diff(), filter.review(), applied);
+        new EventPublisher(events, clock, redaction, options.diff(), hooks.guard(), applied);
     Instant began = clock.instant();
     HostSessions sessions =
         new HostSessions(
@@ -191,16 +193,16 @@ public final class Engine implements RunExecutor {
     vars.factsSource(facts);
     TaskContext context =
         new TaskContext(
-            check,
-            options.diff(),
-            options.verbosity(),
+            new TaskMode(check, options.diff(), options.verbosity()),
             preparer,
+            new TaskExpressions(vars, templates),
+            hooks.inputs(),
             facts,
             sessions,
             executor,
             interruption,
             publisher,
-            filter.review(),
+            new ChangeGate(hooks.guard(), hooks.journal()),
             applied);
     return new EngineRun(
         playbooks,
@@ -212,9 +214,9 @@ public final class Engine implements RunExecutor {
         new PlayContext(
             context,
             hosts,
-            new InventoryUpdater(inventory, preparer, publisher),
+            new InventoryUpdater(inventory, preparer.inputs(), publisher),
             options.forceHandlers(),
-            filter));
+            hooks.accepts()));
   }
 
   /** Returns variables of Ansible that the inventory and playbooks may override. */

@@ -5,9 +5,12 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.HostSummary;
+import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.task.HostRun;
+import dev.plumb.engine.task.Outcome;
 import dev.plumb.engine.task.TaskContext;
+import dev.plumb.engine.task.TaskOutcomes;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.playbook.Play;
@@ -63,10 +66,12 @@ final class EngineRun {
    * @throws BadInputException with them and everything else that is wrong, if there is an error
    */
   Event.RunEnded run(List<Diagnostic> found) {
-    List<PlayTargets.PlayTarget> resolved = prepare(found, HostRun::preRender);
+    List<PlayTargets.PlayTarget> resolved =
+        prepare(found, (host, task, notYetSet) -> host.prepared().ahead(task, notYetSet));
     context
         .events()
-        .publish(new Event.RunStarted(runId(began), context.check() ? "check" : "apply", began));
+        .publish(
+            new Event.RunStarted(runId(began), context.mode().check() ? "check" : "apply", began));
     Stream.concat(found.stream(), targets.warnings().stream())
         .forEach(warning -> context.events().publish(new Event.Warned(warning)));
     List<HostName> stopped = new ArrayList<>();
@@ -83,7 +88,7 @@ final class EngineRun {
             name -> shared.hosts().find(name).filter(HostRun::isFailed).isPresent());
         List<TaskInstance> upcoming = upcoming(plays.subList(i, plays.size()));
         for (HostRun host : play.hosts()) {
-          host.setUpcoming(upcoming, host.equals(play.hosts().getFirst()));
+          host.upcoming().set(upcoming, host.equals(play.hosts().getFirst()));
         }
         play.run(i + 1 < plays.size() && plays.get(i + 1).target().equals(play.target()));
         while (play.playEnded()
@@ -111,7 +116,7 @@ final class EngineRun {
       }
     } finally {
       context.applied().save(context.executor());
-      context.confirmLogins(shared.hosts().all());
+      confirmLogins();
       context.sessions().closeAll();
     }
     Event.RunEnded ended =
@@ -228,6 +233,28 @@ final class EngineRun {
       instances.addAll(play.target().tasks());
     }
     return instances;
+  }
+
+  /** Reports a second result for a task after which plumb can no longer log in to its host. */
+  private void confirmLogins() {
+    context
+        .executor()
+        .runUntilBlocked(
+            shared.hosts().all().stream()
+                .filter(host -> host.login().needsConfirmation(host.isUnreachable()))
+                .toList(),
+            host -> {
+              Outcome outcome =
+                  Outcome.catching(
+                      () ->
+                          host.login()
+                              .confirm()
+                              .map(Outcome::refused)
+                              .orElse(Outcome.ok(Map.of())));
+              if (outcome.status() != Status.OK) {
+                new TaskOutcomes(host.login().task(), host, context).end(outcome);
+              }
+            });
   }
 
   private SortedMap<HostName, HostSummary> summaries() {

@@ -3,16 +3,17 @@ package dev.plumb.engine;
 import dev.plumb.engine.task.InventoryUpdater;
 import dev.plumb.engine.task.RunHosts;
 import dev.plumb.engine.task.TaskContext;
+import java.util.function.Predicate;
 
 /**
  * What the plays of a run share.
  *
  * @param forceHandlers whether every play runs handlers also on hosts where a task failed
- * @param filter which tasks to run, as a person decides meanwhile
+ * @param accepts whether to run the task of this name, as the user decides meanwhile
  */
 record PlayContext(
     TaskContext tasks,
     RunHosts hosts,
     InventoryUpdater inventory,
     boolean forceHandlers,
-    TaskFilter filter) {}
+    Predicate<String> accepts) {}

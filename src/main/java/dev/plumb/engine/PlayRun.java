@@ -1,14 +1,14 @@
 package dev.plumb.engine;
 
+import dev.plumb.engine.cluster.ClusterTaskRun;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.handler.PlayHandlers;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostLockedException;
-import dev.plumb.engine.task.ClusterTaskRun;
-import dev.plumb.engine.task.HandlerRecovery;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.HostTask;
 import dev.plumb.engine.task.TaskContext;
@@ -25,6 +25,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -37,11 +38,10 @@ final class PlayRun {
   private final PlayTargets.PlayTarget target;
   private final Play play;
   private final List<TaskInstance> instances;
-  private final List<TaskInstance> handlers;
+  private final PlayHandlers handlers;
   private final List<HostRun> hosts;
   private final PlayContext shared;
   private final TaskContext context;
-  private final HandlerRecovery recovery;
   private final BatchFailures failures;
   private boolean isStopped;
   private boolean playEnded;
@@ -50,11 +50,11 @@ final class PlayRun {
     this.target = target;
     this.play = target.play();
     this.instances = target.tasks();
-    this.handlers = new ArrayList<>(TaskInstance.of(play, play.handlers()));
     this.hosts = hosts;
     this.shared = shared;
     this.context = shared.tasks();
-    this.recovery = new HandlerRecovery(instances, handlers, context);
+    this.handlers =
+        new PlayHandlers(play, instances, context.expressions(), context.mode().check());
     this.failures = new BatchFailures(hosts, target.maxFailPercentage());
   }
 
@@ -94,7 +94,7 @@ final class PlayRun {
     }
 
     boolean force = play.rollout().forceHandlers() || shared.forceHandlers();
-    if (!handlers.isEmpty() && (!isStopped || force)) {
+    if (!isStopped || force) {
       runHandlers(host -> force ? !host.isUnreachable() : host.isActive() && !isStopped);
     }
     isStopped |= failures.stopRun(moreBatches);
@@ -108,7 +108,7 @@ final class PlayRun {
   /** After a stop, failed hosts still run their always sections. */
   private boolean runs(TaskInstance instance, HostRun host) {
     return host.shouldRun(instance)
-        && context.mayRun(instance, host)
+        && host.mayBegin(instance, context.interruption())
         && (!isStopped || host.isFailed());
   }
 
@@ -156,39 +156,30 @@ final class PlayRun {
   }
 
   private void runHandlers(Predicate<HostRun> reached) {
-    if (handlers.isEmpty()) {
-      return;
-    }
-    context
-        .executor()
-        .runUntilBlocked(
-            hosts(reached),
-            host -> catchingUnreachable(host, () -> recovery.restoreNotifications(host)));
-    boolean anyNotified;
-    do {
-      anyNotified = false;
-      // A handler may notify earlier ones, and include tasks that bring more handlers.
-      for (int i = 0; i < handlers.size(); i++) {
-        anyNotified |= runIfNotified(handlers.get(i), reached);
-      }
-    } while (anyNotified);
-    context
-        .executor()
-        .runUntilBlocked(
-            hosts(reached), host -> catchingUnreachable(host, () -> recovery.removeMarkers(host)));
-  }
+    handlers.flush(
+        new PlayHandlers.Flush<HostRun>() {
+          @Override
+          public List<HostRun> hosts() {
+            return PlayRun.this.hosts(reached);
+          }
 
-  private boolean runIfNotified(TaskInstance handler, Predicate<HostRun> reached) {
-    List<HostRun> notified = hosts(reached.and(host -> host.handlers().isNotified(handler)));
-    notified.forEach(host -> host.handlers().start(handler));
-    // A cluster module needs all hosts, whichever of them notified the handler.
-    run(
-        handler,
-        notified.isEmpty() || context.preparer().clusterModule(handler).isEmpty()
-            ? notified
-            : hosts(reached));
-    isStopped |= failures.stopPlay(List.of(handler));
-    return !notified.isEmpty();
+          @Override
+          public void forEachHost(Consumer<HostRun> work) {
+            context
+                .executor()
+                .runUntilBlocked(
+                    hosts(), host -> catchingUnreachable(host, () -> work.accept(host)));
+          }
+
+          @Override
+          public void run(TaskInstance handler, List<HostRun> notified) {
+            // A cluster module needs all hosts, whichever of them notified the handler.
+            boolean needsAll =
+                !notified.isEmpty() && context.preparer().clusterModule(handler).isPresent();
+            PlayRun.this.run(handler, needsAll ? hosts() : notified);
+            isStopped |= failures.stopPlay(List.of(handler));
+          }
+        });
   }
 
   /** Returns the matching hosts, or none once an interruption is requested. */
@@ -201,7 +192,7 @@ final class PlayRun {
         .events()
         .publish(
             new Event.TaskStarted(
-                context.preparer().name(instance, first.vars()),
+                context.expressions().name(instance, first.vars()),
                 instance.task().module(),
                 instance.task().location().place()));
   }
@@ -214,7 +205,7 @@ final class PlayRun {
       control(instance, on);
       return;
     }
-    if (!shared.filter().accepts().test(context.preparer().name(instance, on.getFirst().vars()))) {
+    if (!shared.accepts().test(context.expressions().name(instance, on.getFirst().vars()))) {
       return;
     }
     publishTaskStarted(instance, on.getFirst());
@@ -232,7 +223,7 @@ final class PlayRun {
     } else if (instance.runsOnce()) {
       HostRun first = on.getFirst();
       List<HostTask> tasks = runEach(instance, List.of(first));
-      tasks.forEach(task -> task.shareFailure(on));
+      tasks.forEach(task -> task.outcomes().shareFailure(on));
       applyEffects(instance, tasks);
       instance
           .sharedVariables()
@@ -245,7 +236,7 @@ final class PlayRun {
   private List<HostTask> runEach(TaskInstance instance, List<HostRun> on) {
     List<HostTask> tasks =
         on.stream().map(host -> new HostTask(instance, host, context, handlers)).toList();
-    int most = context.throttle(instance, on);
+    int most = throttle(instance, on);
     for (int from = 0; from < tasks.size(); from += most) {
       context
           .executor()
@@ -256,6 +247,23 @@ final class PlayRun {
     return tasks;
   }
 
+  /** Returns how many of the hosts may run a task at the same time. */
+  private int throttle(TaskInstance instance, List<HostRun> on) {
+    int most =
+        instance
+            .task()
+            .inherited()
+            .options()
+            .throttle()
+            .map(
+                value ->
+                    context.expressions().render(value, instance, on.getFirst().vars(), Map.of()))
+            .filter(value -> value.toString().matches("[0-9]{1,6}"))
+            .map(value -> Integer.parseInt(value.toString()))
+            .orElse(0);
+    return most == 0 ? on.size() : most;
+  }
+
   /** Applies what a task does to the run itself, after all hosts have run it. */
   private void applyEffects(TaskInstance instance, List<HostTask> tasks) {
     if (instance.task().has(ModuleTrait.CHANGES_INVENTORY)) {
@@ -263,9 +271,7 @@ final class PlayRun {
     }
     if (instance.task().include().isPresent()) {
       for (TaskInclusion inclusion : TaskInclusion.of(tasks, context.preparer())) {
-        inclusion.included().handlers().stream()
-            .filter(handler -> handlers.stream().noneMatch(handler::isRepeatOf))
-            .forEach(handlers::add);
+        handlers.addIncluded(inclusion.included().handlers());
         inclusion.included().instances().forEach(each -> runNext(each, inclusion.hosts()));
       }
     }
@@ -329,7 +335,7 @@ final class PlayRun {
 
   /** Sends the probe of handler markers along with the first request. */
   void probeMarkers() {
-    hosts.forEach(recovery::probeMarkers);
+    hosts.forEach(handlers::probeMarkers);
   }
 
   /** Counts a host as unreachable that is lost between tasks. */

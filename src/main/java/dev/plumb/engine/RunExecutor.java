@@ -12,12 +12,12 @@ public interface RunExecutor {
   /**
    * Runs the playbooks in order, to their end or until {@link #interrupt()}.
    *
-   * @param filter what a person decides meanwhile
+   * @param hooks what a person decides meanwhile
    * @return the content of the last event, RunEnded
    * @throws BadInputException before anything is sent to any host
    */
   Event.RunEnded run(
-      List<Playbook> playbooks, LiveInventory inventory, RunOptions options, TaskFilter filter);
+      List<Playbook> playbooks, LiveInventory inventory, RunOptions options, RunHooks hooks);
 
   /** Begins no more steps; called again, gives up what is in flight. Any thread may call it. */
   void interrupt();

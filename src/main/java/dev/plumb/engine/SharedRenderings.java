@@ -35,7 +35,7 @@ final class SharedRenderings {
         return each.task;
       }
     }
-    PreparedTask rendered = host.preRender(instance, notYetSet);
+    PreparedTask rendered = host.prepared().ahead(instance, notYetSet);
     if (kinds.size() < MOST_KINDS) {
       kinds.add(new Rendered(host, rendered));
     }

@@ -1,12 +1,10 @@
 package dev.plumb.fleet;
 
-import dev.plumb.diagnostic.BadInputException;
-import dev.plumb.engine.task.ChangeReview;
+import dev.plumb.engine.hook.ActionJournal;
 import dev.plumb.fleet.files.ProjectFiles;
 import dev.plumb.fleet.key.RunKey;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.HostName;
-import dev.plumb.value.Sha256;
 import io.nats.client.KeyValue;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -17,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Records in the broker which actions of a run began, each before it begins, so that no worker
  * repeats one. Any thread may call it.
  */
-final class ActionRecords implements ChangeReview {
+final class ActionRecords implements ActionJournal {
 
   private static final String DONE = "done";
 
@@ -42,11 +40,6 @@ final class ActionRecords implements ChangeReview {
     this.key = key;
     this.attempt = attempt;
     this.files = new ProjectFiles(folder);
-  }
-
-  @Override
-  public boolean recordsActions() {
-    return true;
   }
 
   @Override
@@ -85,13 +78,5 @@ final class ActionRecords implements ChangeReview {
 
   private String entry(String name, int count) {
     return run + "." + key.digest(count + " " + name);
-  }
-
-  /**
-   * @throws BadInputException if the file is not one of the project's
-   */
-  @Override
-  public void read(String file, Sha256 content) {
-    files.require(file);
   }
 }

@@ -2,7 +2,7 @@ package dev.plumb.fleet;
 
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
-import dev.plumb.engine.task.ChangeReview;
+import dev.plumb.engine.hook.ActionJournal;
 import dev.plumb.engine.vars.HostLeases;
 import dev.plumb.report.JsonLinesReport;
 import dev.plumb.value.Redaction;
@@ -23,7 +23,7 @@ public record Attempt(
     Unit unit,
     Path folder,
     HostLeases leases,
-    ChangeReview actions,
+    ActionJournal actions,
     OutputStream events,
     StopSignal interruption) {
 

@@ -7,7 +7,6 @@ import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -150,13 +149,6 @@ public record Task(
   /** Returns the same task with an include. */
   public Task withInclude(Include other) {
     return with(location, traits, inherited, Optional.of(other), listen);
-  }
-
-  /** Returns the same task with another trait. */
-  public Task withTrait(ModuleTrait trait) {
-    Set<ModuleTrait> all = EnumSet.of(trait);
-    all.addAll(traits);
-    return with(location, Set.copyOf(all), inherited, include, listen);
   }
 
   /** Returns the same task, which as a handler has another name that notifies it. */

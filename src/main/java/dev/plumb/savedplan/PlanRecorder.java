@@ -4,11 +4,13 @@ import dev.plumb.change.Change;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
+import dev.plumb.engine.hook.InputObserver;
+import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.engine.task.ChangeReview;
 import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.inventory.Inventory;
 import dev.plumb.playbook.Block;
@@ -33,7 +35,7 @@ import java.util.stream.Stream;
  * Records what a check depends on and what it finds, each by a name for people and a keyed digest.
  * Two checks with equal records would change the same. Thread-safe.
  */
-final class PlanRecorder implements ChangeReview {
+final class PlanRecorder implements PlanGuard, InputObserver {
 
   /** A file of tasks may be included several times: with other variables, or in a rescue. */
   private record TaskOnHost(HostName host, Place task, String inclusion) {
@@ -69,6 +71,11 @@ final class PlanRecorder implements ChangeReview {
 
   PlanRecorder(PlanKey key) {
     this.key = key;
+  }
+
+  /** Returns the hooks that record a check. */
+  RunHooks recording() {
+    return RunHooks.NONE.withGuard(this).withInputs(this);
   }
 
   /** Records what is known before the run. */
@@ -177,44 +184,45 @@ final class PlanRecorder implements ChangeReview {
   }
 
   /**
-   * Returns a review that permits only the changes recorded here, as long as their files are the
+   * Returns the hooks that permit only the changes recorded here, as long as their files are the
    * same. A task whose changes are unknown may lead to tasks that the check did not reach, such as
    * those of a rescue.
    */
-  synchronized ChangeReview permitting() {
+  synchronized RunHooks permitting() {
     Map<TaskOnHost, Calls> reached = Map.copyOf(tasks);
     Map<String, String> recorded = digests();
     boolean more = hasUnknown;
-    return new ChangeReview() {
-      private final Set<String> moved = new ConcurrentSkipListSet<>();
+    Set<String> moved = new ConcurrentSkipListSet<>();
+    InputObserver inputs =
+        (file, content) -> {
+          if (!recorded.getOrDefault("the file " + file, digest(content)).equals(digest(content))) {
+            moved.add(file);
+          }
+        };
+    PlanGuard guard =
+        new PlanGuard() {
 
-      @Override
-      public void read(String file, Sha256 content) {
-        if (!recorded.getOrDefault("the file " + file, digest(content)).equals(digest(content))) {
-          moved.add(file);
-        }
-      }
-
-      @Override
-      public Optional<Diagnostic> objection(HostName host, ModuleCall<?, ?> call) {
-        if (!moved.isEmpty()) {
-          return Optional.of(
-              Diagnostic.error(
-                  "Plan outdated",
-                  "While the plan was applied, these files have changed: "
-                      + String.join(", ", moved)
-                      + ". Make a new plan."));
-        }
-        Calls calls = reached.get(TaskOnHost.of(host, call.instance().task()));
-        return (calls == null ? more : calls.permits(digest(call.declaration())))
-            ? Optional.empty()
-            : Optional.of(
-                Diagnostic.error(
-                    "Change not in the plan",
-                    "The plan has no change by this task with these arguments on "
-                        + host
-                        + ", but it would change something now. Make a new plan."));
-      }
-    };
+          @Override
+          public Optional<Diagnostic> rejection(HostName host, ModuleCall<?, ?> call) {
+            if (!moved.isEmpty()) {
+              return Optional.of(
+                  Diagnostic.error(
+                      "Plan outdated",
+                      "While the plan was applied, these files have changed: "
+                          + String.join(", ", moved)
+                          + ". Make a new plan."));
+            }
+            Calls calls = reached.get(TaskOnHost.of(host, call.instance().task()));
+            return (calls == null ? more : calls.permits(digest(call.declaration())))
+                ? Optional.empty()
+                : Optional.of(
+                    Diagnostic.error(
+                        "Change not in the plan",
+                        "The plan has no change by this task with these arguments on "
+                            + host
+                            + ", but it would change something now. Make a new plan."));
+          }
+        };
+    return RunHooks.NONE.withGuard(guard).withInputs(inputs);
   }
 }

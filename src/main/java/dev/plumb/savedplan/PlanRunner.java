@@ -1,9 +1,9 @@
 package dev.plumb.savedplan;
 
+import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
-import dev.plumb.engine.task.ChangeReview;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.module.TaskModule;
 import dev.plumb.playbook.Playbook;
@@ -24,17 +24,13 @@ public interface PlanRunner {
    * @param recorders receive the events as well
    */
   int check(
-      List<Playbook> playbooks,
-      LiveInventory inventory,
-      ChangeReview review,
-      List<EventSink> recorders);
+      List<Playbook> playbooks, LiveInventory inventory, RunHooks hooks, List<EventSink> recorders);
 
   /** Checks the playbooks as a plan needs it, without a report. */
-  Event.RunEnded checkSilently(
-      List<Playbook> playbooks, LiveInventory inventory, ChangeReview review);
+  Event.RunEnded checkSilently(List<Playbook> playbooks, LiveInventory inventory, RunHooks hooks);
 
   /** Runs the playbooks, reports the run and returns its exit status. */
-  int run(List<Playbook> playbooks, LiveInventory inventory, ChangeReview review);
+  int run(List<Playbook> playbooks, LiveInventory inventory, RunHooks hooks);
 
   /** Runs a module that no playbook can name on some hosts, without a report. */
   Event.RunEnded runSilently(

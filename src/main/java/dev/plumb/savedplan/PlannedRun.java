@@ -46,7 +46,7 @@ public record PlannedRun(
         runner.check(
             playbooks,
             hosts,
-            recorder,
+            recorder.recording(),
             List.of(
                 new JsonLinesReport(
                     events,
@@ -108,7 +108,7 @@ public record PlannedRun(
     LiveInventory hosts = inventory.get();
     now.inputs(playbooks, hosts.current(), runner.options());
     compare(plan, now.digests(), now.digests().keySet());
-    Event.RunEnded checked = runner.checkSilently(playbooks, hosts, now);
+    Event.RunEnded checked = runner.checkSilently(playbooks, hosts, now.recording());
     if (checked.interrupted()) {
       return ExitStatus.INTERRUPTED.number();
     }

@@ -6,7 +6,7 @@ import static dev.plumb.engine.ThingModule.missing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.engine.event.TaskResult;
-import dev.plumb.engine.task.HandlerMarkers;
+import dev.plumb.engine.handler.HandlerMarkers;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ScriptedHost;
 import java.nio.file.Path;

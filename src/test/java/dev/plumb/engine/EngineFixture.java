@@ -16,8 +16,8 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.TaskResult;
+import dev.plumb.engine.handler.HandlerMarkers;
 import dev.plumb.engine.prepare.UnrenderedArgs;
-import dev.plumb.engine.task.HandlerMarkers;
 import dev.plumb.inventory.InventoryLoader;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.TaskModule;
@@ -138,7 +138,7 @@ public final class EngineFixture {
   final Redaction redaction = new Redaction();
 
   /** What is asked during the run. */
-  TaskFilter filter = TaskFilter.NONE;
+  RunHooks hooks = RunHooks.NONE;
 
   Event.RunEnded run(String playbook, RunOptions.Mode mode, UnaryOperator<RunOptions> adjusted) {
     StringBuilder inventory = new StringBuilder("all:\n  hosts:\n");
@@ -165,7 +165,7 @@ public final class EngineFixture {
         new InventoryLoader()
             .liveInventory(List.of(folder.resolve("hosts.yml").toString()), List.of()),
         adjusted.apply(RunOptions.of(mode)),
-        filter);
+        hooks);
   }
 
   List<Event> events() {

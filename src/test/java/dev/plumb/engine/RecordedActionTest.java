@@ -2,7 +2,7 @@ package dev.plumb.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.plumb.engine.task.ChangeReview;
+import dev.plumb.engine.hook.ActionJournal;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ScriptedHost;
 import dev.plumb.remote.Step;
@@ -10,7 +10,6 @@ import dev.plumb.value.HostName;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,13 +35,9 @@ class RecordedActionTest {
     node = run.host("node");
   }
 
-  private void apply(ChangeReview.Earlier earlier, String playbook) {
-    ChangeReview review =
-        new ChangeReview() {
-          @Override
-          public boolean recordsActions() {
-            return true;
-          }
+  private void apply(ActionJournal.Earlier earlier, String playbook) {
+    ActionJournal journal =
+        new ActionJournal() {
 
           @Override
           public Earlier beginAction(HostName host, String action) {
@@ -55,7 +50,7 @@ class RecordedActionTest {
             recorded.add("end " + host);
           }
         };
-    run.filter = new TaskFilter(_ -> true, review, Optional.empty());
+    run.hooks = RunHooks.NONE.withJournal(journal);
     run.apply(playbook);
   }
 
@@ -63,7 +58,7 @@ class RecordedActionTest {
   void recordsACommandBeforeAndAfterIt() {
     node.expect(Step.run("make", "it"), Exec.Exited.of(0, "", ""));
 
-    apply(ChangeReview.Earlier.NOTHING, PLAYBOOK);
+    apply(ActionJournal.Earlier.NOTHING, PLAYBOOK);
 
     assertThat(run.statuses()).containsExactly("node a changed");
     assertThat(recorded).containsExactly("begin node", "end node");
@@ -73,7 +68,7 @@ class RecordedActionTest {
   void recordsNoEndOfAFailure() {
     node.expect(Step.run("make", "it"), Exec.Exited.of(1, "", ""));
 
-    apply(ChangeReview.Earlier.NOTHING, PLAYBOOK);
+    apply(ActionJournal.Earlier.NOTHING, PLAYBOOK);
 
     assertThat(run.statuses()).containsExactly("node a failed");
     assertThat(recorded).containsExactly("begin node");
@@ -81,7 +76,7 @@ class RecordedActionTest {
 
   @Test
   void skipsWhatAnEarlierAttemptDid() {
-    apply(ChangeReview.Earlier.DONE, PLAYBOOK);
+    apply(ActionJournal.Earlier.DONE, PLAYBOOK);
 
     assertThat(run.statuses()).containsExactly("node a changed");
     assertThat(node.roundTrips()).isZero();
@@ -89,7 +84,7 @@ class RecordedActionTest {
 
   @Test
   void refusesWhatAnEarlierAttemptMayHaveDone() {
-    apply(ChangeReview.Earlier.UNKNOWN, PLAYBOOK);
+    apply(ActionJournal.Earlier.UNKNOWN, PLAYBOOK);
 
     assertThat(run.statuses()).containsExactly("node a refused");
     assertThat(run.results().getFirst().problem().orElseThrow().summary())
@@ -99,7 +94,7 @@ class RecordedActionTest {
   @Test
   void refusesWhatWasDoneIfItsResultIsUsed() {
     apply(
-        ChangeReview.Earlier.DONE,
+        ActionJournal.Earlier.DONE,
         PLAYBOOK.replace(
             "{name: a, command: make it}", "{name: a, command: make it, register: r}"));
 
@@ -111,7 +106,7 @@ class RecordedActionTest {
     node.expect(Step.run("make", "it"), Exec.Exited.of(0, "", ""));
 
     apply(
-        ChangeReview.Earlier.NOTHING,
+        ActionJournal.Earlier.NOTHING,
         PLAYBOOK.replace("make it}", "make it, changed_when: false}"));
 
     assertThat(run.statuses()).containsExactly("node a ok");

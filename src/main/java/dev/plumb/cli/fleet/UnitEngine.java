@@ -8,14 +8,15 @@ import dev.plumb.cli.run.RunModules;
 import dev.plumb.cli.run.VarsPrompts;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.engine.Engine;
+import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.RunOptions;
-import dev.plumb.engine.TaskFilter;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.vars.LockOptions;
 import dev.plumb.fleet.Attempt;
 import dev.plumb.fleet.Unit;
 import dev.plumb.fleet.Worker;
+import dev.plumb.fleet.files.ProjectFiles;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.playbook.Play;
@@ -81,11 +82,15 @@ record UnitEngine(ProcessEnvironment worker) implements Worker.UnitRunner {
             hosts.project(),
             attempt.folder());
     attempt.interruption().onRequest(engine::interrupt);
+    ProjectFiles projectFiles = new ProjectFiles(attempt.folder());
     return engine.run(
         plays(playbooks, unit),
         inventory,
         locking(hosts.run(), attempt),
-        new TaskFilter(TaskFilter.NONE.accepts(), attempt.actions(), Optional.of(_ -> true)));
+        RunHooks.NONE
+            .withInputs((file, _) -> projectFiles.require(file))
+            .withJournal(attempt.actions())
+            .notingAll(_ -> true));
   }
 
   /** The submitter has answered all questions, and only the project's settings count. */

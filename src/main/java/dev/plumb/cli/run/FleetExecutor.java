@@ -8,11 +8,10 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.Engine;
 import dev.plumb.engine.RunExecutor;
+import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.RunOptions;
-import dev.plumb.engine.TaskFilter;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
-import dev.plumb.engine.task.ChangeReview;
 import dev.plumb.fleet.BrokerLostException;
 import dev.plumb.fleet.Project;
 import dev.plumb.fleet.RelayedRun;
@@ -29,7 +28,6 @@ import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.process.Prompter;
 import dev.plumb.value.Digits;
 import dev.plumb.value.HostName;
-import dev.plumb.value.Sha256;
 import dev.plumb.value.Value;
 import java.io.File;
 import java.nio.file.Path;
@@ -102,13 +100,13 @@ final class FleetExecutor implements RunExecutor {
 
   @Override
   public Event.RunEnded run(
-      List<Playbook> playbooks, LiveInventory inventory, RunOptions options, TaskFilter filter) {
+      List<Playbook> playbooks, LiveInventory inventory, RunOptions options, RunHooks hooks) {
     Instant began = InstantSource.system().instant();
     Optional<String> lost = hosts.fleet().orElseThrow().lostRun();
     String id = lost.orElse(String.join("-", Digits.ofTime(began, "", "")));
     Submission submission;
     try {
-      Project project = project(playbooks, inventory, options, filter);
+      Project project = project(playbooks, inventory, options);
       submission =
           connect(
               member ->
@@ -127,7 +125,7 @@ final class FleetExecutor implements RunExecutor {
       try (RelayedRun relay =
           connect(member -> new RelayedRun(member, unique(id), command, this::interrupt))) {
         return relayed(relay, inventory, e.diagnostics().getFirst())
-            .run(playbooks, inventory, options, filter);
+            .run(playbooks, inventory, options, hooks);
       }
     }
     try (submission) {
@@ -172,27 +170,19 @@ final class FleetExecutor implements RunExecutor {
    *
    * @throws BadInputException if they cannot run it
    */
-  private Project project(
-      List<Playbook> playbooks, LiveInventory inventory, RunOptions options, TaskFilter filter) {
+  private Project project(List<Playbook> playbooks, LiveInventory inventory, RunOptions options) {
     Path folder = environment.workingDirectory().normalize();
     ProjectFiles files = new ProjectFiles(folder);
     List<String> words = words(options, files);
     hosts.project().ansible().ifPresent(FleetExecutor::requireSameOnWorkers);
     requireRoles(playbooks, files);
-    ChangeReview onlyProjectFiles =
-        new ChangeReview() {
-          @Override
-          public void read(String file, Sha256 content) {
-            files.require(file);
-          }
-        };
     List<List<HostName>> targets =
         Wiring.fleetEngine(modules, _ -> {}, environment, hosts.vault(), hosts.project(), folder)
             .hostsOfPlays(
                 playbooks,
                 inventory,
                 options,
-                new TaskFilter(filter.accepts(), onlyProjectFiles, Optional.empty()));
+                RunHooks.NONE.withInputs((file, _) -> files.require(file)));
     return new Project(
         folder,
         words,

@@ -5,11 +5,10 @@ import dev.plumb.cli.option.HostOptions.Fleet;
 import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.cli.option.RetryFile;
 import dev.plumb.engine.RunExecutor;
+import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.RunOptions.Mode;
-import dev.plumb.engine.TaskFilter;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
-import dev.plumb.engine.task.ChangeReview;
 import dev.plumb.history.NotedHosts;
 import dev.plumb.history.RunRecorder;
 import dev.plumb.inventory.LiveInventory;
@@ -19,7 +18,6 @@ import dev.plumb.process.ExitStatus;
 import dev.plumb.process.InterruptHandler;
 import dev.plumb.process.ProcessEnvironment;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -47,19 +45,18 @@ public record PlaybookRunner(
 
   /** Runs the playbooks and returns the exit status. */
   public int run(List<Playbook> playbooks, LiveInventory inventory) {
-    return run(playbooks, inventory, ChangeReview.NONE, List.of());
+    return run(playbooks, inventory, RunHooks.NONE, List.of());
   }
 
   /**
    * Runs the playbooks and returns the exit status.
    *
-   * @param review compares the run with a plan
    * @param recorders receive the events as well
    */
   public int run(
       List<Playbook> playbooks,
       LiveInventory inventory,
-      ChangeReview review,
+      RunHooks hooks,
       List<EventSink> recorders) {
     try (RunReports reports =
         RunReports.open(reporting, hosts.run().mode(), !confirmTasks, playbooks, environment)) {
@@ -67,7 +64,7 @@ public record PlaybookRunner(
       Predicate<String> accepts =
           confirmTasks
               ? new TaskConfirmation(environment.prompter(), reports::flush)
-              : TaskFilter.NONE.accepts();
+              : hooks.accepts();
       if (hosts.keptRuns() > 0) {
         reports.add(
             new RunRecorder(
@@ -87,10 +84,7 @@ public record PlaybookRunner(
         Event.RunEnded ended =
             filter.withoutLeftOut(
                 executor.run(
-                    playbooks,
-                    inventory,
-                    hosts.run(),
-                    new TaskFilter(accepts, review, Optional.of(noted))));
+                    playbooks, inventory, hosts.run(), hooks.accepting(accepts).notingAll(noted)));
         // A run that is continued is not in the user's directory.
         if (reporting.adHoc().isEmpty() && hosts.fleet().flatMap(Fleet::lostRun).isEmpty()) {
           RetryFile.write(ended, environment).ifPresent(reports::note);
@@ -102,15 +96,11 @@ public record PlaybookRunner(
 
   /** Runs the playbooks without any report. */
   public Event.RunEnded runSilently(
-      List<Playbook> playbooks, LiveInventory inventory, EventSink recorder, ChangeReview review) {
+      List<Playbook> playbooks, LiveInventory inventory, EventSink recorder, RunHooks hooks) {
     RunExecutor engine = executor(recorder, _ -> {}, environment);
     try (InterruptHandler _ =
         InterruptHandler.listen(engine::interrupt, environment.err()::println)) {
-      return engine.run(
-          playbooks,
-          inventory,
-          hosts.run(),
-          new TaskFilter(TaskFilter.NONE.accepts(), review, Optional.empty()));
+      return engine.run(playbooks, inventory, hosts.run(), hooks);
     }
   }
 

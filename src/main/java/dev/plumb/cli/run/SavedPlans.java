@@ -3,10 +3,10 @@ package dev.plumb.cli.run;
 import dev.plumb.builtin.facts.SetupModule;
 import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
-import dev.plumb.engine.task.ChangeReview;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.TaskModule;
@@ -35,8 +35,8 @@ public record SavedPlans(PlaybookRunner runner) implements PlanRunner {
   }
 
   @Override
-  public int run(List<Playbook> playbooks, LiveInventory inventory, ChangeReview review) {
-    return runner.run(playbooks, inventory, review, List.of());
+  public int run(List<Playbook> playbooks, LiveInventory inventory, RunHooks hooks) {
+    return runner.run(playbooks, inventory, hooks, List.of());
   }
 
   /** Prints a plan, also one that can no longer be applied. */
@@ -60,15 +60,15 @@ public record SavedPlans(PlaybookRunner runner) implements PlanRunner {
   public int check(
       List<Playbook> playbooks,
       LiveInventory inventory,
-      ChangeReview review,
+      RunHooks hooks,
       List<EventSink> recorders) {
-    return runner.with(runner.hosts().forPlan()).run(playbooks, inventory, review, recorders);
+    return runner.with(runner.hosts().forPlan()).run(playbooks, inventory, hooks, recorders);
   }
 
   @Override
   public Event.RunEnded checkSilently(
-      List<Playbook> playbooks, LiveInventory inventory, ChangeReview review) {
-    return runner.with(runner.hosts().forPlan()).runSilently(playbooks, inventory, _ -> {}, review);
+      List<Playbook> playbooks, LiveInventory inventory, RunHooks hooks) {
+    return runner.with(runner.hosts().forPlan()).runSilently(playbooks, inventory, _ -> {}, hooks);
   }
 
   @Override
@@ -85,6 +85,6 @@ public record SavedPlans(PlaybookRunner runner) implements PlanRunner {
             pattern, module.info().name(), arguments, modules, Language.FREEMARKER, "");
     return runner
         .with(modules)
-        .runSilently(List.of(playbook), inventory, recorder, ChangeReview.NONE);
+        .runSilently(List.of(playbook), inventory, recorder, RunHooks.NONE);
   }
 }

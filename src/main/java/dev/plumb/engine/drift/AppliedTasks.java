@@ -5,11 +5,12 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.session.HostExecutor;
-import dev.plumb.engine.session.HostLockedException;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.StateFolder;
+import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -156,9 +157,13 @@ public final class AppliedTasks {
                   .withInput(
                       Bytes.utf8("\n" + NotesFile.HEADER + String.join("", entry.getValue())));
           try {
-            // Without the host's lock: plumb appends to its own file.
-            entry.getKey().session().query(entry.getKey().as(), Probe.output(append));
-          } catch (UnreachableException | HostLockedException _) {
+            NotesOwner owner = entry.getKey();
+            Step step = new Step.Run(append);
+            if (owner.session().executeWithoutLock(owner.as(), step) instanceof Exec.Lost) {
+              // The connection may have ended since the last task. A repeated line does no harm.
+              Exec _ = owner.session().executeWithoutLock(owner.as(), step);
+            }
+          } catch (UnreachableException _) {
             // The changes are made. Without the notes their drift counts as pending.
           }
         });

@@ -124,9 +124,8 @@ public record ModuleCall<S extends Record, T>(
   }
 
   /** Returns whether a cached probe of the other call is valid for this one. */
-  @SuppressWarnings("ReferenceEquality")
-  public // Only a fast path; the second operand decides.
-  boolean hasSameProbeAs(ModuleCall<?, ?> other) {
+  @SuppressWarnings("ReferenceEquality") // Only a fast path; the fields decide.
+  public boolean hasSameProbeAs(ModuleCall<?, ?> other) {
     // Usually the same object: comparing records for the first time is slow in the JVM.
     if (this == other) {
       return true;

@@ -8,16 +8,19 @@ import dev.plumb.engine.vars.HostDependence;
 import dev.plumb.engine.vars.HostScope;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.RunVars;
-import dev.plumb.inventory.Inventory;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.PlumbModule;
 import dev.plumb.module.ReadOnlyModule;
+import dev.plumb.module.TaskModule;
 import dev.plumb.playbook.Loop;
 import dev.plumb.playbook.Task;
 import dev.plumb.playbook.WhenCondition;
-import dev.plumb.remote.UnreachableException;
+import dev.plumb.remote.RunAs;
+import dev.plumb.state.Probe;
 import dev.plumb.template.Templates;
+import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
@@ -26,23 +29,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * Prepares the {@link ModuleCall}s of a task for a host: evaluates {@code loop} and {@code when},
- * renders the arguments, reads the spec. Asks no host. Any thread may call it.
+ * renders the arguments, reads the spec. A variable that is a fact, or a path in a home directory,
+ * may contact the host. Thread-safe.
  */
 public final class Preparer {
+
+  /**
+   * Up to this many hosts, probes are held strongly: a probe of a large directory is expensive to
+   * rebuild.
+   */
+  private static final int FEW_HOSTS = 10;
 
   private final RunVars run;
   private final ModuleRegistry modules;
   private final Templates templates;
   private final LocalFiles files;
-  private final CallReader calls;
+  private final Redaction redaction;
+  private final ConnectionOptions connection;
   private final TagFilter tags;
-  private final AtomicInteger generation = new AtomicInteger();
+  private final RunInputs inputs;
 
   public Preparer(
       RunVars run,
@@ -56,7 +66,9 @@ public final class Preparer {
     this.modules = modules;
     this.templates = templates;
     this.files = files;
-    this.calls = new CallReader(run, templates, files, redaction, connection);
+    this.redaction = redaction;
+    this.connection = connection;
+    this.inputs = new RunInputs(run, files);
     this.tags = tags;
   }
 
@@ -89,14 +101,8 @@ public final class Preparer {
             () -> loop.items().stream().flatMap(item -> item.item().stream()).toList());
   }
 
-  /** Evaluates the conditions of the includes that begin with a task whose turn has come. */
-  public void beginIncludes(TaskInstance instance, HostVars host) {
-    IncludeConditions.decide(instance, host, templates, scope(instance, host, Map.of()));
-  }
-
-  /** Returns a number that changes when prepared tasks may have become invalid. */
-  public int generation() {
-    return generation.get();
+  public RunInputs inputs() {
+    return inputs;
   }
 
   /** Returns whether the tags select a task. */
@@ -105,23 +111,17 @@ public final class Preparer {
   }
 
   /**
-   * Tasks that have come in.
+   * Checks included tasks, and adds the names of the variables that they set.
    *
    * @throws BadInputException with everything that can be found wrong in them
    */
-  void incorporate(TaskInstance.Included found) {
+  void admit(TaskInstance.Included found) {
     List<Diagnostic> problems = new StaticChecks(modules, templates, false).check(found);
     if (problems.stream().anyMatch(Diagnostic::isError)) {
       throw new BadInputException(problems);
     }
-    found.instances().forEach(task -> incorporate(task.variablesSet()));
-    found.handlers().forEach(handler -> incorporate(handler.variablesSet()));
-  }
-
-  /** Discards what was read from files of the control machine, which a task may have changed. */
-  public void forgetLocalFiles() {
-    files.forgetChanged();
-    generation.incrementAndGet();
+    found.instances().forEach(task -> inputs.addVariableNames(task.variablesSet()));
+    found.handlers().forEach(handler -> inputs.addVariableNames(handler.variablesSet()));
   }
 
   /** Reads the existing local files that a task names without variables. */
@@ -137,19 +137,6 @@ public final class Preparer {
         .isPresent();
   }
 
-  /** Adds names of variables that tasks set. */
-  public void incorporate(Set<String> names) {
-    if (run.addNames(names)) {
-      generation.incrementAndGet();
-    }
-  }
-
-  /** Replaces the inventory after tasks have changed it. */
-  public void incorporate(Inventory changed) {
-    run.setInventory(changed);
-    generation.incrementAndGet();
-  }
-
   /** Returns the task's module if it is a cluster module. */
   public Optional<ClusterModule<?, ?>> clusterModule(TaskInstance instance) {
     return modules
@@ -159,30 +146,6 @@ public final class Preparer {
                 entry.module() instanceof ClusterModule<?, ?> module
                     ? Optional.of(module)
                     : Optional.empty());
-  }
-
-  /** Returns the rendered name, or the name as written if it cannot be rendered. */
-  public String name(TaskInstance instance, HostVars host) {
-    try {
-      return templates.render(instance.task().name(), scope(instance, host, Map.of())).toString();
-    } catch (UnknownValueException | BadInputException | UnreachableException e) {
-      return instance.task().name().toString();
-    }
-  }
-
-  /** Evaluates an expression on a host with local variables. */
-  public boolean holds(
-      Value expression, TaskInstance instance, HostVars host, Map<String, Value> local) {
-    return templates.holds(expression, scope(instance, host, local));
-  }
-
-  public Value render(Value value, TaskInstance instance, HostVars host, Map<String, Value> local) {
-    return templates.render(value, scope(instance, host, local));
-  }
-
-  private HostScope scope(TaskInstance instance, HostVars host, Map<String, Value> local) {
-    return new HostScope(
-        run, host, instance.play(), Optional.of(instance.task()), local, _ -> false, false);
   }
 
   /** One task on one host. */
@@ -275,8 +238,7 @@ public final class Preparer {
         }
         Optional<ModuleRegistry.RegisteredModule<?, ?>> entry = modules.find(task.module());
         return entry.isPresent()
-            ? new PreparedTask.Item.Ready(
-                calls.read(entry.get(), instance, host, index, item, local, scope))
+            ? new PreparedTask.Item.Ready(call(entry.get(), index, item, local, scope))
             // The static checks have reported the unknown module.
             : new PreparedTask.Item.Invalid(item, List.of());
       } catch (UnknownValueException e) {
@@ -285,6 +247,77 @@ public final class Preparer {
         return new PreparedTask.Item.Invalid(item, e.diagnostics());
       } finally {
         trackUse(scope);
+      }
+    }
+
+    private <S extends Record, T> ModuleCall<S, T> call(
+        ModuleRegistry.RegisteredModule<S, T> entry,
+        int index,
+        Optional<Value> item,
+        Map<String, Value> local,
+        HostScope scope) {
+      PlumbModule<S, T> module = entry.module();
+      CommandLimits limits = new CommandLimits(task, templates, redaction, scope);
+      RunAs runAs = new TaskUser(task, host, connection, templates, scope).runAs();
+      Optional<HostName> delegate =
+          task.inherited()
+              .options()
+              .delegateTo()
+              .map(value -> delegate(value, scope))
+              .filter(other -> !other.equals(host.host()));
+      S spec =
+          entry
+              .reader()
+              .read(
+                  task.args(),
+                  task.location().module(),
+                  task.has(ModuleTrait.KEEPS_TEMPLATES)
+                      ? UnrenderedArgs.INSTANCE
+                      : new RenderedArgs(
+                          templates,
+                          files,
+                          redaction,
+                          instance,
+                          scope,
+                          delegate.map(run::host).orElse(host),
+                          runAs,
+                          true));
+      // A field would let the probe keep this preparation alive.
+      Task own = task;
+      return new ModuleCall<>(
+          instance,
+          index,
+          item,
+          local,
+          module,
+          spec,
+          new WeakProbe<>(() -> probe(own, module, spec), run.inventorySize() <= FEW_HOSTS),
+          runAs,
+          delegate,
+          limits.environment(),
+          limits.timeout(),
+          task.inherited().noLog().map(value -> templates.holds(value, scope)).orElse(false));
+    }
+
+    private static <S extends Record, T> Probe<T> probe(
+        Task task, PlumbModule<S, T> module, S spec) {
+      if (!(module instanceof TaskModule<S, T> alone)) {
+        return module.probe(spec);
+      }
+      return task.declaredReadOnly()
+          ? alone.probePromisedReadOnly(spec)
+          : task.readsResult() ? alone.probe(spec) : alone.probeWithoutResult(spec);
+    }
+
+    private HostName delegate(Value written, HostScope scope) {
+      String name = templates.render(written, scope).toString();
+      try {
+        HostName other = new HostName(name);
+        scope.delegatedTo(other);
+        return other;
+      } catch (IllegalArgumentException e) {
+        throw new BadInputException(
+            "Invalid host name", written.place(), "\"delegate_to\" " + e.getMessage() + ".");
       }
     }
 

@@ -211,8 +211,7 @@ public final class StaticChecks {
     }
     for (Value name : task.notifies()) {
       if (!isTemplate(name)
-          && NotifiedHandlers.find(name.toString(), handlers, StaticChecks::writtenName)
-              .isEmpty()) {
+          && handlers.stream().noneMatch(handler -> answersTo(name.toString(), handler))) {
         problems.add(unknownHandler(name.toString(), task, handlers));
       }
     }
@@ -222,6 +221,10 @@ public final class StaticChecks {
     return name instanceof Value.Text text
         && text.template()
         && text.place().language().hasInterpolation(text.text());
+  }
+
+  private static boolean answersTo(String name, TaskInstance handler) {
+    return handler.isCalled(name, writtenName(handler)) || handler.task().listen().contains(name);
   }
 
   private static String writtenName(TaskInstance handler) {

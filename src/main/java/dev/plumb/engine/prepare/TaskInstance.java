@@ -156,7 +156,7 @@ public final class TaskInstance {
                   TaskInstance.of(
                       play,
                       found.handlers().stream().map(each -> withItem(each, loopVars)).toList()));
-          preparer.incorporate(read);
+          preparer.admit(read);
           return read;
         });
   }
@@ -228,5 +228,23 @@ public final class TaskInstance {
   /** Returns the names of the variables that it sets. */
   public Set<String> variablesSet() {
     return variablesSet;
+  }
+
+  /**
+   * Returns whether a notification names this handler.
+   *
+   * @param ownName its name as rendered
+   */
+  public boolean isCalled(String notification, String ownName) {
+    return notification.equals(ownName)
+        || task.location()
+            .role()
+            .filter(role -> notification.equals(role.name() + " : " + ownName))
+            .isPresent();
+  }
+
+  /** Returns whether the includes around it hold on a host; empty if they have not begun there. */
+  public Optional<Boolean> isIncludedOn(HostVars host) {
+    return IncludeConditions.areMet(task, host);
   }
 }

@@ -1,8 +1,6 @@
 package dev.plumb.engine.session;
 
 import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.remote.Step;
-import java.util.List;
 
 /**
  * The change of an upcoming call that is made in the request of an earlier one, because it does not
@@ -10,4 +8,4 @@ import java.util.List;
  *
  * @param state what the change was planned on
  */
-public record EarlyChange<S extends Record, T>(ModuleCall<S, T> call, T state, List<Step> steps) {}
+public record EarlyChange<S extends Record, T>(ModuleCall<S, T> call, T state, CallSteps steps) {}

@@ -3,7 +3,6 @@ package dev.plumb.engine.session;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.remote.Exec;
-import dev.plumb.remote.Step;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +27,7 @@ final class EarlyChanges {
     int from = Math.min(before, ended.size());
     List<Exec> first = ended.subList(0, from);
     for (EarlyChange<?, ?> change : made) {
-      int to = Math.min(from + change.steps().size(), ended.size());
+      int to = Math.min(from + change.steps().all().size(), ended.size());
       if (to > from) {
         changes.put(
             new CallKey(change.call()),
@@ -54,7 +53,7 @@ final class EarlyChanges {
    * @throws HostLockedException.OutdatedProbesException if the call has other steps by now: it must
    *     be probed and planned again
    */
-  Optional<List<Exec>> take(HostName host, ModuleCall<?, ?> call, List<Step> steps) {
+  Optional<List<Exec>> take(HostName host, ModuleCall<?, ?> call, CallSteps steps) {
     Ended ended = changes.remove(new CallKey(call));
     if (ended != null && !ended.change().steps().equals(steps)) {
       throw new HostLockedException.OutdatedProbesException(host);

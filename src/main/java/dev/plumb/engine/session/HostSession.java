@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 /**
  * The session with one host: sends probes and steps, many in one round trip, and caches the probes
  * of upcoming tasks. Any thread may call it, and waits while another does: tasks of several hosts
- * may be delegated to one.
+ * may be delegated to one. It takes only data, so nothing renders a task while others wait.
  */
 public final class HostSession {
 
@@ -42,14 +42,6 @@ public final class HostSession {
   private final ProbeCache<CallKey> cached = new ProbeCache<>();
   private final EarlyChanges early = new EarlyChanges();
   private final PiggybackedProbes piggybacked = new PiggybackedProbes();
-
-  /**
-   * The results of steps, and of the probe after them.
-   *
-   * @param grouped whether changes of other calls in the same request may be why these failed or
-   *     did not last
-   */
-  public record StepResults<T>(List<Exec> steps, Optional<Reading<T>> reading, boolean grouped) {}
 
   /**
    * @param local whether the host is the control machine
@@ -140,46 +132,61 @@ public final class HostSession {
     cached.invalidate(0);
   }
 
-  /**
-   * Returns the state that a call probes, from the cache or together with upcoming calls.
-   *
-   * @param ahead the calls to probe as well
-   */
-  @SuppressWarnings("unchecked") // The key holds an equal call, so the reading is of its type.
-  public synchronized <S extends Record, T> Reading<T> probe(
-      ModuleCall<S, T> call, UpcomingCalls ahead) {
+  /** Returns how many upcoming calls to probe together with the next one. */
+  public synchronized int lookaheadSize() {
+    return cached.window();
+  }
+
+  /** Returns a number that changes whenever the cached states become invalid. */
+  public synchronized int cacheVersion() {
+    return cached.version();
+  }
+
+  /** Returns the reading of the call that runs now, if that needs no request. */
+  @SuppressWarnings("unchecked") // The key holds an equal call, so the state is of its type.
+  public synchronized <S extends Record, T> Optional<Reading<T>> takeKnown(ModuleCall<S, T> call) {
     runner.setStreamUser(host, remote, call.runAs());
     if (!call.hasQuestions()) {
-      return call.probe().read(List.of());
+      return Optional.of(call.probe().read(List.of()));
     }
     Optional<Object> planned = early.plannedState(call);
-    if (planned.isPresent()) {
-      return Reading.of((T) planned.get());
-    }
-    return probe(call, ahead, validSince(call));
+    return planned.isPresent()
+        ? Optional.of(Reading.of((T) planned.get()))
+        : take(call, validSince(call));
+  }
+
+  /** Returns the reading of the probe that followed the steps of a call, if it is still cached. */
+  public synchronized <S extends Record, T> Optional<Reading<T>> takeReprobed(
+      ModuleCall<S, T> call) {
+    return take(call, 0);
   }
 
   @SuppressWarnings("unchecked") // As above.
-  private <S extends Record, T> Reading<T> probe(
-      ModuleCall<S, T> call, UpcomingCalls ahead, int since) {
-    Optional<Reading<?>> known = cached.take(new CallKey(call), since);
-    if (known.isPresent()) {
-      return (Reading<T>) known.get();
-    }
+  private <S extends Record, T> Optional<Reading<T>> take(ModuleCall<S, T> call, int since) {
+    return cached.take(new CallKey(call), since).map(reading -> (Reading<T>) reading);
+  }
+
+  /**
+   * Probes a call in one round trip.
+   *
+   * @param upcoming the calls to probe as well, whose readings are cached
+   */
+  public synchronized <S extends Record, T> Reading<T> probe(
+      ModuleCall<S, T> call, List<ModuleCall<?, ?>> upcoming) {
     List<ModuleCall<?, ?>> calls = new ArrayList<>();
     calls.add(call);
-    calls.addAll(ahead.calls(cached.window(), Optional.empty()));
+    calls.addAll(upcoming);
     try {
       query(calls);
     } catch (UnreachableException e) {
-      calls.removeIf(other -> !other.runAs().equals(call.runAs()));
       if (!e.isOnlyForUser()) {
         throw e;
       }
       // The user of a later task may not exist yet.
+      calls.removeIf(other -> !other.runAs().equals(call.runAs()));
       query(calls);
     }
-    return (Reading<T>) cached.take(new CallKey(call), 0).orElseThrow();
+    return take(call, 0).orElseThrow();
   }
 
   private void query(List<ModuleCall<?, ?>> calls) {
@@ -207,70 +214,61 @@ public final class HostSession {
   }
 
   /**
-   * Runs steps and, in the same round trip, probes the call again and the upcoming calls.
+   * Returns how the steps of a call ended, if they were sent with the batch of an earlier call.
    *
-   * @param lookAfter whether to probe the call again
-   * @param more finds changes of upcoming calls to make in the same request; {@link #probe} and
-   *     this method then return what they planned on and how they ended
+   * @throws HostLockedException.OutdatedProbesException if other steps were sent for it
+   */
+  public synchronized Optional<StepResults> takeEarlyResults(
+      ModuleCall<?, ?> call, CallSteps steps) {
+    return early.take(host, call, steps).map(ended -> new StepResults(steps, ended, true));
+  }
+
+  /**
+   * Sends the steps and probes of a batch, and returns how the steps of its own call ended. The
+   * session keeps the rest for the upcoming calls.
+   *
    * @throws HostLockedException if another run changes the host, or did so after it was probed;
    *     none of the steps ran
    */
-  public synchronized <S extends Record, T> StepResults<T> execute(
-      ModuleCall<S, T> call,
-      List<Step> steps,
-      boolean lookAfter,
-      UpcomingCalls ahead,
-      Supplier<List<EarlyChange<?, ?>>> more) {
-    Optional<List<Exec>> ended = early.take(host, call, steps);
-    if (ended.isPresent()) {
-      return results(call, steps, ended.get(), lookAfter, ahead, true);
-    }
-    List<EarlyChange<?, ?>> changes = more.get();
-    cached.invalidate(changes.size());
-    ProbeBatch asked = new ProbeBatch();
-    if (lookAfter) {
-      asked.add(call);
-    }
-    ahead.calls(cached.window(), Optional.of(call.runAs())).forEach(asked::add);
-    List<Command> questions = asked.questions();
-    List<Step> all = new ArrayList<>(steps);
-    changes.forEach(change -> all.addAll(change.steps()));
+  public synchronized StepResults send(Batch batch) {
+    ModuleCall<?, ?> call = batch.call();
+    // A task that another host delegates here may have changed what the group is planned on.
+    List<EarlyChange<?, ?>> group =
+        batch.group().cacheVersion() == cached.version() ? batch.group().changes() : List.of();
+    cached.invalidate(group.size());
+    List<Step> steps = batch.steps().all();
+    int ownCount = steps.size();
+    group.forEach(change -> steps.addAll(change.steps().all()));
+    ProbeBatch probes = new ProbeBatch();
+    batch.probes().forEach(probes::add);
+    List<Command> questions = probes.questions();
     // These steps count as run before the probes that follow them; steps of others that end
     // meanwhile do not.
     int asOf = globalStepCount.get() + 1;
-    runner.setStreamUser(host, remote, call.runAs());
-    Reply reply;
-    try {
-      Request request = new Request(call.runAs(), all, questions);
-      boolean locks =
-          !call.instance().task().neverChanges()
-              && !all.stream().allMatch(Step::leavesHostUnchanged);
-      reply = locks ? locked(() -> lock.run(request)) : runner.run(remote, request);
-    } finally {
-      globalStepCount.incrementAndGet();
-    }
+    Reply reply = run(call, new Request(call.runAs(), steps, questions));
     List<Exec> answers =
         isLost(List.of(reply))
             ? sendWithRetry(List.of(Request.ask(call.runAs(), questions))).getFirst().answers()
             : reply.answers();
     // Without answers if a step failed.
     if (answers.size() == questions.size()) {
-      asked.read(answers, cached, asOf);
+      probes.read(answers, cached, asOf);
     }
-    List<Exec> own = early.add(changes, reply.steps(), steps.size());
-    return results(call, steps, own, lookAfter, ahead, !changes.isEmpty());
+    return new StepResults(
+        batch.steps(), early.add(group, reply.steps(), ownCount), !group.isEmpty());
   }
 
-  private <S extends Record, T> StepResults<T> results(
-      ModuleCall<S, T> call,
-      List<Step> steps,
-      List<Exec> ended,
-      boolean lookAfter,
-      UpcomingCalls ahead,
-      boolean grouped) {
-    boolean probed = lookAfter && StepFailure.allSucceeded(steps, ended);
-    return new StepResults<>(
-        ended, probed ? Optional.of(probe(call, ahead, 0)) : Optional.empty(), grouped);
+  /** Runs a request, under the lock if it changes the host. */
+  private Reply run(ModuleCall<?, ?> call, Request request) {
+    runner.setStreamUser(host, remote, call.runAs());
+    boolean locks =
+        !call.instance().task().neverChanges()
+            && !request.steps().stream().allMatch(Step::leavesHostUnchanged);
+    try {
+      return locks ? locked(() -> lock.run(request)) : runner.run(remote, request);
+    } finally {
+      globalStepCount.incrementAndGet();
+    }
   }
 
   /** Runs steps of plumb's own bookkeeping, which leave the cache valid and depend on no probe. */
@@ -283,10 +281,15 @@ public final class HostSession {
     }
   }
 
+  /** Runs a bookkeeping step that other runs may run at the same time, so it needs no lock. */
+  public synchronized Exec executeWithoutLock(RunAs as, Step step) {
+    return runner.run(remote, new Request(as, List.of(step), List.of())).steps().getFirst();
+  }
+
   /**
    * Locks the host before a change that depends on the state of several hosts.
    *
-   * @throws HostLockedException as {@link #execute} does
+   * @throws HostLockedException as {@link #send} does
    */
   public synchronized void lock(RunAs as) {
     locked(

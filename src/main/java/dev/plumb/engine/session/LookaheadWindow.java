@@ -23,7 +23,12 @@ public final class LookaheadWindow {
    *     request may have more of them
    */
   public void shrink(int early) {
-    size = SIZE_AFTER_CHANGE + 4 * early;
+    size = sizeAfterChange(early);
+  }
+
+  /** Returns the size that {@link #shrink} sets. */
+  public static int sizeAfterChange(int early) {
+    return SIZE_AFTER_CHANGE + 4 * early;
   }
 
   /** Grows the window after all probes were used. */

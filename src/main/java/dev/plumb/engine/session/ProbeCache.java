@@ -19,6 +19,7 @@ public final class ProbeCache<Q> {
 
   private final Map<Q, Entry> readings = new HashMap<>();
   private final LookaheadWindow window = new LookaheadWindow();
+  private int version;
 
   /**
    * Caches a reading until it is taken or invalidated.
@@ -71,6 +72,12 @@ public final class ProbeCache<Q> {
    */
   public void invalidate(int early) {
     readings.clear();
+    version++;
     window.shrink(early);
+  }
+
+  /** Returns how often the cache was invalidated. */
+  public int version() {
+    return version;
   }
 }

@@ -31,11 +31,17 @@ final class BackgroundJob {
 
   private BackgroundJob() {}
 
+  /** Returns whether steps can run as a job. */
+  static boolean fits(List<Step> steps) {
+    return steps.size() == 1 && steps.getFirst() instanceof Step.Run;
+  }
+
   /** Returns the step that starts the steps of a task as a job, if they are a single command. */
   static Optional<Step> start(List<Step> steps) {
-    if (steps.size() != 1 || !(steps.getFirst() instanceof Step.Run(Command command))) {
+    if (!fits(steps)) {
       return Optional.empty();
     }
+    Command command = ((Step.Run) steps.getFirst()).command();
     long limit = command.timeout().orElse(DEFAULT_LIMIT).toSeconds();
     List<String> words =
         new ArrayList<>(List.of("/bin/sh", "-c", START.text(), "sh", Long.toString(limit)));

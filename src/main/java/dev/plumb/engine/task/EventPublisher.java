@@ -11,6 +11,7 @@ import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
+import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -43,7 +44,7 @@ public final class EventPublisher {
   private final Clock clock;
   private final Redaction redaction;
   private final boolean diffs;
-  private final ChangeReview review;
+  private final PlanGuard guard;
   private final AppliedTasks applied;
 
   public EventPublisher(
@@ -51,13 +52,13 @@ public final class EventPublisher {
       Clock clock,
       Redaction redaction,
       boolean diffs,
-      ChangeReview review,
+      PlanGuard guard,
       AppliedTasks applied) {
     this.sink = sink;
     this.clock = clock;
     this.redaction = redaction;
     this.diffs = diffs;
-    this.review = review;
+    this.guard = guard;
     this.applied = applied;
   }
 
@@ -85,7 +86,7 @@ public final class EventPublisher {
   }
 
   /** Masks a secret in all later events. */
-  void mask(Secret secret) {
+  public void mask(Secret secret) {
     redaction.register(secret);
   }
 
@@ -138,7 +139,7 @@ public final class EventPublisher {
     }
 
     private void publishEnd(TaskResult result, boolean isItem, Outcome outcome) {
-      review.ended(instance.task(), result, outcome.changes(), declaration);
+      guard.ended(instance.task(), result, outcome.changes(), declaration);
       declaration = Optional.of(List.of());
       if (!isItem) {
         applied.forget(outcome.changes());

@@ -3,17 +3,16 @@ package dev.plumb.engine.task;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.handler.HandlerHost;
+import dev.plumb.engine.handler.HostHandlers;
 import dev.plumb.engine.login.LoginGuard;
-import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.engine.prepare.PreparedTask;
+import dev.plumb.engine.lookahead.UpcomingTasks;
+import dev.plumb.engine.prepare.PreparedTasks;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TaskInstance;
-import dev.plumb.engine.session.CallCollector;
-import dev.plumb.engine.session.HostHandlers;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.HostSessions;
-import dev.plumb.engine.session.UpcomingCalls;
-import dev.plumb.engine.vars.ConnectionVars;
+import dev.plumb.engine.session.Interruption;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.playbook.Block;
@@ -21,50 +20,41 @@ import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.BiPredicate;
 
 /**
- * The state of a run on one host: its upcoming tasks, prepared tasks, failures, notified handlers
- * and counts. Used by one thread at a time.
+ * One host in a run: whether it still takes part, and which tasks its failures let it run. It holds
+ * what other packages keep for each host. Used by one thread at a time.
  */
-public final class HostRun {
+public final class HostRun implements HandlerHost {
 
   private final HostVars vars;
-  private HostSession session;
+  private final PreparedTasks prepared;
+  private final UpcomingTasks upcoming;
+  private final HostHandlers handlers = new HostHandlers();
   private final LoginGuard login = new LoginGuard();
-  private final Preparer preparer;
-  private final Map<TaskInstance, PreparedTask> cache = new HashMap<>();
-  private int generation;
-  private final Map<Status, Integer> counts = new LinkedHashMap<>();
+  private final StatusCounts counts = new StatusCounts();
+  private HostSession session;
 
-  private List<TaskInstance> upcomingCalls = List.of();
   private BlockState blockState = new BlockState();
-  private boolean runsOnceTasks = true;
   private volatile boolean isUnreachable;
   private boolean isStoppedByOther;
   private boolean playEnded;
   private boolean hasPendingChange;
 
-  private final HostHandlers handlers = new HostHandlers();
-
   public HostRun(HostVars vars, HostSession session, Preparer preparer) {
     this.vars = vars;
     this.session = session;
-
-    this.preparer = preparer;
+    this.prepared = new PreparedTasks(preparer, vars);
+    this.upcoming = new UpcomingTasks(prepared, this::shouldRun);
   }
 
   public HostName name() {
     return vars.host();
   }
 
+  @Override
   public HostVars vars() {
     return vars;
   }
@@ -73,7 +63,7 @@ public final class HostRun {
   void continueWith(HostSession other) {
     if (!other.equals(session)) {
       vars.homes().clear();
-      cache.clear();
+      prepared.clear();
     }
     session = other;
     login.continueWith(other);
@@ -81,23 +71,35 @@ public final class HostRun {
 
   /** Begins a play, which has its own connection variables and, as in Ansible, new facts. */
   public void begin(Play play, HostSessions sessions) {
+    playEnded = false;
     continueWith(sessions.session(name(), play));
     if (play.gatherFacts()) {
       vars.factsDue(true);
       if (vars.expireFacts(sessions.useForFacts(name(), session))) {
-        cache.clear();
+        prepared.clear();
       }
     }
   }
 
-  LoginGuard login() {
+  @Override
+  public PreparedTasks prepared() {
+    return prepared;
+  }
+
+  public UpcomingTasks upcoming() {
+    return upcoming;
+  }
+
+  public LoginGuard login() {
     return login;
   }
 
+  @Override
   public HostSession session() {
     return session;
   }
 
+  @Override
   public HostHandlers handlers() {
     return handlers;
   }
@@ -132,6 +134,14 @@ public final class HostRun {
     return !isUnreachable
         && !playEnded
         && blockState.shouldRun(instance.task().location().blocks());
+  }
+
+  /**
+   * Returns whether a task may begin: after an interruption only if its change was made early, so
+   * that it is reported.
+   */
+  public boolean mayBegin(TaskInstance instance, Interruption interruption) {
+    return !interruption.isRequested() || session.hasEarlyChange(instance);
   }
 
   /** Returns whether a task is skipped on this host only because of an earlier failure. */
@@ -183,135 +193,14 @@ public final class HostRun {
     return hasPendingChange;
   }
 
-  /**
-   * Sets the upcoming tasks, the next one first, for lookahead.
-   *
-   * @param forAll whether this host runs the tasks that run once for all hosts
-   */
-  public void setUpcoming(List<TaskInstance> instances, boolean forAll) {
-    upcomingCalls = instances;
-    runsOnceTasks = forAll;
-    playEnded = false;
-  }
-
-  private boolean appliesHere(TaskInstance instance) {
-    return runsOnceTasks || !instance.task().inherited().options().runOnce();
-  }
-
-  /** Prepares a task whose turn has come. */
-  PreparedTask prepare(TaskInstance instance) {
-    return prepare(instance, Set.of(), false);
-  }
-
-  private PreparedTask prepare(TaskInstance instance, Set<String> notYetSet, boolean ahead) {
-    if (generation != preparer.generation()) {
-      // Included tasks or a changed inventory may invalidate what was prepared.
-      generation = preparer.generation();
-      cache.clear();
-    }
-    PreparedTask known = cache.get(instance);
-    if (known != null) {
-      return known;
-    }
-    PreparedTask prepared = preparer.prepare(instance, vars, notYetSet::contains, ahead);
-    if (prepared.cacheable()) {
-      cache.put(instance, prepared);
-    }
-    return prepared;
-  }
-
-  /** Prepares a task before its turn: what earlier tasks set and missing facts are unknown. */
-  public PreparedTask preRender(TaskInstance instance, Set<String> notYetSet) {
-    return prepare(instance, notYetSet, true);
-  }
-
-  /** Returns the calls that follow an item of the current task; the rest of them first. */
-  UpcomingCalls upcomingCalls(
-      TaskInstance current, List<PreparedTask.Item> rest, boolean throughActions) {
-    return (most, only) -> {
-      CallCollector found = new CallCollector(session, most, only, throughActions);
-      // A change over another connection does not invalidate the probes of this one.
-      visitUpcoming(
-          current,
-          rest,
-          (next, items) -> !ConnectionVars.leadElsewhere(next.task()) && found.addAll(items));
-      return found.calls();
-    };
-  }
-
-  /**
-   * Visits the tasks that follow an item of the current one, and first the rest of its items.
-   *
-   * @param visitor given a task and its items here, none if it runs once on another host; returns
-   *     whether to continue
-   */
-  void visitUpcoming(
-      TaskInstance current,
-      List<PreparedTask.Item> rest,
-      BiPredicate<TaskInstance, List<PreparedTask.Item>> visitor) {
-    if (!visitor.test(current, rest)) {
-      return;
-    }
-    Set<String> notYetSet = new HashSet<>(current.variablesSet());
-    boolean past = false;
-    for (TaskInstance instance : withIncluded(upcomingCalls, notYetSet)) {
-      if (past && shouldRun(instance)) {
-        List<PreparedTask.Item> items =
-            appliesHere(instance) ? preRender(instance, notYetSet).items() : List.of();
-        if (!visitor.test(instance, items)) {
-          return;
-        }
-      }
-      if (past) {
-        notYetSet.addAll(instance.variablesSet());
-      }
-      past |= instance == current;
-    }
-  }
-
-  /** Adds the tasks that are already included on this host. */
-  private List<TaskInstance> withIncluded(List<TaskInstance> instances, Set<String> notYetSet) {
-    if (instances.stream().allMatch(instance -> instance.task().include().isEmpty())) {
-      return instances;
-    }
-    List<TaskInstance> all = new ArrayList<>();
-    for (TaskInstance instance : instances) {
-      all.add(instance);
-      if (instance.task().include().isPresent()) {
-        for (PreparedTask.Item item : preRender(instance, notYetSet).items()) {
-          if (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)) {
-            instance.included(call).forEach(more -> all.addAll(withIncluded(more, notYetSet)));
-          }
-        }
-      }
-    }
-    return all;
-  }
-
-  /** Counts the end of a task. As in Ansible, an ignored failure is also ok, a rescued one not. */
+  /** Counts the end of a task for the recap. */
   public void count(Status status, Excuse excuse) {
-    if (excuse == Excuse.RESCUED) {
-      return;
-    }
-    Status counted = excuse == Excuse.IGNORED ? Status.OK : status;
-    counts.merge(counted, 1, Integer::sum);
-    isUnreachable |= counted == Status.UNREACHABLE || counted == Status.LOCKED;
+    counts.add(status, excuse);
+    isUnreachable |=
+        excuse == Excuse.NONE && (status == Status.UNREACHABLE || status == Status.LOCKED);
   }
 
   public HostSummary summary() {
-    return new HostSummary(
-        count(Status.OK),
-        count(Status.CHANGED),
-        count(Status.UNKNOWN),
-        count(Status.SKIPPED),
-        count(Status.FAILED),
-        count(Status.REFUSED),
-        count(Status.UNREACHABLE) > 0,
-        count(Status.LOCKED) > 0,
-        session.roundTrips());
-  }
-
-  private int count(Status status) {
-    return counts.getOrDefault(status, 0);
+    return counts.summary(session.roundTrips());
   }
 }

@@ -3,7 +3,7 @@ package dev.plumb.engine.task;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.engine.prepare.Preparer;
+import dev.plumb.engine.prepare.RunInputs;
 import dev.plumb.inventory.Inventory;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.module.Effect;
@@ -17,13 +17,13 @@ import java.util.function.Supplier;
 public final class InventoryUpdater {
 
   private final LiveInventory inventory;
-  private final Preparer preparer;
+  private final RunInputs inputs;
   private final EventPublisher events;
   private int changeCount;
 
-  public InventoryUpdater(LiveInventory inventory, Preparer preparer, EventPublisher events) {
+  public InventoryUpdater(LiveInventory inventory, RunInputs inputs, EventPublisher events) {
     this.inventory = inventory;
-    this.preparer = preparer;
+    this.inputs = inputs;
     this.events = events;
   }
 
@@ -57,7 +57,7 @@ public final class InventoryUpdater {
 
   private void change(Supplier<Inventory> how) {
     try {
-      preparer.incorporate(how.get());
+      inputs.setInventory(how.get());
       changeCount++;
     } catch (BadInputException e) {
       // The inventory stays unchanged, and a warning gives the reason.

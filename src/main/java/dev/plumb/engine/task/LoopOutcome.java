@@ -4,7 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
-import dev.plumb.engine.prepare.Preparer;
+import dev.plumb.engine.prepare.TaskExpressions;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.playbook.Loop;
@@ -42,7 +42,11 @@ final class LoopOutcome {
 
   /** Returns the text to show for an item; empty without a loop. */
   static Optional<String> label(
-      TaskInstance instance, int index, PreparedTask.Item item, Preparer preparer, HostVars host) {
+      TaskInstance instance,
+      int index,
+      PreparedTask.Item item,
+      TaskExpressions expressions,
+      HostVars host) {
     return item.item()
         .map(
             value -> {
@@ -55,7 +59,7 @@ final class LoopOutcome {
                     .task()
                     .loop()
                     .flatMap(Loop::label)
-                    .map(label -> preparer.render(label, instance, host, loopVars))
+                    .map(label -> expressions.render(label, instance, host, loopVars))
                     .orElse(value);
               } catch (BadInputException | UnknownValueException e) {
                 return value;

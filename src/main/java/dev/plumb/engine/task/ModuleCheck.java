@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 /** Checks a call of a task module: probes and plans, and predicts what an apply would do. */
 final class ModuleCheck<S extends Record, T> {
 
-  private final ModuleRun<S, T> run;
+  private final HostCall<S, T> onHost;
   private final ModuleCall<S, T> call;
   private final TaskModule<S, T> module;
   private final HostSession session;
@@ -34,19 +34,13 @@ final class ModuleCheck<S extends Record, T> {
    * @param pendingHere whether an earlier task would change this host
    * @param pendingAnywhere whether an earlier task would change any host
    */
-  ModuleCheck(
-      ModuleRun<S, T> run,
-      ModuleCall<S, T> call,
-      TaskModule<S, T> module,
-      HostTask task,
-      boolean pendingHere,
-      boolean pendingAnywhere) {
-    this.run = run;
-    this.call = call;
-    this.module = module;
-    this.session = task.session(call);
+  ModuleCheck(HostCall<S, T> onHost, boolean pendingHere, boolean pendingAnywhere) {
+    this.onHost = onHost;
+    this.call = onHost.call();
+    this.module = onHost.module();
+    this.session = onHost.session();
     this.pending = session.pendingChanges();
-    this.task = task;
+    this.task = onHost.task();
     this.pendingHere = pendingHere;
     this.pendingAnywhere = pendingAnywhere;
   }
@@ -62,16 +56,16 @@ final class ModuleCheck<S extends Record, T> {
       if (!e.isOnlyForUser() || !pendingHere) {
         throw e;
       }
-      return HostTask.unknownUntilApply(e.reason().summary());
+      return Outcome.unknownUntilApply(e.reason().summary());
     }
   }
 
   private Outcome probeAndPlan() {
-    return switch (run.probe()) {
+    return switch (onHost.probe()) {
       // A pending change of an earlier task may be what makes it readable.
       case Reading.Unreadable<T>(String why) ->
           pendingHere
-              ? HostTask.unknownUntilApply("probe failed: " + why)
+              ? Outcome.unknownUntilApply("probe failed: " + why)
               : Outcome.unreadable(why, false);
       case Reading.Observed<T>(T state) -> planOnPendingTexts(state);
     };
@@ -88,7 +82,7 @@ final class ModuleCheck<S extends Record, T> {
     }
     Plan<T> plan = module.plan(call.spec(), later);
     if (now instanceof Plan.InSync && plan instanceof Plan.Needed) {
-      return HostTask.unknownUntilApply("an earlier task changes the text");
+      return Outcome.unknownUntilApply("an earlier task changes the text");
     }
     if (!(plan instanceof Plan.Needed)) {
       return foresee(plan, later, true);
@@ -104,7 +98,7 @@ final class ModuleCheck<S extends Record, T> {
     Impact impact = Impact.of(call, module, state, plan);
     return switch (plan) {
       case Plan.InSync<T> _ ->
-          unknownOr(pending.findForInSync(impact, onTexts), () -> run.inSync(state, List.of()));
+          unknownOr(pending.findForInSync(impact, onTexts), () -> onHost.inSync(state, List.of()));
       case Plan.Needed<T>(var changes, _) ->
           unknownOr(
               pending.findForChanges(impact, onTexts), () -> wouldChange(changes, impact, true));
@@ -119,14 +113,14 @@ final class ModuleCheck<S extends Record, T> {
       // A change on another host may bring what the plan waits for.
       case Plan.Waiting<T>(Step until, Diagnostic timeoutReason, boolean holdsNow) ->
           holdsNow && !isAwaited(until)
-              ? run.inSync(state, List.of())
+              ? onHost.inSync(state, List.of())
               : Outcome.unknown(timeoutReason.summary());
       case Plan.Blocked<T>(Diagnostic reason, boolean fixable) ->
           fixable
                   && (pendingHere
                       || (pendingAnywhere && call.instance().task().retry().isPresent()))
               ? unknownBecause(reason)
-              : run.failed(reason, state, List.of());
+              : onHost.failed(reason, state, List.of());
       case Plan.Refused<T>(Diagnostic reason, boolean fixable) ->
           fixable && pendingHere ? unknownBecause(reason) : Outcome.refused(reason);
     };
@@ -134,19 +128,19 @@ final class ModuleCheck<S extends Record, T> {
 
   /** An earlier task may provide what is missing. */
   private static Outcome unknownBecause(Diagnostic reason) {
-    return HostTask.unknownUntilApply(
+    return Outcome.unknownUntilApply(
         reason.summary() + ": " + reason.detail().lines().findFirst().orElse(""));
   }
 
   /** Does not rely on what an earlier task would change. */
   private Outcome unknownOr(Optional<Dependency> pendingChange, Supplier<Outcome> otherwise) {
-    return pendingChange.map(this::describe).map(HostTask::unknownUntilApply).orElseGet(otherwise);
+    return pendingChange.map(this::describe).map(Outcome::unknownUntilApply).orElseGet(otherwise);
   }
 
   private String describe(Dependency dependency) {
     return "the earlier task \"%s\" %s"
         .formatted(
-            task.context().preparer().name(dependency.task(), task.host().vars()),
+            task.context().expressions().name(dependency.task(), task.host().vars()),
             dependency.change());
   }
 
@@ -159,7 +153,7 @@ final class ModuleCheck<S extends Record, T> {
    * @param found whether a probe found the differences; otherwise the task always acts
    */
   private Outcome wouldChange(List<Change> planned, Impact impact, boolean found) {
-    List<Change> changes = run.withFileTexts(planned);
+    List<Change> changes = onHost.withFileTexts(planned);
     task.context()
         .applied()
         .determineOrigins(
@@ -168,7 +162,7 @@ final class ModuleCheck<S extends Record, T> {
             changes,
             found,
             warning -> task.context().events().publish(new Event.Warned(warning)));
-    if (task.context().check()) {
+    if (task.context().mode().check()) {
       // In an apply, nothing is pending after a task that only checks.
       pending.add(impact, false);
     }

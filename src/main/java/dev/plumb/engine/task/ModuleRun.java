@@ -5,40 +5,43 @@ import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.handler.Notification;
+import dev.plumb.engine.handler.PlayHandlers;
+import dev.plumb.engine.lookahead.ChangeGroup;
+import dev.plumb.engine.lookahead.Lookahead;
 import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.engine.prepare.PreparedTask;
+import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.BackupFile;
-import dev.plumb.engine.session.FileTextLoader;
+import dev.plumb.engine.session.Batch;
+import dev.plumb.engine.session.CallSteps;
 import dev.plumb.engine.session.HostLockedException;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.StepFailure;
-import dev.plumb.engine.session.UpcomingCalls;
-import dev.plumb.engine.vars.ConnectionVars;
+import dev.plumb.engine.session.StepResults;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
+import dev.plumb.playbook.Task;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Value;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Runs a call of a task module: probes and plans in a check; in an apply also runs the steps and
- * re-checks the result.
- */
+/** Applies a call of a task module: probes, plans, sends the steps and verifies the result. */
 final class ModuleRun<S extends Record, T> {
 
+  private final HostCall<S, T> onHost;
   private final ModuleCall<S, T> call;
   private final TaskModule<S, T> module;
+  private final Task task;
+  private final HostRun host;
+  private final TaskContext context;
   private final HostSession session;
-  private final HostTask task;
-  private final List<PreparedTask.Item> rest;
-  private final UpcomingCalls upcoming;
+  private final Lookahead lookahead;
   private final Notification notification;
 
   /** Whether changes of other tasks in the same request may be why this one fails. */
@@ -47,33 +50,24 @@ final class ModuleRun<S extends Record, T> {
   private boolean isRepeated;
 
   /**
-   * @param rest the following items of the same task
-   * @param notification written to the host before a change
+   * @param notification its markers are written to the host before a change
    */
-  ModuleRun(
-      ModuleCall<S, T> call,
-      TaskModule<S, T> module,
-      HostTask task,
-      List<PreparedTask.Item> rest,
-      Notification notification) {
-    this.call = call;
-    this.module = module;
-    this.task = task;
-    this.session = task.session(call);
-    this.rest = rest;
-    this.upcoming = task.upcomingCalls(rest);
+  ModuleRun(HostCall<S, T> onHost, Notification notification) {
+    this.onHost = onHost;
+    this.call = onHost.call();
+    this.module = onHost.module();
+    this.task = call.instance().task();
+    this.host = onHost.task().host();
+    this.context = onHost.task().context();
+    this.session = onHost.session();
+    this.lookahead = onHost.lookahead();
     this.notification = notification;
-  }
-
-  /** As {@link ModuleCheck} describes. */
-  Outcome check(boolean pendingHere, boolean pendingAnywhere) {
-    return new ModuleCheck<>(this, call, module, task, pendingHere, pendingAnywhere).outcome();
   }
 
   Outcome apply() {
     while (true) {
       try {
-        Outcome outcome = probeAndChange();
+        Outcome outcome = probeAndAct();
         if (outcome.status() == Status.FAILED && isGrouped && !isRepeated) {
           isRepeated = true;
           continue;
@@ -86,15 +80,11 @@ final class ModuleRun<S extends Record, T> {
   }
 
   private boolean isInBackground() {
-    return call.instance().task().has(ModuleTrait.RUNS_IN_BACKGROUND);
+    return task.has(ModuleTrait.RUNS_IN_BACKGROUND);
   }
 
-  Reading<T> probe() {
-    return session.probe(call, upcoming);
-  }
-
-  private Outcome probeAndChange() {
-    return switch (probe()) {
+  private Outcome probeAndAct() {
+    return switch (onHost.probe()) {
       case Reading.Unreadable<T>(String why) -> Outcome.unreadable(why, false);
       case Reading.Observed<T>(T state) -> act(state, List.of());
     };
@@ -108,136 +98,187 @@ final class ModuleRun<S extends Record, T> {
   private Outcome act(T state, List<Exec> waited) {
     return switch (module.plan(call.spec(), state)) {
       case Plan.InSync<T> _ -> inSync(state, waited);
-      case Plan.Needed<T>(var changes, _) -> change(withFileTexts(changes), state, true);
-      case Plan.Action<T>(var changes, _) -> change(withFileTexts(changes), state, false);
+      case Plan.Needed<T>(var changes, _) -> change(onHost.withFileTexts(changes), state);
+      case Plan.Action<T>(var changes, _) -> action(onHost.withFileTexts(changes), state);
       case Plan.Waiting<T>(Step until, Diagnostic timeoutReason, _) ->
           waited.isEmpty() ? await(until, timeoutReason, state) : inSync(state, waited);
-      case Plan.Blocked<T>(Diagnostic reason, _) -> failed(reason, state, List.of());
+      case Plan.Blocked<T>(Diagnostic reason, _) -> onHost.failed(reason, state, List.of());
       case Plan.Refused<T>(Diagnostic reason, _) -> Outcome.refused(reason);
     };
   }
 
-  private void noteApplied(List<Change> changes) {
-    if (!task.checks()) {
-      task.context().applied().succeeded(task.host().name(), session, call, changes);
+  private Outcome inSync(T state, List<Exec> waited) {
+    recordApplied(List.of());
+    return onHost.inSync(state, waited);
+  }
+
+  /** Makes changes that a probe can find done, and verifies them. */
+  private Outcome change(List<Change> changes, T before) {
+    Optional<Outcome> rejected = rejection();
+    if (rejected.isPresent()) {
+      return rejected.get();
     }
-  }
-
-  Outcome inSync(T state, List<Exec> waited) {
-    noteApplied(List.of());
-    HostVars target = task.factsTarget(call);
-    if (call.instance().task().has(ModuleTrait.ADDS_FACTS)) {
-      target.addFacts(module.facts(call.spec(), state));
-    } else {
-      Map<String, Value> found = module.facts(call.spec(), state);
-      found.forEach(target::set);
-      task.context().preparer().incorporate(found.keySet());
-      if (ConnectionVars.leadElsewhere(found.keySet())) {
-        task.continueElsewhere();
-      }
+    CallSteps steps = beginSteps(changes);
+    // The lookahead prepares upcoming tasks, which is wasted if an earlier batch had these steps.
+    StepResults results =
+        session
+            .takeEarlyResults(call, steps)
+            .orElseGet(() -> session.send(lookahead.batch(call, steps, group(before), true)));
+    Optional<Reading<T>> after = reprobe(results);
+    endSteps(results);
+    if (after.isEmpty()) {
+      // The next run will not repeat the steps that succeeded, so it must run their handlers.
+      notification.stepsFailed(
+          results.own().size() > 1 || (!results.own().isEmpty() && results.isLost()));
+      return stepsFailed(results, changes, before);
     }
-    return Outcome.ok(result(state, waited), task.context().verbosity());
+    recordApplied(changes);
+    Outcome changed = changed(results, changes, before);
+    return changed.failed() || isJob(results)
+        ? changed
+        : verify(changed, results, before, after.get());
   }
 
-  Outcome failed(Diagnostic reason, T state, List<Exec> ran) {
-    return Outcome.failed(reason).with(result(state, ran));
-  }
-
-  Map<String, Value> result(T state, List<Exec> ran) {
-    return module.result(call.spec(), state, ran);
-  }
-
-  private Outcome change(List<Change> changes, T before, boolean verify) {
-    Optional<Outcome> instead = task.context().begin(task.host(), call, session, verify);
+  /** Makes changes that no probe can find done. */
+  private Outcome action(List<Change> changes, T before) {
+    Optional<Outcome> instead =
+        rejection().or(() -> context.gate().beginAction(host.name(), call, session));
     if (instead.isPresent()) {
       return instead.get();
     }
-    task.beforeChange(call);
-    List<Step> steps = new ArrayList<>(notification.markerSteps(call.delegate().isPresent()));
-    int own = steps.size();
-    List<Step> requested = call.steps(changes);
-    if (session.equals(task.host().session())) {
-      task.host()
-          .login()
-          .before(session, call, requested)
+    boolean compares = task.has(ModuleTrait.COMPARES_STATES);
+    boolean reprobes = compares || task.register().isPresent();
+    StepResults results =
+        session.send(lookahead.batch(call, beginSteps(changes), Batch.Group.NONE, reprobes));
+    Optional<T> after =
+        reprobes && reprobe(results).orElse(null) instanceof Reading.Observed<T>(T state)
+            ? Optional.of(state)
+            : Optional.empty();
+    endSteps(results);
+    if (!results.succeeded()) {
+      notification.stepsFailed(false);
+      return stepsFailed(results, changes, before);
+    }
+    context.gate().endAction(host.name(), call);
+    recordApplied(changes);
+    Outcome changed = changed(results, changes, before);
+    if (changed.failed() || isJob(results)) {
+      return changed;
+    }
+    boolean same = compares && after.equals(Optional.of(before));
+    return (same ? Outcome.of(Status.OK, false) : changed)
+        .with(withBackup(onHost.result(after.orElse(before), results.own()), results));
+  }
+
+  private Optional<Outcome> rejection() {
+    return context.gate().rejection(host.name(), call).map(Outcome::refused);
+  }
+
+  /** Saves what the steps may destroy, the facts and the login, and returns the steps to send. */
+  private CallSteps beginSteps(List<Change> changes) {
+    HostVars changed = call.delegate().map(context.sessions()::vars).orElse(host.vars());
+    // As in Ansible, the facts that later tasks use are from before the change.
+    if (changed.needsFactsBeforeChange()) {
+      context.facts().gather(changed, call.instance().play(), true);
+    }
+    changed.noteChange(!task.neverChanges());
+    onHost.task().outcomes().changing();
+    List<Step> markers = notification.markerSteps(call.delegate().isPresent());
+    List<Step> steps = call.steps(changes);
+    if (session.equals(host.session())) {
+      host.login()
+          .before(session, call, steps)
           .map(Event.Warned::new)
-          .ifPresent(task.context().events()::publish);
+          .ifPresent(context.events()::publish);
     }
-    Optional<Step> job = isInBackground() ? BackgroundJob.start(requested) : Optional.empty();
-    steps.addAll(job.map(List::of).orElse(requested));
-    boolean compares = call.instance().task().has(ModuleTrait.COMPARES_STATES);
-    boolean reported = call.instance().task().register().isPresent() || compares;
-    HostSession.StepResults<T> done =
-        session.execute(
+    Optional<Step> job = isInBackground() ? BackgroundJob.start(steps) : Optional.empty();
+    return new CallSteps(markers, job.map(List::of).orElse(steps));
+  }
+
+  private Batch.Group group(T before) {
+    return isRepeated
+        ? Batch.Group.NONE
+        : ChangeGroup.after(
             call,
-            steps,
-            verify || reported,
-            upcoming,
-            () ->
-                verify && !isRepeated
-                    ? ChangeGroup.after(task, call, module, before, rest)
-                    : List.of());
-    isGrouped = done.grouped();
-    if (session.isLocal() || call.instance().task().has(ModuleTrait.READS_LOCAL_FILES)) {
-      task.context().preparer().forgetLocalFiles();
+            module,
+            before,
+            lookahead,
+            new GroupRules(host, context, onHost.task().handlers()));
+  }
+
+  /** Returns the state after steps, unless one failed. */
+  private Optional<Reading<T>> reprobe(StepResults results) {
+    return results.succeeded() ? Optional.of(lookahead.reprobe(call)) : Optional.empty();
+  }
+
+  private void endSteps(StepResults results) {
+    isGrouped = results.grouped();
+    if (session.isLocal() || task.has(ModuleTrait.READS_LOCAL_FILES)) {
+      context.preparer().inputs().forgetLocalFiles();
     }
-    int noted = Math.min(own, done.steps().size());
-    notification.markersWritten(done.steps().subList(0, noted));
-    List<Exec> ran = done.steps().subList(noted, done.steps().size());
-    if (!StepFailure.allSucceeded(steps, done.steps())) {
-      boolean unknown = !ran.isEmpty() && ran.getLast() instanceof Exec.Lost;
-      notification.stepsFailed(verify && (ran.size() > 1 || unknown));
-      return Outcome.failed(steps, done.steps(), own).with(result(before, ran)).with(changes);
-    }
-    task.context().end(task.host(), call, verify);
-    noteApplied(changes);
-    Optional<String> note = Optional.empty();
+    notification.markersWritten(results.ofMarkers());
+  }
+
+  private Outcome stepsFailed(StepResults results, List<Change> changes, T before) {
+    return Outcome.failed(results).with(onHost.result(before, results.own())).with(changes);
+  }
+
+  private void recordApplied(List<Change> changes) {
+    context.applied().succeeded(host.name(), session, call, changes);
+  }
+
+  private boolean isJob(StepResults results) {
+    return isInBackground() && BackgroundJob.fits(results.steps().own());
+  }
+
+  /** Returns the outcome of steps that succeeded: a failure if registered output is incomplete. */
+  private Outcome changed(StepResults results, List<Change> changes, T before) {
+    List<Exec> ran = results.own();
+    Outcome changed = Outcome.of(Status.CHANGED, false).with(changes);
     for (int i = 0; i < ran.size(); i++) {
       if (ran.get(i) instanceof Exec.Unread unread) {
-        if (call.instance().task().register().isPresent()) {
-          return failed(StepFailure.unread(steps.get(noted + i), unread), before, ran)
+        if (task.register().isPresent()) {
+          return onHost
+              .failed(StepFailure.unread(results.steps().own().get(i), unread), before, ran)
               .with(changes);
         }
-        note = Optional.of("its output is incomplete: " + unread.reason());
+        changed = changed.withMessage("its output is incomplete: " + unread.reason());
       }
     }
-    Outcome changed = new Outcome(Status.CHANGED, changes, note, Optional.empty(), Map.of(), false);
-    if (job.isPresent()) {
-      return changed.with(BackgroundJob.started(ran));
-    }
-    if (!verify) {
-      Optional<T> read =
-          done.reading().orElse(null) instanceof Reading.Observed<T>(T after)
-              ? Optional.of(after)
-              : Optional.empty();
-      boolean same = compares && read.equals(Optional.of(before));
-      return (same ? Outcome.of(Status.OK, false) : changed)
-          .with(BackupFile.addTo(result(read.orElse(before), ran), requested, ran));
-    }
-    return switch (done.reading().orElseThrow()) {
+    return isJob(results) ? changed.with(BackgroundJob.started(ran)) : changed;
+  }
+
+  /** Plans again on the state after the steps, which must leave nothing to do. */
+  private Outcome verify(Outcome changed, StepResults results, T before, Reading<T> reading) {
+    List<Change> changes = changed.changes();
+    List<Exec> ran = results.own();
+    return switch (reading) {
       case Reading.Unreadable<T>(String why) -> Outcome.unreadable(why, true).with(changes);
       case Reading.Observed<T>(T after) ->
           switch (module.recheck(call.spec(), after)) {
             case Plan.InSync<T> _ ->
-                changed.with(
-                    BackupFile.addTo(
-                        module.result(call.spec(), before, after, ran), requested, ran));
+                changed.with(withBackup(module.result(call.spec(), before, after, ran), results));
             case Plan.Waiting<T>(Step until, Diagnostic timeoutReason, _) -> {
               Outcome waited = await(until, timeoutReason, after);
               yield waited.failed() ? waited.with(changes) : changed.with(waited.result());
             }
             case Plan.Needed<T>(var left, _) -> changesRemain(left, after, ran).with(changes);
             case Plan.Action<T>(var left, _) -> changesRemain(left, after, ran).with(changes);
-            case Plan.Blocked<T>(Diagnostic reason, _) -> failed(reason, after, ran).with(changes);
+            case Plan.Blocked<T>(Diagnostic reason, _) ->
+                onHost.failed(reason, after, ran).with(changes);
             case Plan.Refused<T>(Diagnostic reason, _) -> Outcome.refused(reason).with(changes);
           };
     };
   }
 
+  private static Map<String, Value> withBackup(Map<String, Value> result, StepResults results) {
+    return BackupFile.addTo(result, results.steps().own(), results.own());
+  }
+
   private Outcome changesRemain(List<Change> left, T after, List<Exec> ran) {
     StringBuilder still = new StringBuilder();
     left.forEach(change -> still.append("    ").append(change.describe()).append('\n'));
-    return failed(
+    return onHost.failed(
         Diagnostic.error(
             "Change did not last",
             ("All steps succeeded, but a re-check still found these differences:\n"
@@ -250,16 +291,16 @@ final class ModuleRun<S extends Record, T> {
 
   private Outcome await(Step until, Diagnostic timeoutReason, T before) {
     long start = System.nanoTime();
-    List<Step> steps = call.withEnvironment(List.of(until));
-    HostSession.StepResults<T> done = session.execute(call, steps, true, upcoming, List::of);
-    if (!StepFailure.allSucceeded(steps, done.steps())) {
-      return Outcome.isLost(done.steps())
-          ? Outcome.failed(steps, done.steps())
-          : withElapsed(failed(timeoutReason, before, done.steps()), start);
+    CallSteps steps = CallSteps.withoutMarkers(call.withEnvironment(List.of(until)));
+    StepResults results = session.send(lookahead.batch(call, steps, Batch.Group.NONE, true));
+    if (!results.succeeded()) {
+      return results.isLost()
+          ? Outcome.failed(results)
+          : withElapsed(onHost.failed(timeoutReason, before, results.own()), start);
     }
-    return switch (done.reading().orElseThrow()) {
+    return switch (lookahead.reprobe(call)) {
       case Reading.Unreadable<T>(String why) -> Outcome.unreadable(why, false);
-      case Reading.Observed<T>(T after) -> withElapsed(act(after, done.steps()), start);
+      case Reading.Observed<T>(T after) -> withElapsed(act(after, results.own()), start);
     };
   }
 
@@ -269,7 +310,23 @@ final class ModuleRun<S extends Record, T> {
         "elapsed", Value.number(Duration.ofNanos(System.nanoTime() - start).toSeconds()));
   }
 
-  List<Change> withFileTexts(List<Change> changes) {
-    return task.diffs() ? FileTextLoader.load(changes, call, session) : changes;
+  /** Lets upcoming tasks join a change only as they would run by themselves. */
+  private record GroupRules(HostRun host, TaskContext context, PlayHandlers handlers)
+      implements ChangeGroup.Rules {
+
+    @Override
+    public boolean appliesDirectly(TaskInstance instance) {
+      return !context.mode().checks(instance) && !context.mode().diffs(instance);
+    }
+
+    @Override
+    public boolean permits(ModuleCall<?, ?> call) {
+      return context.gate().rejection(host.name(), call).isEmpty();
+    }
+
+    @Override
+    public List<Step> markerSteps(ModuleCall<?, ?> call) {
+      return handlers.notification(call, host).markerSteps(false);
+    }
   }
 }

@@ -1,12 +1,13 @@
 package dev.plumb.engine.task;
 
 import dev.plumb.change.Change;
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.Status;
-import dev.plumb.engine.session.StepFailure;
-import dev.plumb.remote.Exec;
-import dev.plumb.remote.Step;
+import dev.plumb.engine.session.HostLockedException;
+import dev.plumb.engine.session.StepResults;
+import dev.plumb.remote.UnreachableException;
 import dev.plumb.value.Value;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The outcome of a call, or of a whole task.
@@ -22,13 +24,15 @@ import java.util.Optional;
  * @param result the module's result, for {@code register}
  * @param open whether the result has unknown entries, because nothing was run
  */
-record Outcome(
+public record Outcome(
     Status status,
     List<Change> changes,
     Optional<String> message,
     Optional<Diagnostic> problem,
     Map<String, Value> result,
     boolean open) {
+
+  public static final String INTERRUPTED = "the run was interrupted";
 
   /** Made in advance: there may be no memory for it when it is needed. */
   static final Outcome OUT_OF_MEMORY =
@@ -38,60 +42,74 @@ record Outcome(
               "The task needs more memory than plumb has, for example for a large file or"
                   + " output."));
 
-  Outcome {
+  public Outcome {
     changes = List.copyOf(changes);
   }
 
   /** An outcome without changes, message, problem or result. */
-  static Outcome of(Status status, boolean open) {
+  public static Outcome of(Status status, boolean open) {
     return new Outcome(status, List.of(), Optional.empty(), Optional.empty(), Map.of(), open);
   }
 
-  static Outcome ok(Map<String, Value> result) {
+  public static Outcome ok(Map<String, Value> result) {
     return of(Status.OK, false).with(result);
   }
 
   /** The outcome of a task that may be for runs that report more, such as a debug message. */
-  static Outcome ok(Map<String, Value> result, int verbosity) {
+  public static Outcome ok(Map<String, Value> result, int verbosity) {
     return result.get("verbosity") instanceof Value.Num(var least, _)
             && least.intValue() > verbosity
         ? skipped("The task is for a verbose run (-v).")
         : ok(result);
   }
 
-  static Outcome skipped(String why) {
+  public static Outcome skipped(String why) {
     return of(Status.SKIPPED, false).withMessage(why);
   }
 
-  static Outcome unknown(String why) {
+  public static Outcome unknown(String why) {
     return of(Status.UNKNOWN, true).withMessage(why);
   }
 
-  static Outcome failed(Diagnostic problem) {
+  public static Outcome failed(Diagnostic problem) {
     return new Outcome(
         Status.FAILED, List.of(), Optional.empty(), Optional.of(problem), Map.of(), false);
   }
 
   /** The outcome of steps that did not all succeed. A lost host is unreachable. */
-  static Outcome failed(List<Step> steps, List<Exec> endings) {
-    Outcome failed = failed(StepFailure.explain(steps, endings));
-    return isLost(endings) ? failed.with(Status.UNREACHABLE) : failed;
+  public static Outcome failed(StepResults results) {
+    Outcome failed = failed(results.failure());
+    return results.isLost() ? failed.with(Status.UNREACHABLE) : failed;
   }
 
-  /**
-   * @param own the number of steps before them that the task did not ask for
-   */
-  static Outcome failed(List<Step> steps, List<Exec> endings, int own) {
-    int hidden = endings.size() > own ? own : 0;
-    return failed(steps.subList(hidden, steps.size()), endings.subList(hidden, endings.size()));
+  /** Returns the outcome of the work, or the outcome of the exception that it throws. */
+  public static Outcome catching(Supplier<Outcome> work) {
+    try {
+      return work.get();
+    } catch (UnreachableException e) {
+      return Outcome.failed(e.reason()).with(Status.UNREACHABLE);
+    } catch (HostLockedException e) {
+      return Outcome.failed(e.reason()).with(Status.LOCKED);
+    } catch (BadInputException e) {
+      return invalid(e.diagnostics());
+    } catch (OutOfMemoryError | StackOverflowError _) {
+      return Outcome.OUT_OF_MEMORY;
+    } catch (RuntimeException e) {
+      return Outcome.ofBug(e);
+    }
   }
 
-  static boolean isLost(List<Exec> endings) {
-    return !endings.isEmpty() && endings.getLast() instanceof Exec.Lost;
+  /** Returns the failure for the first problem, which is the cause of the others. */
+  public static Outcome invalid(List<Diagnostic> problems) {
+    return Outcome.failed(problems.getFirst());
+  }
+
+  public static Outcome unknownUntilApply(String why) {
+    return Outcome.unknown("known after apply: " + why);
   }
 
   /** A bug may concern one host only, such as one with unusual output: the others continue. */
-  static Outcome ofBug(RuntimeException bug) {
+  private static Outcome ofBug(RuntimeException bug) {
     StringWriter trace = new StringWriter();
     bug.printStackTrace(new PrintWriter(trace));
     return failed(
@@ -101,14 +119,14 @@ record Outcome(
                 + trace.toString().strip().indent(4).stripTrailing()));
   }
 
-  static Outcome refused(Diagnostic reason) {
+  public static Outcome refused(Diagnostic reason) {
     return failed(reason).with(Status.REFUSED);
   }
 
   /**
    * @param changed whether the task changed something before
    */
-  static Outcome unreadable(String why, boolean changed) {
+  public static Outcome unreadable(String why, boolean changed) {
     return failed(
         Diagnostic.error(
             "Probe failed",
@@ -120,26 +138,26 @@ record Outcome(
                         + " absent.")));
   }
 
-  Outcome with(Status newStatus) {
+  public Outcome with(Status newStatus) {
     return new Outcome(newStatus, changes, message, problem, result, open);
   }
 
-  Outcome with(List<Change> made) {
+  public Outcome with(List<Change> made) {
     return new Outcome(status, made, message, problem, result, open);
   }
 
-  Outcome with(Map<String, Value> newResult) {
+  public Outcome with(Map<String, Value> newResult) {
     return new Outcome(status, changes, message, problem, newResult, open);
   }
 
   /** Adds an entry to the result. */
-  Outcome with(String key, Value value) {
+  public Outcome with(String key, Value value) {
     Map<String, Value> more = new LinkedHashMap<>(result);
     more.put(key, value);
     return with(more);
   }
 
-  Outcome withMessage(String newMessage) {
+  public Outcome withMessage(String newMessage) {
     return new Outcome(status, changes, Optional.of(newMessage), problem, result, open);
   }
 
@@ -185,7 +203,7 @@ record Outcome(
     return Value.map(Map.of("before", Value.map(before), "after", Value.map(after)));
   }
 
-  boolean failed() {
+  public boolean failed() {
     return switch (status) {
       case FAILED, REFUSED, UNREACHABLE, LOCKED -> true;
       case OK, CHANGED, UNKNOWN, SKIPPED -> false;

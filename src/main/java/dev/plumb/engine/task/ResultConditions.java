@@ -1,15 +1,13 @@
 package dev.plumb.engine.task;
 
-import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.TaskExpressions;
 import dev.plumb.engine.prepare.TaskInstance;
-import dev.plumb.playbook.Retry;
+import dev.plumb.engine.vars.HostVars;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.Value;
-import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,20 +15,20 @@ import java.util.Optional;
 
 /**
  * Evaluates the playbook's conditions on a task's result: {@code failed_when}, {@code
- * changed_when}, {@code until}, {@code ignore_errors}.
+ * changed_when}, {@code ignore_errors}.
  */
 final class ResultConditions {
 
   private final TaskInstance instance;
   private final Task task;
-  private final HostRun host;
-  private final TaskContext context;
+  private final HostVars host;
+  private final TaskExpressions expressions;
 
-  ResultConditions(TaskInstance instance, HostRun host, TaskContext context) {
+  ResultConditions(TaskInstance instance, HostVars host, TaskExpressions expressions) {
     this.instance = instance;
     this.task = instance.task();
     this.host = host;
-    this.context = context;
+    this.expressions = expressions;
   }
 
   /** Applies {@code failed_when} and {@code changed_when}. */
@@ -88,75 +86,19 @@ final class ResultConditions {
     return outcome.with(changes ? Status.CHANGED : Status.OK);
   }
 
-  /** Returns the maximum number of retries. */
-  int retries(ModuleCall<?, ?> call) {
-    return task.retry().isEmpty() || context.checks(instance)
-        ? 0
-        : number(task.retry().get().retries(), call.loopVars()).intValue();
-  }
-
-  Duration delay(ModuleCall<?, ?> call) {
-    return seconds(task.retry().orElseThrow().delay(), call.loopVars());
-  }
-
-  Duration seconds(Value value, Map<String, Value> local) {
-    return Duration.ofMillis(number(value, local).movePointRight(3).longValue());
-  }
-
-  private BigDecimal number(Value value, Map<String, Value> local) {
-    Value rendered = context.preparer().render(value, instance, host.vars(), local);
-    try {
-      return new BigDecimal(rendered.toString().strip());
-    } catch (NumberFormatException e) {
-      throw new BadInputException(
-          "Invalid number",
-          value.place(),
-          "The value must be a number, but was \"" + rendered + "\".");
-    }
-  }
-
-  /** Returns whether the playbook asks for another attempt, regardless of {@link #retries}. */
-  boolean needsRetry(ModuleCall<?, ?> call, Outcome outcome) {
-    if (task.retry().isEmpty() || outcome.status() == Status.UNREACHABLE) {
-      return false;
-    }
-    List<Value> until = task.retry().get().until();
-    return until.isEmpty()
-        ? outcome.failed()
-        : !until.stream().allMatch(condition -> holds(condition, call, outcome));
-  }
-
-  /** Returns the outcome after the last attempt. */
-  Outcome afterLastTry(ModuleCall<?, ?> call, Outcome outcome) {
-    if (context.checks(instance) || outcome.failed() || !needsRetry(call, outcome)) {
-      return outcome;
-    }
-    if (task.failedWhen().isPresent()) {
-      // As in Ansible: failed_when alone decides whether the task fails.
-      return outcome.with("failed", Value.bool(true));
-    }
-    Retry retry = task.retry().orElseThrow();
-    return Outcome.failed(
-            Diagnostic.error(
-                "Condition not met",
-                retry.until().getFirst().place(),
-                "\"until\" did not hold after the last attempt: " + retry.until() + "."))
-        .with(outcome.result());
-  }
-
   /** Returns whether {@code ignore_errors} applies. */
   boolean ignoresErrors(Outcome outcome) {
     Map<String, Value> local = new LinkedHashMap<>();
     task.register().ifPresent(name -> local.put(name, outcome.registered()));
     return task.inherited()
         .ignoreErrors()
-        .map(value -> context.preparer().holds(value, instance, host.vars(), local))
+        .map(value -> expressions.holds(value, instance, host, local))
         .orElse(false);
   }
 
-  private boolean holds(Value condition, ModuleCall<?, ?> call, Outcome outcome) {
+  boolean holds(Value condition, ModuleCall<?, ?> call, Outcome outcome) {
     Map<String, Value> local = new LinkedHashMap<>(call.loopVars());
     task.register().ifPresent(name -> local.put(name, outcome.registered()));
-    return context.preparer().holds(condition, instance, host.vars(), local);
+    return expressions.holds(condition, instance, host, local);
   }
 }

@@ -25,12 +25,12 @@ public final class RunHosts {
   }
 
   /** Returns whether an earlier task would change any host. */
-  boolean havePendingChange() {
+  public boolean havePendingChange() {
     return hosts.values().stream().anyMatch(HostRun::hasPendingChange);
   }
 
   /** Discards what was probed ahead on every host. */
-  void invalidateProbes() {
+  public void invalidateProbes() {
     hosts.values().forEach(host -> host.session().invalidate());
   }
 }

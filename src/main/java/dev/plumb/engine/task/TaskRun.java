@@ -3,6 +3,7 @@ package dev.plumb.engine.task;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.handler.Notification;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.module.ClusterModule;
@@ -27,23 +28,25 @@ public final class TaskRun {
 
   /** Runs the task, publishes its events, and registers its result. */
   public void run() {
-    task.end(HostTask.catching(this::outcome));
+    task.end(Outcome.catching(this::outcome));
   }
 
   private Outcome outcome() {
     PreparedTask prepared = task.prepare();
     List<PreparedTask.Item> items = prepared.items();
-    for (int i = 0; i < items.size() && context.mayRun(task.instance(), task.host()); i++) {
-      task.pauseBetweenItems(i);
+    for (int i = 0;
+        i < items.size() && task.host().mayBegin(task.instance(), context.interruption());
+        i++) {
+      task.retries().pauseBeforeItem(i);
       PreparedTask.Item item =
           context.preparer().prepareItem(task.instance(), task.host().vars(), prepared, i);
       Outcome outcome = item(item, items.subList(i + 1, items.size()));
-      task.itemEnded(prepared, item, outcome);
+      task.outcomes().itemEnded(prepared, item, outcome);
       if (endsLoop(outcome)) {
         break;
       }
     }
-    return task.combined(prepared);
+    return task.outcomes().combined(prepared);
   }
 
   /**
@@ -62,37 +65,37 @@ public final class TaskRun {
       case PreparedTask.Item.Skipped(Optional<Value> _, String why) -> Outcome.skipped(why);
       case PreparedTask.Item.Deferred(Optional<Value> _, String why) -> deferred(why);
       case PreparedTask.Item.Invalid(Optional<Value> _, List<Diagnostic> problems) ->
-          context.check()
+          context.mode().check()
                   && hosts.havePendingChange()
                   && PreparedTask.Item.Invalid.mayLackFile(problems.getFirst())
-              ? HostTask.unknownUntilApply(problems.getFirst().summary())
-              : HostTask.invalid(problems);
+              ? Outcome.unknownUntilApply(problems.getFirst().summary())
+              : Outcome.invalid(problems);
       case PreparedTask.Item.Ready(ModuleCall<?, ?> call) -> runWithRetries(call, rest);
     };
   }
 
   /** Returns the outcome of a call whose arguments or condition only an apply can determine. */
   private Outcome deferred(String why) {
-    if (context.review().needsAllFiles()) {
+    if (context.inputs().needsAllFiles()) {
       context.preparer().readNamedFiles(task.instance());
     }
     for (String name : task.instance().task().variablesSet()) {
       task.host().vars().set(name, new Value.Unknown(why, Place.NONE));
     }
-    return HostTask.unknownUntilApply(why);
+    return Outcome.unknownUntilApply(why);
   }
 
   private Outcome runWithRetries(ModuleCall<?, ?> call, List<PreparedTask.Item> rest) {
     Outcome outcome = attempt(call, rest);
-    int retries = task.conditions().retries(call);
-    for (int tries = 1; tries <= retries && task.conditions().needsRetry(call, outcome); tries++) {
-      task.pauseBeforeRetry(call, retries - tries + 1);
+    int retries = task.retries().limit(call);
+    for (int tries = 1; tries <= retries && task.retries().needsRetry(call, outcome); tries++) {
+      task.retries().pauseBeforeRetry(call, retries - tries + 1);
       if (context.interruption().isRequested()) {
         return outcome;
       }
       outcome = attempt(call, rest);
     }
-    return task.conditions().afterLastTry(call, outcome);
+    return task.retries().afterLastTry(call, outcome);
   }
 
   private <S extends Record, T> Outcome attempt(
@@ -106,16 +109,18 @@ public final class TaskRun {
     return switch (call.module()) {
       case TaskModule<S, T> module -> {
         Notification notification = task.start(call);
-        ModuleRun<S, T> run = new ModuleRun<>(call, module, task, rest, notification);
+        HostCall<S, T> onHost = new HostCall<>(call, module, task, rest);
         Outcome outcome =
-            task.checks()
-                ? run.check(task.host().hasPendingChange(), hosts.havePendingChange())
-                : apply(run, call);
-        Outcome judged = task.evaluate(call, outcome, notification);
-        if (judged.status() == Status.OK || judged.status() == Status.CHANGED) {
+            context.mode().checks(call.instance())
+                ? new ModuleCheck<>(
+                        onHost, task.host().hasPendingChange(), hosts.havePendingChange())
+                    .outcome()
+                : apply(new ModuleRun<>(onHost, notification), call);
+        Outcome evaluated = task.evaluate(call, outcome, notification);
+        if (evaluated.status() == Status.OK || evaluated.status() == Status.CHANGED) {
           task.addEffects(call);
         }
-        yield judged;
+        yield evaluated;
       }
       case ClusterModule<S, T> _ ->
           throw new IllegalStateException("must be run for all hosts at once");

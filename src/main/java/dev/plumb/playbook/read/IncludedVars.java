@@ -53,7 +53,7 @@ record IncludedVars(LoadContext loading, TaskReader tasks, Map<String, String> a
         "name", Value.text(loading.modules().require(ModuleTrait.INCLUDES_VARS).name()));
     return tasks
         .read(new Value.Entries(task, Map.of(setter, asked), false, asked), around)
-        .map(each -> List.of(merges ? each : each.withTrait(ModuleTrait.KEEPS_TEMPLATES)))
+        .map(each -> List.of(merges ? each : each.with(ModuleTrait.KEEPS_TEMPLATES)))
         .orElse(List.of());
   }
 

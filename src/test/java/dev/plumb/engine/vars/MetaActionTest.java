@@ -5,7 +5,7 @@ import static dev.plumb.engine.ThingModule.is;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.engine.EngineFixture;
-import dev.plumb.engine.task.HandlerMarkers;
+import dev.plumb.engine.handler.HandlerMarkers;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ScriptedHost;

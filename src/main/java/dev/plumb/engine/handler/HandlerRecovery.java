@@ -1,7 +1,6 @@
-package dev.plumb.engine.task;
+package dev.plumb.engine.handler;
 
 import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.engine.prepare.NotifiedHandlers;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.remote.RunAs;
@@ -14,28 +13,27 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Restores and removes the handler markers of a play on its hosts. */
-public final class HandlerRecovery {
+final class HandlerRecovery {
 
   private final List<TaskInstance> instances;
   private final List<TaskInstance> handlers;
-  private final TaskContext context;
+  private final boolean check;
 
   /**
    * @param handlers those of the play; includes may add more
    */
-  public HandlerRecovery(
-      List<TaskInstance> instances, List<TaskInstance> handlers, TaskContext context) {
+  HandlerRecovery(List<TaskInstance> instances, List<TaskInstance> handlers, boolean check) {
     this.instances = instances;
     this.handlers = handlers;
-    this.context = context;
+    this.check = check;
   }
 
   /** Returns the users whose markers may name a handler of this play. */
-  private List<RunAs> markerOwners(HostRun host) {
+  private List<RunAs> markerOwners(HandlerHost host) {
     return instances.stream()
         .flatMap(TaskInstance::withIncluded)
         .filter(instance -> !instance.task().notifies().isEmpty())
-        .flatMap(instance -> host.preRender(instance, Set.of()).items().stream())
+        .flatMap(instance -> host.prepared().ahead(instance, Set.of()).items().stream())
         .flatMap(
             item ->
                 item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
@@ -45,13 +43,13 @@ public final class HandlerRecovery {
         .toList();
   }
 
-  /** Lets the question about notes ride along with the first questions that are sent. */
-  public void probeMarkers(HostRun host) {
+  /** Adds the probe of the markers to the first request. */
+  void probeMarkers(HandlerHost host) {
     markerOwners(host).forEach(as -> host.session().piggyback(as, HandlerMarkers.probe()));
   }
 
   /** Notifies the handlers that an earlier run left pending. */
-  public void restoreNotifications(HostRun host) {
+  void restoreNotifications(HandlerHost host) {
     for (RunAs as : markerOwners(host)) {
       // The markers of this run are known anyway.
       if (host.session().piggybacked(as, HandlerMarkers.probe())
@@ -70,7 +68,7 @@ public final class HandlerRecovery {
   }
 
   /** Handlers with equal names share a marker, but that name notifies only one of them. */
-  private boolean isShadowed(TaskInstance handler, HostRun host) {
+  private boolean isShadowed(TaskInstance handler, HandlerHost host) {
     String marker = HandlerMarkers.name(handler.task());
     List<TaskInstance> alike =
         handlers.stream()
@@ -81,7 +79,7 @@ public final class HandlerRecovery {
         && !NotifiedHandlers.find(marker, alike, host.vars(), _ -> marker).contains(handler);
   }
 
-  public void removeMarkers(HostRun host) {
+  void removeMarkers(HandlerHost host) {
     Map<RunAs, List<String>> done = new LinkedHashMap<>();
     for (TaskInstance handler : handlers) {
       host.handlers()
@@ -91,7 +89,7 @@ public final class HandlerRecovery {
                   done.computeIfAbsent(as, _ -> new ArrayList<>())
                       .add(HandlerMarkers.name(handler.task())));
     }
-    if (!context.check()) {
+    if (!check) {
       done.forEach(
           (as, notes) -> {
             host.session().executeBookkeeping(as, List.of(HandlerMarkers.remove(notes)));

@@ -1,4 +1,4 @@
-package dev.plumb.engine.task;
+package dev.plumb.engine.cluster;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.ClusterPlan;
@@ -7,16 +7,19 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.session.Batch;
+import dev.plumb.engine.session.CallSteps;
 import dev.plumb.engine.session.FileTextLoader;
 import dev.plumb.engine.session.HostLockedException;
-import dev.plumb.engine.session.HostSession;
-import dev.plumb.engine.session.StepFailure;
+import dev.plumb.engine.session.StepResults;
+import dev.plumb.engine.task.Outcome;
+import dev.plumb.engine.task.RunHosts;
+import dev.plumb.engine.task.TaskContext;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -112,9 +115,9 @@ final class ClusterModuleRun<S extends Record, T> {
           return progress.inSync();
         }
         case ClusterPlan.Needed<T>(List<HostChange> needed, Map<HostName, T> _) -> {
-          Optional<Diagnostic> objection = objection(needed);
-          if (objection.isPresent()) {
-            return progress.reportedOnce(Status.REFUSED, objection.get());
+          Optional<Diagnostic> rejection = rejection(needed);
+          if (rejection.isPresent()) {
+            return progress.reportedOnce(Status.REFUSED, rejection.get());
           }
           if (!locked) {
             ended = lockHosts();
@@ -153,10 +156,10 @@ final class ClusterModuleRun<S extends Record, T> {
     return ended;
   }
 
-  private Optional<Diagnostic> objection(List<HostChange> needed) {
+  private Optional<Diagnostic> rejection(List<HostChange> needed) {
     return needed.stream()
         .map(change -> progress.participant(change.host()))
-        .flatMap(member -> context.objection(member.host(), member.call()).stream())
+        .flatMap(member -> context.gate().rejection(member.name(), member.call()).stream())
         .findFirst();
   }
 
@@ -230,26 +233,25 @@ final class ClusterModuleRun<S extends Record, T> {
   private record StepsResult<T>(
       Optional<Map<HostName, Outcome>> problem, Optional<ProbeResult<T>> after) {}
 
-  private StepsResult<T> execute(HostName host, List<Step> wanted, boolean lookAfter) {
+  private StepsResult<T> execute(HostName host, List<Step> desired, boolean reprobe) {
     // The state of any host may depend on what is changed on this one.
     hosts.invalidateProbes();
     ClusterProgress.Participant<S, T> member = progress.participant(host);
     ModuleCall<S, T> call = member.call();
-    List<Step> steps = new ArrayList<>(member.notification().markerSteps(false));
-    int own = steps.size();
-    steps.addAll(call.withEnvironment(wanted));
-    HostSession.StepResults<T> done;
+    CallSteps steps =
+        new CallSteps(member.notification().markerSteps(false), call.withEnvironment(desired));
+    // Only the last change of a round is followed by probes: the next one would invalidate them.
+    Batch batch =
+        reprobe
+            ? member.lookahead().batch(call, steps, Batch.Group.NONE, true)
+            : new Batch(call, steps, Batch.Group.NONE, List.of());
+    StepResults done;
+    Optional<ProbeResult<T>> after = Optional.empty();
     try {
-      done =
-          member
-              .host()
-              .session()
-              .execute(
-                  call,
-                  steps,
-                  lookAfter,
-                  lookAfter ? member.ahead() : (_, _) -> List.of(),
-                  List::of);
+      done = member.host().session().send(batch);
+      if (reprobe && done.succeeded()) {
+        after = Optional.of(new ProbeResult.Read<>(member.lookahead().reprobe(call)));
+      }
     } catch (UnreachableException e) {
       progress.lost(host, e.reason());
       return new StepsResult<>(
@@ -261,14 +263,11 @@ final class ClusterModuleRun<S extends Record, T> {
       return new StepsResult<>(
           Optional.of(progress.reportedOnce(Status.LOCKED, e.reason())), Optional.empty());
     }
-    member
-        .notification()
-        .markersWritten(done.steps().subList(0, Math.min(own, done.steps().size())));
-    return StepFailure.allSucceeded(steps, done.steps())
-        ? new StepsResult<>(Optional.empty(), done.reading().map(ProbeResult.Read::new))
+    member.notification().markersWritten(done.ofMarkers());
+    return done.succeeded()
+        ? new StepsResult<>(Optional.empty(), after)
         : new StepsResult<>(
-            Optional.of(progress.failedElsewhere(host, Outcome.failed(steps, done.steps(), own))),
-            Optional.empty());
+            Optional.of(progress.failedElsewhere(host, Outcome.failed(done))), Optional.empty());
   }
 
   private Optional<Map<HostName, Outcome>> await(
@@ -280,15 +279,17 @@ final class ClusterModuleRun<S extends Record, T> {
     ClusterProgress.Participant<S, T> member = progress.participant(host);
     try {
       reportBusy(host, "waiting", until.toString());
-      List<Step> steps = member.call().withEnvironment(List.of(until));
-      HostSession.StepResults<T> done =
-          member.host().session().execute(member.call(), steps, true, member.ahead(), List::of);
-      if (Outcome.isLost(done.steps())) {
-        return probeOthers(
-            host, new ProbeResult.Unreachable<>(StepFailure.explain(steps, done.steps())));
+      CallSteps steps = CallSteps.withoutMarkers(member.call().withEnvironment(List.of(until)));
+      StepResults done =
+          member
+              .host()
+              .session()
+              .send(member.lookahead().batch(member.call(), steps, Batch.Group.NONE, true));
+      if (done.isLost()) {
+        return probeOthers(host, new ProbeResult.Unreachable<>(done.failure()));
       }
-      return StepFailure.allSucceeded(steps, done.steps())
-          ? probeOthers(host, new ProbeResult.Read<>(done.reading().orElseThrow()))
+      return done.succeeded()
+          ? probeOthers(host, new ProbeResult.Read<>(member.lookahead().reprobe(member.call())))
           : Optional.of(progress.failedOn(host, timeoutReason));
     } catch (UnreachableException e) {
       return probeOthers(host, new ProbeResult.Unreachable<>(e.reason()));
@@ -339,7 +340,7 @@ final class ClusterModuleRun<S extends Record, T> {
 
   private ProbeResult<T> probe(ClusterProgress.Participant<S, T> member) {
     try {
-      return new ProbeResult.Read<>(member.host().session().probe(member.call(), member.ahead()));
+      return new ProbeResult.Read<>(member.lookahead().probe(member.call()));
     } catch (UnreachableException e) {
       return new ProbeResult.Unreachable<>(e.reason());
     }
@@ -348,7 +349,7 @@ final class ClusterModuleRun<S extends Record, T> {
   private Change withFileTexts(HostChange change) {
     ClusterProgress.Participant<S, T> member = progress.participant(change.host());
     try {
-      return context.diffs(member.call().instance())
+      return context.mode().diffs(member.call().instance())
           ? FileTextLoader.load(List.of(change.change()), member.call(), member.host().session())
               .getFirst()
           : change.change();

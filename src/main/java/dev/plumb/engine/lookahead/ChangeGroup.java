@@ -1,4 +1,4 @@
-package dev.plumb.engine.task;
+package dev.plumb.engine.lookahead;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
@@ -9,12 +9,15 @@ import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.session.Batch;
+import dev.plumb.engine.session.CallSteps;
 import dev.plumb.engine.session.EarlyChange;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.module.TaskModule;
 import dev.plumb.playbook.ExecutionOptions;
 import dev.plumb.playbook.Loop;
+import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Task;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
@@ -27,14 +30,31 @@ import java.util.List;
  * failure prevents those after it. Tasks are left out whose outcome, or the number of failed hosts,
  * may end the play in another way.
  */
-final class ChangeGroup {
+public final class ChangeGroup {
 
   /** Each call is compared with all before it. */
   private static final int MAX_CALLS = 50;
 
   private static final long MAX_BYTES = 1 << 20;
 
-  private final HostTask task;
+  /** What the run decides about upcoming tasks. */
+  public interface Rules {
+
+    /** Returns whether a task changes the host without reading anything more, such as a diff. */
+    boolean appliesDirectly(TaskInstance instance);
+
+    boolean permits(ModuleCall<?, ?> call);
+
+    /**
+     * Returns the steps that write the markers of the handlers that a call notifies.
+     *
+     * @throws BadInputException if there is no such handler
+     */
+    List<Step> markerSteps(ModuleCall<?, ?> call);
+  }
+
+  private final Rules rules;
+  private final Play play;
   private final HostSession session;
   private final RunAs runAs;
 
@@ -45,9 +65,10 @@ final class ChangeGroup {
   private final List<EarlyChange<?, ?>> found = new ArrayList<>();
   private long bytes;
 
-  private ChangeGroup(HostTask task, ModuleCall<?, ?> first) {
-    this.task = task;
-    this.session = task.session(first);
+  private ChangeGroup(Rules rules, HostSession session, ModuleCall<?, ?> first) {
+    this.rules = rules;
+    this.play = first.instance().play();
+    this.session = session;
     this.runAs = first.runAs();
   }
 
@@ -55,23 +76,19 @@ final class ChangeGroup {
    * Returns the changes that can follow those of a call at once.
    *
    * @param state what the call found
-   * @param rest the following items of the same task
    */
-  static <S extends Record, T> List<EarlyChange<?, ?>> after(
-      HostTask task,
-      ModuleCall<S, T> call,
-      TaskModule<S, T> module,
-      T state,
-      List<PreparedTask.Item> rest) {
-    ChangeGroup group = new ChangeGroup(task, call);
-    if (group.accepts(task.instance())
+  public static <S extends Record, T> Batch.Group after(
+      ModuleCall<S, T> call, TaskModule<S, T> module, T state, Lookahead lookahead, Rules rules) {
+    int cacheVersion = lookahead.session().cacheVersion();
+    ChangeGroup group = new ChangeGroup(rules, lookahead.session(), call);
+    if (group.accepts(call.instance())
         && Impact.canBeGrouped(call, module)
         && module.plan(call.spec(), state) instanceof Plan.Needed<T> plan
         && plan.changes().stream().allMatch(group::fits)) {
       group.add(call, state, Impact.of(call, module, state, plan), false);
-      task.host().visitUpcoming(task.instance(), rest, group::add);
+      lookahead.visit(group::add);
     }
-    return group.found;
+    return new Batch.Group(group.found, cacheVersion);
   }
 
   @SuppressWarnings("ReferenceEquality") // A playbook may import the same play twice.
@@ -79,7 +96,7 @@ final class ChangeGroup {
     Task other = instance.task();
     ExecutionOptions options = other.inherited().options();
     // Handlers run between plays.
-    return instance.play() == task.instance().play()
+    return instance.play() == play
         && !ConnectionVars.leadElsewhere(other)
         && options.delegateTo().isEmpty()
         && options.throttle().isEmpty()
@@ -91,8 +108,7 @@ final class ChangeGroup {
         && other.changedWhen().isEmpty()
         && other.retry().isEmpty()
         && other.loop().flatMap(Loop::pause).isEmpty()
-        && !task.context().checks(instance)
-        && !task.context().diffs(instance);
+        && rules.appliesDirectly(instance);
   }
 
   private boolean add(TaskInstance instance, List<PreparedTask.Item> items) {
@@ -113,7 +129,7 @@ final class ChangeGroup {
         && call.runAs().equals(runAs)
         && call.module() instanceof TaskModule<S, T> module
         && Impact.canBeGrouped(call, module)
-        && task.context().objection(task.host(), call).isEmpty()
+        && rules.permits(call)
         && session.cachedState(call).filter(state -> add(call, module, state)).isPresent();
   }
 
@@ -149,7 +165,7 @@ final class ChangeGroup {
       ModuleCall<S, T> call, T state, Impact impact, boolean onTexts) {
     pending.add(impact, onTexts);
     pending.addRead(impact);
-    planned.add(new EarlyChange<>(call, state, List.of()));
+    planned.add(new EarlyChange<>(call, state, CallSteps.withoutMarkers(List.of())));
   }
 
   /** Returns whether an edit still holds after the later edits of the same file. */
@@ -178,9 +194,7 @@ final class ChangeGroup {
   private <S extends Record, T> boolean addSteps(
       ModuleCall<S, T> call, T state, List<Change> changes) {
     try {
-      Notification notification = task.upcoming(call.instance()).start(call);
-      List<Step> steps = new ArrayList<>(notification.markerSteps(false));
-      steps.addAll(call.steps(changes));
+      CallSteps steps = new CallSteps(rules.markerSteps(call), call.steps(changes));
       found.add(new EarlyChange<>(call, state, steps));
       return true;
     } catch (BadInputException _) {

@@ -1,11 +1,14 @@
-package dev.plumb.engine.task;
+package dev.plumb.engine.cluster;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.handler.Notification;
+import dev.plumb.engine.lookahead.Lookahead;
 import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.engine.session.UpcomingCalls;
+import dev.plumb.engine.task.HostRun;
+import dev.plumb.engine.task.Outcome;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
@@ -75,7 +78,7 @@ final class ClusterProgress<S extends Record, T> {
 
   /** A host that is probed and may be changed. */
   record Participant<S extends Record, T>(
-      HostRun host, ModuleCall<S, T> call, UpcomingCalls ahead, Notification notification) {
+      HostRun host, ModuleCall<S, T> call, Lookahead lookahead, Notification notification) {
     HostName name() {
       return host.name();
     }
@@ -206,8 +209,8 @@ final class ClusterProgress<S extends Record, T> {
     return outcomes(
         member ->
             changes.containsKey(member.name())
-                ? inSync(member).withMessage(HostTask.INTERRUPTED)
-                : Outcome.skipped(HostTask.INTERRUPTED));
+                ? inSync(member).withMessage(Outcome.INTERRUPTED)
+                : Outcome.skipped(Outcome.INTERRUPTED));
   }
 
   private Map<HostName, Outcome> outcomes(Function<Participant<S, T>, Outcome> each) {

@@ -1,4 +1,4 @@
-package dev.plumb.engine.session;
+package dev.plumb.engine.handler;
 
 import static java.util.Objects.requireNonNull;
 
@@ -30,7 +30,7 @@ public final class HostHandlers {
    *
    * @param cause the task that does so. Handlers that notify each other in a cycle run once.
    */
-  public void notify(TaskInstance handler, RunAs as, TaskInstance cause) {
+  void notify(TaskInstance handler, RunAs as, TaskInstance cause) {
     Set<TaskInstance> earlier = new HashSet<>(causes.getOrDefault(cause, Set.of()));
     earlier.add(cause);
     if (!earlier.contains(handler)) {
@@ -40,23 +40,23 @@ public final class HostHandlers {
   }
 
   /** Notifies a handler that an earlier run left pending. */
-  public void restore(TaskInstance handler, RunAs as) {
+  void restore(TaskInstance handler, RunAs as) {
     notified.computeIfAbsent(handler, _ -> new LinkedHashSet<>()).add(as);
   }
 
   /** Notifies a handler in a check, for a task of which only an apply shows whether it does. */
-  public void notifyPossibly(TaskInstance handler) {
+  void notifyPossibly(TaskInstance handler) {
     if (!handled.containsKey(handler)) {
       notified.computeIfAbsent(handler, _ -> new LinkedHashSet<>());
     }
   }
 
-  public boolean isNotified(TaskInstance handler) {
+  boolean isNotified(TaskInstance handler) {
     return notified.containsKey(handler);
   }
 
   /** Records that a notified handler runs now; it may be notified again. */
-  public void start(TaskInstance handler) {
+  void start(TaskInstance handler) {
     handled
         .computeIfAbsent(handler, _ -> new LinkedHashSet<>())
         .addAll(requireNonNull(notified.remove(handler)));
@@ -68,23 +68,23 @@ public final class HostHandlers {
   }
 
   /** Returns whether a handler ran, even if it failed, and its markers are still on the host. */
-  public boolean isHandled(TaskInstance handler) {
+  boolean isHandled(TaskInstance handler) {
     return handled.containsKey(handler);
   }
 
   /** Forgets that a handler ran; returns the users whose markers to remove. */
-  public Set<RunAs> clearHandled(TaskInstance handler) {
+  Set<RunAs> clearHandled(TaskInstance handler) {
     causes.remove(handler);
     Set<RunAs> users = handled.remove(handler);
     return users == null ? Set.of() : users;
   }
 
-  public void addOwnMarkers(List<String> names) {
+  void addOwnMarkers(List<String> names) {
     ownMarkers.addAll(names);
   }
 
   /** Returns whether this run, not an earlier one, left a marker. */
-  public boolean isOwnMarker(String name) {
+  boolean isOwnMarker(String name) {
     return ownMarkers.contains(name);
   }
 }

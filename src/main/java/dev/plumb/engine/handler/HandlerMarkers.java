@@ -1,4 +1,4 @@
-package dev.plumb.engine.task;
+package dev.plumb.engine.handler;
 
 import dev.plumb.playbook.Task;
 import dev.plumb.remote.Command;

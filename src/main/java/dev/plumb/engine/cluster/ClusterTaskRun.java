@@ -1,4 +1,4 @@
-package dev.plumb.engine.task;
+package dev.plumb.engine.cluster;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
@@ -6,6 +6,11 @@ import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.task.HostRun;
+import dev.plumb.engine.task.HostTask;
+import dev.plumb.engine.task.Outcome;
+import dev.plumb.engine.task.RunHosts;
+import dev.plumb.engine.task.TaskContext;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
@@ -52,7 +57,7 @@ public final class ClusterTaskRun {
 
     private void prepare() {
       Outcome outcome =
-          HostTask.catching(
+          Outcome.catching(
               () -> {
                 prepared = task.prepare();
                 return Outcome.ok(Map.of());
@@ -74,7 +79,7 @@ public final class ClusterTaskRun {
       if (outcome.status() == Status.UNREACHABLE) {
         earlyEnd = outcome;
       } else if (prepared != null && index < prepared.items().size()) {
-        task.itemEnded(prepared, prepared.items().get(index), outcome);
+        task.outcomes().itemEnded(prepared, prepared.items().get(index), outcome);
       }
     }
 
@@ -82,7 +87,7 @@ public final class ClusterTaskRun {
       task.end(
           earlyEnd != null || prepared == null
               ? Objects.requireNonNull(earlyEnd)
-              : task.combined(prepared));
+              : task.outcomes().combined(prepared));
     }
   }
 
@@ -90,7 +95,7 @@ public final class ClusterTaskRun {
   private static final class HostAttempt {
     private final HostPart part;
     private final ModuleCall<?, ?> call;
-    private Outcome outcome = Outcome.skipped(HostTask.INTERRUPTED);
+    private Outcome outcome = Outcome.skipped(Outcome.INTERRUPTED);
 
     private HostAttempt(HostPart part, ModuleCall<?, ?> call) {
       this.part = part;
@@ -158,13 +163,13 @@ public final class ClusterTaskRun {
       asked.end(index, callUnknown(asked.unknown().getFirst()));
     } else if (!asked.deferred().isEmpty()) {
       UnknownCall first = asked.deferred().getFirst();
-      asked.end(index, HostTask.unknownUntilApply("on " + first.host() + ", " + first.why()));
+      asked.end(index, Outcome.unknownUntilApply("on " + first.host() + ", " + first.why()));
     } else if (!asked.attempts().isEmpty()) {
       try {
         runWithRetries(asked, index);
         asked.attempts().forEach(each -> each.part.itemEnded(index, each.outcome));
       } catch (BadInputException e) {
-        asked.end(index, HostTask.invalid(e.diagnostics()));
+        asked.end(index, Outcome.invalid(e.diagnostics()));
       }
     }
   }
@@ -194,7 +199,7 @@ public final class ClusterTaskRun {
       }
     }
     for (HostRun host : out) {
-      collectCallWithoutProbing(host.name(), itemAt(host.prepare(instance), index), asked);
+      collectCallWithoutProbing(host.name(), itemAt(host.prepared().now(instance), index), asked);
     }
     return asked;
   }
@@ -205,11 +210,11 @@ public final class ClusterTaskRun {
       case PreparedTask.Item.Skipped(Optional<Value> _, String why) ->
           part.itemEnded(index, Outcome.skipped(why));
       case PreparedTask.Item.Deferred(Optional<Value> _, String why) -> {
-        part.itemEnded(index, HostTask.unknownUntilApply(why));
+        part.itemEnded(index, Outcome.unknownUntilApply(why));
         asked.deferred().add(new UnknownCall(part.name(), why));
       }
       case PreparedTask.Item.Invalid(Optional<Value> _, List<Diagnostic> problems) -> {
-        part.itemEnded(index, HostTask.invalid(problems));
+        part.itemEnded(index, Outcome.invalid(problems));
         asked.unknown().add(new UnknownCall(part.name(), problems.getFirst().summary()));
       }
       case PreparedTask.Item.Ready(ModuleCall<?, ?> call) -> {
@@ -251,18 +256,18 @@ public final class ClusterTaskRun {
     attempt(module, asked, index);
     int retries = 0;
     for (HostAttempt each : asked.attempts()) {
-      retries = Math.max(retries, each.task().conditions().retries(each.call));
+      retries = Math.max(retries, each.task().retries().limit(each.call));
     }
     for (int left = retries; left > 0; left--) {
       Optional<HostAttempt> unhappy =
           asked.attempts().stream()
               .filter(each -> each.part.earlyEnd == null)
-              .filter(each -> each.task().conditions().needsRetry(each.call, each.outcome))
+              .filter(each -> each.task().retries().needsRetry(each.call, each.outcome))
               .findFirst();
       if (unhappy.isEmpty()) {
         break;
       }
-      unhappy.get().task().pauseBeforeRetry(unhappy.get().call, left);
+      unhappy.get().task().retries().pauseBeforeRetry(unhappy.get().call, left);
       if (context.interruption().isRequested()) {
         return;
       }
@@ -271,7 +276,7 @@ public final class ClusterTaskRun {
     asked
         .attempts()
         .forEach(
-            each -> each.outcome = each.task().conditions().afterLastTry(each.call, each.outcome));
+            each -> each.outcome = each.task().retries().afterLastTry(each.call, each.outcome));
   }
 
   @SuppressWarnings("unchecked") // One task has one module, so all its units are of its types.
@@ -286,18 +291,19 @@ public final class ClusterTaskRun {
             new ClusterProgress.Participant<>(
                 each.task().host(),
                 (ModuleCall<S, T>) each.call,
-                each.task().upcomingCalls(each.part.itemsAfter(index)),
+                each.task().lookahead(each.task().host().session(), each.part.itemsAfter(index)),
                 each.task().start(each.call)));
       }
     }
     ClusterModuleRun<S, T> attempt =
         new ClusterModuleRun<>(one, specs, members.values(), hosts, context);
-    Map<HostName, Outcome> outcomes = context.checks(instance) ? attempt.check() : attempt.apply();
+    Map<HostName, Outcome> outcomes =
+        context.mode().checks(instance) ? attempt.check() : attempt.apply();
     members.forEach(
         (each, member) -> {
           Outcome outcome = Objects.requireNonNull(outcomes.get(member.name()));
           each.outcome =
-              HostTask.catching(
+              Outcome.catching(
                   () -> each.task().evaluate(member.call(), outcome, member.notification()));
           if (each.outcome.status() == Status.UNREACHABLE) {
             each.part.earlyEnd = each.outcome;

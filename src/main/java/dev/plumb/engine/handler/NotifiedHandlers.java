@@ -1,5 +1,6 @@
-package dev.plumb.engine.prepare;
+package dev.plumb.engine.handler;
 
+import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.playbook.Location;
 import dev.plumb.playbook.Task;
@@ -11,7 +12,7 @@ import java.util.SequencedMap;
 import java.util.function.Function;
 
 /** Finds the handlers that a notification runs. */
-public final class NotifiedHandlers {
+final class NotifiedHandlers {
 
   private NotifiedHandlers() {}
 
@@ -22,7 +23,7 @@ public final class NotifiedHandlers {
    *
    * @param nameOf returns the rendered name of a handler
    */
-  public static List<TaskInstance> find(
+  static List<TaskInstance> find(
       String name,
       List<TaskInstance> handlers,
       HostVars host,
@@ -30,7 +31,7 @@ public final class NotifiedHandlers {
     List<TaskInstance> included = new ArrayList<>();
     List<TaskInstance> possible = new ArrayList<>();
     for (TaskInstance handler : handlers) {
-      Optional<Boolean> met = IncludeConditions.areMet(handler.task(), host);
+      Optional<Boolean> met = handler.isIncludedOn(host);
       if (met.orElse(true)) {
         possible.add(handler);
       }
@@ -46,12 +47,12 @@ public final class NotifiedHandlers {
    * Returns all handlers that listen to a notification, and one that has the name. As in Ansible,
    * that is the first one of the role or play that was read last.
    */
-  static List<TaskInstance> find(
+  private static List<TaskInstance> find(
       String name, List<TaskInstance> handlers, Function<TaskInstance, String> nameOf) {
     List<TaskInstance> distinct = lastUses(handlers);
     Optional<TaskInstance> called = Optional.empty();
     for (TaskInstance handler : distinct) {
-      if (isCalled(handler.task(), name, nameOf.apply(handler))
+      if (handler.isCalled(name, nameOf.apply(handler))
           && called.filter(known -> areFromSameList(known.task(), handler.task())).isEmpty()) {
         called = Optional.of(handler);
       }
@@ -79,15 +80,6 @@ public final class NotifiedHandlers {
           handler);
     }
     return List.copyOf(last.values());
-  }
-
-  private static boolean isCalled(Task handler, String notification, String ownName) {
-    return notification.equals(ownName)
-        || handler
-            .location()
-            .role()
-            .filter(role -> notification.equals(role.name() + " : " + ownName))
-            .isPresent();
   }
 
   private static boolean areFromSameList(Task one, Task other) {

@@ -1,4 +1,4 @@
-package dev.plumb.engine.task;
+package dev.plumb.engine.handler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;

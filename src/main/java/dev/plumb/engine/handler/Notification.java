@@ -1,4 +1,4 @@
-package dev.plumb.engine.task;
+package dev.plumb.engine.handler;
 
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -12,11 +12,11 @@ import java.util.List;
  * counts is decided only after it was made, so an unneeded marker is removed again. Used by one
  * thread at a time.
  */
-final class Notification {
+public final class Notification {
 
   private final List<TaskInstance> handlers;
   private final TaskInstance cause;
-  private final HostRun host;
+  private final HandlerHost host;
   private final RunAs as;
 
   private boolean written;
@@ -27,7 +27,7 @@ final class Notification {
    * @param cause the task that notifies them, which may be a handler itself
    * @param as the user that makes the changes and owns the markers
    */
-  Notification(List<TaskInstance> handlers, TaskInstance cause, HostRun host, RunAs as) {
+  Notification(List<TaskInstance> handlers, TaskInstance cause, HandlerHost host, RunAs as) {
     this.handlers = handlers;
     this.cause = cause;
     this.host = host;
@@ -39,7 +39,7 @@ final class Notification {
    *
    * @param elsewhere whether the change is made on another host, so that they are written now
    */
-  List<Step> markerSteps(boolean elsewhere) {
+  public List<Step> markerSteps(boolean elsewhere) {
     if (elsewhere) {
       List<Step> own = markerSteps(false);
       markersWritten(own.isEmpty() ? List.of() : host.session().executeBookkeeping(as, own));
@@ -56,7 +56,7 @@ final class Notification {
   }
 
   /** Records how {@link #markerSteps} ended; existing markers belong to an earlier change. */
-  void markersWritten(List<Exec> endings) {
+  public void markersWritten(List<Exec> endings) {
     if (!endings.isEmpty()) {
       written = true;
       newMarkers =
@@ -73,12 +73,12 @@ final class Notification {
    * @param changed whether they changed something that the next run will not change again: then its
    *     handlers remain for that run
    */
-  void stepsFailed(boolean changed) {
+  public void stepsFailed(boolean changed) {
     kept = changed;
   }
 
   /** Notifies the handlers or removes their markers. */
-  void settle(Status judged) {
+  public void settle(Status judged) {
     if (judged == Status.CHANGED) {
       handlers.forEach(handler -> host.handlers().notify(handler, as, cause));
     } else if ((judged == Status.OK || !kept) && !newMarkers.isEmpty()) {

@@ -1,0 +1,49 @@
+package dev.plumb.engine;
+
+import dev.plumb.engine.hook.ActionJournal;
+import dev.plumb.engine.hook.InputObserver;
+import dev.plumb.engine.hook.PlanGuard;
+import dev.plumb.value.HostName;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * What the caller follows and decides while a run proceeds.
+ *
+ * @param accepts whether to run the task of this name
+ * @param journal empty if the run has only one attempt
+ * @param notesAll whether to record all tasks of a host that succeed, not only those that change
+ *     it; empty if the run neither records the last-applied state nor determines why hosts differ
+ */
+public record RunHooks(
+    Predicate<String> accepts,
+    PlanGuard guard,
+    InputObserver inputs,
+    Optional<ActionJournal> journal,
+    Optional<Predicate<HostName>> notesAll) {
+
+  /** Runs all tasks and follows nothing. */
+  public static final RunHooks NONE =
+      new RunHooks(
+          _ -> true, PlanGuard.NONE, InputObserver.NONE, Optional.empty(), Optional.empty());
+
+  public RunHooks accepting(Predicate<String> tasks) {
+    return new RunHooks(tasks, guard, inputs, journal, notesAll);
+  }
+
+  public RunHooks withGuard(PlanGuard other) {
+    return new RunHooks(accepts, other, inputs, journal, notesAll);
+  }
+
+  public RunHooks withInputs(InputObserver other) {
+    return new RunHooks(accepts, guard, other, journal, notesAll);
+  }
+
+  public RunHooks withJournal(ActionJournal other) {
+    return new RunHooks(accepts, guard, inputs, Optional.of(other), notesAll);
+  }
+
+  public RunHooks notingAll(Predicate<HostName> hosts) {
+    return new RunHooks(accepts, guard, inputs, journal, Optional.of(hosts));
+  }
+}

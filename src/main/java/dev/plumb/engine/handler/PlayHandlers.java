@@ -1,0 +1,125 @@
+package dev.plumb.engine.handler;
+
+import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.StaticChecks;
+import dev.plumb.engine.prepare.TaskExpressions;
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.vars.HostVars;
+import dev.plumb.playbook.Play;
+import dev.plumb.value.UnknownValueException;
+import dev.plumb.value.Value;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** The handlers of a play: finds those that a task notifies, and runs those that are notified. */
+public final class PlayHandlers {
+
+  /** The hosts of a flush, and how to work on them. */
+  public interface Flush<H extends HandlerHost> {
+
+    /** Returns the hosts that still take part. */
+    List<H> hosts();
+
+    /** Does the work for each of {@link #hosts}; a host that is lost meanwhile drops out. */
+    void forEachHost(Consumer<H> work);
+
+    /** Runs a handler like a task. */
+    void run(TaskInstance handler, List<H> notified);
+  }
+
+  private final List<TaskInstance> handlers;
+  private final TaskExpressions expressions;
+  private final HandlerRecovery recovery;
+
+  /**
+   * @param tasks the tasks of the play
+   * @param check whether the run is a check, which leaves the markers on the hosts
+   */
+  public PlayHandlers(
+      Play play, List<TaskInstance> tasks, TaskExpressions expressions, boolean check) {
+    this.handlers = new ArrayList<>(TaskInstance.of(play, play.handlers()));
+    this.expressions = expressions;
+    this.recovery = new HandlerRecovery(tasks, handlers, check);
+  }
+
+  /** Adds the handlers of an included role, unless an earlier use of the role has added them. */
+  public void addIncluded(List<TaskInstance> included) {
+    for (TaskInstance handler : included) {
+      if (handlers.stream().noneMatch(handler::isRepeatOf)) {
+        handlers.add(handler);
+      }
+    }
+  }
+
+  /** Adds the probe of an earlier run's markers to the first request to a host. */
+  public void probeMarkers(HandlerHost host) {
+    recovery.probeMarkers(host);
+  }
+
+  /**
+   * Returns the notification that a change of a call causes.
+   *
+   * @throws BadInputException if its task notifies a handler that does not exist
+   */
+  public Notification notification(ModuleCall<?, ?> call, HandlerHost host) {
+    TaskInstance cause = call.instance();
+    List<TaskInstance> notified =
+        cause.task().neverChanges() ? List.of() : notifiedBy(cause, host.vars(), call.loopVars());
+    return new Notification(notified, cause, host, call.runAs());
+  }
+
+  /** Notifies the handlers of a task whose result a check does not know. */
+  public void notifyPossibly(TaskInstance cause, HandlerHost host) {
+    try {
+      notifiedBy(cause, host.vars(), Map.of()).forEach(host.handlers()::notifyPossibly);
+    } catch (BadInputException | UnknownValueException _) {
+      // Its name depends on a loop or on a later result.
+    }
+  }
+
+  private List<TaskInstance> notifiedBy(
+      TaskInstance cause, HostVars host, Map<String, Value> loopVars) {
+    Set<TaskInstance> notified = new LinkedHashSet<>();
+    for (Value written : cause.task().notifies()) {
+      Value names = expressions.render(written, cause, host, loopVars);
+      for (Value name : names instanceof Value.Items items ? items.list() : List.of(names)) {
+        List<TaskInstance> found =
+            NotifiedHandlers.find(
+                name.toString(), handlers, host, handler -> expressions.name(handler, host));
+        if (found.isEmpty()) {
+          throw new BadInputException(
+              StaticChecks.unknownHandler(name.toString(), cause.task(), handlers));
+        }
+        notified.addAll(found);
+      }
+    }
+    return List.copyOf(notified);
+  }
+
+  /** Runs the notified handlers in their order, also those that an earlier run left pending. */
+  public <H extends HandlerHost> void flush(Flush<H> flush) {
+    if (handlers.isEmpty()) {
+      return;
+    }
+    flush.forEachHost(recovery::restoreNotifications);
+    boolean anyNotified;
+    do {
+      anyNotified = false;
+      // A handler may notify earlier ones, and include tasks that bring more handlers.
+      for (int i = 0; i < handlers.size(); i++) {
+        TaskInstance handler = handlers.get(i);
+        List<H> notified =
+            flush.hosts().stream().filter(host -> host.handlers().isNotified(handler)).toList();
+        notified.forEach(host -> host.handlers().start(handler));
+        flush.run(handler, notified);
+        anyNotified |= !notified.isEmpty();
+      }
+    } while (anyNotified);
+    flush.forEachHost(recovery::removeMarkers);
+  }
+}

@@ -1,0 +1,113 @@
+package dev.plumb.engine.lookahead;
+
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.PreparedTask;
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.session.Batch;
+import dev.plumb.engine.session.CallSteps;
+import dev.plumb.engine.session.HostSession;
+import dev.plumb.engine.session.LookaheadWindow;
+import dev.plumb.engine.vars.ConnectionVars;
+import dev.plumb.remote.RunAs;
+import dev.plumb.state.Reading;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+
+/**
+ * Builds the requests of one call, and adds to them the probes of the calls that follow it. It
+ * prepares these calls only if a request is needed, and never under the monitor of the session.
+ *
+ * @param session the session that the call uses
+ * @param current the task of the call
+ * @param rest the following items of that task
+ * @param throughActions whether to look past a call that acts without a probe. In an apply, such a
+ *     call invalidates the probes after it.
+ */
+public record Lookahead(
+    HostSession session,
+    UpcomingTasks upcoming,
+    TaskInstance current,
+    List<PreparedTask.Item> rest,
+    boolean throughActions) {
+
+  /** Returns the state of the call, from the cache or probed together with upcoming calls. */
+  public <S extends Record, T> Reading<T> probe(ModuleCall<S, T> call) {
+    return session.takeKnown(call).orElseGet(() -> session.probe(call, uncachedCalls()));
+  }
+
+  /** Returns the state of the call after its steps. Usually their batch has probed it. */
+  public <S extends Record, T> Reading<T> reprobe(ModuleCall<S, T> call) {
+    return session.takeReprobed(call).orElseGet(() -> session.probe(call, uncachedCalls()));
+  }
+
+  private List<ModuleCall<?, ?>> uncachedCalls() {
+    return calls(session.lookaheadSize(), _ -> true, session::isCached);
+  }
+
+  /**
+   * Returns the batch that runs steps and then probes upcoming calls.
+   *
+   * @param reprobe whether it also probes the call itself
+   */
+  public Batch batch(ModuleCall<?, ?> call, CallSteps steps, Batch.Group group, boolean reprobe) {
+    List<ModuleCall<?, ?>> probes = new ArrayList<>();
+    if (reprobe) {
+      probes.add(call);
+    }
+    // A request has one user, and its steps invalidate the whole cache.
+    probes.addAll(
+        calls(
+            LookaheadWindow.sizeAfterChange(group.changes().size()),
+            call.runAs()::equals,
+            _ -> false));
+    return new Batch(call, steps, group, probes);
+  }
+
+  /**
+   * Returns the upcoming calls that are worth probing now.
+   *
+   * @param users the search ends at the first call of another user
+   */
+  private List<ModuleCall<?, ?>> calls(
+      int most, Predicate<RunAs> users, Predicate<ModuleCall<?, ?>> isCached) {
+    List<ModuleCall<?, ?>> calls = new ArrayList<>();
+    if (current.task().inherited().options().delegateTo().isPresent()) {
+      return calls;
+    }
+    visit(
+        (next, items) -> {
+          // A change over another connection does not invalidate the probes of this one.
+          if (ConnectionVars.leadElsewhere(next.task())) {
+            return false;
+          }
+          for (PreparedTask.Item item : items) {
+            if (calls.size() >= most) {
+              return false;
+            }
+            // A deferred item may turn out in sync, so the search continues after it.
+            if (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)) {
+              if ((!throughActions && call.actsWithoutProbing()) || !users.test(call.runAs())) {
+                return false;
+              }
+              // Calls on other machines are probed when they run.
+              if (call.delegate().isEmpty() && call.hasQuestions() && !isCached.test(call)) {
+                calls.add(call);
+              }
+            }
+          }
+          return true;
+        });
+    return calls;
+  }
+
+  /**
+   * Visits the rest of the current task and the following tasks, while the visitor returns true.
+   */
+  void visit(BiPredicate<TaskInstance, List<PreparedTask.Item>> visitor) {
+    if (visitor.test(current, rest)) {
+      upcoming.visitAfter(current, visitor);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package dev.plumb.engine.prepare;
+
+import dev.plumb.engine.vars.HostVars;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The tasks that are prepared for one host, each once as long as it stays valid. Not thread-safe.
+ */
+public final class PreparedTasks {
+
+  private final Preparer preparer;
+  private final HostVars host;
+  private final Map<TaskInstance, PreparedTask> cache = new HashMap<>();
+  private int inputsVersion;
+
+  public PreparedTasks(Preparer preparer, HostVars host) {
+    this.preparer = preparer;
+    this.host = host;
+  }
+
+  /** Prepares the task that runs now. */
+  public PreparedTask now(TaskInstance instance) {
+    return prepare(instance, Set.of(), false);
+  }
+
+  /**
+   * Prepares a later task. Facts that are not gathered yet are unknown to it.
+   *
+   * @param notYetSet the variables that the tasks before it will set, which are unknown too
+   */
+  public PreparedTask ahead(TaskInstance instance, Set<String> notYetSet) {
+    return prepare(instance, notYetSet, true);
+  }
+
+  public void clear() {
+    cache.clear();
+  }
+
+  private PreparedTask prepare(TaskInstance instance, Set<String> notYetSet, boolean ahead) {
+    if (inputsVersion != preparer.inputs().version()) {
+      inputsVersion = preparer.inputs().version();
+      cache.clear();
+    }
+    PreparedTask known = cache.get(instance);
+    if (known != null) {
+      return known;
+    }
+    PreparedTask prepared = preparer.prepare(instance, host, notYetSet::contains, ahead);
+    if (prepared.cacheable()) {
+      cache.put(instance, prepared);
+    }
+    return prepared;
+  }
+}

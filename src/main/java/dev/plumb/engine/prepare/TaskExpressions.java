@@ -1,0 +1,48 @@
+package dev.plumb.engine.prepare;
+
+import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.engine.vars.HostScope;
+import dev.plumb.engine.vars.HostVars;
+import dev.plumb.engine.vars.RunVars;
+import dev.plumb.remote.UnreachableException;
+import dev.plumb.template.Templates;
+import dev.plumb.value.UnknownValueException;
+import dev.plumb.value.Value;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Evaluates the keywords of a task that are no arguments, such as its name and {@code until}, when
+ * the task runs. A variable that is a fact may contact the host. Thread-safe.
+ */
+public record TaskExpressions(RunVars run, Templates templates) {
+
+  /** Returns the rendered name, or the name as written if it cannot be rendered. */
+  public String name(TaskInstance instance, HostVars host) {
+    try {
+      return templates.render(instance.task().name(), scope(instance, host, Map.of())).toString();
+    } catch (UnknownValueException | BadInputException | UnreachableException e) {
+      return instance.task().name().toString();
+    }
+  }
+
+  /** Evaluates an expression on a host with local variables. */
+  public boolean holds(
+      Value expression, TaskInstance instance, HostVars host, Map<String, Value> local) {
+    return templates.holds(expression, scope(instance, host, local));
+  }
+
+  public Value render(Value value, TaskInstance instance, HostVars host, Map<String, Value> local) {
+    return templates.render(value, scope(instance, host, local));
+  }
+
+  /** Evaluates the conditions of the includes that begin with a task whose turn has come. */
+  public void beginIncludes(TaskInstance instance, HostVars host) {
+    IncludeConditions.decide(instance, host, templates, scope(instance, host, Map.of()));
+  }
+
+  private HostScope scope(TaskInstance instance, HostVars host, Map<String, Value> local) {
+    return new HostScope(
+        run, host, instance.play(), Optional.of(instance.task()), local, _ -> false, false);
+  }
+}

@@ -1,0 +1,39 @@
+package dev.plumb.engine.session;
+
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.remote.Exec;
+import java.util.List;
+
+/**
+ * How the steps of one call ended.
+ *
+ * @param ended a result for each step, up to the first that failed
+ * @param grouped whether changes of other calls in the same request may be why these failed or did
+ *     not last
+ */
+public record StepResults(CallSteps steps, List<Exec> ended, boolean grouped) {
+
+  public List<Exec> ofMarkers() {
+    return ended.subList(0, Math.min(steps.markers().size(), ended.size()));
+  }
+
+  public List<Exec> own() {
+    return ended.subList(ofMarkers().size(), ended.size());
+  }
+
+  public boolean succeeded() {
+    return StepFailure.allSucceeded(steps.all(), ended);
+  }
+
+  /** Returns whether the connection was lost during a step. */
+  public boolean isLost() {
+    return !ended.isEmpty() && ended.getLast() instanceof Exec.Lost;
+  }
+
+  /** Explains the failed step. Markers that were written do not count as steps of the task. */
+  public Diagnostic failure() {
+    return own().isEmpty()
+        ? StepFailure.explain(steps.all(), ended)
+        : StepFailure.explain(steps.own(), own());
+  }
+}

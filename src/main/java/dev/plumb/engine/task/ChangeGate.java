@@ -1,0 +1,95 @@
+package dev.plumb.engine.task;
+
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.event.Status;
+import dev.plumb.engine.hook.ActionJournal;
+import dev.plumb.engine.hook.PlanGuard;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.session.HostSession;
+import dev.plumb.playbook.ExecutionOptions;
+import dev.plumb.playbook.Task;
+import dev.plumb.value.Canonical;
+import dev.plumb.value.HostName;
+import java.util.Optional;
+
+/**
+ * Decides whether a change may begin: a saved plan must have it, and the attempts of a fleet run
+ * make an action at most once. An action is a change that no probe can find done. Thread-safe.
+ *
+ * @param journal empty if the run has only one attempt
+ */
+public record ChangeGate(PlanGuard guard, Optional<ActionJournal> journal) {
+
+  private static final Outcome OUTCOME_UNKNOWN =
+      Outcome.refused(
+          Diagnostic.error(
+              "Outcome unknown",
+              "The worker that ran this task was lost before it recorded the result. The task is"
+                  + " not repeated, because no probe can find out whether it is done. Check the"
+                  + " host, then run the playbook again. If the task can be repeated, add:\n    retry: safe"));
+
+  /** Returns why a call must not change a host. */
+  public Optional<Diagnostic> rejection(HostName host, ModuleCall<?, ?> call) {
+    return call.instance().task().neverChanges() ? Optional.empty() : guard.rejection(host, call);
+  }
+
+  /**
+   * Begins an action. Returns its outcome instead if an earlier attempt began it, unless its task
+   * has {@code retry: safe}.
+   *
+   * @param session its host is locked before the action is recorded, so that no other attempt can
+   *     begin the action
+   */
+  Optional<Outcome> beginAction(HostName host, ModuleCall<?, ?> call, HostSession session) {
+    if (!isRecorded(call)) {
+      return Optional.empty();
+    }
+    session.lock(call.runAs());
+    Optional<Outcome> withoutResult =
+        call.instance().task().inherited().options().retry() == ExecutionOptions.Repetition.SAFE
+            ? Optional.empty()
+            : Optional.of(OUTCOME_UNKNOWN);
+    return switch (journal.orElseThrow().beginAction(host, action(call))) {
+      case NOTHING -> Optional.empty();
+      case DONE ->
+          isUsed(call.instance())
+              ? withoutResult
+              : Optional.of(
+                  Outcome.of(Status.CHANGED, false).withMessage("done by an earlier attempt"));
+      case UNKNOWN -> withoutResult;
+    };
+  }
+
+  /** Records that an action succeeded. */
+  void endAction(HostName host, ModuleCall<?, ?> call) {
+    if (isRecorded(call)) {
+      journal.orElseThrow().endAction(host, action(call));
+    }
+  }
+
+  private boolean isRecorded(ModuleCall<?, ?> call) {
+    return journal.isPresent() && !call.instance().task().neverChanges();
+  }
+
+  private static String action(ModuleCall<?, ?> call) {
+    return call.instance().task().location().place()
+        + " "
+        + call.index()
+        + " "
+        + Canonical.text(call.spec());
+  }
+
+  /**
+   * Returns whether it matters that the result of the earlier attempt is lost, or that this attempt
+   * may ask for another one: a handler can run several times.
+   */
+  private static boolean isUsed(TaskInstance instance) {
+    Task task = instance.task();
+    return task.register().isPresent()
+        || task.changedWhen().isPresent()
+        || task.failedWhen().isPresent()
+        || task.retry().isPresent()
+        || !instance.play().tasks().contains(task);
+  }
+}

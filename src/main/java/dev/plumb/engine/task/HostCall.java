@@ -1,0 +1,84 @@
+package dev.plumb.engine.task;
+
+import dev.plumb.change.Change;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.lookahead.Lookahead;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.PreparedTask;
+import dev.plumb.engine.session.FileTextLoader;
+import dev.plumb.engine.session.HostSession;
+import dev.plumb.engine.vars.ConnectionVars;
+import dev.plumb.engine.vars.HostVars;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Exec;
+import dev.plumb.state.Reading;
+import dev.plumb.value.Value;
+import java.util.List;
+import java.util.Map;
+
+/** One call of a task module on its host: what {@link ModuleCheck} and {@link ModuleRun} share. */
+record HostCall<S extends Record, T>(
+    ModuleCall<S, T> call, TaskModule<S, T> module, HostTask task, Lookahead lookahead) {
+
+  /**
+   * @param rest the following items of the same task
+   */
+  HostCall(
+      ModuleCall<S, T> call, TaskModule<S, T> module, HostTask task, List<PreparedTask.Item> rest) {
+    this(call, module, task, task.lookahead(task.session(call), rest));
+  }
+
+  HostSession session() {
+    return lookahead.session();
+  }
+
+  Reading<T> probe() {
+    return lookahead.probe(call);
+  }
+
+  /**
+   * Returns the outcome of a call that has nothing to change, and sets the variables that it finds.
+   *
+   * @param waited the result of its wait, if any
+   */
+  Outcome inSync(T state, List<Exec> waited) {
+    TaskContext context = task.context();
+    HostVars target = factsTarget();
+    Map<String, Value> found = module.facts(call.spec(), state);
+    if (call.instance().task().has(ModuleTrait.ADDS_FACTS)) {
+      target.addFacts(found);
+    } else {
+      found.forEach(target::set);
+      context.preparer().inputs().addVariableNames(found.keySet());
+      if (ConnectionVars.leadElsewhere(found.keySet())) {
+        task.host()
+            .continueWith(context.sessions().session(task.host().name(), call.instance().play()));
+      }
+    }
+    return Outcome.ok(result(state, waited), context.mode().verbosity());
+  }
+
+  /** Returns the variables of the host that receives the call's facts. */
+  private HostVars factsTarget() {
+    return call.delegate()
+        .filter(_ -> call.instance().task().inherited().options().delegateFacts())
+        .map(task.context().sessions()::vars)
+        .orElse(task.host().vars());
+  }
+
+  Outcome failed(Diagnostic reason, T state, List<Exec> ran) {
+    return Outcome.failed(reason).with(result(state, ran));
+  }
+
+  Map<String, Value> result(T state, List<Exec> ran) {
+    return module.result(call.spec(), state, ran);
+  }
+
+  /** Adds the current contents of files, if the task shows a diff. */
+  List<Change> withFileTexts(List<Change> changes) {
+    return task.context().mode().diffs(call.instance())
+        ? FileTextLoader.load(changes, call, session())
+        : changes;
+  }
+}

@@ -1,0 +1,117 @@
+package dev.plumb.engine.task;
+
+import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.event.Status;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.playbook.Loop;
+import dev.plumb.playbook.Retry;
+import dev.plumb.playbook.Task;
+import dev.plumb.value.Value;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * When and how often a task repeats its call on a host: {@code until}, {@code retries}, {@code
+ * delay} and the pause of a loop. Not thread-safe.
+ */
+public final class Retries {
+
+  private final TaskInstance instance;
+  private final Task task;
+  private final HostRun host;
+  private final TaskContext context;
+  private final ResultConditions conditions;
+  private int item = -1;
+  private int attempts;
+
+  Retries(TaskInstance instance, HostRun host, TaskContext context, ResultConditions conditions) {
+    this.instance = instance;
+    this.task = instance.task();
+    this.host = host;
+    this.context = context;
+    this.conditions = conditions;
+  }
+
+  void countAttempt(ModuleCall<?, ?> call) {
+    attempts = call.index() == item ? attempts + 1 : 1;
+    item = call.index();
+  }
+
+  /** Adds the number of attempts to the result of a task with retries. */
+  Outcome withAttempts(Outcome outcome) {
+    return task.retry().isEmpty() || context.mode().checks(instance)
+        ? outcome
+        : outcome.with("attempts", Value.number(attempts));
+  }
+
+  /** Returns the maximum number of retries. */
+  public int limit(ModuleCall<?, ?> call) {
+    return task.retry().isEmpty() || context.mode().checks(instance)
+        ? 0
+        : number(task.retry().get().retries(), call.loopVars()).intValue();
+  }
+
+  /** Waits before the next attempt. */
+  public void pauseBeforeRetry(ModuleCall<?, ?> call, int triesLeft) {
+    context.events().publishBusy(host.name(), "trying again, " + triesLeft + " tries left");
+    context.executor().pause(seconds(task.retry().orElseThrow().delay(), call.loopVars()));
+  }
+
+  /** Waits between two items of the loop, as {@code loop_control} requests. */
+  void pauseBeforeItem(int index) {
+    if (index > 0 && !context.mode().checks(instance)) {
+      task.loop()
+          .flatMap(Loop::pause)
+          .ifPresent(pause -> context.executor().pause(seconds(pause, Map.of())));
+    }
+  }
+
+  /** Returns whether the playbook asks for another attempt, regardless of {@link #limit}. */
+  public boolean needsRetry(ModuleCall<?, ?> call, Outcome outcome) {
+    if (task.retry().isEmpty() || outcome.status() == Status.UNREACHABLE) {
+      return false;
+    }
+    List<Value> until = task.retry().get().until();
+    return until.isEmpty()
+        ? outcome.failed()
+        : !until.stream().allMatch(condition -> conditions.holds(condition, call, outcome));
+  }
+
+  /** Returns the outcome after the last attempt. */
+  public Outcome afterLastTry(ModuleCall<?, ?> call, Outcome outcome) {
+    if (context.mode().checks(instance) || outcome.failed() || !needsRetry(call, outcome)) {
+      return outcome;
+    }
+    if (task.failedWhen().isPresent()) {
+      // As in Ansible: failed_when alone decides whether the task fails.
+      return outcome.with("failed", Value.bool(true));
+    }
+    Retry retry = task.retry().orElseThrow();
+    return Outcome.failed(
+            Diagnostic.error(
+                "Condition not met",
+                retry.until().getFirst().place(),
+                "\"until\" did not hold after the last attempt: " + retry.until() + "."))
+        .with(outcome.result());
+  }
+
+  private Duration seconds(Value value, Map<String, Value> local) {
+    return Duration.ofMillis(number(value, local).movePointRight(3).longValue());
+  }
+
+  private BigDecimal number(Value value, Map<String, Value> local) {
+    Value rendered = context.expressions().render(value, instance, host.vars(), local);
+    try {
+      return new BigDecimal(rendered.toString().strip());
+    } catch (NumberFormatException e) {
+      throw new BadInputException(
+          "Invalid number",
+          value.place(),
+          "The value must be a number, but was \"" + rendered + "\".");
+    }
+  }
+}

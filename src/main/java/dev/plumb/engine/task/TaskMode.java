@@ -1,0 +1,22 @@
+package dev.plumb.engine.task;
+
+import dev.plumb.engine.prepare.TaskInstance;
+
+/**
+ * How the command line wants tasks to run. Keywords of a task override it.
+ *
+ * @param check whether the whole run ends with the plan
+ * @param diff whether changes of files include their lines
+ * @param verbosity how often {@code -v} is given
+ */
+public record TaskMode(boolean check, boolean diff, int verbosity) {
+
+  /** Returns whether a task is only checked: the playbook may ask for that in an apply. */
+  public boolean checks(TaskInstance instance) {
+    return check || instance.task().inherited().options().checkOnly();
+  }
+
+  public boolean diffs(TaskInstance instance) {
+    return instance.task().inherited().options().diff().orElse(diff);
+  }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.plumb.engine.lookahead;
-
-import org.jspecify.annotations.NullMarked;
