@@ -85,8 +85,7 @@ public final class ShellScript {
     return text();
   }
 
-  private static void append(
-      StringBuilder script, Class<?> owner, String path) {
+  private static void append(StringBuilder script, Class<?> owner, String path) {
     for (String line : read(owner, path).split("\n")) {
       String content = line.stripLeading();
       if (content.startsWith(INCLUDE)) {

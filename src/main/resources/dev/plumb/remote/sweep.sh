@@ -6,8 +6,9 @@
 #
 # The text is part of the loop on a host, and has its restrictions.
 
+init() { _init=${20}; };
 # shellcheck disable=SC2086 # split on purpose
-init() { _init=${20}; }; read -r _word </proc/1/stat && init ${_word##*\) };
+read -r _word </proc/1/stat && init ${_word##*\) };
 read -r _boot </proc/sys/kernel/random/boot_id; _boot=${_boot%%-*}; _own=plumb.$$.$_init-$_boot;
 sweep() {
  for _found in "$1"/plumb.[0-9]*.*-*; do

@@ -21,7 +21,16 @@ final class Linter {
 
   private static final List<String> PLACES =
       List.of(
-          ".ci", "bench", "docs", "examples", "inventory", "lab", "playbooks", "plumb", "src", "templates");
+          ".ci",
+          "bench",
+          "docs",
+          "examples",
+          "inventory",
+          "lab",
+          "playbooks",
+          "plumb",
+          "src",
+          "templates");
 
   private Linter() {}
 

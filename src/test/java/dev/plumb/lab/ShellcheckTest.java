@@ -43,7 +43,7 @@ class ShellcheckTest {
             .toList();
 
     assertThat(parts).contains(RESOURCES.resolve("remote/place.sh"));
-    Linter.findsNothing(List.of("shellcheck", "--shell=sh", IDIOMS), whole);
+    Linter.findsNothing(List.of("shellcheck", "--format=gcc", "--shell=sh", IDIOMS), whole);
   }
 
   @Test

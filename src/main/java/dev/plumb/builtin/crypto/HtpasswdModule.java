@@ -202,7 +202,8 @@ public final class HtpasswdModule
             .modeFor(
                 file.map(there -> there.attributes().mode()).orElse(Permissions.NEW_FILE), false);
     return new Step.Run(
-        PlacementScript.withHooks("htpasswd", HOOKS.text(), spec.path().value(), spec.options(), mode)
+        PlacementScript.withHooks(
+                "htpasswd", HOOKS.text(), spec.path().value(), spec.options(), mode)
             .withEnvironment(
                 Map.of(
                     "PLUMB_NAME",

@@ -1,6 +1,5 @@
 package dev.plumb.builtin.facts;
 
-import dev.plumb.host.init.InitSystem;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import java.util.ArrayList;
@@ -15,8 +14,7 @@ import java.util.Map;
  */
 record FactSections(Map<String, List<String>> lines) {
 
-  private static final ShellScript SCRIPT =
-      ShellScript.of(FactSections.class, "fact-sections.sh");
+  private static final ShellScript SCRIPT = ShellScript.of(FactSections.class, "fact-sections.sh");
 
   static Command command() {
     return SCRIPT.command();

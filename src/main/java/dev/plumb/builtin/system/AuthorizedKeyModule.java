@@ -237,7 +237,8 @@ public final class AuthorizedKeyModule
     FileOptions options =
         new FileOptions(
             path, owner, new WriteOptions(false, false), Optional.empty(), false, false);
-    Command fill = PlacementScript.withHooks("authorized keys", FILL, "", options, Optional.of(MODE));
+    Command fill =
+        PlacementScript.withHooks("authorized keys", FILL, "", options, Optional.of(MODE));
     return ConfirmedChange.steps(
         SAVE.command(path.value()), fill.withInput(text), fill, Duration.ofSeconds(30));
   }

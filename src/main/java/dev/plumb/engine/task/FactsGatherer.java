@@ -1,6 +1,5 @@
 package dev.plumb.engine.task;
 
-import dev.plumb.remote.ShellScript;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.prepare.UnrenderedArgs;
@@ -15,6 +14,7 @@ import dev.plumb.playbook.Play;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.PlacementFunctions;
 import dev.plumb.remote.RunAs;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -84,7 +84,10 @@ public final class FactsGatherer implements RunVars.FactsSource {
     }
     Command question =
         Command.shell(
-            "# cd\n" + ShellScript.of(PlacementFunctions.class, "enter.sh").text() + "visit \"$1\"; printf %s/ \"$work_dir\"", directory);
+            "# cd\n"
+                + ShellScript.of(PlacementFunctions.class, "enter.sh").text()
+                + "visit \"$1\"; printf %s/ \"$work_dir\"",
+            directory);
     return switch (session.query(as, Probe.output(question))) {
       case Reading.Observed<String>(String path) -> path;
       case Reading.Unreadable<String>(String why) ->

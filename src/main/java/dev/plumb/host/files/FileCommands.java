@@ -44,7 +44,8 @@ public final class FileCommands {
    */
   static Step attribute(String program, boolean follow, Object value, RemotePath path) {
     String main =
-        "program=%s follow=%s value=$1\nshift\nattribute \"$@\"\n".formatted(program, follow ? "yes" : "");
+        "program=%s follow=%s value=$1\nshift\nattribute \"$@\"\n"
+            .formatted(program, follow ? "yes" : "");
     return new Step.Run(script(program, ATTRIBUTE.text() + main, value.toString(), path.value()));
   }
 

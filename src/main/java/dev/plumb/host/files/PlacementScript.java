@@ -16,9 +16,11 @@ import java.util.TreeMap;
  */
 public final class PlacementScript {
 
-  private static final ShellScript FUNCTIONS = ShellScript.of(PlacementScript.class, "placement-functions.sh");
+  private static final ShellScript FUNCTIONS =
+      ShellScript.of(PlacementScript.class, "placement-functions.sh");
 
-  private static final ShellScript CHECK = ShellScript.of(PlacementScript.class, "placement-check.sh");
+  private static final ShellScript CHECK =
+      ShellScript.of(PlacementScript.class, "placement-check.sh");
 
   private static final String MAIN =
       """
@@ -34,8 +36,8 @@ public final class PlacementScript {
    *
    * @param name what people see in place of the program
    * @param hooks the functions {@code fill}, which writes the content of {@code "$source"} to its
-   *     standard output, and {@code received}, which may reject it in {@code "$staged_file"}; they may define
-   *     {@code placed}, which runs last
+   *     standard output, and {@code received}, which may reject it in {@code "$staged_file"}; they
+   *     may define {@code placed}, which runs last
    */
   public static Command withHooks(
       String name, String hooks, String source, FileOptions options, Optional<FileMode> mode) {
@@ -49,7 +51,11 @@ public final class PlacementScript {
   public static Command command(
       String name, String hooks, String source, FileOptions options, Optional<FileMode> mode) {
     String functions =
-        PlacementFunctions.ENTER + PlacementFunctions.PLACE + CHECK.text() + hooks + "source=$1 dest=$2 v= q= n=$PLUMB_INTO_MOUNT_POINT\n";
+        PlacementFunctions.ENTER
+            + PlacementFunctions.PLACE
+            + CHECK.text()
+            + hooks
+            + "source=$1 dest=$2 v= q= n=$PLUMB_INTO_MOUNT_POINT\n";
     return build(name, functions, source, options, mode);
   }
 

@@ -1,8 +1,6 @@
 package dev.plumb.transport.shell;
 
-import dev.plumb.remote.Cleanup;
 import dev.plumb.remote.Command;
-import dev.plumb.remote.PlacementFunctions;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Target;
 import java.util.List;
@@ -37,8 +35,7 @@ public final class ShellLoop {
           + " && echo \"$_holder\"; :";
 
   /** Removes the temporary files that killed processes left beside their destinations. */
-  public static final Command TIDY =
-      ShellScript.of(ShellLoop.class, "tidy.sh").command();
+  public static final Command TIDY = ShellScript.of(ShellLoop.class, "tidy.sh").command();
 
   /** How the greeting begins of a shell that starts after others have answered questions. */
   public static final String LATE = "late";

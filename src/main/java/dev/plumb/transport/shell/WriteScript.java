@@ -1,8 +1,8 @@
 package dev.plumb.transport.shell;
 
-import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.PlacementFunctions;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;

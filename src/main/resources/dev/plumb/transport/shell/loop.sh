@@ -87,8 +87,9 @@ ended() {
 
 # begin JOB: opens the outputs of a job, to write and to read, so that it needs their names no more.
 begin() {
-  # shellcheck disable=SC2094
-  ready; exec 5>"$_dir/$1.o" 6>"$_dir/$1.e" 3<"$_dir/$1.o" 4<"$_dir/$1.e";
+  ready;
+  # shellcheck disable=SC2094 # on purpose
+  exec 5>"$_dir/$1.o" 6>"$_dir/$1.e" 3<"$_dir/$1.o" 4<"$_dir/$1.e";
 };
 
 # sent JOB STATUS: as ended, but sends the outputs that begin opened.
