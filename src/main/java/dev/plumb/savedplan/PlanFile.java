@@ -28,6 +28,7 @@ import java.util.TreeMap;
  * @param version the version of plumb that made it
  * @param arguments the words of the command line that lead to the same run
  * @param digests by what they are of
+ * @param declarations the digests of the arguments of tasks, by the same names; 0.1.0 wrote none
  * @param events the lines of the JSONL report
  */
 record PlanFile(
@@ -35,6 +36,7 @@ record PlanFile(
     String version,
     List<String> arguments,
     Map<String, String> digests,
+    Map<String, String> declarations,
     List<String> events) {
 
   private static final int FORMAT = 1;
@@ -48,7 +50,8 @@ record PlanFile(
             "id", id,
             "plumb", version,
             "arguments", arguments,
-            "digests", digests);
+            "digests", digests,
+            "declarations", declarations);
     String content = JsonWriter.write(header) + "\n" + String.join("\n", events) + "\n";
     String signed = content + signature(content, key) + "\n";
     if (Bytes.utf8(signed).size() > MAX_BYTES) {
@@ -152,17 +155,22 @@ record PlanFile(
           "The file %s is not a plan, was altered, or was signed with another key. Make a new plan."
               .formatted(file));
     }
-    Map<String, String> digests = new TreeMap<>();
-    ((Value.Entries) field(header.get(), "digests"))
-        .map()
-        .forEach((name, value) -> digests.put(name, value.toString()));
     return new PlanFile(
         field(header.get(), "id").toString(),
         field(header.get(), "plumb").toString(),
         ((Value.Items) field(header.get(), "arguments"))
             .list().stream().map(Value::toString).toList(),
-        digests,
+        strings(header.get(), "digests"),
+        strings(header.get(), "declarations"),
         lines.subList(1, lines.size()));
+  }
+
+  private static Map<String, String> strings(Value.Entries header, String field) {
+    Map<String, String> strings = new TreeMap<>();
+    if (header.map().get(field) instanceof Value.Entries entries) {
+      entries.map().forEach((name, value) -> strings.put(name, value.toString()));
+    }
+    return strings;
   }
 
   private static void requireFormat(Path file, Value.Entries header) {

@@ -21,8 +21,11 @@ import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Sha256;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,9 +67,24 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     }
   }
 
+  /**
+   * A result that is not ok.
+   *
+   * @param declaration the digest of the arguments, user, delegate and environment, if known
+   */
+  record Result(
+      Task task,
+      TaskResult reported,
+      List<Change> changes,
+      Optional<String> declaration,
+      boolean isSumOfLoop) {}
+
   private final PlanKey key;
+  private final Map<String, Result> results = new LinkedHashMap<>();
+  private final UnrecordedValues unrecorded = new UnrecordedValues();
   private final TreeMap<String, String> digests = new TreeMap<>();
   private final Map<TaskOnHost, Calls> tasks = new HashMap<>();
+  private final Set<Task> ran = Collections.newSetFromMap(new IdentityHashMap<>());
   private boolean hasUnknown;
 
   PlanRecorder(PlanKey key) {
@@ -86,8 +104,11 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     inventory
         .vars()
         .forEach((host, vars) -> digests.put("the inventory variables of " + host, digest(vars)));
+    unrecorded.add(options.extraVars());
+    inventory.vars().values().forEach(unrecorded::add);
     for (Playbook playbook : playbooks) {
       for (Play play : playbook.plays()) {
+        unrecorded.add(play);
         Stream.of(play.vars(), play.roleDefaults(), play.roleVars())
             .flatMap(vars -> vars.map().values().stream())
             .forEach(value -> source(value.place()));
@@ -143,6 +164,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
   public synchronized void ended(
       Task task, TaskResult result, List<Change> changes, Optional<List<Object>> declaration) {
     source(result.place());
+    ran.add(task);
     // Those of include_vars are in another file.
     task.args().forEachScalar(value -> source(value.place()));
     Calls calls = tasks.computeIfAbsent(TaskOnHost.of(result.host(), task), _ -> new Calls());
@@ -154,18 +176,44 @@ final class PlanRecorder implements PlanGuard, InputObserver {
       return;
     }
     declared.ifPresentOrElse(calls.planned::add, () -> calls.hasUnknownArguments = true);
-    String name =
-        "the task \"%s\" on %s%s"
-            .formatted(
-                result.task(),
-                result.host(),
-                result.item().map(item -> " (item " + item + ")").orElse(""));
+    String name = name(result);
     String unique = name;
     for (int i = 2; digests.containsKey(unique); i++) {
       unique = name + ", run " + i;
     }
     digests.put(unique, result.status() + " " + digest(List.of(changes, declared)));
+    boolean isSumOfLoop = declaration.filter(List::isEmpty).isPresent();
+    results.put(unique, new Result(task, result, changes, declared, isSumOfLoop));
     hasUnknown |= result.status() == Status.UNKNOWN;
+  }
+
+  /** Returns the name of the digest of a result; a repeated one gets a number as well. */
+  static String name(TaskResult result) {
+    return "the task \"%s\" on %s%s"
+        .formatted(
+            result.task(),
+            result.host(),
+            result.item().map(item -> " (item " + item + ")").orElse(""));
+  }
+
+  /** Returns the results that are not ok, in their order, by the names of their digests. */
+  synchronized Map<String, Result> results() {
+    return new LinkedHashMap<>(results);
+  }
+
+  /** Returns the digests of the arguments alone, which do not depend on the version of plumb. */
+  synchronized Map<String, String> declarations() {
+    Map<String, String> declarations = new TreeMap<>();
+    results.forEach(
+        (name, result) -> result.declaration().ifPresent(digest -> declarations.put(name, digest)));
+    return declarations;
+  }
+
+  /** Returns whether the arguments of a task can differ while all other digests are the same. */
+  synchronized boolean hasUnrecordedArguments(Task task) {
+    ran.forEach(unrecorded::add);
+    ran.clear();
+    return unrecorded.areUsedBy(task);
   }
 
   /** Returns the digests by what they are of. Of results only those that are not ok. */

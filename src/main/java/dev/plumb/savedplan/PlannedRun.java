@@ -1,6 +1,8 @@
 package dev.plumb.savedplan;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.engine.event.Event;
 import dev.plumb.inventory.LiveInventory;
@@ -12,6 +14,7 @@ import dev.plumb.report.JsonLinesReport;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,6 +78,7 @@ public record PlannedRun(
             ProcessEnvironment.version(),
             use.arguments(),
             recorder.digests(),
+            recorder.declarations(),
             events.toString(StandardCharsets.UTF_8).lines().toList());
     String digest = plan.write(use.file(), key);
     environment.err().println("Plan saved in " + use.file() + ", digest " + digest);
@@ -114,6 +118,9 @@ public record PlannedRun(
     }
     TreeSet<String> names = new TreeSet<>(plan.digests().keySet());
     names.addAll(now.digests().keySet());
+    if (!plan.version().equals(ProcessEnvironment.version())) {
+      names.removeAll(sameButForCommands(plan, now, use.allowUnknown()));
+    }
     compare(plan, now.digests(), names);
     // The check may have changed its inventory, and somebody its files.
     LiveInventory unchanged = inventory.get();
@@ -124,6 +131,41 @@ public record PlannedRun(
       claim.on(now.changedHosts());
     }
     return runner.run(playbooks, unchanged, now.permitting());
+  }
+
+  /** Returns the tasks that make the changes of a plan of another version with other commands. */
+  private Set<String> sameButForCommands(PlanFile plan, PlanRecorder now, boolean allowUnknown) {
+    PlanOfOtherVersion other = new PlanOfOtherVersion(plan, now);
+    Set<String> same = new TreeSet<>();
+    List<String> unproven = new ArrayList<>();
+    now.digests()
+        .forEach(
+            (name, digest) -> {
+              if (!digest.equals(plan.digests().get(name))) {
+                switch (other.judge(name)) {
+                  case SAME -> same.add(name);
+                  case UNPROVEN -> unproven.add(name);
+                  case DIFFERENT -> {}
+                }
+              }
+            });
+    if (!unproven.isEmpty()) {
+      String summary = "Arguments not in the plan";
+      String detail =
+          "These tasks report the planned changes, but they use values that can have changed, such as results or env(). A plan of plumb %s cannot show that they are the same:\n%s"
+              .formatted(plan.version(), list(unproven));
+      if (!allowUnknown) {
+        throw new RefusedException(
+            ExitStatus.REFUSED,
+            summary,
+            detail + "Make a new plan or, to run them nevertheless:\n    --allow-unknown");
+      }
+      runner
+          .environment()
+          .printProblems(List.of(Diagnostic.warning(summary, Place.NONE, detail.strip())));
+      same.addAll(unproven);
+    }
+    return same;
   }
 
   private static void refuseUnknown(PlanFile plan) {
@@ -156,18 +198,8 @@ public record PlannedRun(
       throw new RefusedException(
           ExitStatus.REFUSED,
           "Plan outdated",
-          "Since the plan was made, these have changed:\n"
-              + list(moved)
-              + otherRelease(plan)
-              + "Make a new plan.");
+          "Since the plan was made, these have changed:\n" + list(moved) + "Make a new plan.");
     }
-  }
-
-  private static String otherRelease(PlanFile plan) {
-    return plan.version().equals(ProcessEnvironment.version())
-        ? ""
-        : "plumb %s made the plan, and this version may use other commands for a change. "
-            .formatted(plan.version());
   }
 
   /** Describes how the result of a task differs; of other digests nothing is known. */

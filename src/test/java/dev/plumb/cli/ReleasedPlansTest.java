@@ -1,0 +1,156 @@
+package dev.plumb.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.plumb.remote.StateFolder;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HexFormat;
+import java.util.List;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Plans that plumb 0.1.0 wrote, for changes that this version makes with other commands. */
+class ReleasedPlansTest {
+
+  private static final String KEY = "the key of the sample plan";
+  private static final Path BASE = Path.of("/tmp/plumb-released-commands");
+
+  private final Project project;
+  private final FileChannel lock;
+
+  ReleasedPlansTest(@TempDir Path folder) throws IOException {
+    project = new Project(folder);
+    project.variables.put("PLUMB_PLAN_KEY", KEY);
+    // The plans name their paths, so tests of other checkouts use the same.
+    lock =
+        FileChannel.open(
+            Path.of(BASE + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+  }
+
+  @BeforeEach
+  void createWhatThePlansFound() throws Exception {
+    lock.lock();
+    removeFilesAndClaims();
+    Files.createDirectory(BASE);
+    for (String name : List.of("old", "source", "lines")) {
+      chmod(Files.writeString(BASE.resolve(name), "one\n"), "rw-r--r--");
+    }
+  }
+
+  @AfterEach
+  void cleanUp() throws Exception {
+    try (lock) {
+      removeFilesAndClaims();
+    }
+  }
+
+  private static void removeFilesAndClaims() throws Exception {
+    String id = Files.readString(Path.of(sample("commands"))).split("\"")[5];
+    String script = StateFolder.find("/plans") + "rm -rf \"$0\" \"$d/$1.localhost\"";
+    assertThat(new ProcessBuilder("sh", "-c", script, BASE.toString(), id).start().waitFor())
+        .isZero();
+  }
+
+  private static void chmod(Path file, String mode) throws IOException {
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
+  }
+
+  private static String sample(String name) {
+    return Path.of("src/test/resources/released", name + ".plan").toAbsolutePath().toString();
+  }
+
+  private int check(String plan) {
+    return project.plumb("apply", "--check", "--plan", plan);
+  }
+
+  @Test
+  void appliesAPlanOfFiles() throws IOException {
+    assertThat(project.plumb("apply", "--plan", sample("commands"), "--lock-timeout", "600"))
+        .as(project::output)
+        .isZero();
+
+    assertThat(List.of("one", "two", "hidden"))
+        .allMatch(name -> Files.isDirectory(BASE.resolve(name)));
+    assertThat(Files.getPosixFilePermissions(BASE.resolve("old")))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    assertThat(BASE.resolve("new")).hasContent("one");
+    assertThat(BASE.resolve("copied")).hasContent("one");
+    assertThat(BASE.resolve("lines")).hasContent("one\ntwo");
+  }
+
+  @Test
+  void acceptsAPlanOfAUser() {
+    assumeTrue("root".equals(System.getProperty("user.name")), "only root can create users");
+
+    assertThat(check(sample("user"))).as(project::output).isEqualTo(2);
+    assertThat(project.output()).contains("a user");
+  }
+
+  @Test
+  void refusesWhatHasChangedOnTheHost() throws IOException {
+    chmod(BASE.resolve("old"), "rw-rw-r--");
+    Files.writeString(BASE.resolve("source"), "other\n");
+    Files.writeString(BASE.resolve("lines"), "other\n");
+    chmod(Files.createDirectory(BASE.resolve("two")), "rwxr-x---");
+
+    assertThat(check(sample("commands"))).isEqualTo(6);
+    assertThat(
+            project.output().lines().filter(line -> line.contains("the task")).map(String::strip))
+        .containsExactly(
+            "the task \"a copy on the host\" on localhost",
+            "the task \"a line\" on localhost",
+            "the task \"a mode\" on localhost",
+            "the task \"directories\" on localhost (item two): planned changed, now none");
+  }
+
+  @Test
+  void asksBeforeATaskWhoseArgumentsThePlanDoesNotCover() {
+    project.variables.put("NAME", "another");
+
+    assertThat(check(sample("environment"))).isEqualTo(6);
+    assertThat(project.output())
+        .contains("Arguments not in the plan", "the task \"a directory\"", "--allow-unknown");
+
+    assertThat(
+            project.plumb("apply", "--check", "--allow-unknown", "--plan", sample("environment")))
+        .isEqualTo(2);
+    assertThat(project.output()).contains("Arguments not in the plan");
+  }
+
+  @Test
+  void comparesTheArgumentsOfALaterPlanByTheirDigest() throws Exception {
+    project.variables.put("NAME", "planned");
+    String task = "- file: {path: \"%s/${env('NAME')}\", state: directory}".formatted(BASE);
+    project.run("plan", task, "-o", project.path("now.plan"));
+    String content =
+        Files.readString(project.file("now.plan"))
+            .replaceFirst("\\{\"hmac_sha256.*\n", "")
+            .replaceFirst("\"changed \\w+\"", "\"changed 0\"");
+    String ofOtherVersion =
+        signed("other.plan", content.replaceFirst("\"plumb\":\"[^\"]*\"", "\"plumb\":\"0.1.9\""));
+
+    assertThat(check(ofOtherVersion)).as(project::output).isEqualTo(2);
+    assertThat(check(signed("same.plan", content))).isEqualTo(6);
+    project.variables.put("NAME", "another");
+    assertThat(check(ofOtherVersion)).isEqualTo(6);
+    assertThat(project.output()).contains("Plan outdated");
+  }
+
+  private String signed(String name, String content) throws Exception {
+    Mac mac = Mac.getInstance("HmacSHA256");
+    mac.init(new SecretKeySpec(KEY.getBytes(UTF_8), "HmacSHA256"));
+    String signature = HexFormat.of().formatHex(mac.doFinal(content.getBytes(UTF_8)));
+    return project.write(name, content + "{\"hmac_sha256\":\"" + signature + "\"}\n");
+  }
+}
