@@ -35,6 +35,12 @@ class SourceRulesTest {
       Map.ofEntries(
           Map.entry("AdHocCommand", Set.of("command")),
           Map.entry("CallTranslator", Set.of("copy", "replace", "file", "template", "find")),
+          Map.entry("AnsibleConfig", Set.of("gather_facts")),
+          Map.entry("AnsibleForms", Set.of("include", "include_tasks")),
+          Map.entry("ModuleProgram", Set.of("file")),
+          Map.entry("PlayReader", Set.of("include_vars")),
+          Map.entry("Requirements", Set.of("meta")),
+          Map.entry("RolePlay", Set.of("meta", "include_role")),
           Map.entry("InitSystem", Set.of("service")),
           Map.entry("ConvertCommand", Set.of("file")),
           Map.entry("TemplateTranslator", Set.of("include", "raw")),

@@ -30,7 +30,7 @@ public final class AnsibleConfig {
   private final Path directory;
   private final Map<String, String> environment;
   private final Optional<Path> file;
-  private final Map<Setting, List<Value.Text>> values = new LinkedHashMap<>();
+  private final Map<ConfigKey, List<Value.Text>> values = new LinkedHashMap<>();
 
   private AnsibleConfig(
       Path directory, Map<String, String> environment, Optional<Path> file, boolean overrides) {
@@ -39,7 +39,7 @@ public final class AnsibleConfig {
     this.file = file;
     Map<String, Value.Text> written = file.map(this::parse).orElse(Map.of());
     Path folder = file.map(Path::getParent).orElse(directory);
-    for (Setting setting : Setting.ALL) {
+    for (ConfigKey setting : ConfigKey.ALL) {
       String variable = overrides ? environment.getOrDefault(setting.variable(), "") : "";
       if (variable.isEmpty()) {
         setting.keys().stream()
@@ -109,14 +109,14 @@ public final class AnsibleConfig {
 
   private Map<String, Value.Text> parse(Path path) {
     try {
-      return ConfigFile.parse(new SourceText(shown(path).toString(), InputFile.text(path)));
+      return AnsibleCfg.parse(new SourceText(shown(path).toString(), InputFile.text(path)));
     } catch (IOException e) {
       throw new BadInputException(
           "File cannot be read", path + " cannot be read: " + e.getMessage() + ".");
     }
   }
 
-  private List<Value.Text> convert(Setting setting, Value.Text written, Path folder) {
+  private List<Value.Text> convert(ConfigKey setting, Value.Text written, Path folder) {
     String text = written.text();
     Stream<String> parts =
         switch (setting.type()) {
@@ -171,10 +171,10 @@ public final class AnsibleConfig {
   public Map<String, List<String>> options() {
     Map<String, List<String>> options = new LinkedHashMap<>();
     each(
-        Setting.Use.OPTION,
+        ConfigKey.Use.OPTION,
         (setting, given) -> {
           List<String> words = given.stream().map(Value.Text::text).toList();
-          if (setting.type() != Setting.Type.BOOLEAN) {
+          if (setting.type() != ConfigKey.Type.BOOLEAN) {
             options.put(setting.target(), words);
           } else if (words.contains("true")) {
             options.put(setting.target(), List.of());
@@ -193,7 +193,7 @@ public final class AnsibleConfig {
   Map<String, Value> variables() {
     Map<String, Value> variables = new LinkedHashMap<>();
     each(
-        Setting.Use.VARIABLE,
+        ConfigKey.Use.VARIABLE,
         (setting, given) -> variables.put(setting.target(), given.getFirst()));
     return variables;
   }
@@ -210,7 +210,9 @@ public final class AnsibleConfig {
   /** Returns the defaults of the keywords of plays. */
   Value.Entries playKeywords() {
     Map<String, Value> keywords = new LinkedHashMap<>();
-    each(Setting.Use.KEYWORD, (setting, given) -> keywords.put(setting.target(), given.getFirst()));
+    each(
+        ConfigKey.Use.KEYWORD,
+        (setting, given) -> keywords.put(setting.target(), given.getFirst()));
     if (is("gathering", "explicit")) {
       keywords.put("gather_facts", Value.bool(false));
     }
@@ -230,7 +232,7 @@ public final class AnsibleConfig {
           String key = setting.keys().getFirst().replaceFirst(".*\\.", "");
           for (Value.Text value : given) {
             boolean ignored =
-                setting.use() == Setting.Use.FIXED
+                setting.use() == ConfigKey.Use.FIXED
                     ? !value.text().matches(setting.target())
                     : key.equals("ansible_managed") && value.text().matches(".*[{%].*");
             if (ignored) {
@@ -252,7 +254,7 @@ public final class AnsibleConfig {
     return warnings;
   }
 
-  private void each(Setting.Use use, BiConsumer<Setting, List<Value.Text>> action) {
+  private void each(ConfigKey.Use use, BiConsumer<ConfigKey, List<Value.Text>> action) {
     values.forEach(
         (setting, given) -> {
           if (setting.use() == use) {
@@ -265,7 +267,7 @@ public final class AnsibleConfig {
     return values.entrySet().stream()
         .filter(
             entry ->
-                entry.getKey().use() == Setting.Use.OWN && entry.getKey().target().equals(name))
+                entry.getKey().use() == ConfigKey.Use.OWN && entry.getKey().target().equals(name))
         .flatMap(entry -> entry.getValue().stream())
         .toList();
   }

@@ -1,7 +1,10 @@
 package dev.plumb.ansible;
 
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.inventory.InventoryRules;
+import dev.plumb.module.PlumbModule;
 import dev.plumb.playbook.read.ProjectLayout;
 import dev.plumb.value.Value;
 import java.nio.file.Path;
@@ -12,6 +15,9 @@ import java.util.stream.Stream;
 
 /** A project with Ansible content or plugins. */
 public final class AnsibleProject implements ProjectLayout, InventoryRules {
+
+  private static final String NO_ANSIBLE =
+      "It needs Ansible on the control machine, but there is no ansible-playbook in PATH.";
 
   /** The version whose behaviour plumb follows for Ansible content. */
   private static final Value VERSION =
@@ -30,6 +36,7 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
   private final Choice choice;
   private final AnsibleConfig config;
   private final Locations locations;
+  private final ModuleFinder modules;
 
   /**
    * @param path the value of {@code PATH}
@@ -37,7 +44,8 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
   public AnsibleProject(Choice choice, AnsibleConfig config, String path) {
     this.choice = choice;
     this.config = config;
-    this.locations = new Locations(config, choice.content(), Installation.find(path));
+    this.locations = new Locations(config, choice.content(), InstalledAnsible.find(path));
+    this.modules = new ModuleFinder(locations);
   }
 
   public Choice choice() {
@@ -90,6 +98,63 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
   @Override
   public Optional<String> remedyForRole(String name) {
     return new Requirements(locations.visited()).forRole(name);
+  }
+
+  /** Returns one of Ansible's modules, if plugins may run and plumb can run this one. */
+  public Optional<PlumbModule<?, ?>> module(String name) {
+    if (!choice.plugins()
+        || !(modules.find(name, true) instanceof ModuleFinder.Lookup.Program file)) {
+      return Optional.empty();
+    }
+    ModuleProgram program = new ModuleProgram(name, file, locations);
+    String python = config.own("interpreter").map(Value.Text::text).orElse("auto");
+    return program.needsAnsible() && locations.installation().isEmpty()
+        ? Optional.empty()
+        : Optional.of(new PluginModule(name, program, python));
+  }
+
+  @Override
+  public Optional<String> remedyForModule(String name) {
+    String option =
+        choice.plugins()
+            ? ""
+            : "\nTo run Ansible's modules, add the option:\n    --ansible-plugins";
+    return Optional.of(
+        switch (modules.find(name, choice.plugins())) {
+          case ModuleFinder.Lookup.Program(Path file, _) ->
+              "Ansible has it in " + file + "." + (choice.plugins() ? " " + NO_ANSIBLE : option);
+          case ModuleFinder.Lookup.ActionPlugin(Path file) ->
+              "It is an action plugin (%s), which runs only within Ansible. Replace the task."
+                  .formatted(file);
+          case ModuleFinder.Lookup.NoCollection(String collection) ->
+              new Requirements(locations.visited()).forCollection(collection) + option;
+          case ModuleFinder.Lookup.NotFound _ ->
+              choice.plugins()
+                  ? (locations.installation().isEmpty()
+                      ? NO_ANSIBLE
+                      : "Ansible has none for POSIX hosts either.")
+                  : option.strip();
+        });
+  }
+
+  @Override
+  public List<String> pluginCommand(List<String> sources, Place place) {
+    if (!choice.plugins()) {
+      return InventoryRules.super.pluginCommand(sources, place);
+    }
+    InstalledAnsible ansible =
+        locations
+            .installation()
+            .orElseThrow(() -> new BadInputException("Inventory plugin", place, NO_ANSIBLE));
+    // Otherwise a plugin that fails is a warning, and the inventory is empty.
+    return Stream.concat(
+            Stream.of(
+                "env",
+                "ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED=true",
+                ansible.programs().resolve("ansible-inventory").toString(),
+                "--export"),
+            sources.stream().map(source -> "--inventory=" + source))
+        .toList();
   }
 
   /**

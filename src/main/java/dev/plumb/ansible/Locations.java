@@ -15,14 +15,14 @@ final class Locations {
 
   private final AnsibleConfig config;
   private final List<Path> content;
-  private final Optional<Installation> installation;
+  private final Optional<InstalledAnsible> installation;
   private final CopyOnWriteArrayList<Path> visited =
       new CopyOnWriteArrayList<>(List.of(Path.of("")));
 
   /**
    * @param content directories of Ansible content in a project of plumb
    */
-  Locations(AnsibleConfig config, List<Path> content, Optional<Installation> installation) {
+  Locations(AnsibleConfig config, List<Path> content, Optional<InstalledAnsible> installation) {
     this.config = config;
     this.content = content;
     this.installation = installation;
@@ -36,7 +36,7 @@ final class Locations {
     return List.copyOf(visited);
   }
 
-  Optional<Installation> installation() {
+  Optional<InstalledAnsible> installation() {
     return installation;
   }
 
@@ -62,7 +62,7 @@ final class Locations {
   private Stream<Path> installedCollections() {
     return Stream.concat(
         config.searchPath("collections").stream(),
-        installation.map(Installation::packages).stream());
+        installation.map(InstalledAnsible::packages).stream());
   }
 
   private static Path collectionsIn(Path folder) {

@@ -7,6 +7,7 @@ import dev.plumb.engine.drift.AppliedTasks;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.files.LocalFiles;
+import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.StaticChecks;
 import dev.plumb.engine.prepare.TagFilter;
@@ -173,7 +174,8 @@ public final class Engine implements RunExecutor {
             new LocalFiles(hooks.inputs()::read, decryption),
             redaction,
             options.tags(),
-            connection);
+            connection,
+            options.mode() == RunOptions.Mode.CHECK || !hooks.guard().equals(PlanGuard.NONE));
     HostExecutor executor = new HostExecutor(options.forks(), interruption);
     AppliedTasks applied = new AppliedTasks(hooks.notesAll());
     EventPublisher publisher =

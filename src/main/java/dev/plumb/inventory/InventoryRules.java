@@ -38,10 +38,11 @@ public interface InventoryRules {
    * Returns the command that prints the inventory of a file with {@code plugin:}, as an executable
    * inventory does with {@code --list}.
    *
+   * @param sources those before the file, on which a plugin may build, and the file
    * @param place of the plugin's name
    * @throws BadInputException if plugins cannot be run
    */
-  default List<String> pluginCommand(Path file, Place place) {
+  default List<String> pluginCommand(List<String> sources, Place place) {
     throw new BadInputException(
         "Inventory plugin",
         place,

@@ -91,7 +91,7 @@ public final class InventoryScript {
         return; // It would take as long for each host.
       }
       Optional<Value> vars = meta.isPresent() ? meta.get().get(host) : run("--host", host);
-      entries(vars).ifPresent(v -> tree.host(hosts.name(host)).putAll(v.map()));
+      entries(vars).ifPresent(v -> set(tree.host(hosts.name(host)), v));
     }
   }
 
@@ -107,7 +107,7 @@ public final class InventoryScript {
       }
       case Value.Entries parts -> {
         parts.get("hosts").ifPresent(list -> members(group, list, met));
-        entries(parts.get("vars")).ifPresent(vars -> group.vars.putAll(vars.map()));
+        entries(parts.get("vars")).ifPresent(vars -> set(group.vars, vars));
         if (parts.get("children").orElse(Value.nothing()) instanceof Value.Items children) {
           for (Value child : children.list()) {
             if (tree.isWithin(name, child.toString())) {
@@ -121,6 +121,14 @@ public final class InventoryScript {
       }
       default -> error("group \"" + name + "\" is " + body.kind());
     }
+  }
+
+  /** A plugin repeats the variables of earlier sources, which must remain templates. */
+  private static void set(Map<String, Value> vars, Value.Entries printed) {
+    printed
+        .map()
+        .forEach(
+            (name, value) -> vars.merge(name, value, (old, _) -> old.equals(value) ? old : value));
   }
 
   private static boolean isPart(String key) {

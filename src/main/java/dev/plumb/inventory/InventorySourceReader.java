@@ -51,6 +51,7 @@ final class InventorySourceReader {
   private final InventoryRules rules;
   private final YamlInventoryReader reader;
   private final Set<Path> folders = new LinkedHashSet<>();
+  private final List<String> sources = new ArrayList<>();
 
   InventorySourceReader(
       GroupTree tree, Decryption decryption, InventoryRules rules, Diagnostics problems) {
@@ -70,6 +71,7 @@ final class InventorySourceReader {
 
   void read(String source) {
     if (source.contains(",")) {
+      sources.add(source);
       for (String name : source.split(",")) {
         if (!name.isBlank()) {
           reader.host(tree.group(GroupTree.UNGROUPED), name.strip(), Map.of(), Place.NONE);
@@ -89,6 +91,7 @@ final class InventorySourceReader {
       entries(path).forEach(this::read);
       return;
     }
+    sources.add(path.toAbsolutePath().toString());
     String name = String.valueOf(path.getFileName());
     boolean yaml = YAML.stream().anyMatch(name::endsWith);
     if (!yaml && InventoryScript.isScript(path)) {
@@ -118,7 +121,7 @@ final class InventorySourceReader {
     if (value instanceof Value.Entries entries
         && entries.get("plugin").orElse(null) instanceof Value.Text plugin) {
       try {
-        runProgram(file, rules.pluginCommand(file, plugin.place()));
+        runProgram(file, rules.pluginCommand(sources, plugin.place()));
       } catch (BadInputException e) {
         problems.addAll(e.diagnostics());
       }

@@ -28,6 +28,9 @@ public @interface Arg {
   /** The value when it is absent, as written in a playbook. A {@code boolean} is then false. */
   String defaultValue() default "";
 
+  /** The value when Ansible content lacks it, if Ansible's default is another than plumb's. */
+  String ansibleDefault() default "";
+
   /** Whether it receives the module's value when that is a plain text: {@code command: uptime}. */
   boolean freeForm() default false;
 
@@ -72,7 +75,9 @@ public @interface Arg {
     /**
      * A text is a path on the host that may stay relative: only {@code ~} and $HOME are expanded.
      */
-    HOST_PATH
+    HOST_PATH,
+    /** Without the argument, the variable of the same name counts. */
+    VARIABLE
   }
 
   /** An argument that is described at run time. */
@@ -81,6 +86,11 @@ public @interface Arg {
     @Override
     public String[] aliases() {
       return new String[0];
+    }
+
+    @Override
+    public String ansibleDefault() {
+      return "";
     }
 
     @Override

@@ -247,7 +247,10 @@ public final class ArgReader<S extends Record> {
           switch (parts.get(i)) {
             case Part.One(Argument arg) -> {
               Optional<Value> value =
-                  names.find(arg, entries).filter(raw -> !Argument.isOmitted(raw, context));
+                  names
+                      .find(arg, entries)
+                      .filter(raw -> !Argument.isOmitted(raw, context))
+                      .or(() -> arg.substitute(place, context));
               if (value.isEmpty() && arg.required()) {
                 problems.add(names.missing(arg, place));
               }

@@ -6,6 +6,7 @@ import static dev.plumb.module.ArgConversion.each;
 import static dev.plumb.module.ArgConversion.text;
 
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.FileSource;
@@ -56,6 +57,7 @@ public final class Argument {
   private final String onHostWhen;
   private final String asStoredWhen;
   private final boolean hostPath;
+  private final boolean fromVariable;
 
   private Argument(String name, Arg arg, String defaultValue, Type type, List<String> choices) {
     this.name = name;
@@ -67,6 +69,7 @@ public final class Argument {
     this.rest = arg.rest();
     this.onHostWhen = arg.onHostWhen();
     this.asStoredWhen = arg.asStoredWhen();
+    this.fromVariable = arg.from() == Arg.Source.VARIABLE;
     this.hostPath = unwrapped() instanceof Class<?> c && isHostPath(c);
   }
 
@@ -190,6 +193,16 @@ public final class Argument {
 
   String asStoredWhen() {
     return asStoredWhen;
+  }
+
+  /** Returns what stands for the argument in a task that is written at a place and lacks it. */
+  Optional<Value> substitute(Place task, ArgContext context) {
+    if (fromVariable) {
+      return context.variable(name);
+    }
+    return task.language() == Language.JINJA2 && !arg.ansibleDefault().isEmpty()
+        ? Optional.of(Value.text(arg.ansibleDefault()))
+        : Optional.empty();
   }
 
   @Nullable Object absentValue(ArgContext context) {

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The modules by every name they answer to, each with the reader of its arguments. */
@@ -37,7 +39,20 @@ public final class ModuleRegistry {
 
   private final Map<String, RegisteredModule<?, ?>> byName = new LinkedHashMap<>();
 
+  private final Map<String, RegisteredModule<?, ?>> found = new ConcurrentHashMap<>();
+  private final Function<String, Optional<? extends PlumbModule<?, ?>>> further;
+
   public ModuleRegistry(List<PlumbModule<?, ?>> modules) {
+    this(modules, _ -> Optional.empty());
+  }
+
+  /**
+   * @param further searches for a module of another name; {@link #names} does not list those
+   */
+  public ModuleRegistry(
+      List<PlumbModule<?, ?>> modules,
+      Function<String, Optional<? extends PlumbModule<?, ?>>> further) {
+    this.further = further;
     for (PlumbModule<?, ?> module : modules) {
       RegisteredModule<?, ?> entry = new RegisteredModule<>(FileChangingModule.of(module));
       module.info().names().forEach(name -> byName.put(name, entry));
@@ -45,7 +60,13 @@ public final class ModuleRegistry {
   }
 
   public Optional<RegisteredModule<?, ?>> find(String name) {
-    return Optional.ofNullable(byName.get(name));
+    RegisteredModule<?, ?> known = byName.get(name);
+    return Optional.ofNullable(known != null ? known : found.computeIfAbsent(name, this::search));
+  }
+
+  private @Nullable RegisteredModule<?, ?> search(String name) {
+    PlumbModule<?, ?> module = further.apply(name).orElse(null);
+    return module == null ? null : new RegisteredModule<>(module);
   }
 
   public Set<String> names() {

@@ -21,6 +21,7 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.UserName;
@@ -85,7 +86,14 @@ public final class CronModule
               example = "etcd")
           Optional<String> cronFile,
       @Arg(doc = "Whether the job is present but commented out.") boolean disabled,
-      @Arg(doc = "Whether to manage a variable of the crontab instead of a job.") boolean env) {
+      @Arg(doc = "Whether to manage a variable of the crontab instead of a job.") boolean env,
+      @Arg(
+              doc =
+                  "The word in the comment above a new job. Default: plumb; in Ansible content, ansible, because Ansible finds only such jobs.",
+              example = "ansible",
+              ansibleDefault = "ansible")
+          @Canonical.Added
+          Optional<Crontab.Marker> marker) {
 
     Spec {
       List<String> fields = List.of(minute, hour, day, month, weekday);
@@ -232,7 +240,9 @@ public final class CronModule
   private static Plan<State> planTable(Spec spec, Crontab table) {
     Optional<String> line = spec.line();
     Crontab edited =
-        spec.env() ? table.withVariable(spec.name(), line) : table.withJob(spec.name(), line);
+        spec.env()
+            ? table.withVariable(spec.name(), line)
+            : table.withJob(spec.name(), line, spec.marker().orElse(Crontab.Marker.PLUMB));
     if (edited.equals(table)) {
       return Plan.inSync();
     }

@@ -14,6 +14,12 @@ record Crontab(List<String> lines) {
   private static final String MARKER = "#plumb: ";
   private static final String ANSIBLE_MARKER = "#Ansible: ";
 
+  /** Whose comment names a new job. */
+  enum Marker {
+    PLUMB,
+    ANSIBLE
+  }
+
   Crontab {
     lines = List.copyOf(lines);
   }
@@ -34,7 +40,7 @@ record Crontab(List<String> lines) {
   }
 
   /** The table with the line as the job of that name, or without the job. */
-  Crontab withJob(String name, Optional<String> line) {
+  Crontab withJob(String name, Optional<String> line, Marker style) {
     List<String> changed = new ArrayList<>(lines);
     int marker = marker(name);
     if (marker >= 0 && isJob(marker + 1)) {
@@ -44,7 +50,7 @@ record Crontab(List<String> lines) {
       changed.remove(marker);
     } else if (line.isPresent()) {
       if (marker < 0) {
-        changed.add(Bytes.line(MARKER + name));
+        changed.add(Bytes.line((style == Marker.ANSIBLE ? ANSIBLE_MARKER : MARKER) + name));
         marker = changed.size() - 1;
       }
       changed.add(marker + 1, Bytes.line(line.get()));

@@ -34,7 +34,10 @@ public final class RunModules {
   public static ModuleRegistry registry(
       List<Path> playbooks, ProjectOptions project, ProcessEnvironment environment) {
     // In a project of Ansible, a directory "modules" has another meaning.
-    return new ModuleRegistry(find(project.isAnsible() ? List.of() : playbooks, environment));
+    List<PlumbModule<?, ?>> own = find(project.isAnsible() ? List.of() : playbooks, environment);
+    return project.ansible().isPresent()
+        ? new ModuleRegistry(own, project.ansible().get()::module)
+        : new ModuleRegistry(own);
   }
 
   /**

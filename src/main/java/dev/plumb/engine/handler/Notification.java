@@ -1,11 +1,13 @@
 package dev.plumb.engine.handler;
 
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The handlers that a change of one call notifies, and their markers on its host. Whether a change
@@ -15,6 +17,7 @@ import java.util.List;
 public final class Notification {
 
   private final List<TaskInstance> handlers;
+  private final Optional<Diagnostic> unknownHandler;
   private final TaskInstance cause;
   private final HandlerHost host;
   private final RunAs as;
@@ -27,7 +30,13 @@ public final class Notification {
    * @param cause the task that notifies them, which may be a handler itself
    * @param as the user that makes the changes and owns the markers
    */
-  Notification(List<TaskInstance> handlers, TaskInstance cause, HandlerHost host, RunAs as) {
+  Notification(
+      List<TaskInstance> handlers,
+      Optional<Diagnostic> unknownHandler,
+      TaskInstance cause,
+      HandlerHost host,
+      RunAs as) {
+    this.unknownHandler = unknownHandler;
     this.handlers = handlers;
     this.cause = cause;
     this.host = host;
@@ -75,6 +84,13 @@ public final class Notification {
    */
   public void stepsFailed(boolean changed) {
     kept = changed;
+  }
+
+  /**
+   * Returns a handler that does not exist. As in Ansible, it fails the task only after a change.
+   */
+  public Optional<Diagnostic> unknownHandler() {
+    return unknownHandler;
   }
 
   /** Notifies the handlers or removes their markers. */

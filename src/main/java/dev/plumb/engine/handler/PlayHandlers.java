@@ -1,6 +1,7 @@
 package dev.plumb.engine.handler;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.StaticChecks;
 import dev.plumb.engine.prepare.TaskExpressions;
@@ -64,26 +65,36 @@ public final class PlayHandlers {
   /**
    * Returns the notification that a change of a call causes.
    *
-   * @throws BadInputException if its task notifies a handler that does not exist
+   * @throws BadInputException if its task notifies a handler that does not exist, unless it is
+   *     Ansible content
    */
   public Notification notification(ModuleCall<?, ?> call, HandlerHost host) {
     TaskInstance cause = call.instance();
+    List<Diagnostic> unknown = new ArrayList<>();
     List<TaskInstance> notified =
-        cause.task().neverChanges() ? List.of() : notifiedBy(cause, host.vars(), call.loopVars());
-    return new Notification(notified, cause, host, call.runAs());
+        cause.task().neverChanges()
+            ? List.of()
+            : notifiedBy(cause, host.vars(), call.loopVars(), unknown::add);
+    if (!unknown.isEmpty() && !cause.task().isAnsible()) {
+      throw new BadInputException(unknown);
+    }
+    return new Notification(notified, unknown.stream().findFirst(), cause, host, call.runAs());
   }
 
   /** Notifies the handlers of a task whose result a check does not know. */
   public void notifyPossibly(TaskInstance cause, HandlerHost host) {
     try {
-      notifiedBy(cause, host.vars(), Map.of()).forEach(host.handlers()::notifyPossibly);
+      notifiedBy(cause, host.vars(), Map.of(), _ -> {}).forEach(host.handlers()::notifyPossibly);
     } catch (BadInputException | UnknownValueException _) {
       // Its name depends on a loop or on a later result.
     }
   }
 
   private List<TaskInstance> notifiedBy(
-      TaskInstance cause, HostVars host, Map<String, Value> loopVars) {
+      TaskInstance cause,
+      HostVars host,
+      Map<String, Value> loopVars,
+      Consumer<Diagnostic> unknown) {
     Set<TaskInstance> notified = new LinkedHashSet<>();
     for (Value written : cause.task().notifies()) {
       Value names = expressions.render(written, cause, host, loopVars);
@@ -92,8 +103,7 @@ public final class PlayHandlers {
             NotifiedHandlers.find(
                 name.toString(), handlers, host, handler -> expressions.name(handler, host));
         if (found.isEmpty()) {
-          throw new BadInputException(
-              StaticChecks.unknownHandler(name.toString(), cause.task(), handlers));
+          unknown.accept(StaticChecks.unknownHandler(name.toString(), cause.task(), handlers));
         }
         notified.addAll(found);
       }

@@ -11,6 +11,7 @@ import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.module.TaskModule;
@@ -53,7 +54,11 @@ public final class Preparer {
   private final ConnectionOptions connection;
   private final TagFilter tags;
   private final RunInputs inputs;
+  private final boolean predicts;
 
+  /**
+   * @param predicts whether changes must be known before they are made: in a check, or with a guard
+   */
   public Preparer(
       RunVars run,
       ModuleRegistry modules,
@@ -61,7 +66,9 @@ public final class Preparer {
       LocalFiles files,
       Redaction redaction,
       TagFilter tags,
-      ConnectionOptions connection) {
+      ConnectionOptions connection,
+      boolean predicts) {
+    this.predicts = predicts;
     this.run = run;
     this.modules = modules;
     this.templates = templates;
@@ -107,7 +114,7 @@ public final class Preparer {
 
   /** Returns whether the tags select a task. */
   public boolean isSelected(Task task) {
-    return tags.selects(task.inherited().tags());
+    return tags.selects(task);
   }
 
   /**
@@ -236,6 +243,11 @@ public final class Preparer {
         if (skipped.isPresent()) {
           return skipped.get();
         }
+        List<Diagnostic> defects =
+            task.isAnsible() ? StaticChecks.defects(task, modules) : task.inherited().defects();
+        if (!defects.isEmpty()) {
+          return new PreparedTask.Item.Invalid(item, defects);
+        }
         Optional<ModuleRegistry.RegisteredModule<?, ?>> entry = modules.find(task.module());
         return entry.isPresent()
             ? new PreparedTask.Item.Ready(call(entry.get(), index, item, local, scope))
@@ -299,10 +311,14 @@ public final class Preparer {
           task.inherited().noLog().map(value -> templates.holds(value, scope)).orElse(false));
     }
 
-    private static <S extends Record, T> Probe<T> probe(
-        Task task, PlumbModule<S, T> module, S spec) {
+    private <S extends Record, T> Probe<T> probe(Task task, PlumbModule<S, T> module, S spec) {
       if (!(module instanceof TaskModule<S, T> alone)) {
         return module.probe(spec);
+      }
+      if (alone instanceof OpaqueModule<S, T> opaque
+          && !predicts
+          && !task.inherited().options().checkOnly()) {
+        return Probe.constant(opaque.unprobed());
       }
       return task.declaredReadOnly()
           ? alone.probePromisedReadOnly(spec)

@@ -10,12 +10,14 @@ import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** One call of a task module on its host: what {@link ModuleCheck} and {@link ModuleRun} share. */
 record HostCall<S extends Record, T>(
@@ -46,8 +48,17 @@ record HostCall<S extends Record, T>(
     TaskContext context = task.context();
     HostVars target = factsTarget();
     Map<String, Value> found = module.facts(call.spec(), state);
-    if (call.instance().task().has(ModuleTrait.ADDS_FACTS)) {
+    if (call.instance().task().has(ModuleTrait.ADDS_FACTS) || module instanceof OpaqueModule) {
       target.addFacts(found);
+      boolean asVariables = call.instance().task().isAnsible() || module instanceof OpaqueModule;
+      if (asVariables
+          && !call.instance().task().has(ModuleTrait.GATHERS_FACTS)
+          && found.get(HostVars.FACTS) instanceof Value.Entries facts) {
+        // As in Ansible, each of these facts is a variable too.
+        target.addFacts(facts.map());
+        context.preparer().inputs().addVariableNames(facts.map().keySet());
+        context.preparer().inputs().addVariableNames(Set.of(HostVars.FACTS));
+      }
     } else {
       found.forEach(target::set);
       context.preparer().inputs().addVariableNames(found.keySet());

@@ -9,6 +9,7 @@ import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.vars.ConnectionVars;
+import dev.plumb.module.OpaqueModule;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.UnknownValueException;
 import java.util.ArrayList;
@@ -105,6 +106,16 @@ public final class HostTask {
       evaluated = Outcome.unknownUntilApply(String.valueOf(e.getMessage()));
     }
     notification.settle(evaluated.status());
+    if (evaluated.status() == Status.CHANGED && notification.unknownHandler().isPresent()) {
+      return Outcome.failed(notification.unknownHandler().get())
+          .with(evaluated.result())
+          .with(evaluated.changes());
+    }
+    if (call.module() instanceof OpaqueModule<?, ?> opaque) {
+      evaluated =
+          evaluated.withMessage(
+              opaque.mark() + evaluated.message().map(text -> ": " + text).orElse(""));
+    }
     return evaluated.status() == Status.CHANGED && host.handlers().isPossible(instance)
         ? Outcome.unknownUntilApply("it runs if an earlier task changes something")
         : evaluated;

@@ -20,6 +20,7 @@ import dev.plumb.engine.session.StepFailure;
 import dev.plumb.engine.session.StepResults;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.TaskModule;
 import dev.plumb.playbook.Task;
 import dev.plumb.remote.Exec;
@@ -147,7 +148,8 @@ final class ModuleRun<S extends Record, T> {
       return instead.get();
     }
     boolean compares = task.has(ModuleTrait.COMPARES_STATES);
-    boolean reprobes = compares || task.register().isPresent();
+    boolean reprobes =
+        compares || (task.register().isPresent() && !(module instanceof OpaqueModule));
     StepResults results =
         session.send(lookahead.batch(call, beginSteps(changes), Batch.Group.NONE, reprobes));
     Optional<T> after =
@@ -165,9 +167,28 @@ final class ModuleRun<S extends Record, T> {
     if (changed.failed() || isJob(results)) {
       return changed;
     }
+    if (module instanceof OpaqueModule<S, T> opaque) {
+      return reported(opaque.reported(results.own()));
+    }
     boolean same = compares && after.equals(Optional.of(before));
     return (same ? Outcome.of(Status.OK, false) : changed)
         .with(withBackup(onHost.result(after.orElse(before), results.own()), results));
+  }
+
+  /** Returns the outcome of an action that reports what it did. */
+  private Outcome reported(Reading<T> report) {
+    return switch (report) {
+      case Reading.Unreadable<T>(String why) ->
+          Outcome.failed(Diagnostic.error("Module failed", why));
+      case Reading.Observed<T>(T state) ->
+          switch (module.plan(call.spec(), state)) {
+            case Plan.Blocked<T>(Diagnostic reason, _) -> onHost.failed(reason, state, List.of());
+            case Plan.Action<T>(var changes, var verdict)
+                when verdict != Plan.CheckVerdict.UNKNOWN ->
+                onHost.inSync(state, List.of()).with(Status.CHANGED).with(changes);
+            default -> onHost.inSync(state, List.of());
+          };
+    };
   }
 
   private Optional<Outcome> rejection() {

@@ -231,7 +231,7 @@ public final class HostScope implements Scope {
 
   private Optional<Value> fact(String name) {
     if (!run.isFact(name)) {
-      return Optional.empty();
+      return run.isSetByTask(name) ? pick(host.facts(), name) : Optional.empty();
     }
     usedTaskResults |= run.isSetByTask(HostVars.FACTS);
     boolean stale = notYetSet.test(HostVars.FACTS);

@@ -116,7 +116,7 @@ final class ImportReader {
     if (!include || !fields.isAnsible()) {
       return readNow(kind, entries, key, around, handlers);
     }
-    LoadContext.Attempt<List<Task>> read =
+    LoadContext.Tried<List<Task>> read =
         loading.attempt(() -> readNow(kind, entries, key, around, handlers));
     // As in Ansible, errors in an included file matter only if a host reaches the include.
     return read.errors().isEmpty()

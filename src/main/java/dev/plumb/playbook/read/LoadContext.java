@@ -85,16 +85,16 @@ final class LoadContext {
   }
 
   /** What was read, and the errors in it. */
-  record Attempt<T>(T result, List<Diagnostic> errors) {}
+  record Tried<T>(T result, List<Diagnostic> errors) {}
 
   /** Reads something whose errors do not end the load. Its warnings are reported as usual. */
-  <T> Attempt<T> attempt(Supplier<T> read) {
+  <T> Tried<T> attempt(Supplier<T> read) {
     Diagnostics outer = problems;
     problems = new Diagnostics();
     try {
       T result = read.get();
       problems.all().stream().filter(problem -> !problem.isError()).forEach(outer::add);
-      return new Attempt<>(result, problems.all().stream().filter(Diagnostic::isError).toList());
+      return new Tried<>(result, problems.all().stream().filter(Diagnostic::isError).toList());
     } finally {
       problems = outer;
     }

@@ -65,7 +65,7 @@ final class TaskReader {
     if (entries.place().language() != Language.JINJA2) {
       return readKeys(entries, around);
     }
-    LoadContext.Attempt<Optional<Task>> read = loading.attempt(() -> readKeys(entries, around));
+    LoadContext.Tried<Optional<Task>> read = loading.attempt(() -> readKeys(entries, around));
     if (read.result().isEmpty()) {
       loading.problems().addAll(read.errors());
     }
@@ -251,6 +251,9 @@ final class TaskReader {
 
   private Value args(Fields fields, String key, InheritedKeywords around) {
     Value given = fields.entries().get(key).orElseThrow();
+    if (fields.isAnsible() && given instanceof Value.Text line && takesCommandLine(key, line)) {
+      given = CommandLineOptions.split(line, loading.problems());
+    }
     Optional<Value.Entries> beside = fields.mapping("args");
     Optional<Value.Entries> defaults =
         defaults(shortName(key), around.inherited().moduleDefaults());

@@ -11,7 +11,7 @@ import java.util.Locale;
  * @param variable the environment variable that overrides the file
  * @param target depends on the use: an option, a variable, a keyword, or a pattern
  */
-record Setting(List<String> keys, String variable, Type type, Use use, String target) {
+record ConfigKey(List<String> keys, String variable, Type type, Use use, String target) {
 
   enum Type {
     STRING,
@@ -110,11 +110,11 @@ record Setting(List<String> keys, String variable, Type type, Use use, String ta
       privilege_escalation.become_allow_same_user BECOME_ALLOW_SAME_USER boolean fixed false
       """;
 
-  static final List<Setting> ALL = TABLE.lines().map(Setting::parse).toList();
+  static final List<ConfigKey> ALL = TABLE.lines().map(ConfigKey::parse).toList();
 
-  private static Setting parse(String line) {
+  private static ConfigKey parse(String line) {
     String[] words = line.split(" ", 5);
-    return new Setting(
+    return new ConfigKey(
         List.of(words[0].split(",")),
         "ANSIBLE_" + words[1],
         Type.valueOf(words[2].toUpperCase(Locale.ROOT)),

@@ -11,12 +11,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses an {@code ansible.cfg} by the rules of Python's configparser. */
-final class ConfigFile {
+final class AnsibleCfg {
 
   private static final Pattern SECTION = Pattern.compile("\\[(.+)].*");
   private static final Pattern ENTRY = Pattern.compile("([^=:]+?)\\s*[=:]\\s*(.*)");
 
-  private ConfigFile() {}
+  private AnsibleCfg() {}
 
   /**
    * Returns the values by {@code SECTION.KEY}.

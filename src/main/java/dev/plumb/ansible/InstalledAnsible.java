@@ -13,12 +13,12 @@ import java.util.stream.Stream;
  * @param programs the directory of {@code ansible-playbook}
  * @param packages the directory with the Python package {@code ansible}
  */
-record Installation(Path programs, Path packages) {
+record InstalledAnsible(Path programs, Path packages) {
 
   private static final String PROGRAM = "ansible-playbook";
 
   /** Finds the first one in a {@code PATH}, without running it. */
-  static Optional<Installation> find(String path) {
+  static Optional<InstalledAnsible> find(String path) {
     for (String folder : path.split(":", -1)) {
       Path program = Path.of(folder, PROGRAM);
       if (program.isAbsolute() && Files.isExecutable(program)) {
@@ -26,7 +26,7 @@ record Installation(Path programs, Path packages) {
           Path programs = program.toRealPath().resolveSibling("");
           Optional<Path> packages = packages(programs.resolveSibling("lib"));
           if (packages.isPresent()) {
-            return Optional.of(new Installation(programs, packages.get()));
+            return Optional.of(new InstalledAnsible(programs, packages.get()));
           }
         } catch (IOException _) {
           // A wrapper that is not installed next to its packages; a later one may be.

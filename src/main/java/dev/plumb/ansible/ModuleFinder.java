@@ -1,0 +1,155 @@
+package dev.plumb.ansible;
+
+import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.SourceText;
+import dev.plumb.playbook.yaml.YamlReader;
+import dev.plumb.value.Value;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Finds the files of Ansible's modules, in Ansible's order. Thread-safe. */
+final class ModuleFinder {
+
+  private static final Pattern NAME = Pattern.compile("[\\w-]+|\\w+(\\.\\w+){2,}");
+  private static final Pattern BUILTIN = Pattern.compile("^ansible\\.(builtin|legacy)\\.");
+
+  /** Documentation, backups, and programs for Windows. */
+  private static final Pattern NO_MODULE =
+      Pattern.compile(".*(\\.(ya?ml|md|rst|txt|pyc|bak|swp|orig|ps1)|~)");
+
+  private static final int MAX_REDIRECTS = 10;
+
+  /** What a name stands for. */
+  sealed interface Lookup {
+
+    /**
+     * @param pythonName its name as a module of Python
+     */
+    record Program(Path file, String pythonName) implements Lookup {}
+
+    /** Code that runs within Ansible on the control machine. */
+    record ActionPlugin(Path file) implements Lookup {}
+
+    record NoCollection(String collection) implements Lookup {}
+
+    record NotFound() implements Lookup {}
+  }
+
+  private final Locations locations;
+  private final Map<Path, Value> routings = new ConcurrentHashMap<>();
+
+  ModuleFinder(Locations locations) {
+    this.locations = locations;
+  }
+
+  /**
+   * @param redirects whether to follow modules that have moved, which takes time
+   */
+  Lookup find(String name, boolean redirects) {
+    return find(BUILTIN.matcher(name).replaceFirst(""), redirects ? MAX_REDIRECTS : 0);
+  }
+
+  private Lookup find(String name, int redirects) {
+    if (!NAME.matcher(name).matches()) {
+      return new Lookup.NotFound();
+    }
+    if (!name.contains(".")) {
+      return own("action", name)
+          .<Lookup>map(Lookup.ActionPlugin::new)
+          .or(
+              () ->
+                  own("modules", name)
+                      .map(file -> new Lookup.Program(file, "ansible.modules." + name)))
+          .or(
+              () ->
+                  locations
+                      .installation()
+                      .map(InstalledAnsible::core)
+                      .map(
+                          core ->
+                              inPackage(
+                                  core,
+                                  "modules",
+                                  "ansible.modules.",
+                                  "config/ansible_builtin_runtime.yml",
+                                  name,
+                                  redirects)))
+          .orElseGet(Lookup.NotFound::new);
+    }
+    String[] parts = name.split("\\.", 3);
+    String collection = parts[0] + "." + parts[1];
+    String python = "ansible_collections." + collection + ".plugins.modules.";
+    return locations
+        .collection(collection)
+        .map(
+            folder ->
+                inPackage(
+                    folder, "plugins/modules", python, "meta/runtime.yml", parts[2], redirects))
+        .orElseGet(() -> new Lookup.NoCollection(collection));
+  }
+
+  /** Searches ansible-core or a collection. */
+  private Lookup inPackage(
+      Path root, String modules, String python, String routing, String name, int redirects) {
+    String file = name.replace('.', '/') + ".py";
+    Path action = root.resolve("plugins/action").resolve(file);
+    Path module = root.resolve(modules).resolve(file);
+    Function<String, Optional<Value>> route =
+        path ->
+            redirects == 0 ? Optional.empty() : route(root.resolve(routing), path.formatted(name));
+    if (Files.exists(action)) {
+      return new Lookup.ActionPlugin(action);
+    }
+    if (route
+        .apply("action %s redirect")
+        .or(() -> route.apply("modules %s action_plugin"))
+        .isPresent()) {
+      return new Lookup.ActionPlugin(root.resolve(routing));
+    }
+    return route
+        .apply("modules %s redirect")
+        .map(target -> find(BUILTIN.matcher(target.toString()).replaceFirst(""), redirects - 1))
+        .orElseGet(
+            () ->
+                Files.exists(module)
+                    ? new Lookup.Program(module, python + name)
+                    : new Lookup.NotFound());
+  }
+
+  /**
+   * @param keys below {@code plugin_routing}, separated by spaces
+   */
+  private Optional<Value> route(Path file, String keys) {
+    Optional<Value> found =
+        Optional.of(
+            routings.computeIfAbsent(
+                file,
+                _ ->
+                    YamlReader.readData(
+                            new SourceText(file.toString(), SourceFiles.text(file)),
+                            new Diagnostics())
+                        .orElse(Value.nothing())));
+    for (String key : ("plugin_routing " + keys).split(" ", -1)) {
+      found =
+          found.flatMap(
+              value ->
+                  value instanceof Value.Entries entries ? entries.get(key) : Optional.empty());
+    }
+    return found;
+  }
+
+  /** Searches the directories of the project and its roles. */
+  private Optional<Path> own(String kind, String name) {
+    return locations.plugins(kind).stream()
+        .flatMap(folder -> SourceFiles.below(folder).stream())
+        .filter(
+            file -> String.valueOf(file.getFileName()).replaceFirst("\\.\\w+$", "").equals(name))
+        .filter(file -> !NO_MODULE.matcher(file.toString()).matches())
+        .findFirst();
+  }
+}

@@ -1,0 +1,231 @@
+package dev.plumb.ansible;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.FileText;
+import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.json.JsonReader;
+import dev.plumb.json.JsonWriter;
+import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.OpaqueModule;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.Content;
+import dev.plumb.value.RemotePath;
+import dev.plumb.value.Value;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Runs one of Ansible's modules that plumb does not have. Its check mode is the probe.
+ *
+ * @param defaultPython the interpreter on hosts without {@code ansible_python_interpreter}
+ */
+record PluginModule(String name, ModuleProgram program, String defaultPython)
+    implements OpaqueModule<PluginModule.Spec, PluginModule.Answer> {
+
+  /** They repeat the arguments, which may be secret, or the engine sets them. */
+  private static final Set<String> NOT_REGISTERED =
+      Set.of("invocation", "changed", "failed", "skipped");
+
+  record Spec(
+      @Arg(doc = "The arguments of the module.", example = "{name: a}", rest = true)
+          Value.Entries arguments,
+      @Arg(
+              doc = "The Python on the host.",
+              example = "/usr/bin/python3",
+              from = Arg.Source.VARIABLE)
+          Optional<String> ansiblePythonInterpreter) {}
+
+  /** What the module has printed. */
+  record Answer(Verdict verdict, Value.Entries result) {}
+
+  enum Verdict {
+    NOT_RUN,
+    UNCHANGED,
+    CHANGED,
+    FAILED
+  }
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of(name, Spec.class, "Runs a module of Ansible.");
+  }
+
+  @Override
+  public String mark() {
+    return "Ansible's module " + name;
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE.with(Footprint.Scope.OTHER_FILES);
+  }
+
+  @Override
+  public Answer unprobed() {
+    return new Answer(Verdict.NOT_RUN, Value.Entries.EMPTY);
+  }
+
+  @Override
+  public Probe<Answer> probe(Spec spec) {
+    return program.hasCheckMode()
+        ? Probe.of(command(spec, true), this::read)
+        : Probe.constant(unprobed());
+  }
+
+  @Override
+  public Probe<Answer> probePromisedReadOnly(Spec spec) {
+    return Probe.of(command(spec, false), this::read)
+        .map(
+            answer ->
+                answer.verdict() == Verdict.FAILED
+                    ? answer
+                    : new Answer(Verdict.UNCHANGED, answer.result()));
+  }
+
+  @Override
+  public Reading<Answer> reported(List<Exec> ran) {
+    return ran.getLast() instanceof Exec.Exited exited
+        ? read(exited)
+        : Reading.unreadable("The output of %s is incomplete.".formatted(mark()));
+  }
+
+  private Command command(Spec spec, boolean check) {
+    Map<String, Value> given = new LinkedHashMap<>(spec.arguments().map());
+    given.values().removeIf(Value.Null.class::isInstance);
+    String python = spec.ansiblePythonInterpreter().orElse(defaultPython);
+    return program.command(given, python.startsWith("auto") ? "python3" : python, check);
+  }
+
+  private Reading<Answer> read(Exec.Exited exited) {
+    // As in Ansible, other lines may surround the result.
+    Matcher object = Pattern.compile("(?ms)^\\s*\\{.*}").matcher(exited.out());
+    Optional<Value.Entries> result =
+        object.find() ? JsonReader.readObject(object.group()) : Optional.empty();
+    return result
+        .map(found -> Reading.of(new Answer(verdict(found), found)))
+        .orElseGet(
+            () ->
+                Reading.unreadable(
+                    "%s ended with status %d and printed no result:\n%s"
+                        .formatted(
+                            mark(),
+                            exited.status(),
+                            (exited.out() + exited.err()).strip().indent(4).stripTrailing())));
+  }
+
+  private static Verdict verdict(Value.Entries result) {
+    boolean failedByStatus =
+        result.get("failed").isEmpty()
+            && result.get("rc").filter(rc -> !rc.toString().matches("0|null")).isPresent();
+    if (isSet(result, "failed") || failedByStatus) {
+      return Verdict.FAILED;
+    }
+    if (isSet(result, "skipped")) {
+      return Verdict.NOT_RUN;
+    }
+    return isSet(result, "changed") ? Verdict.CHANGED : Verdict.UNCHANGED;
+  }
+
+  private static boolean isSet(Value.Entries result, String key) {
+    return result.get(key).filter(value -> !value.toString().matches("false|0|null|")).isPresent();
+  }
+
+  @Override
+  public Plan<Answer> plan(Spec spec, Answer answer) {
+    return switch (answer.verdict()) {
+      case UNCHANGED -> Plan.inSync();
+      case NOT_RUN -> run(spec, answer, Plan.CheckVerdict.UNKNOWN);
+      case CHANGED -> run(spec, answer, Plan.CheckVerdict.DUE);
+      case FAILED ->
+          new Plan.Blocked<>(
+              Diagnostic.error(
+                  "Module failed",
+                  mark()
+                      + " failed: "
+                      + answer
+                          .result()
+                          .get("msg")
+                          .map(Value::toString)
+                          .orElse("it gave no reason.")),
+              true);
+    };
+  }
+
+  private Plan<Answer> run(Spec spec, Answer answer, Plan.CheckVerdict verdict) {
+    Change change = Change.of("state", "current", "desired", new Step.Run(command(spec, false)));
+    return new Plan.Action<>(
+        List.of(diff(answer.result()).map(change::withFileText).orElse(change)), verdict);
+  }
+
+  private Optional<FileText> diff(Value.Entries result) {
+    Value first =
+        result
+            .get("diff")
+            .map(
+                diff ->
+                    diff instanceof Value.Items all
+                        ? all.list().stream().findFirst().orElse(diff)
+                        : diff)
+            .orElse(Value.nothing());
+    if (!(first instanceof Value.Entries diff)
+        || diff.get("before").isEmpty()
+        || diff.get("after").isEmpty()) {
+      return Optional.empty();
+    }
+    // It need not be the whole content of a file, so its name is none that a later task uses.
+    String subject =
+        diff.get("after_header")
+            .map(Value::toString)
+            .filter(header -> header.matches("(/[\\w.@ ()-]*\\w[\\w.@ ()-]*)+"))
+            .orElse("/" + name);
+    return Optional.of(
+        new FileText(
+            RemotePath.of(subject + " (as reported)"),
+            diff.get("before").map(PluginModule::content),
+            content(diff.get("after").orElseThrow())));
+  }
+
+  private static Content content(Value side) {
+    return Content.utf8(
+        side instanceof Value.Text text ? text.text() : JsonWriter.indented(side) + "\n");
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, Answer answer, List<Exec> ran) {
+    Map<String, Value> all = new LinkedHashMap<>(answer.result().map());
+    all.keySet().removeAll(NOT_REGISTERED);
+    for (String stream : List.of("stdout", "stderr")) {
+      if (all.get(stream) instanceof Value.Text text) {
+        all.putIfAbsent(stream + "_lines", Value.lines(text.text()));
+      }
+    }
+    return all;
+  }
+
+  @Override
+  public Map<String, Value> facts(Spec spec, Answer answer) {
+    if (!(answer.result().get("ansible_facts").orElse(null) instanceof Value.Entries facts)) {
+      return Map.of();
+    }
+    Map<String, Value> safe = new LinkedHashMap<>(facts.map());
+    // A host must not decide how plumb connects, or what it runs.
+    safe.keySet()
+        .removeIf(
+            fact ->
+                fact.matches(
+                    "ansible_(host|port|user|connection|timeout|password|(ssh|become|sudo|su|private|host)_.*|become|.*_interpreter)"));
+    return Map.of("ansible_facts", Value.map(safe));
+  }
+}

@@ -1,0 +1,51 @@
+package dev.plumb.playbook.read;
+
+import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.Language;
+import dev.plumb.module.KeyValueArgs;
+import dev.plumb.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Takes options such as {@code chdir=/srv} out of a command line of Ansible content. */
+final class CommandLineOptions {
+
+  private static final Pattern OPTION =
+      Pattern.compile(
+          "(?s)(chdir|creates|removes|executable|stdin|stdin_add_newline|strip_empty_ends)=.*");
+
+  /** White space separates words, except in quotes and templates. */
+  private static final Pattern WORD =
+      Pattern.compile(
+          "(?s)((?:@|\"(?:@|\\\\.|[^\"])*+\"|'(?:@|[^'])*+'|\\\\.|\\S)++) ?"
+              .replace("@", Language.JINJA2.interpolation()));
+
+  private CommandLineOptions() {}
+
+  /** Returns the line, or with options a mapping that has the rest of the line as {@code cmd}. */
+  static Value split(Value.Text line, Diagnostics problems) {
+    if (!OPTION.matcher(line.text()).find()) {
+      return line;
+    }
+    List<String> options = new ArrayList<>();
+    String rest =
+        WORD.matcher(line.text())
+            .replaceAll(
+                word -> {
+                  if (!OPTION.matcher(word.group(1)).matches()) {
+                    return "$0";
+                  }
+                  options.add(word.group(1));
+                  return "";
+                });
+    if (options.isEmpty()) {
+      return line;
+    }
+    Value.Entries pairs =
+        KeyValueArgs.parse(
+            new Value.Text(String.join(" ", options), line.template(), line.place()), problems);
+    return Value.object("cmd", new Value.Text(rest.strip(), line.template(), line.place()))
+        .overriddenBy(pairs);
+  }
+}

@@ -1,0 +1,22 @@
+# title: run a module of Ansible
+# $1  where the module expects its arguments: "stdin" or "file"
+# $@  its interpreter; none for a binary
+#
+# The first line of the input has the arguments, escaped for %b; the rest is the program. Prints what the module prints,
+# and ends with status 0 if that may be a result: a module that fails has one too.
+# include remote/cleanup.sh
+
+arguments_in=$1
+shift
+IFS= read -r arguments || exit
+temporary || exit
+cat >"$_tmp/module" && chmod 700 "$_tmp/module" || exit
+printf %b "$arguments" >"$_tmp/arguments" || exit
+if [ "$arguments_in" = stdin ]; then
+  "$@" "$_tmp/module" <"$_tmp/arguments" >"$_tmp/result"
+else
+  "$@" "$_tmp/module" "$_tmp/arguments" </dev/null >"$_tmp/result"
+fi
+status=$?
+cat "$_tmp/result" || exit
+grep -q '^[[:space:]]*{' "$_tmp/result" || exit "$status"

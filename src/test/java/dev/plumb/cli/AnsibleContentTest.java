@@ -1,0 +1,345 @@
+package dev.plumb.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Projects of Ansible, unchanged, on the control machine. */
+class AnsibleContentTest {
+
+  private static final String PLAY = "- hosts: all\n  gather_facts: false\n";
+
+  private Project project;
+
+  @BeforeEach
+  void createProject(@TempDir Path folder) {
+    project = new Project(folder);
+    project.variables.put("HOME", project.path("home"));
+  }
+
+  private int apply(String tasks, String... options) {
+    return project.run(
+        "apply",
+        tasks,
+        Stream.concat(Stream.of("--ansible"), Stream.of(options)).toArray(String[]::new));
+  }
+
+  private void applies(String tasks, String... options) {
+    assertThat(apply(tasks, options)).as(project::output).isZero();
+  }
+
+  private int play(String playbook, String... options) {
+    List<String> words =
+        new ArrayList<>(
+            List.of(
+                "apply",
+                project.write("site.yml", playbook),
+                "-c",
+                "local",
+                "--lock-timeout",
+                "600"));
+    words.addAll(List.of(options));
+    return project.plumb(words.toArray(String[]::new));
+  }
+
+  @Test
+  void skipsWhatItCannotRunWhereNoHostReachesIt() {
+    project.write("broken.yml", "- debug: [\n");
+
+    applies(
+        """
+        - community.general.pkgng: {name: tree}
+          when: false
+          register: on_bsd
+        - {dnf: {name: "@editors"}, when: 1 > 2}
+        - {ping: {no_such_argument: 1}, when: 1 > 2}
+        - {debug: {msg: "{{ 1 | no_such_filter }}"}, when: 1 > 2}
+        - {include_tasks: broken.yml, when: 1 > 2}
+        - {action: "{{ manager }} name=tree", when: 1 > 2}
+        - block: [ping: ]
+          run_once: "{{ only_known_on_a_host }}"
+          when: 1 > 2
+        - {ping: , notify: no such handler}
+        - {ping: {no_such_argument: "{{ unset | default(omit) }}"}}
+        - {set_fact: {greeted: ann}, loop_control: {label: ann}, delay: 1}
+        - assert: {that: [on_bsd.skipped, greeted == 'ann']}
+        """);
+  }
+
+  @Test
+  void failsWhatItCannotRunWhereAHostReachesIt() {
+    project.write("broken.yml", "- debug: [\n");
+
+    applies(
+        """
+        - {no_such_module: , register: module, ignore_errors: true}
+        - {ping: {no_such_argument: 1}, register: argument, ignore_errors: true}
+        - {debug: , changed_when: true, notify: nobody, register: handler, ignore_errors: true}
+        - {ping: , run_once: "{{ unset }}", register: keyword, ignore_errors: true}
+        - block: [include_tasks: broken.yml]
+          rescue: [set_fact: {first: rescued}]
+        - block: [include_tasks: broken.yml]
+          rescue: [set_fact: {second: rescued}]
+        - assert:
+            that:
+              - module.msg is match('Unknown module')
+              - argument.msg is match('Unknown argument')
+              - handler.msg is match('Unknown handler')
+              - keyword.msg is match('Template cannot be rendered yet')
+              - first == second == 'rescued'
+        """);
+  }
+
+  @Test
+  void runsTheTasksBeforeAMistakeAndLintsItAsAWarning() {
+    String tasks =
+        "- copy: {dest: %s, content: a, mode: '0644'}\n- win_ping:\n"
+            .formatted(project.path("made"));
+
+    assertThat(apply(tasks)).isNotZero();
+    assertThat(project.file("made")).hasContent("a");
+    assertThat(project.output()).contains("There is no module \"win_ping\"", "--ansible-plugins");
+    assertThat(project.plumb("lint", "--ansible", project.path("site.yml"))).isZero();
+    assertThat(project.output()).contains("Warning: Unknown module");
+  }
+
+  @Test
+  void hasAnsiblesValues() {
+    project.write("empty.yml", "---\n# nothing: yet\n");
+    project.write(
+        "roles/store/tasks/main.yml",
+        "- include_vars: \"{{ 'debian' }}.yml\"\n- assert: {that: base_port == 1}\n");
+    project.write("roles/store/tasks/debian.yml", "- ping:\n");
+    project.write("roles/store/vars/debian.yml", "home: /srv\nhome: /srv/store\nmy-name: a\n");
+    project.write(
+        "roles/store/meta/main.yml",
+        "dependencies: [{src: 'https://example.com/base.git', version: 1}]\n");
+    project.write("roles/base/defaults/main.yml", "base_port: 1\n");
+
+    applies(
+        """
+        - include_vars: empty.yml
+        - include_role: {name: store}
+        - set_fact: {word: "true", place: "a\\/b", time: 1:30, raw: !unsafe ["{{ x }}"], shell: "${HOME}"}
+        - getent: {database: passwd, key: root}
+        - {debug: , with_items: single, register: one}
+        - {debug: , with_random_choice: [only], register: looked_up}
+        - assert:
+            that:
+              - home == '/srv/store'
+              - word is string and place == 'a/b' and time == 90 and raw[0] | length == 7
+              - shell | length == 7
+              - getent_passwd.root[1] == '0'
+              - one.results[0].item == 'single' and looked_up.results[0].item == 'only'
+              - ansible_version.full is version('2.20', '>=')
+              - extra == 2
+        """,
+        "-e",
+        "extra={{ 1 + 1 }}");
+  }
+
+  @Test
+  void takesOptionsOutOfACommandLine() {
+    applies(
+        """
+        - {shell: "chdir={{ '/' ~ 'usr' }} echo $PWD 'chdir=a' b=c creates='/no such file'", register: out}
+        - {command: "false creates=/ ", args: {chdir: /}}
+        - assert: {that: out.stdout == '/usr chdir=a b=c'}
+        """);
+  }
+
+  @Test
+  void selectsIncludedTasksByTheirOwnTags() {
+    project.write("inner.yml", "- {name: tagged, ping: , tags: web}\n- {name: plain, fail: }\n");
+    project.write("other.yml", "- {name: behind, fail: , tags: web}\n");
+
+    applies(
+        """
+        - {include_tasks: inner.yml, tags: always}
+        - {include_tasks: "{{ 'inner' }}.yml", tags: web}
+        - include_tasks: other.yml
+        - {import_tasks: "{{ 'inner' }}.yml"}
+        """,
+        "--tags",
+        "web",
+        "--format",
+        "jsonl");
+
+    assertThat(project.output().lines().filter(line -> line.matches(".*task_ended.*\"tagged\".*")))
+        .hasSize(3);
+  }
+
+  @Test
+  void readsVariablesFilesWhoseNamesDependOnTheHost() {
+    project.write("vars/localhost.yml", "a: own\nb: own\n");
+    project.write("last.yml", "b: last\n");
+
+    int status =
+        play(
+            PLAY
+                + """
+          gather_subset: [min]
+          vars_files: [["vars/{{ inventory_hostname }}.yml", none.yml], last.yml]
+          tasks: [assert: {that: [a == 'own', b == 'last']}]
+        """,
+            "--ansible",
+            "-i",
+            "localhost,");
+
+    assertThat(status).as(project::output).isZero();
+  }
+
+  @Test
+  void followsAnsibleCfg() {
+    project.write(
+        "ansible.cfg",
+        """
+        [defaults]
+        inventory = stage/hosts ; the comment
+        roles_path = ~/shared:vendor
+        collections_path: galaxy
+        hash_behaviour = merge
+        ansible_managed = Ours
+        fact_caching = jsonfile
+        nocows = 1
+        [tags]
+        skip = slow,
+          manual
+        """);
+    project.write("stage/hosts", "[web]\nweb1 name_again='{{ inventory_hostname }}'\n");
+    project.write("stage/group_vars/all.yml", "site: {a: 1, deep: {x: 1}}\n");
+    project.write("stage/group_vars/web.yml", "site: {b: 2, deep: {z: 2}}\n");
+    project.write("home/shared/first/defaults/main.yml", "site: {a: 0, c: 3}\n");
+    project.write("vendor/acme.second/vars/main.yml", "second: 2\n");
+    project.write(
+        "galaxy/ansible_collections/acme/web/roles/third/vars/main.yml", "third: '{{ 3 }}'\n");
+
+    int status =
+        play(
+            PLAY
+                + """
+          roles: [first, acme.second, acme.web.third]
+          tasks:
+            - {fail: , tags: manual}
+            - assert:
+                that:
+                  - "site == {'a': 1, 'b': 2, 'c': 3, 'deep': {'x': 1, 'z': 2}}"
+                  - second + third == 5 and name_again == 'web1' and ansible_managed == 'Ours'
+        """,
+            "--ansible");
+
+    assertThat(status).as(project::output).isZero();
+    assertThat(project.output())
+        .contains("ansible.cfg:7:1", "does not follow this value of \"fact_caching\"")
+        .doesNotContain("\"nocows\"");
+  }
+
+  @Test
+  void prefersOptionsThenPlumbYmlThenVariablesThenAnsibleCfg() {
+    project.write("ansible.cfg", "[defaults]\ninventory = file\n");
+    Stream.of("file", "variable", "setting", "option")
+        .forEach(name -> project.write(name, "from_" + name + "\n"));
+
+    project.plumb("inventory", "graph", "--ansible");
+    assertThat(project.output()).contains("from_file");
+    project.variables.put("ANSIBLE_INVENTORY", "variable");
+    project.plumb("inventory", "graph", "--ansible");
+    assertThat(project.output()).contains("from_variable").doesNotContain("from_file");
+    project.write("plumb.yml", "ansible: true\ninventory: " + project.path("setting") + "\n");
+    project.plumb("inventory", "graph");
+    assertThat(project.output()).contains("from_setting").doesNotContain("from_variable");
+    project.plumb("inventory", "graph", "-i", project.path("option"));
+    assertThat(project.output()).contains("from_option").doesNotContain("from_setting");
+  }
+
+  @Test
+  void refusesAnAnsibleCfgThatOthersCanWrite() throws IOException {
+    Path file = Path.of(project.write("ansible.cfg", "[defaults]\n"));
+    Files.setPosixFilePermissions(
+        file, java.nio.file.attribute.PosixFilePermissions.fromString("rw-rw-rw-"));
+
+    assertThat(apply("- ping:\n")).isEqualTo(5);
+    assertThat(project.output()).contains("Unsafe settings", "export ANSIBLE_CONFIG=ansible.cfg");
+  }
+
+  @Test
+  void namesTheCommandThatInstallsAMissingRequirement() {
+    project.write("roles/requirements.yml", "roles:\n  - name: acme.web\n");
+
+    assertThat(
+            play(
+                PLAY + "  roles: [acme.web, acme.db, acme.tools.backup]\n",
+                "--ansible",
+                "-i",
+                "localhost,"))
+        .isEqualTo(5);
+    assertThat(project.output())
+        .contains(
+            "ansible-galaxy install -r roles/requirements.yml",
+            "ansible-galaxy role install acme.db",
+            "ansible-galaxy collection install acme.tools");
+  }
+
+  @Test
+  void rendersEachValueInTheLanguageOfItsFile() {
+    project.write("plumb.yml", "ansible: [vendor]\nroles_path: [shared]\n");
+    project.write("shared/own/vars/main.yml", "own: ${1 + 1}\n");
+    project.write("vendor/acme.web/defaults/main.yml", "url: \"{{ host | upper }}:${port}\"\n");
+    project.write("vendor/acme.web/tasks/main.yml", "- assert: {that: url is match('A2:.{7}$')}\n");
+
+    int status =
+        play(
+            PLAY
+                + """
+          vars: {host: "a${own}"}
+          roles: [own, acme.web]
+          tasks: [assert: {that: "url?starts_with('A2') && own == 2"}]
+        """,
+            "-i",
+            "localhost,");
+
+    assertThat(status).as(project::output).isZero();
+  }
+
+  @Test
+  void namesTheOptionInOneErrorWithoutIt() {
+    int status =
+        project.run(
+            "check",
+            "- debug: {msg: '{{ inventory_hostname }}'}\n- {ping: , when: a is defined}\n"
+                .repeat(20));
+
+    assertThat(status).isEqualTo(5);
+    assertThat(project.output())
+        .contains("--ansible", "plumb convert", "1 error in 1 file")
+        .hasLineCount(14);
+  }
+
+  @Test
+  void lintsRolesAndDirectories() {
+    project.write(
+        "roles/web/tasks/main.yml",
+        "- template: {src: \"${kind}.ftl\", dest: /tmp/a, mode: '0644'}\n");
+    project.write("roles/web/defaults/main.yml", "kind: plain\n");
+    project.write("roles/web/templates/plain.ftl", "a\n");
+    project.write("roles/web/README.md", "Set `{{ kind }}`.\n");
+    project.write("hosts.yml", "all:\n  hosts:\n    a:\n");
+    project.write("site.yml", PLAY + "  roles: [web]\n");
+
+    assertThat(project.plumb("lint", project.path("roles/web"))).isZero();
+    assertThat(project.plumb("lint", project.path(""), "-i", "a,")).isZero();
+    assertThat(project.output()).isEqualTo("No problems found.\n");
+
+    project.write("roles/web/tasks/debian.yml", "- aptt: {name: a}\n");
+    assertThat(project.plumb("lint", project.path(""))).isEqualTo(5);
+    assertThat(project.output()).contains("roles/web/tasks/debian.yml:1:3");
+  }
+}

@@ -1,0 +1,170 @@
+package dev.plumb.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Modules and plugins of Ansible, on the control machine. */
+class AnsiblePluginsTest {
+
+  private static final String[] OPTIONS = {"--ansible", "--ansible-plugins"};
+
+  /** Writes a word to a file. Like many modules, it predicts nothing for the word "blind". */
+  private static final String PYTHON_MODULE =
+      """
+      import os
+      from ansible.module_utils.basic import AnsibleModule
+      from %s import shout
+      module = AnsibleModule({"path": {}, "word": {}}, supports_check_mode=True)
+      path, word = module.params["path"], shout(module.params["word"])
+      old = open(path).read() if os.path.exists(path) else ""
+      if module.check_mode and word == "BLIND":
+          module.exit_json(changed=False)
+      if word == "BAD":
+          module.fail_json(msg="bad word")
+      if not module.check_mode:
+          open(path, "w").write(word)
+      module.exit_json(changed=old != word, diff={"before": old, "after": word}, ansible_facts={"last_word": word})
+      """;
+
+  private static final String UTILITY = "def shout(text):\n    return text.upper()\n";
+
+  private Project project;
+
+  @BeforeEach
+  void createProject(@TempDir Path folder) {
+    project = new Project(folder);
+    project.variables.put("HOME", project.path("home"));
+  }
+
+  private void requireAnsible() {
+    String path = System.getProperty("plumb.ansible", System.getenv("PATH"));
+    assumeTrue(
+        Stream.of(path.split(":"))
+            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "ansible-playbook"))),
+        "needs Ansible");
+    project.variables.put("PATH", path);
+  }
+
+  private void succeeds(String command, String tasks) {
+    assertThat(project.run(command, tasks, OPTIONS)).as(project::output).isZero();
+  }
+
+  @Test
+  void passesArgumentsAsEachKindOfModuleExpectsThem() {
+    project.write(
+        "library/json.sh",
+        "#!/bin/sh\n# WANT_JSON\necho noise\nprintf '{\"given\": %s}' \"$(cat \"$1\")\"\n");
+    project.write(
+        "library/pairs",
+        "#!/bin/sh\n. \"$1\"\nprintf '{\"changed\": true, \"length\": %s}' \"${#text}\"\n");
+    project.write(
+        "roles/a/library/embedded",
+        "#!/bin/sh\ncat <<'E'\n{\"given\": <<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>}\nE\n");
+    project.write(
+        "roles/a/tasks/main.yml", "- {embedded: {text: '{{ text }}'}, register: embedded}\n");
+    project.write(
+        "library/broken",
+        "#!/bin/sh\necho '{\"failed\": true, \"msg\": \"no\", \"code\": 3}'\nexit 1\n");
+    project.write("library/mute", "#!/bin/sh\n");
+    project.write("library/ping", "#!/bin/sh\nexit 1\n");
+
+    succeeds(
+        "apply",
+        """
+        - set_fact: {text: "it's\\\\n $a\\nb"}
+        - {json: {text: "{{ text }}", left_out: "{{ omit }}"}, register: json}
+        - {pairs: {text: "{{ text }}"}, register: pairs}
+        - import_role: {name: a}
+        - {broken: , register: broken, failed_when: broken.code != 3}
+        - {mute: , register: mute, ignore_errors: true}
+        - ping:
+        - assert:
+            that:
+              - json.given.text == text and 'left_out' not in json.given and json is not changed
+              - pairs.length == text | length and pairs is changed
+              - embedded.given.text == text
+              - broken.msg == 'no' and broken is not failed and mute is failed
+        """);
+  }
+
+  @Test
+  void neverRunsAModuleWithoutCheckModeInACheck() {
+    project.write(
+        "library/touch",
+        "#!/bin/sh\n# WANT_JSON\ntouch %s\necho {}\n".formatted(project.path("ran")));
+
+    assertThat(project.run("check", "- touch:\n", OPTIONS)).isEqualTo(2);
+    assertThat(project.output()).contains("unknown", "Ansible's module touch");
+    assertThat(project.file("ran")).doesNotExist();
+  }
+
+  @Test
+  void namesTheOptionAndRefusesActionPlugins() {
+    project.write("library/answer", "#!/bin/sh\necho {}\n");
+    project.write("action_plugins/local.py", "");
+
+    assertThat(project.run("apply", "- answer:\n", "--ansible")).isNotZero();
+    assertThat(project.output()).contains("library/answer", "--ansible-plugins");
+    assertThat(project.run("apply", "- local:\n", OPTIONS)).isNotZero();
+    assertThat(project.output()).contains("It is an action plugin (action_plugins/local.py)");
+  }
+
+  @Test
+  void predictsWithTheCheckModeOfAPythonModuleButAlwaysRunsItInAnApply() {
+    requireAnsible();
+    String collection = "collections/ansible_collections/acme/tools/";
+    project.write(
+        collection + "plugins/modules/word.py", PYTHON_MODULE.formatted("..module_utils.words"));
+    project.write(collection + "plugins/module_utils/words.py", UTILITY);
+    project.write(
+        collection + "meta/runtime.yml",
+        "plugin_routing: {modules: {old: {redirect: acme.tools.word}}}\n");
+    project.write("library/word.py", PYTHON_MODULE.formatted("ansible.module_utils.words"));
+    project.write("module_utils/words.py", UTILITY);
+    String task = "- acme.tools.old: {path: %s, word: hi}\n".formatted(project.path("a"));
+
+    assertThat(project.run("check", task, "--ansible", "--ansible-plugins", "--diff"))
+        .as(project::output)
+        .isEqualTo(2);
+    assertThat(project.output()).contains("+HI");
+    assertThat(project.file("a")).doesNotExist();
+
+    succeeds(
+        "apply",
+        task
+            + """
+        - {word: {path: %s, word: blind}, register: blind}
+        - assert: {that: [blind is changed, last_word == 'BLIND', ansible_facts.last_word == 'BLIND', "'invocation' not in blind"]}
+        """
+                .formatted(project.path("b")));
+    assertThat(project.file("a")).hasContent("HI");
+    assertThat(project.file("b")).hasContent("BLIND");
+    succeeds("check", task);
+  }
+
+  @Test
+  void readsAnInventoryPluginThatBuildsOnAnotherSource() {
+    requireAnsible();
+    project.write("inventory/1-hosts.ini", "a kind=web again='{{ kind }}'\n");
+    project.write(
+        "inventory/2-groups.yml",
+        "plugin: ansible.builtin.constructed\nkeyed_groups: [{key: kind, prefix: kind}]\n");
+    String task = "- assert: {that: [group_names | first == 'kind_web', again == 'web']}\n";
+
+    assertThat(project.run("check", task, "--ansible", "-i", project.path("inventory")))
+        .isEqualTo(5);
+    assertThat(project.output()).contains("--ansible-plugins");
+    assertThat(
+            project.run(
+                "check", task, "--ansible", "--ansible-plugins", "-i", project.path("inventory")))
+        .as(project::output)
+        .isZero();
+  }
+}
