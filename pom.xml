@@ -22,8 +22,9 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Tests tagged "lab" need root and three lab hosts; -DskipLab skips them. -->
     <skipLab>false</skipLab>
-    <!-- Lab tests tagged "long" bring up more than a usual build has time for; -DleftOut=none runs them too. -->
+    <!-- Tests tagged "long" would make a build take more than 20 minutes; -DleftOut=none runs them too. -->
     <leftOut>long</leftOut>
+    <build.started>${maven.build.timestamp}</build.started>
     <!-- The Java of the toolchain, or that of Maven if it is recent enough: see the profile. -->
     <new.java>java</new.java>
 
@@ -316,6 +317,24 @@
               </arguments>
             </configuration>
           </execution>
+          <execution>
+            <id>skipped-tests</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${new.java}</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>${project.basedir}/src/build/tests/SkippedTests.java</argument>
+                <argument>${project.build.directory}</argument>
+                <argument>${build.started}</argument>
+                <argument>${leftOut}</argument>
+                <argument>${skipLab}</argument>
+              </arguments>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -323,7 +342,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <excludedGroups>lab</excludedGroups>
+          <excludedGroups>lab,${leftOut}</excludedGroups>
           <argLine>-Xmx1500m -XX:+EnableDynamicAgentLoading -Xshare:auto --enable-native-access=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>

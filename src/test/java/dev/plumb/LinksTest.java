@@ -41,7 +41,7 @@ class LinksTest {
 
   private static List<Path> pages() throws IOException {
     List<Path> pages = new ArrayList<>();
-    for (String root : List.of("", "docs", "lab", "bench", "examples")) {
+    for (String root : List.of("", "docs", "lab", "bench", "system-tests", "examples")) {
       try (Stream<Path> files = Files.walk(Path.of(root), root.isEmpty() ? 1 : 5)) {
         files.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
       }

@@ -20,7 +20,7 @@ import picocli.CommandLine.ParameterException;
 
 /**
  * Each command of plumb in the documentation has options and arguments that plumb accepts, and is
- * in the list of {@code lab/accept-docs}, which runs it or names the script that does.
+ * in the list of {@code system-tests/accept-docs}, which runs it or names the script that does.
  */
 class DocumentedCommandsTest {
 
@@ -78,6 +78,7 @@ class DocumentedCommandsTest {
                       "CONTRIBUTING.md",
                       "SECURITY.md",
                       "lab/README.md",
+                      "system-tests/README.md",
                       "bench/README.md")
                   .map(Path::of),
               docs.filter(path -> path.toString().matches(".*\\.(md|yml|sh|service|cron)"))

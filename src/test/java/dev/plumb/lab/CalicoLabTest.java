@@ -8,8 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The network between containers. The longer tests are in {@code lab/accept-network} and left out
- * here: reboot, unreachable, weave; drift, filter and refusals run with the long ones.
+ * The network between containers. The longer tests are in {@code system-tests/accept-network} and
+ * left out here: reboot, unreachable, weave; drift, filter and refusals run with the long ones.
  */
 @OnTheLab
 class CalicoLabTest {
@@ -36,6 +36,7 @@ class CalicoLabTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"calico", "stand_ins"})
+  @Tag("long")
   void holds(String part) {
     shows("accept-network", part);
   }

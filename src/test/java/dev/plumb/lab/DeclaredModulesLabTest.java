@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The three YAML modules of {@code examples/modules-yaml} with the real programs, on node0. */
 @OnTheLab
+@Tag("long")
 class DeclaredModulesLabTest {
 
   private static final String EXAMPLE = "examples/modules-yaml";
@@ -74,7 +75,6 @@ class DeclaredModulesLabTest {
   }
 
   @Test
-  @Tag("long")
   void managesAPackageOfNpm() {
     plumb("run", "node0", "-m", "apt", "-a", "name=npm update_cache=true install_recommends=false")
         .endedWith(0);

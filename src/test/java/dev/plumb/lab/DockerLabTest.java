@@ -17,11 +17,13 @@ import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** dockerd and its networks, on three hosts with one cluster store. */
 @OnTheLab
+@Tag("long")
 class DockerLabTest {
 
   private static final List<String> HOSTS = List.of("node0", "node1", "node2");

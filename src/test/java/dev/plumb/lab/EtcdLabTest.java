@@ -7,10 +7,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Real etcd, with a client that writes all the time; {@code lab/accept-etcd} has more of it. On a
- * busy machine the client may wait long.
+ * Real etcd, with a client that writes all the time; {@code system-tests/accept-etcd} has more of
+ * it. On a busy machine the client may wait long.
  */
 @OnTheLab
+@Tag("long")
 class EtcdLabTest {
 
   @Test
@@ -19,13 +20,11 @@ class EtcdLabTest {
   }
 
   @Test
-  @Tag("long")
   void turnsTlsOnAndOffAndRestoresABackup() {
     shows(Map.of(), "accept-etcd", "tls", "restored");
   }
 
   @Test
-  @Tag("long")
   void rebuildsFromNoStaleMember() {
     shows(Map.of(), "accept-etcd", "stale");
   }

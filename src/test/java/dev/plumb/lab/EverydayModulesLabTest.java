@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Modules for files, users, databases, keys and archives with the real programs of a new host. */
 @OnTheLab
+@Tag("long")
 class EverydayModulesLabTest {
 
   private static final Path PLAYBOOK = Path.of("src/test/resources/generated/everyday.yml");

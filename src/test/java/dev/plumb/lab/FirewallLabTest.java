@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class FirewallLabTest {
   }
 
   @Test
+  @Tag("long")
   void stopsThePacketsOfWhomeverAVariableNames() {
     output(
         "node0",
@@ -106,6 +108,7 @@ class FirewallLabTest {
   }
 
   @Test
+  @Tag("long")
   void repairsWhatHandsHaveDoneAndLeavesDockersRulesAlone() {
     plumb(
             "run",

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The module apt on a host whose dpkg was killed, as by a power failure. */
 @OnTheLab
+@Tag("long")
 class InterruptedAptLabTest {
 
   private static final Path SCRIPT = Path.of("src/test/resources/generated/interrupted-apt.sh");

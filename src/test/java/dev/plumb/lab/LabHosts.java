@@ -77,15 +77,16 @@ public final class LabHosts {
 
   /** Runs a command of {@code plumb lab}. */
   static Ran lab(String... words) {
-    return script("lab", words);
+    return run(process(Path.of("lab/lab"), words));
   }
 
-  private static Ran script(String name, String... words) {
-    return run(scriptProcess(name, words));
+  /** Runs a command of {@code lab/vm}. */
+  static Ran vm(String command) {
+    return run(process(Path.of("lab/vm"), command));
   }
 
-  private static ProcessBuilder scriptProcess(String name, String... words) {
-    List<String> command = new ArrayList<>(List.of(Path.of("lab", name).toString()));
+  private static ProcessBuilder process(Path script, String... words) {
+    List<String> command = new ArrayList<>(List.of(script.toString()));
     command.addAll(List.of(words));
     ProcessBuilder process = new ProcessBuilder(command);
     process.environment().put("PLUMB_LAB", NAME);
@@ -185,7 +186,7 @@ public final class LabHosts {
    * @param settings variables of the script's environment, unless they are set already
    */
   static void shows(Map<String, String> settings, String script, String... names) {
-    ProcessBuilder shows = scriptProcess(script, names);
+    ProcessBuilder shows = process(Path.of("system-tests", script), names);
     settings.forEach(shows.environment()::putIfAbsent);
     run(shows).endedWith(0);
   }

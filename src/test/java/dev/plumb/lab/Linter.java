@@ -30,6 +30,7 @@ final class Linter {
           "playbooks",
           "plumb",
           "src",
+          "system-tests",
           "templates");
 
   private Linter() {}

@@ -17,10 +17,12 @@ import java.util.List;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The framework that keeps services running, when agents and masters fail. */
+@Tag("long")
 class MesosFrameworkTest {
 
   private static final String[] SHORT_PATIENCE = {

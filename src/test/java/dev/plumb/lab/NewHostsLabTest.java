@@ -1,10 +1,12 @@
 package dev.plumb.lab;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the other tests rely on: every part of {@code lab/accept-hosts} must hold. */
+/** What the other tests rely on: every part of {@code system-tests/accept-hosts} must hold. */
 @OnTheLab
+@Tag("long")
 class NewHostsLabTest {
 
   @ParameterizedTest

@@ -48,10 +48,10 @@ class RealProgramsLabTest {
   @Test
   void changesTheKernelOfTheVirtualMachine() {
     try {
-      LabHosts.shows("vm", "up");
+      LabHosts.vm("up").endedWith(0);
       createAndRemove("kernel", "-i", LabHosts.directory().resolve("vm.yml").toString());
     } finally {
-      LabHosts.shows("vm", "down");
+      LabHosts.vm("down").endedWith(0);
     }
   }
 

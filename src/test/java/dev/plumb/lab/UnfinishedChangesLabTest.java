@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,7 @@ class UnfinishedChangesLabTest {
   }
 
   @Test
+  @Tag("long")
   void completesAVirtualEnvironment() {
     LabHosts.apply(folder, HOST, "- apt: {name: python3-venv, update_cache: true}").endedWith(0);
     output(

@@ -286,7 +286,8 @@ class PlacementTest {
   }
 
   /**
-   * The user who owns the directory exchanges everything in it; {@code lab/attack} does it longer.
+   * The user who owns the directory exchanges everything in it; {@code system-tests/attack} does it
+   * longer.
    */
   @Test
   void losesNoRaceAgainstTheOwnerOfTheDirectory() throws Exception {

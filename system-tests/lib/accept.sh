@@ -1,10 +1,10 @@
 # shellcheck shell=bash
 # Shared by the acceptance scripts. Each sets `all`, the names of its parts, a function for each, and `playbooks`.
 
-# shellcheck source=lib/common.sh
-source "$here/lib/common.sh"
+# shellcheck source=../lab/lib/common.sh
+source "$here/../lab/lib/common.sh"
 # A script may use lab/vm, and other hosts.
-[[ -v lab ]] || lab=$here/lab
+[[ -v lab ]] || lab=$here/../lab/lab
 readonly plumb=${PLUMB:-$here/../plumb} lab
 inventory=$inventory_file
 failures=0
