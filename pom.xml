@@ -649,8 +649,8 @@
       <!-- mvn -Prelease package: an archive, a Debian package and a container image that need no JDK. Maven runs on JDK 25. -->
       <id>release</id>
       <properties>
-        <!-- Debian's and docker's name for that of this machine. -->
-        <release.architecture>amd64</release.architecture>
+        <!-- Debian's and docker's name for the architecture of the JDK, whose runtime the release contains. -->
+        <release.architecture>${os.arch}</release.architecture>
         <release.name>plumb-${project.version}</release.name>
       </properties>
       <build>
@@ -714,6 +714,26 @@
                       <type>file</type>
                       <src>${project.basedir}/examples/plumb-worker.service</src>
                       <dst>/usr/lib/systemd/system/plumb-worker.service</dst>
+                    </data>
+                    <data>
+                      <type>file</type>
+                      <src>${project.basedir}/examples/plumb-watch.service</src>
+                      <dst>/usr/lib/systemd/system/plumb-watch.service</dst>
+                    </data>
+                    <data>
+                      <type>file</type>
+                      <src>${project.build.directory}/release/completion.bash</src>
+                      <dst>/usr/share/bash-completion/completions/plumb</dst>
+                    </data>
+                    <data>
+                      <type>file</type>
+                      <src>${project.build.directory}/release/completion.zsh</src>
+                      <dst>/usr/share/zsh/vendor-completions/_plumb</dst>
+                    </data>
+                    <data>
+                      <type>file</type>
+                      <src>${project.build.directory}/release/completion.fish</src>
+                      <dst>/usr/share/fish/vendor_completions.d/plumb.fish</dst>
                     </data>
                     <data>
                       <type>link</type>
@@ -854,6 +874,18 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Java calls it aarch64. After the profile "release", to override its property. -->
+      <id>arm64</id>
+      <activation>
+        <os>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <release.architecture>arm64</release.architecture>
+      </properties>
     </profile>
   </profiles>
 </project>

@@ -455,6 +455,15 @@ class ArchitectureTest {
               "value",
               "diagnostic"),
           row("warm", "The process that stays after a run with --warm", "process", "remote"),
+          row(
+              "watch",
+              "Checks on an interval: metrics, notifications, repairs",
+              "process",
+              "report",
+              "engine.event",
+              "json",
+              "value",
+              "diagnostic"),
           row("cli.*", "Options, commands, documentation, runs", "*.."),
           row("cli", "Finds the command and runs it", "*.."));
 
@@ -570,6 +579,15 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule onlyTheCommandLineKnowsPicocli = only("cli..").mayUse("picocli..");
+
+  @ArchTest
+  static final ArchRule onlyMetricsKnowPrometheus =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("dev.plumb.report", "dev.plumb.watch")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("io.prometheus..", "com.sun.net.httpserver..");
 
   @ArchTest static final ArchRule onlyTheFleetKnowsNats = only("fleet").mayUse("io.nats..");
 

@@ -1,5 +1,6 @@
 package dev.plumb.cli;
 
+import dev.plumb.catalog.Modules;
 import dev.plumb.cli.command.AdHocCommand;
 import dev.plumb.cli.command.ConvertCommand;
 import dev.plumb.cli.command.FactsCommand;
@@ -15,22 +16,21 @@ import dev.plumb.cli.command.RunsCommand;
 import dev.plumb.cli.command.Subcommand;
 import dev.plumb.cli.command.UnlockCommand;
 import dev.plumb.cli.command.VaultCommand;
+import dev.plumb.cli.command.Verb;
 import dev.plumb.cli.command.WarmCommand;
+import dev.plumb.cli.command.WatchCommand;
 import dev.plumb.cli.doc.DocCommand;
 import dev.plumb.cli.doc.SchemaCommand;
 import dev.plumb.cli.fleet.FleetCommand;
 import dev.plumb.cli.fleet.WorkerCommand;
 import dev.plumb.cli.startup.TrainCommand;
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.process.ColorMode;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.process.RefusedException;
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +51,8 @@ public final class Cli {
           new PlaybookCommand.Check(),
           new PlaybookCommand.Apply(),
           new PlaybookCommand.Up(),
-          new InitCommand(),
+          new WatchCommand(Cli::parse),
+          new InitCommand(() -> SchemaCommand.schema(Modules.all())),
           new PlanCommand(),
           new LabCommand(),
           new InventoryCommand(),
@@ -68,21 +69,34 @@ public final class Cli {
           new DocCommand(),
           new SchemaCommand(),
           new CompletionCommand(),
+          new HelpCommand(),
+          new VersionCommand(),
+          new ManualCommand(),
           new CompleteCommand(),
           new WarmCommand((environment, args) -> new Cli(environment).run(args)),
           new TrainCommand((environment, args) -> new Cli(environment).run(args)));
 
-  /** What replaces the commands of Ansible's programs. */
-  private static final Map<String, String> ANSIBLE_COMMANDS =
+  /** What replaces commands that users know from Ansible and other tools. */
+  private static final Map<String, String> REPLACEMENTS =
       Map.of(
-          "playbook", "To run a playbook: plumb apply PLAYBOOK",
-          "ansible-playbook", "To run a playbook: plumb apply PLAYBOOK",
-          "adhoc", "To run one task: plumb run PATTERN -m MODULE -a ARGS",
-          "console", "To run one task: plumb run PATTERN -m MODULE -a ARGS",
+          "playbook",
+          "To run a playbook: plumb apply PLAYBOOK",
+          "ansible-playbook",
+          "To run a playbook: plumb apply PLAYBOOK",
+          "adhoc",
+          "To run one task: plumb run PATTERN -m MODULE -a ARGS",
+          "console",
+          "To run one task: plumb run PATTERN -m MODULE -a ARGS",
           "galaxy",
-              "plumb installs no roles. Put them into the directory roles next to the playbook.",
-          "pull", "To manage the control machine: plumb apply PLAYBOOK -c local",
-          "config", "Defaults are in plumb.yml: see README.md");
+          "plumb installs no roles. Put them into the directory roles next to the playbook.",
+          "pull",
+          "To manage the control machine: plumb apply PLAYBOOK -c local",
+          "role",
+          "To add a role: plumb init --role NAME",
+          "undo",
+          "plumb cannot undo a run. Apply the earlier playbook. To see what a run changed: plumb runs show last",
+          "config",
+          "Defaults for options are in plumb.yml: see docs/commands.md");
 
   private final ProcessEnvironment environment;
 
@@ -136,13 +150,17 @@ public final class Cli {
     }
     CommandLine plumb = commandLine(args.length == 0 ? "" : args[0]);
     ParseResult given = plumb.parseArgs(args);
+    // With --help, picocli ignores an unknown command.
+    if (!given.hasSubcommand() && !given.unmatched().isEmpty()) {
+      throw new UnmatchedArgumentException(plumb, given.unmatched());
+    }
     ParseResult innermost = given.hasSubcommand() ? given.subcommand() : given;
     if (innermost.isVersionHelpRequested()) {
-      environment.out().println("plumb " + ProcessEnvironment.version() + commit());
+      environment.out().println(VersionCommand.line());
       return ExitStatus.DONE.number();
     }
     CommandSpec spec = innermost.commandSpec();
-    if (innermost.isUsageHelpRequested()) {
+    if (innermost.isUsageHelpRequested() || args.length == 0) {
       environment.out().println(spec.commandLine().getUsageMessage(Ansi.OFF).stripTrailing());
       return ExitStatus.DONE.number();
     }
@@ -151,7 +169,7 @@ public final class Cli {
       if (!defaults.isEmpty()) {
         List<String> words = new ArrayList<>(List.of(args));
         words.addAll(1, defaults);
-        innermost = commandLine(args[0]).parseArgs(words.toArray(String[]::new)).subcommand();
+        innermost = parse(words);
       }
       Optional<String> warm = WarmCommand.wanted(innermost);
       int status = run(command, innermost);
@@ -161,14 +179,9 @@ public final class Cli {
     throw new ParameterException(plumb, "Missing command");
   }
 
-  /** Returns what {@code src/build/commit} recorded, to follow the version. */
-  private static String commit() {
-    try (InputStream in = Cli.class.getResourceAsStream("commit")) {
-      String commit = in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
-      return commit.isEmpty() ? "" : " (commit " + commit + ")";
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  /** Parses a command line that starts with a command. */
+  public static ParseResult parse(List<String> words) {
+    return commandLine(words.getFirst()).parseArgs(words.toArray(String[]::new)).subcommand();
   }
 
   private <O> int run(Subcommand<O> command, ParseResult given) {
@@ -183,7 +196,7 @@ public final class Cli {
             "Keeps hosts in their declared state: inspects them, reports drift, and repairs it over"
                 + " SSH.")
         .commandListHeading("%nCommands:%n")
-        .footer("", "plumb COMMAND --help describes a command.");
+        .footer("", "plumb help COMMAND describes a command. plumb init writes a first project.");
     standardOptions(root);
     root.addOption(
         OptionSpec.builder("--version")
@@ -210,7 +223,22 @@ public final class Cli {
         .hidden(command.usage().summary().isEmpty());
     standardOptions(spec);
     command.declare(spec);
+    if (!command.verbs().isEmpty()) {
+      describeVerbs(command, spec);
+    }
     return spec;
+  }
+
+  private static void describeVerbs(Subcommand<?> command, CommandSpec spec) {
+    int width = command.verbs().stream().mapToInt(verb -> verb.synopsis().length()).max().orElse(0);
+    StringBuilder list = new StringBuilder("%nSubcommands:%n");
+    for (Verb verb : command.verbs()) {
+      list.append("  " + verb.synopsis() + " ".repeat(width - verb.synopsis().length() + 3))
+          .append(verb.summary() + "%n");
+    }
+    spec.usageMessage()
+        .customSynopsis("plumb " + command.name() + " SUBCOMMAND [OPTIONS]")
+        .optionListHeading(list + "%nOptions:%n");
   }
 
   private static void standardOptions(CommandSpec spec) {
@@ -228,19 +256,38 @@ public final class Cli {
     PrintStream err = environment.err();
     err.println("Error: Bad usage");
     err.println();
-    err.println("  " + problem.getMessage() + ".");
-    if (problem instanceof UnmatchedArgumentException unmatched) {
-      List<String> meant = unmatched.getSuggestions();
-      String ansible = ANSIBLE_COMMANDS.get(unmatched.getUnmatched().getFirst());
-      if (ansible != null) {
-        err.println("  " + ansible);
-      } else if (unmatched.getUnmatched().getFirst().matches(".*\\.ya?ml")) {
-        err.println("  To apply a playbook: plumb apply " + unmatched.getUnmatched().getFirst());
-      } else if (!meant.isEmpty()) {
-        err.println("  Did you mean \"" + meant.getFirst() + "\"?");
+    if (problem instanceof UnmatchedArgumentException unmatched
+        && !unmatched.isUnknownOption()
+        && problem.getCommandLine().getParent() == null) {
+      String word = unmatched.getUnmatched().getFirst();
+      err.println("  There is no command \"" + word + "\"." + commandHint(word));
+    } else {
+      err.println("  " + problem.getMessage() + ".");
+      if (problem instanceof UnmatchedArgumentException unmatched) {
+        unmatched.getSuggestions().stream()
+            .findFirst()
+            .ifPresent(meant -> err.println("  Did you mean \"" + meant + "\"?"));
       }
     }
     err.println("  See: " + problem.getCommandLine().getCommandSpec().qualifiedName() + " --help");
     return ExitStatus.BAD_INPUT.number();
+  }
+
+  private static String commandHint(String word) {
+    if (REPLACEMENTS.containsKey(word)) {
+      return "\n  " + REPLACEMENTS.get(word);
+    }
+    if (word.matches(".*\\.ya?ml")) {
+      return "\n  To apply a playbook: plumb apply " + word;
+    }
+    return DidYouMean.suggestion(word, commandNames()).replace("\n", "\n  ");
+  }
+
+  /** Returns the names of the commands that the help lists. */
+  static List<String> commandNames() {
+    return COMMANDS.stream()
+        .filter(command -> !command.usage().summary().isEmpty())
+        .map(Subcommand::name)
+        .toList();
   }
 }

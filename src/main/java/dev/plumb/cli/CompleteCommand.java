@@ -1,6 +1,7 @@
 package dev.plumb.cli;
 
 import dev.plumb.cli.command.Subcommand;
+import dev.plumb.cli.command.Verb;
 import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.ProjectOptions;
@@ -12,13 +13,16 @@ import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.history.RunHistory;
 import dev.plumb.inventory.Inventory;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.playbook.Keyword;
 import dev.plumb.playbook.PlaybookKeywords;
+import dev.plumb.playbook.Task;
 import dev.plumb.playbook.yaml.Decryption;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.template.Functions;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Secret;
 import java.nio.file.Files;
@@ -38,6 +42,8 @@ import picocli.CommandLine.ParseResult;
  * CompletionCommand}. Without any, the shell completes file names.
  */
 final class CompleteCommand implements Subcommand<List<String>> {
+
+  private static final int LATEST_RUNS = 30;
 
   /** Names of hosts and tags need no passwords. */
   private static final Decryption WITHOUT_PASSWORDS =
@@ -89,32 +95,41 @@ final class CompleteCommand implements Subcommand<List<String>> {
   private static Stream<String> candidates(
       List<String> words, String last, ProcessEnvironment environment) {
     if (words.size() < 2) {
-      return Cli.commandLine("").getSubcommands().entrySet().stream()
-          .filter(entry -> !entry.getValue().getCommandSpec().usageMessage().hidden())
-          .map(entry -> entry.getKey());
+      return Cli.commandNames().stream();
     }
     CommandLine plumb = Cli.commandLine(words.getFirst());
     CommandLine command = plumb.getSubcommands().get(words.getFirst());
     if (command == null) {
       return Stream.of();
     }
-    OptionSpec option = command.getCommandSpec().findOption(words.get(words.size() - 2));
+    String previous = words.get(words.size() - 2);
+    // picocli also finds an option by its name without dashes.
+    OptionSpec option =
+        previous.startsWith("-") ? command.getCommandSpec().findOption(previous) : null;
     if (option != null && option.arity().max() > 0) {
       return values(option.longestName(), words, plumb, environment);
     }
     if (last.startsWith("-")) {
       return command.getCommandSpec().options().stream().map(OptionSpec::longestName);
     }
-    return switch (words.getFirst()) {
-      case "run", "facts", "unlock" -> hosts(words, plumb, environment);
+    List<String> verbs =
+        ((Subcommand<?>) command.getCommandSpec().userObject())
+            .verbs().stream().map(Verb::name).toList();
+    Optional<String> verb =
+        words.subList(1, words.size() - 1).stream().filter(verbs::contains).findFirst();
+    if (verb.isEmpty() && !verbs.isEmpty()) {
+      return verbs.stream();
+    }
+    return switch (words.getFirst() + verb.map(name -> " " + name).orElse("")) {
+      case "run", "facts", "unlock", "inventory host" -> hosts(words, plumb, environment);
       case "doc" ->
-          Stream.concat(modules(environment), PlaybookKeywords.all().stream().map(Keyword::name));
-      case "inventory" -> Stream.of("list", "graph", "host");
-      case "vault" ->
-          words.size() > 2
-              ? Stream.of()
-              : Stream.of(
-                  "create", "encrypt", "decrypt", "view", "edit", "rekey", "encrypt-string");
+          Stream.of(
+                  modules(environment),
+                  PlaybookKeywords.all().stream().map(Keyword::name),
+                  Functions.names().stream())
+              .flatMap(names -> names);
+      case "runs show", "runs diff" -> runs(environment);
+      case "help" -> Cli.commandNames().stream();
       case "completion" -> Stream.of("bash", "zsh", "fish");
       case "lab" -> Stream.of("up", "down", "status", "ssh");
       default -> Stream.of();
@@ -124,9 +139,13 @@ final class CompleteCommand implements Subcommand<List<String>> {
   private static Stream<String> values(
       String option, List<String> words, CommandLine plumb, ProcessEnvironment environment) {
     return switch (option) {
-      case "--limit" -> hosts(words, plumb, environment);
+      case "--limit", "--host" -> hosts(words, plumb, environment);
       case "--module-name" -> modules(environment);
-      case "--tags", "--skip-tags" -> tags(words, environment);
+      case "--tags", "--skip-tags" ->
+          tasks(words, environment).flatMap(task -> task.inherited().tags().stream());
+      case "--start-at-task", "--ignore" ->
+          tasks(words, environment).map(task -> task.name().toString());
+      case "--resume" -> runs(environment);
       case "--report" -> Stream.of(ReportFile.Format.values()).map(format -> format + "=");
       case "--color" -> Stream.of("auto", "always", "never");
       case "--connection" -> Stream.of("ssh", "local");
@@ -139,7 +158,12 @@ final class CompleteCommand implements Subcommand<List<String>> {
     return new ModuleRegistry(RunModules.find(environment)).names().stream();
   }
 
-  private static Stream<String> tags(List<String> words, ProcessEnvironment environment) {
+  private static Stream<String> runs(ProcessEnvironment environment) {
+    return Stream.concat(
+        Stream.of(RunHistory.LAST), new RunHistory(environment).ids().stream().limit(LATEST_RUNS));
+  }
+
+  private static Stream<Task> tasks(List<String> words, ProcessEnvironment environment) {
     List<Path> playbooks =
         words.subList(1, words.size() - 1).stream()
             .filter(word -> word.matches(".*\\.ya?ml"))
@@ -154,8 +178,7 @@ final class CompleteCommand implements Subcommand<List<String>> {
             Map.of())
         .stream()
         .flatMap(playbook -> playbook.plays().stream())
-        .flatMap(play -> play.tasks().stream())
-        .flatMap(task -> task.inherited().tags().stream());
+        .flatMap(play -> play.tasks().stream());
   }
 
   /** Returns the hosts and groups of the inventory that the words or the settings name. */

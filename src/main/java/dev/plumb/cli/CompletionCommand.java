@@ -19,8 +19,9 @@ final class CompletionCommand implements Subcommand<String> {
         COMPREPLY=()
         local word
         while IFS= read -r word; do
+          printf -v word %q "$word"
           COMPREPLY+=("$word")
-        done < <(plumb complete -- "${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null)
+        done < <(plumb complete -- "${COMP_WORDS[@]:1:COMP_CWORD-1}" "${COMP_WORDS[COMP_CWORD]//\\\\/}" 2>/dev/null)
       }
       complete -o default -F _plumb plumb
       """;
@@ -34,7 +35,8 @@ final class CompletionCommand implements Subcommand<String> {
         found=(${found:#})
         if (( $#found )); then compadd -a found; else _files; fi
       }
-      compdef _plumb plumb
+      # As a file in fpath, this script is the body of the function.
+      if [[ $funcstack[1] == _plumb ]]; then _plumb "$@"; else compdef _plumb plumb; fi
       """;
 
   private static final String FISH =

@@ -195,7 +195,7 @@ public final class Engine implements RunExecutor {
     vars.factsSource(facts);
     TaskContext context =
         new TaskContext(
-            new TaskMode(check, options.diff(), options.verbosity()),
+            new TaskMode(check, options.diff(), options.verbosity(), hooks.repair()),
             preparer,
             new TaskExpressions(vars, templates),
             hooks.inputs(),

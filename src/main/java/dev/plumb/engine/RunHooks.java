@@ -1,6 +1,7 @@
 package dev.plumb.engine;
 
 import dev.plumb.engine.hook.ActionJournal;
+import dev.plumb.engine.hook.DriftRepair;
 import dev.plumb.engine.hook.InputObserver;
 import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.value.HostName;
@@ -14,36 +15,47 @@ import java.util.function.Predicate;
  * @param journal empty if the run has only one attempt
  * @param notesAll whether to record all tasks of a host that succeed, not only those that change
  *     it; empty if the run neither records the last-applied state nor determines why hosts differ
+ * @param repair empty unless an apply is limited to drift
  */
 public record RunHooks(
     Predicate<String> accepts,
     PlanGuard guard,
     InputObserver inputs,
     Optional<ActionJournal> journal,
-    Optional<Predicate<HostName>> notesAll) {
+    Optional<Predicate<HostName>> notesAll,
+    Optional<DriftRepair> repair) {
 
   /** Runs all tasks and follows nothing. */
   public static final RunHooks NONE =
       new RunHooks(
-          _ -> true, PlanGuard.NONE, InputObserver.NONE, Optional.empty(), Optional.empty());
+          _ -> true,
+          PlanGuard.NONE,
+          InputObserver.NONE,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
 
   public RunHooks accepting(Predicate<String> tasks) {
-    return new RunHooks(tasks, guard, inputs, journal, notesAll);
+    return new RunHooks(tasks, guard, inputs, journal, notesAll, repair);
   }
 
   public RunHooks withGuard(PlanGuard other) {
-    return new RunHooks(accepts, other, inputs, journal, notesAll);
+    return new RunHooks(accepts, other, inputs, journal, notesAll, repair);
   }
 
   public RunHooks withInputs(InputObserver other) {
-    return new RunHooks(accepts, guard, other, journal, notesAll);
+    return new RunHooks(accepts, guard, other, journal, notesAll, repair);
   }
 
   public RunHooks withJournal(ActionJournal other) {
-    return new RunHooks(accepts, guard, inputs, Optional.of(other), notesAll);
+    return new RunHooks(accepts, guard, inputs, Optional.of(other), notesAll, repair);
   }
 
   public RunHooks notingAll(Predicate<HostName> hosts) {
-    return new RunHooks(accepts, guard, inputs, journal, Optional.of(hosts));
+    return new RunHooks(accepts, guard, inputs, journal, Optional.of(hosts), repair);
+  }
+
+  public RunHooks repairing(DriftRepair drift) {
+    return new RunHooks(accepts, guard, inputs, journal, notesAll, Optional.of(drift));
   }
 }

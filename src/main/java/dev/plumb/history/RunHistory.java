@@ -29,6 +29,9 @@ import java.util.stream.Stream;
 /** The recorded runs of a project. */
 public final class RunHistory {
 
+  /** Stands for the id of the latest run. */
+  public static final String LAST = "last";
+
   static final String FOLDER = "runs";
   static final String EVENTS = "events.jsonl";
 
@@ -62,7 +65,7 @@ public final class RunHistory {
    * @throws BadInputException if it does not exist
    */
   public RecordedRun read(String id) {
-    return find(id)
+    return find(id.equals(LAST) ? ids().stream().findFirst().orElse(id) : id)
         .orElseThrow(
             () ->
                 new BadInputException(
@@ -154,8 +157,9 @@ public final class RunHistory {
         first.get("words").orElse(Value.list(List.of())) instanceof Value.Items words
             ? words.list().stream().map(Value::toString).toList()
             : List.of();
-    List<Event> events = RecordedEvents.read(lines);
-    return Optional.of(new RecordedRun(id, command, isAlive(first, events), events));
+    List<RecordedEvents.Timed> timeline = RecordedEvents.readTimed(lines);
+    List<Event> events = RecordedEvents.events(timeline);
+    return Optional.of(new RecordedRun(id, command, isAlive(first, events), timeline));
   }
 
   /** Returns whether the process of a run exists. A later one may have got its number. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.HostSummary;
+import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.value.HostName;
@@ -116,6 +117,10 @@ public final class HtmlReport extends FileReport {
           json.writeStringField("item", group.result().item().get());
         }
         json.writeStringField("status", status(group.result()));
+        Origin origin = origin(group.result());
+        if (origin != Origin.NONE) {
+          json.writeStringField("origin", origin.text());
+        }
         json.writeStringField("hosts", ranges(group.hosts(), numbers));
         writeTexts(json, "lines", lines);
         json.writeEndObject();
@@ -219,6 +224,15 @@ public final class HtmlReport extends FileReport {
 
   private static String status(TaskResult result) {
     return result.ignored() ? result.excuse().toString() : result.status().toString();
+  }
+
+  /** Returns the origin of all differences of a result together. */
+  private static Origin origin(TaskResult result) {
+    return result.differences().stream()
+        .map(TaskResult.PropertyChange::origin)
+        .filter(origin -> origin != Origin.NONE)
+        .reduce((one, other) -> one == other ? one : Origin.BOTH)
+        .orElse(Origin.NONE);
   }
 
   private static char code(TaskResult result) {

@@ -38,17 +38,33 @@ public final class RecordedEvents {
     this.fields = fields;
   }
 
+  /** An event and when it was recorded. */
+  public record Timed(Event event, Instant time) {}
+
   /** Returns the events of all lines but those that are damaged or of a newer version. */
   public static List<Event> read(List<String> lines) {
+    return events(readTimed(lines));
+  }
+
+  /** As {@link #read}, with the time of each event. */
+  public static List<Timed> readTimed(List<String> lines) {
     return lines.stream()
         .flatMap(line -> JsonReader.readObject(line).stream())
         .flatMap(fields -> new RecordedEvents(fields.map()).event().stream())
         .toList();
   }
 
-  private Optional<Event> event() {
+  /** Returns the events without their times. */
+  public static List<Event> events(List<Timed> timeline) {
+    return timeline.stream().map(Timed::event).toList();
+  }
+
+  private Optional<Timed> event() {
     try {
-      return known();
+      return known()
+          .map(
+              event ->
+                  new Timed(event, optional("time").map(Instant::parse).orElse(Instant.EPOCH)));
     } catch (IllegalArgumentException | DateTimeException | ClassCastException _) {
       return Optional.empty();
     }

@@ -1,6 +1,5 @@
 package dev.plumb.savedplan;
 
-import dev.plumb.engine.event.Event;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.report.RecordedEvents;
 import java.nio.file.Path;
@@ -21,8 +20,8 @@ public sealed interface PlanUse {
   record Show(Path file) implements PlanUse {
 
     /** Returns the events of the check that made the plan. */
-    public List<Event> events(ProcessEnvironment environment) {
-      return RecordedEvents.read(PlanFile.read(file, environment).events());
+    public List<RecordedEvents.Timed> events(ProcessEnvironment environment) {
+      return RecordedEvents.readTimed(PlanFile.read(file, environment).events());
     }
   }
 

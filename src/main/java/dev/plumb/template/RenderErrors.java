@@ -6,6 +6,7 @@ import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Value;
 import freemarker.core.InvalidReferenceException;
+import freemarker.core.NonBooleanException;
 import freemarker.core.StopException;
 import freemarker.template.TemplateException;
 import java.util.LinkedHashSet;
@@ -68,7 +69,19 @@ final class RenderErrors {
     return Diagnostic.error(
         written.summary(),
         place,
-        describe(String.valueOf(e.getMessageWithoutStackTop()), plain) + filterHint(written));
+        describe(String.valueOf(e.getMessageWithoutStackTop()), plain)
+            + (e instanceof NonBooleanException ? booleanHint(plain, rendering) : "")
+            + filterHint(written));
+  }
+
+  /** The option -e and INI inventories make strings of what looks like a boolean. */
+  private static String booleanHint(String blamed, Rendering rendering) {
+    return NAME.matcher(blamed).matches()
+            && rendering.scope().lookup(blamed).orElse(null) instanceof Value.Text text
+            && text.text().matches("(?i)true|false|yes|no|on|off|0|1")
+        ? "\nConvert it with bool(%1$s). -e NAME=VALUE always sets a string; this sets a boolean:\n    -e '{%1$s: false}'"
+            .formatted(blamed)
+        : "";
   }
 
   private static String filterHint(TemplateSource written) {
@@ -216,9 +229,20 @@ final class RenderErrors {
     if (name.startsWith("ansible_")) {
       return problem + " Facts exist only in plays that gather them (gather_facts)." + question;
     }
-    return question.isEmpty()
-        ? problem + " Set it, or specify a default:\n    %s!\"...\"".formatted(name)
-        : problem + question;
+    return (question.isEmpty()
+            ? problem + " Set it, or specify a default:\n    %s!\"...\"".formatted(name)
+            : problem + question)
+        + literalHint(name, written);
+  }
+
+  /** The files of nginx, the shell and other programs have variables of the same form. */
+  private static String literalHint(String name, TemplateSource written) {
+    boolean mayBeLiteral =
+        written.kind() == TemplateSource.Kind.FILE
+            || Pattern.compile("\\$\\w").matcher(written.text()).find();
+    return mayBeLiteral && written.text().contains("${" + name + "}")
+        ? "\nTo keep ${%1$s} as it is, write:\n    ${r\"${%1$s}\"}".formatted(name)
+        : "";
   }
 
   /** Returns the mapping at a dotted path, if it exists and is known. */

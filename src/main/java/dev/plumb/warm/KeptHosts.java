@@ -14,16 +14,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Keeps the connections of a run for the next one. */
-final class KeptHosts implements ConnectionPool {
+public final class KeptHosts implements ConnectionPool {
 
   private static final int MAX = 500;
 
   private final Map<Target, RemoteHost> idle = new ConcurrentHashMap<>();
+  private final Set<Target> used = ConcurrentHashMap.newKeySet();
 
   private final List<Path> settings;
   private List<String> versions = List.of();
@@ -36,8 +39,27 @@ final class KeptHosts implements ConnectionPool {
     this.settings = settings;
   }
 
+  /** Returns a pool for connections that the OpenSSH configuration of this user describes. */
+  public static KeptHosts ofUser() {
+    return new KeptHosts(
+        List.of(
+            Path.of(System.getProperty("user.home"), ".ssh"),
+            Path.of("/etc/ssh"),
+            Path.of("/etc/hosts")));
+  }
+
+  /** Closes the connections that no run has used since the last call. */
+  public void closeUnused() {
+    for (Target target : Set.copyOf(idle.keySet())) {
+      if (!used.contains(target)) {
+        Objects.requireNonNull(idle.remove(target)).close();
+      }
+    }
+    used.clear();
+  }
+
   /** Closes all connections if a file of the settings has changed since the last call. */
-  void closeIfOutdated() {
+  public void closeIfOutdated() {
     List<String> now = new ArrayList<>();
     settings.forEach(path -> addVersions(path.toFile(), 2, now));
     if (!now.equals(versions)) {
@@ -57,11 +79,12 @@ final class KeptHosts implements ConnectionPool {
 
   @Override
   public RemoteHost get(Target target, Supplier<RemoteHost> connector) {
+    used.add(target);
     RemoteHost kept = idle.remove(target);
     return new Borrowed(target, kept == null ? connector.get() : kept);
   }
 
-  void closeAll() {
+  public void closeAll() {
     idle.values().forEach(RemoteHost::close);
     idle.clear();
   }

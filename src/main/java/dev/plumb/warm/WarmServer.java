@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -51,12 +50,7 @@ public final class WarmServer implements Prompter {
 
   private final ProcessEnvironment own;
   private final ToIntBiFunction<ProcessEnvironment, String[]> plumb;
-  private final KeptHosts hosts =
-      new KeptHosts(
-          List.of(
-              Path.of(System.getProperty("user.home"), ".ssh"),
-              Path.of("/etc/ssh"),
-              Path.of("/etc/hosts")));
+  private final KeptHosts hosts = KeptHosts.ofUser();
   private final Semaphore free = new Semaphore(1);
   private final BlockingQueue<Optional<String>> answers = new LinkedBlockingQueue<>();
 

@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CliTest {
 
@@ -30,17 +32,103 @@ class CliTest {
     assertThat(out()).doesNotContain("train");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'', --help",
+    "help, --help",
+    "help apply, apply --help",
+    "help runs show, runs --help",
+    "version, --version",
+    "doc ansible.builtin.copy, doc copy",
+    "doc community.general.ufw, doc ufw"
+  })
+  void printsTheSameForBothSpellings(String habit, String documented) {
+    assertThat(plumb(documented.split(" "))).isZero();
+    String expected = out();
+    out.reset();
+
+    assertThat(plumb(habit.isEmpty() ? new String[0] : habit.split(" "))).isZero();
+
+    assertThat(out()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "undo, plumb cannot undo a run.",
+    "role init web, plumb init --role NAME",
+    "site.yml, plumb apply site.yml",
+    "help aply, Did you mean \"apply\"?"
+  })
+  void namesWhatReplacesAnUnknownCommand(String words, String hint) {
+    assertThat(plumb(words.split(" "))).isEqualTo(5);
+    assertThat(err()).contains("There is no command", hint);
+  }
+
   @Test
-  void reportsAMissingCommandAsBadUsage() {
-    assertThat(plumb()).isEqualTo(5);
+  void suggestsNoUnrelatedCommand() {
+    assertThat(plumb("destroy")).isEqualTo(5);
     assertThat(err())
         .isEqualTo(
             """
             Error: Bad usage
 
-              Missing command.
+              There is no command "destroy".
               See: plumb --help
             """);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "runs, diff ID ID",
+    "warm, stop",
+    "inventory, host HOST",
+    "vault, rekey FILE...",
+    "fleet, drain WORKER"
+  })
+  void listsSubcommands(String command, String subcommand) {
+    assertThat(plumb(command, "--help")).isZero();
+    assertThat(out())
+        .startsWith("Usage: plumb " + command + " SUBCOMMAND [OPTIONS]\n")
+        .contains("Subcommands:\n", "\n  " + subcommand + "  ");
+  }
+
+  @Test
+  void describesAFunction() {
+    assertThat(plumb("doc", "b64decode")).isZero();
+    assertThat(out()).startsWith("b64decode(").contains("(function)", "-> \"plumb\"");
+  }
+
+  @Test
+  void showsTheLastRunWithItsRecordedTimes() throws IOException {
+    String started =
+        "{\"time\":\"2020-01-02T03:04:05.678Z\",\"event\":\"run_started\",\"id\":\"%s\","
+            + "\"mode\":\"check\",\"started\":\"2020-01-02T03:04:05.000Z\"}\n";
+    write(".plumb/runs/2020-1/events.jsonl", started.formatted("2020-1"));
+    write(".plumb/runs/2020-2/events.jsonl", started.formatted("2020-2"));
+
+    assertThat(plumb("runs", "show", "last", "--format", "jsonl")).isZero();
+
+    assertThat(out()).contains("\"id\":\"2020-2\"");
+    assertThat(out().lines())
+        .allMatch(line -> line.contains("\"time\":\"2020-01-02T03:04:05.678Z"));
+    assertThat(completed("runs", "show", "")).containsExactly("2020-1", "2020-2", "last");
+  }
+
+  @Test
+  void explainsHowToWriteALiteralInterpolationAndABoolean() throws IOException {
+    write("site.ftl", "proxy_set_header Host ${host};\n");
+    write("gzip.ftl", "<#if gzip>gzip on;</#if>\n");
+    write(
+        "site.yml",
+        "- {hosts: localhost, tasks: [{template: {src: '${name}', dest: /nowhere/site}}]}\n");
+    String site = folder + "/site.yml";
+
+    plumb("check", site, "-e", "name=site.ftl");
+    plumb("check", site, "-e", "name=gzip.ftl gzip=false");
+
+    assertThat(out() + err())
+        .contains(
+            "To keep ${host} as it is", "${r\"${host}\"}", "bool(gzip)", "-e '{gzip: false}'");
   }
 
   @Test
@@ -106,7 +194,7 @@ class CliTest {
     assertThat(err())
         .contains(
             "must name a format (json, jsonl, junit, markdown, html, github, gitlab,"
-                + " sarif, dot, mermaid, svg), but names \"pdf\"");
+                + " sarif, prometheus, dot, mermaid, svg), but names \"pdf\"");
   }
 
   @Test
@@ -180,6 +268,10 @@ class CliTest {
     assertThat(completed("run", "web", "-m", "cop")).containsExactly("copy");
     assertThat(completed("apply", "site.yml", "-t", "")).containsExactly("back", "front");
     assertThat(completed("check", "--report", "j")).containsExactly("json=", "jsonl=", "junit=");
+    assertThat(completed("apply", "site.yml", "--start-at-task", "")).containsExactly("debug");
+    assertThat(completed("runs", "")).containsExactly("diff", "list", "show");
+    assertThat(completed("inventory", "-i", hosts, "host", "web1")).containsExactly("web1");
+    assertThat(completed("doc", "password_h")).containsExactly("password_hash");
     assertThat(completed("check", "si")).isEmpty();
     assertThat(completed("nothing", "x")).isEmpty();
   }

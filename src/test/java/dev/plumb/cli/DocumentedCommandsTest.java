@@ -82,7 +82,9 @@ class DocumentedCommandsTest {
                       "bench/README.md")
                   .map(Path::of),
               docs.filter(path -> path.toString().matches(".*\\.(md|yml|sh|service|cron)"))
-                  .filter(path -> !path.startsWith("docs/adr")))
+                  .filter(path -> !path.startsWith("docs/adr"))
+                  // Generated from the parser.
+                  .filter(path -> !path.endsWith("commands.md")))
           .toList();
     }
   }

@@ -309,6 +309,8 @@ class TemplatesTest {
                   |        ^^^^
                 There is no variable "prot".
                 Did you mean "port"?
+                To keep ${prot} as it is, write:
+                    ${r"${prot}"}
               """);
       SourceText wrong = new SourceText("etcd.conf.ftl", "<#if tls>\nname=${name}\n");
       assertThat(templates.checkFile(wrong)).hasSize(1);

@@ -17,9 +17,9 @@ final class ClusterProject {
   private ClusterProject() {}
 
   /** Reads the project from the directory of the launcher; every installed form has it there. */
-  static ProjectFiles shippedWith(Optional<Path> launcherDirectory) {
+  static NewFiles shippedWith(Optional<Path> launcherDirectory) {
     Path home = launcherDirectory.orElseThrow(() -> incomplete("plumb runs without its launcher"));
-    ProjectFiles project = new ProjectFiles();
+    NewFiles project = new NewFiles();
     try {
       for (String top : COPIED) {
         try (Stream<Path> tree = Files.walk(home.resolve(top))) {

@@ -15,7 +15,7 @@ public final class GraphCommand extends PlaybookCommand {
   public Usage usage() {
     return new Usage(
         "graph",
-        "Check, and print a picture of clusters and their hosts: --format svg, dot or mermaid.");
+        "Check, and draw the clusters that cluster modules form: --format svg, dot or mermaid.");
   }
 
   @Override
@@ -28,7 +28,8 @@ public final class GraphCommand extends PlaybookCommand {
   public List<String> defaults(ParseResult given, ProcessEnvironment environment) {
     List<String> words = new ArrayList<>(super.defaults(given, environment));
     if (!Flags.has(given, "--format") && !Flags.has(given, "--report")) {
-      words.addAll(List.of("--format", "svg"));
+      // A terminal cannot show SVG, and Mermaid is readable as text.
+      words.addAll(List.of("--format", environment.terminals().out() ? "mermaid" : "svg"));
     }
     return words;
   }

@@ -1,14 +1,16 @@
 package dev.plumb.cli.command;
 
 import dev.plumb.cli.option.Flags;
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
-import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.value.Value;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -21,6 +23,15 @@ public final class InitCommand implements Subcommand<InitCommand.Options> {
    * @param role the role to add to the project in the directory
    */
   public record Options(Path directory, boolean cluster, Optional<String> role) {}
+
+  private final Supplier<Value> schema;
+
+  /**
+   * @param schema returns the JSON Schema of playbooks
+   */
+  public InitCommand(Supplier<Value> schema) {
+    this.schema = schema;
+  }
 
   @Override
   public Usage usage() {
@@ -74,10 +85,10 @@ public final class InitCommand implements Subcommand<InitCommand.Options> {
     return ExitStatus.DONE.number();
   }
 
-  private static String writeProject(Path target, Path shown) {
+  private String writeProject(Path target, Path shown) {
     boolean hasGitignore =
         Files.exists(target.resolve(StarterProject.GITIGNORE), LinkOption.NOFOLLOW_LINKS);
-    int files = StarterProject.project(!hasGitignore).writeTo(target);
+    int files = StarterProject.project(schema.get(), !hasGitignore).writeTo(target);
     return """
         Wrote %d files to %s. Next, in that directory:
             plumb check site.yml     shows what would change: one file in your home directory

@@ -38,14 +38,20 @@ public final class InventoryCommand implements Subcommand<InventoryCommand.Optio
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "inventory",
-        "Print the inventory: list (JSON, like ansible-inventory), graph, or host HOST.");
+    return new Usage("inventory", "Print the groups, hosts and variables of the inventory.");
+  }
+
+  @Override
+  public List<Verb> verbs() {
+    return List.of(
+        new Verb("list", "Print groups, hosts and variables as JSON, like ansible-inventory."),
+        new Verb("graph", "Print the tree of groups and hosts."),
+        new Verb("host HOST", "Print the variables of a host as JSON."));
   }
 
   @Override
   public void declare(CommandSpec spec) {
-    Flags.positional(spec, "0..2", "VIEW", "list, graph, or host HOST.");
+    Flags.verb(spec, "0..2");
     Flags.flag(spec, "The same as list.", "--list");
     Flags.flag(spec, "The same as graph.", "--graph");
     Flags.value(spec, "HOST", "The same as host HOST.", "--host");
@@ -66,7 +72,9 @@ public final class InventoryCommand implements Subcommand<InventoryCommand.Optio
     if (!List.of("list", "graph", "host").contains(view) || words.size() != expected) {
       throw new ParameterException(
           given.commandSpec().commandLine(),
-          "VIEW must be list, graph, or host HOST, but is \"" + String.join(" ", words) + "\"");
+          "SUBCOMMAND must be list, graph, or host HOST, but is \""
+              + String.join(" ", words)
+              + "\"");
     }
     return new Options(
         view,

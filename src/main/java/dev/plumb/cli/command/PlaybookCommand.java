@@ -224,8 +224,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
   /** Declares the options of every command that runs playbooks. */
   public static void declareRun(CommandSpec spec) {
     HostOptions.declare(spec);
-    Flags.values(spec, "TAGS", "Run only tasks with one of these tags.", "-t", "--tags");
-    Flags.values(spec, "TAGS", "Skip tasks with one of these tags.", "--skip-tags");
+    declareTags(spec);
     Flags.flag(spec, "Run handlers also on hosts where a task failed.", "--force-handlers");
     ReportOptions.declare(spec);
     Flags.value(spec, "NAME", "Start at the task with this name.", "--start-at-task");
@@ -234,6 +233,11 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
     Flags.flag(spec, "List the tasks and exit.", "--list-tasks");
     Flags.flag(spec, "List the tags of the tasks and exit.", "--list-tags");
     Flags.flag(spec, "Report errors in the playbooks and exit.", "--syntax-check");
+  }
+
+  static void declareTags(CommandSpec spec) {
+    Flags.values(spec, "TAGS", "Run only tasks with one of these tags.", "-t", "--tags");
+    Flags.values(spec, "TAGS", "Skip tasks with one of these tags.", "--skip-tags");
   }
 
   static Options read(
@@ -335,7 +339,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
     }
   }
 
-  private static List<Playbook> playbooks(
+  static List<Playbook> playbooks(
       Options options, ModuleRegistry modules, ProcessEnvironment environment) {
     HostOptions hosts = options.hosts();
     List<Playbook> all =

@@ -30,13 +30,20 @@ public final class RunsCommand implements Subcommand<RunsCommand.Options> {
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "runs", "List the recorded runs; runs show ID prints one, runs diff ID ID compares two.");
+    return new Usage("runs", "List, show and compare recorded runs.");
+  }
+
+  @Override
+  public List<Verb> verbs() {
+    return List.of(
+        new Verb("list", "List the latest runs (default)."),
+        new Verb("show ID", "Print a run, or make reports of it. The ID last is the latest run."),
+        new Verb("diff ID ID", "Compare the results of two runs."));
   }
 
   @Override
   public void declare(CommandSpec spec) {
-    Flags.positional(spec, "0..3", "WORD", "Nothing, or: show ID, diff ID ID.");
+    Flags.verb(spec, "0..3");
     Flags.flag(spec, "List all runs instead of the latest " + LISTED + ".", "--all");
     ReportOptions.declare(spec);
   }
@@ -52,7 +59,7 @@ public final class RunsCommand implements Subcommand<RunsCommand.Options> {
   @Override
   public int run(Options options, ProcessEnvironment environment) {
     RunHistory history = new RunHistory(environment);
-    List<String> words = options.words();
+    List<String> words = options.words().equals(List.of("list")) ? List.of() : options.words();
     String verb = words.isEmpty() ? "" : words.getFirst();
     if ((words.isEmpty() || verb.equals("diff")) && !options.reporting().files().isEmpty()) {
       throw Flags.invalid("runs", "makes reports only of one run: runs show ID");
@@ -60,13 +67,13 @@ public final class RunsCommand implements Subcommand<RunsCommand.Options> {
     if (words.isEmpty()) {
       list(history, options.all(), environment.out());
     } else if (verb.equals("show") && words.size() == 2) {
-      PastRun.report(history.read(words.get(1)).events(), options.reporting(), environment);
+      PastRun.report(history.read(words.get(1)).timeline(), options.reporting(), environment);
     } else if (verb.equals("diff") && words.size() == 3) {
       diff(history.read(words.get(1)), history.read(words.get(2)), environment.out());
     } else if (words.size() == 1) {
-      PastRun.report(history.read(verb).events(), options.reporting(), environment);
+      PastRun.report(history.read(verb).timeline(), options.reporting(), environment);
     } else {
-      throw Flags.invalid("runs", "takes nothing, show ID, or diff ID ID");
+      throw Flags.invalid("runs", "takes list, show ID, or diff ID ID");
     }
     return ExitStatus.DONE.number();
   }

@@ -1,8 +1,7 @@
 package dev.plumb.cli.command;
 
-import dev.plumb.catalog.Modules;
-import dev.plumb.cli.doc.SchemaCommand;
 import dev.plumb.json.JsonWriter;
+import dev.plumb.value.Value;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -32,12 +31,12 @@ final class StarterProject {
    *
    * @param withGitignore false for a directory that has its own
    */
-  static ProjectFiles project(boolean withGitignore) {
-    ProjectFiles files = role(ROLE, true);
+  static NewFiles project(Value schema, boolean withGitignore) {
+    NewFiles files = role(ROLE, true);
     files.add("plumb.yml", read("project/plumb.yml", ROLE));
     files.add("inventory/hosts.yml", read("project/inventory/hosts.yml", ROLE));
     files.add("site.yml", schemaHint("") + read("project/site.yml", ROLE));
-    files.add(SCHEMA, JsonWriter.readable(SchemaCommand.schema(Modules.all())) + "\n");
+    files.add(SCHEMA, JsonWriter.readable(schema) + "\n");
     if (withGitignore) {
       files.add(GITIGNORE, read("project/gitignore", ROLE));
     }
@@ -49,8 +48,8 @@ final class StarterProject {
    *
    * @param hasSchema whether the project has a schema for editors
    */
-  static ProjectFiles role(String name, boolean hasSchema) {
-    ProjectFiles files = new ProjectFiles();
+  static NewFiles role(String name, boolean hasSchema) {
+    NewFiles files = new NewFiles();
     for (String file : ROLE_FILES) {
       boolean hasTasks = file.endsWith(".yml") && !file.startsWith("defaults/");
       files.add(

@@ -29,6 +29,11 @@ public interface Subcommand<O> {
     return usage().name();
   }
 
+  /** Returns its subcommands; they replace its parameters in the help. */
+  default List<Verb> verbs() {
+    return List.of();
+  }
+
   /** Declares options and parameters. */
   void declare(CommandSpec spec);
 

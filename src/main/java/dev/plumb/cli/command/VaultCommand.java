@@ -32,9 +32,6 @@ import picocli.CommandLine.ParseResult;
 /** {@code plumb vault}: encrypts and decrypts files and values in the formats of Ansible Vault. */
 public final class VaultCommand implements Subcommand<VaultCommand.Options> {
 
-  private static final List<String> VERBS =
-      List.of("create", "encrypt", "decrypt", "view", "edit", "rekey", "encrypt-string");
-
   /** Encrypted and indented, it must fit into a variables file. */
   private static final int MAX_VALUE = 6 << 20;
 
@@ -58,20 +55,26 @@ public final class VaultCommand implements Subcommand<VaultCommand.Options> {
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "vault",
-        "Encrypt and decrypt files and values: create, encrypt, decrypt, view, edit, rekey,"
-            + " encrypt-string.");
+    return new Usage("vault", "Encrypt and decrypt files and values.");
+  }
+
+  @Override
+  public List<Verb> verbs() {
+    return List.of(
+        new Verb("create FILE", "Write a new encrypted file in an editor."),
+        new Verb("encrypt FILE...", "Encrypt files."),
+        new Verb("decrypt FILE...", "Decrypt files."),
+        new Verb("view FILE...", "Print encrypted files."),
+        new Verb("edit FILE", "Change an encrypted file in an editor."),
+        new Verb("rekey FILE...", "Encrypt files with a new password."),
+        new Verb(
+            "encrypt-string [STRING]",
+            "Print an encrypted value for YAML (default: standard input)."));
   }
 
   @Override
   public void declare(CommandSpec spec) {
-    Flags.positional(
-        spec,
-        "1..*",
-        "VERB FILE",
-        "create, encrypt, decrypt, view, edit or rekey, and files; or encrypt-string and a string"
-            + " (default: standard input).");
+    Flags.verb(spec, "1..*");
     VaultDecryption.declare(spec);
     Flags.value(spec, "ID", "ID of the password to encrypt with.", "--encrypt-vault-id");
     Flags.value(spec, "FILE", "rekey: file with the new password.", "--new-vault-password-file");
@@ -85,8 +88,9 @@ public final class VaultCommand implements Subcommand<VaultCommand.Options> {
     List<String> words = Flags.positionals(given);
     String verb = words.getFirst().replace('_', '-');
     List<String> rest = words.subList(1, words.size());
-    if (!VERBS.contains(verb)) {
-      throw badUsage(given, "VERB must be one of " + String.join(", ", VERBS));
+    List<String> names = verbs().stream().map(Verb::name).toList();
+    if (!names.contains(verb)) {
+      throw badUsage(given, "SUBCOMMAND must be one of " + String.join(", ", names));
     }
     if (rest.isEmpty() && !verb.equals("encrypt-string")) {
       throw badUsage(given, "Missing the FILE to " + verb);

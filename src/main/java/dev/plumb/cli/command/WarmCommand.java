@@ -1,6 +1,7 @@
 package dev.plumb.cli.command;
 
 import dev.plumb.cli.option.Flags;
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.warm.WarmServer;
@@ -63,12 +64,17 @@ public final class WarmCommand implements Subcommand<List<String>> {
 
   @Override
   public Usage usage() {
-    return new Usage("warm", "Stop the processes that --warm left: plumb warm stop.");
+    return new Usage("warm", "Stop the processes that --warm left.");
+  }
+
+  @Override
+  public List<Verb> verbs() {
+    return List.of(new Verb("stop", "Stop all warm processes of this user."));
   }
 
   @Override
   public void declare(CommandSpec spec) {
-    Flags.positional(spec, "1..2", "ACTION", "stop: end all warm processes of this user.");
+    Flags.verb(spec, "1..2");
   }
 
   @Override
@@ -84,7 +90,8 @@ public final class WarmCommand implements Subcommand<List<String>> {
       } else if (words.equals(List.of("stop"))) {
         WarmServer.stopAll(environment);
       } else {
-        throw Flags.invalid("ACTION", "must be stop");
+        throw new BadInputException(
+            "Unknown subcommand", "The only subcommand of plumb warm is stop.");
       }
       return ExitStatus.DONE.number();
     } catch (IOException e) {

@@ -9,8 +9,11 @@ import dev.plumb.module.Argument;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.playbook.Keyword;
 import dev.plumb.playbook.PlaybookKeywords;
+import dev.plumb.playbook.read.PlaybookLoader;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.template.Functions;
+import dev.plumb.template.function.ExpressionFunction;
 import java.io.PrintStream;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +25,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code plumb doc}: prints the documentation of modules and keywords. */
+/** {@code plumb doc}: prints the documentation of modules, keywords and functions. */
 public final class DocCommand implements Subcommand<Optional<String>> {
 
   private static final int WIDTH = 100;
@@ -30,12 +33,12 @@ public final class DocCommand implements Subcommand<Optional<String>> {
   @Override
   public Usage usage() {
     return new Usage(
-        "doc", "Describe a module and its arguments, or a keyword; without a name, list them all.");
+        "doc", "Describe a module, keyword or function; without a name, list them all.");
   }
 
   @Override
   public void declare(CommandSpec spec) {
-    Flags.positional(spec, "0..1", "NAME", "Module or keyword to describe.");
+    Flags.positional(spec, "0..1", "NAME", "Module, keyword or function to describe.");
     Flags.flag(spec, "List all of them, as without a name.", "-l", "--list");
   }
 
@@ -53,8 +56,12 @@ public final class DocCommand implements Subcommand<Optional<String>> {
       environment.out().println("Keywords");
       environment.out().println();
       wrap(String.join(", ", keywords()), "  ", environment.out());
+      environment.out().println();
+      environment.out().println("Functions");
+      environment.out().println();
+      wrap(String.join(", ", new TreeSet<>(Functions.names())), "  ", environment.out());
     } else {
-      describe(name.get(), modules, environment.out());
+      describe(PlaybookLoader.shortName(name.get()), modules, environment.out());
     }
     return ExitStatus.DONE.number();
   }
@@ -65,14 +72,32 @@ public final class DocCommand implements Subcommand<Optional<String>> {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** A name can be both a keyword and a module, for example include_tasks. */
+  /** A name can be a keyword, a module and a function: include_tasks is the first two. */
   private static void describe(String name, List<PlumbModule<?, ?>> modules, PrintStream out) {
     List<Keyword> words =
         PlaybookKeywords.all().stream().filter(keyword -> keyword.name().equals(name)).toList();
     words.forEach(word -> describe(word, out));
-    if (words.isEmpty() || modules.stream().flatMap(DocCommand::names).anyMatch(name::equals)) {
+    List<ExpressionFunction> functions =
+        Functions.all().stream().filter(function -> function.name().equals(name)).toList();
+    functions.forEach(function -> describe(function, out));
+    if ((words.isEmpty() && functions.isEmpty())
+        || modules.stream().flatMap(DocCommand::names).anyMatch(name::equals)) {
       describe(find(name, modules), out);
     }
+  }
+
+  private static void describe(ExpressionFunction function, PrintStream out) {
+    out.println(function.signature() + "  (function)");
+    out.println();
+    wrap(function.doc(), "  ", out);
+    out.println();
+    out.println("Example");
+    out.println();
+    out.println("  " + function.example());
+    if (!function.result().isEmpty()) {
+      out.println("  -> " + function.result());
+    }
+    out.println();
   }
 
   private static void describe(Keyword keyword, PrintStream out) {
@@ -167,14 +192,16 @@ public final class DocCommand implements Subcommand<Optional<String>> {
             () ->
                 new BadInputException(
                     "Unknown module",
-                    "There is no module or keyword \"%s\". plumb doc lists all of them.%s"
+                    "There is no module, keyword or function \"%s\". plumb doc lists all of them.%s"
                         .formatted(
                             name,
                             DidYouMean.suggestion(
                                 name,
-                                Stream.concat(
+                                Stream.of(
                                         modules.stream().flatMap(DocCommand::names),
-                                        keywords().stream())
+                                        keywords().stream(),
+                                        Functions.names().stream())
+                                    .flatMap(names -> names)
                                     .toList()))));
   }
 

@@ -2,6 +2,7 @@ package dev.plumb.cli.fleet;
 
 import dev.plumb.cli.command.LabScript;
 import dev.plumb.cli.command.Subcommand;
+import dev.plumb.cli.command.Verb;
 import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.diagnostic.BadInputException;
@@ -27,18 +28,24 @@ public final class FleetCommand implements Subcommand<FleetCommand.Options> {
 
   @Override
   public Usage usage() {
-    return new Usage(
-        "fleet",
-        "Show the workers (status) and runs of a fleet, resume or cancel a run, end a worker, or make certificates.");
+    return new Usage("fleet", "Manage the workers and runs of a fleet.");
+  }
+
+  @Override
+  public List<Verb> verbs() {
+    return List.of(
+        new Verb("status", "List the workers."),
+        new Verb("runs", "List the runs."),
+        new Verb("resume RUN", "Continue a run whose submitter was lost."),
+        new Verb("cancel RUN", "Cancel a run."),
+        new Verb("drain WORKER", "End a worker after its current work."),
+        new Verb("up --lab", "Start a broker and two workers on the lab."),
+        new Verb("certificates DIRECTORY BROKER", "Create the TLS certificates of a fleet."));
   }
 
   @Override
   public void declare(CommandSpec spec) {
-    Flags.positional(
-        spec,
-        "1..3",
-        "WORD",
-        "status, runs, resume RUN, cancel RUN, drain WORKER, up --lab, or certificates DIRECTORY BROKER.");
+    Flags.verb(spec, "1..3");
     Flags.value(spec, "URL", "Address of the broker: nats://BROKER.", "--fleet");
     Flags.flag(spec, "With up: start a broker and two workers on the hosts of the lab.", "--lab");
     Flags.value(spec, "FORMAT", "text (default), json or jsonl.", "--format");

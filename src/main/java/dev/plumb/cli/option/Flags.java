@@ -54,18 +54,24 @@ public final class Flags {
    * @param arity their number, such as {@code 1}, {@code 0..2} or {@code 1..*}
    */
   public static void positional(CommandSpec spec, String arity, String label, String description) {
+    spec.addPositional(positional(arity, label).description(description).build());
+  }
+
+  /** Declares a subcommand and its arguments, which the help lists in another form. */
+  public static void verb(CommandSpec spec, String arity) {
+    spec.addPositional(positional(arity, "SUBCOMMAND").hidden(true).build());
+  }
+
+  private static PositionalParamSpec.Builder positional(String arity, String label) {
     String most = arity.substring(arity.lastIndexOf('.') + 1);
-    spec.addPositional(
-        PositionalParamSpec.builder()
-            .type(List.class)
-            .auxiliaryTypes(String.class)
-            .arity(arity)
-            .required(!arity.startsWith("0"))
-            // Without an end, further arguments would be accepted and ignored.
-            .index(most.equals("*") ? "0..*" : "0.." + (Integer.parseInt(most) - 1))
-            .paramLabel(label)
-            .description(description)
-            .build());
+    return PositionalParamSpec.builder()
+        .type(List.class)
+        .auxiliaryTypes(String.class)
+        .arity(arity)
+        .required(!arity.startsWith("0"))
+        // Without an end, further arguments would be accepted and ignored.
+        .index(most.equals("*") ? "0..*" : "0.." + (Integer.parseInt(most) - 1))
+        .paramLabel(label);
   }
 
   /** Accepts arguments after the first, for a command that explains where they belong. */

@@ -168,6 +168,11 @@ public record HostOptions(
         Optional.of(new Fleet(url, Optional.of(lostRun))));
   }
 
+  /** Returns the options of a run that is not recorded. */
+  public HostOptions unrecorded() {
+    return new HostOptions(inventory, vault, project, run, words, 0, fleet);
+  }
+
   /** Returns the options of a run that changes hosts although another run has the lock. */
   public HostOptions withoutLock() {
     return new HostOptions(inventory, vault, project, run.withoutLock(), words, keptRuns, fleet);

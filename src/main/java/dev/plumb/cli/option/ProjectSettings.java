@@ -96,6 +96,18 @@ public final class ProjectSettings {
     return found;
   }
 
+  /** Returns the names of all settings. */
+  public static List<String> names() {
+    List<String> names = new ArrayList<>(OPTIONS.keySet());
+    names.add(MODULES);
+    return names;
+  }
+
+  /** Returns the option whose default a setting is, if any. */
+  public static Optional<String> option(String setting) {
+    return Optional.ofNullable(OPTIONS.get(setting));
+  }
+
   /** Returns whether the working directory has a file of settings. */
   public static boolean exist(ProcessEnvironment environment) {
     return Files.exists(environment.workingDirectory().resolve(fileName(environment)));
@@ -185,8 +197,7 @@ public final class ProjectSettings {
                   + " does not use the default. Name the inventory:\n    -i FILE"));
     }
     List<String> words = new ArrayList<>();
-    List<String> names = new ArrayList<>(OPTIONS.keySet());
-    names.add(MODULES);
+    List<String> names = names();
     settings
         .map()
         .forEach(

@@ -21,6 +21,7 @@ public record ReportFile(Format format, Path path) {
     GITHUB,
     GITLAB,
     SARIF,
+    PROMETHEUS,
     DOT,
     MERMAID,
     SVG;

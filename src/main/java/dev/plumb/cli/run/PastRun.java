@@ -8,16 +8,19 @@ import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.report.EqualResults;
+import dev.plumb.report.RecordedEvents;
 import dev.plumb.report.ReviewOrder;
 import dev.plumb.report.terminal.HostLabel;
 import dev.plumb.value.HostName;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,15 +31,21 @@ public final class PastRun {
 
   /** Makes the requested reports of a run. */
   public static void report(
-      List<Event> events, ReportOptions options, ProcessEnvironment environment) {
+      List<RecordedEvents.Timed> timeline, ReportOptions options, ProcessEnvironment environment) {
+    List<Event> events = RecordedEvents.events(timeline);
+    AtomicReference<Instant> time = new AtomicReference<>(Instant.EPOCH);
     boolean check =
         events.stream().anyMatch(event -> event instanceof Event.RunStarted run && run.isCheck());
     try (RunReports reports =
-        RunReports.open(options, check ? Mode.CHECK : Mode.APPLY, false, List.of(), environment)) {
+        RunReports.open(
+            options, check ? Mode.CHECK : Mode.APPLY, false, List.of(), time::get, environment)) {
       if (check) {
         disruptions(events).forEach(reports::note);
       }
-      events.forEach(reports::accept);
+      for (RecordedEvents.Timed each : timeline) {
+        time.set(each.time());
+        reports.accept(each.event());
+      }
       if (events.stream().noneMatch(Event.RunEnded.class::isInstance)) {
         reports.accept(interruption(events));
       }

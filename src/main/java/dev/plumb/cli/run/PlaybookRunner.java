@@ -17,7 +17,9 @@ import dev.plumb.playbook.Playbook;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.InterruptHandler;
 import dev.plumb.process.ProcessEnvironment;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -58,8 +60,38 @@ public record PlaybookRunner(
       LiveInventory inventory,
       RunHooks hooks,
       List<EventSink> recorders) {
+    return run(playbooks, inventory, hooks, recorders, Optional.empty());
+  }
+
+  /**
+   * Runs the playbooks in a process that continues afterwards, and returns the exit status. The
+   * retry file stays as the user's last run left it.
+   *
+   * @param onSignal called for a signal, also if it comes too late to interrupt the run
+   */
+  public int runRound(
+      List<Playbook> playbooks,
+      LiveInventory inventory,
+      RunHooks hooks,
+      EventSink recorder,
+      Runnable onSignal) {
+    return run(playbooks, inventory, hooks, List.of(recorder), Optional.of(onSignal));
+  }
+
+  private int run(
+      List<Playbook> playbooks,
+      LiveInventory inventory,
+      RunHooks hooks,
+      List<EventSink> recorders,
+      Optional<Runnable> round) {
     try (RunReports reports =
-        RunReports.open(reporting, hosts.run().mode(), !confirmTasks, playbooks, environment)) {
+        RunReports.open(
+            reporting,
+            hosts.run().mode(),
+            !confirmTasks,
+            playbooks,
+            InstantSource.system(),
+            environment)) {
       recorders.forEach(reports::add);
       Predicate<String> accepts =
           confirmTasks
@@ -74,19 +106,27 @@ public record PlaybookRunner(
                 environment));
       }
       NotedHosts noted = new NotedHosts(playbooks, hosts.run(), environment);
-      if (hosts.run().mode() == Mode.APPLY) {
+      // A repair records only the tasks that it changes.
+      if (hosts.run().mode() == Mode.APPLY && hooks.repair().isEmpty()) {
         reports.add(noted);
       }
       DifferenceFilter filter = new DifferenceFilter(reporting.differences(), reports);
       EventSink sink = reporting.differences().all() ? reports : filter;
       RunExecutor executor = executor(sink, reports::note, reports.forQuestions(environment));
-      try (InterruptHandler _ = InterruptHandler.listen(executor::interrupt, reports::note)) {
+      Runnable interrupt =
+          () -> {
+            round.ifPresent(Runnable::run);
+            executor.interrupt();
+          };
+      try (InterruptHandler _ = InterruptHandler.listen(interrupt, reports::note)) {
         Event.RunEnded ended =
             filter.withoutLeftOut(
                 executor.run(
                     playbooks, inventory, hosts.run(), hooks.accepting(accepts).notingAll(noted)));
         // A run that is continued is not in the user's directory.
-        if (reporting.adHoc().isEmpty() && hosts.fleet().flatMap(Fleet::lostRun).isEmpty()) {
+        if (round.isEmpty()
+            && reporting.adHoc().isEmpty()
+            && hosts.fleet().flatMap(Fleet::lostRun).isEmpty()) {
           RetryFile.write(ended, environment).ifPresent(reports::note);
         }
         return ExitStatus.of(ended, hosts.run().mode()).number();

@@ -12,6 +12,7 @@ import dev.plumb.playbook.Keyword;
 import dev.plumb.playbook.PlaybookKeywords;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.transport.ControlMachine;
+import dev.plumb.value.Value;
 import dev.plumb.yamlmodule.DeclaredModules;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Finds the modules that a command knows: plumb's own, and those that module files declare. */
 public final class RunModules {
@@ -33,8 +35,22 @@ public final class RunModules {
   /** Returns the modules that the tasks of playbooks can name. */
   public static ModuleRegistry registry(
       List<Path> playbooks, ProjectOptions project, ProcessEnvironment environment) {
+    return registry(playbooks, project, jars -> compiled(jars, environment), environment);
+  }
+
+  /**
+   * Returns these modules for a process that keeps its jars loaded.
+   *
+   * @param loader returns the modules of {@link #compiled}
+   */
+  public static ModuleRegistry registry(
+      List<Path> playbooks,
+      ProjectOptions project,
+      Function<List<Value.Text>, List<PlumbModule<?, ?>>> loader,
+      ProcessEnvironment environment) {
     // In a project of Ansible, a directory "modules" has another meaning.
-    List<PlumbModule<?, ?>> own = find(project.isAnsible() ? List.of() : playbooks, environment);
+    List<PlumbModule<?, ?>> own =
+        find(project.isAnsible() ? List.of() : playbooks, loader, environment);
     return project.ansible().isPresent()
         ? new ModuleRegistry(own, project.ansible().get()::module)
         : new ModuleRegistry(own);
@@ -47,15 +63,24 @@ public final class RunModules {
    * @throws BadInputException with every problem of every module file or jar
    */
   public static List<PlumbModule<?, ?>> find(List<Path> playbooks, ProcessEnvironment environment) {
+    return find(playbooks, jars -> compiled(jars, environment), environment);
+  }
+
+  /** Returns plumb's own modules and those of the jars. */
+  public static List<PlumbModule<?, ?>> compiled(
+      List<Value.Text> jars, ProcessEnvironment environment) {
+    return jars.isEmpty()
+        ? Modules.all()
+        : ModuleJars.add(
+            Modules.all(), jars, environment.workingDirectory(), ControlMachine.local().user());
+  }
+
+  private static List<PlumbModule<?, ?>> find(
+      List<Path> playbooks,
+      Function<List<Value.Text>, List<PlumbModule<?, ?>>> loader,
+      ProcessEnvironment environment) {
     ModuleLocations locations = ProjectSettings.moduleLocations(environment);
-    List<PlumbModule<?, ?>> compiled =
-        locations.jars().isEmpty()
-            ? Modules.all()
-            : ModuleJars.add(
-                Modules.all(),
-                locations.jars(),
-                environment.workingDirectory(),
-                ControlMachine.local().user());
+    List<PlumbModule<?, ?>> compiled = loader.apply(locations.jars());
     List<Path> directories =
         DeclaredModules.directories(
             playbooks.stream()

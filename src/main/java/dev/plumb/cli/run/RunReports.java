@@ -23,6 +23,7 @@ import dev.plumb.report.JUnitReport;
 import dev.plumb.report.JsonLinesReport;
 import dev.plumb.report.JsonReport;
 import dev.plumb.report.MarkdownReport;
+import dev.plumb.report.PrometheusReport;
 import dev.plumb.report.TextStyle;
 import dev.plumb.report.terminal.AdHocReport;
 import dev.plumb.report.terminal.LiveScreen;
@@ -70,12 +71,14 @@ final class RunReports implements EventSink, AutoCloseable {
    * Opens the reports.
    *
    * @param live whether a live area may be drawn
+   * @param clock the time of the current event
    */
   static RunReports open(
       ReportOptions options,
       Mode mode,
       boolean live,
       List<Playbook> playbooks,
+      InstantSource clock,
       ProcessEnvironment environment) {
     // Programs read a report on standard output, so nothing else may go there.
     boolean printed = options.files().stream().anyMatch(ReportFile::isPrinted);
@@ -93,11 +96,12 @@ final class RunReports implements EventSink, AutoCloseable {
                     ? environment.err()
                     : style.colors() ? environment.screen() : environment.out());
     RunReports reports = new RunReports(screen, style, options, environment.err());
-    options.files().forEach(file -> reports.sinks.add(report(file, mode, environment)));
+    options.files().forEach(file -> reports.sinks.add(report(file, mode, clock, environment)));
     return reports;
   }
 
-  private static EventSink report(ReportFile report, Mode mode, ProcessEnvironment environment) {
+  private static EventSink report(
+      ReportFile report, Mode mode, InstantSource clock, ProcessEnvironment environment) {
     ToIntFunction<Event.RunEnded> status = ended -> ExitStatus.of(ended, mode).number();
     try {
       if (report.isPrinted() && report.format() == ReportFile.Format.JSONL) {
@@ -107,9 +111,9 @@ final class RunReports implements EventSink, AutoCloseable {
             environment.redaction(),
             ProcessEnvironment.version(),
             status,
-            InstantSource.system());
+            clock);
       }
-      EventSink opened = open(report.format(), report.path(), environment, status);
+      EventSink opened = open(report.format(), report.path(), clock, environment, status);
       return report.isPrinted() && opened instanceof FileReport whole
           ? whole.printTo(
               report.format() == ReportFile.Format.GITHUB
@@ -124,13 +128,14 @@ final class RunReports implements EventSink, AutoCloseable {
   private static EventSink open(
       ReportFile.Format format,
       Path file,
+      InstantSource clock,
       ProcessEnvironment environment,
       ToIntFunction<Event.RunEnded> status) {
     Redaction redaction = environment.redaction();
     String version = ProcessEnvironment.version();
     return switch (format) {
       case JSON -> new JsonReport(file, redaction, version, status);
-      case JSONL -> new JsonLinesReport(file, redaction, version, status, InstantSource.system());
+      case JSONL -> new JsonLinesReport(file, redaction, version, status, clock);
       case JUNIT -> new JUnitReport(file, redaction);
       case MARKDOWN -> new MarkdownReport(file, redaction, markdownLimit(environment));
       case HTML ->
@@ -138,6 +143,7 @@ final class RunReports implements EventSink, AutoCloseable {
       case GITHUB -> new AnnotationReport(Style.GITHUB, file, redaction, version);
       case GITLAB -> new AnnotationReport(Style.GITLAB, file, redaction, version);
       case SARIF -> new AnnotationReport(Style.SARIF, file, redaction, version);
+      case PROMETHEUS -> new PrometheusReport(file, redaction, status);
       case DOT -> graph(GraphReport.Style.DOT, file, redaction);
       case MERMAID -> graph(GraphReport.Style.MERMAID, file, redaction);
       case SVG -> graph(GraphReport.Style.SVG, file, redaction);

@@ -298,7 +298,9 @@ public final class ClusterTaskRun {
     ClusterModuleRun<S, T> attempt =
         new ClusterModuleRun<>(one, specs, members.values(), hosts, context);
     Map<HostName, Outcome> outcomes =
-        context.mode().checks(instance) ? attempt.check() : attempt.apply();
+        members.keySet().stream().allMatch(each -> each.task().checks())
+            ? attempt.check()
+            : attempt.apply();
     members.forEach(
         (each, member) -> {
           Outcome outcome = Objects.requireNonNull(outcomes.get(member.name()));

@@ -64,6 +64,13 @@ public record TaskResult(
         result);
   }
 
+  /** Returns whether a check found differences, and the host alone has caused all of them. */
+  public boolean hasOnlyDrift() {
+    return status == Status.CHANGED
+        && !differences.isEmpty()
+        && differences.stream().allMatch(change -> change.origin() == Origin.DRIFT);
+  }
+
   /** Returns the name of the task with the item of its loop, if any. */
   public String title() {
     return task + item.map(each -> " (item " + each + ")").orElse("");

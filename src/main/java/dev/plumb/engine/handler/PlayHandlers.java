@@ -57,6 +57,11 @@ public final class PlayHandlers {
     }
   }
 
+  /** Returns whether a task is one of the handlers, or included by one. */
+  public boolean includes(TaskInstance instance) {
+    return handlers.stream().flatMap(TaskInstance::withIncluded).anyMatch(instance::equals);
+  }
+
   /** Adds the probe of an earlier run's markers to the first request to a host. */
   public void probeMarkers(HandlerHost host) {
     recovery.probeMarkers(host);

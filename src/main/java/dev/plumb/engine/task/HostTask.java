@@ -1,5 +1,6 @@
 package dev.plumb.engine.task;
 
+import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
 import dev.plumb.engine.handler.PlayHandlers;
@@ -31,6 +32,9 @@ public final class HostTask {
   private final TaskOutcomes outcomes;
   private final List<ModuleCall<?, ?>> callsWithEffects = new ArrayList<>();
 
+  /** In a repair of drift: whether the current call is only checked. */
+  private boolean withheld;
+
   public HostTask(TaskInstance instance, HostRun host, TaskContext context, PlayHandlers handlers) {
     this.instance = instance;
     this.task = instance.task();
@@ -38,7 +42,7 @@ public final class HostTask {
     this.context = context;
     this.handlers = handlers;
     this.conditions = new ResultConditions(instance, host.vars(), context.expressions());
-    this.retries = new Retries(instance, host, context, conditions);
+    this.retries = new Retries(instance, host, context, conditions, this::checks);
     this.outcomes = new TaskOutcomes(instance, host, context);
   }
 
@@ -92,9 +96,29 @@ public final class HostTask {
 
   /** Starts an attempt of a call; returns what notifies the handlers if it changes the host. */
   public Notification start(ModuleCall<?, ?> call) {
+    withheld = context.mode().repair().isPresent() && !handlers.includes(instance);
     outcomes.started(call);
     retries.countAttempt(call);
     return handlers.notification(call, host);
+  }
+
+  /** Returns whether the current call is only checked. */
+  public boolean checks() {
+    return withheld || context.mode().checks(instance);
+  }
+
+  boolean isWithheld() {
+    return withheld;
+  }
+
+  /** Lets a withheld call be applied if its check found only drift that may be repaired. */
+  void releaseIfDrifted(Outcome checked) {
+    withheld =
+        checked.status() != Status.CHANGED
+            || checked.changes().isEmpty()
+            || !checked.changes().stream()
+                .allMatch(change -> context.applied().origin(change) == Origin.DRIFT)
+            || !context.mode().repair().orElseThrow().includes(host.name(), task);
   }
 
   /** Applies {@code failed_when} and {@code changed_when} to an outcome, and notifies handlers. */
@@ -104,6 +128,9 @@ public final class HostTask {
       evaluated = conditions.evaluate(call, retries.withAttempts(outcome));
     } catch (UnknownValueException e) {
       evaluated = Outcome.unknownUntilApply(String.valueOf(e.getMessage()));
+    }
+    if (withheld && evaluated.status() == Status.CHANGED) {
+      return Outcome.skipped("no drift to repair");
     }
     notification.settle(evaluated.status());
     if (evaluated.status() == Status.CHANGED && notification.unknownHandler().isPresent()) {

@@ -337,7 +337,9 @@ final class ModuleRun<S extends Record, T> {
 
     @Override
     public boolean appliesDirectly(TaskInstance instance) {
-      return !context.mode().checks(instance) && !context.mode().diffs(instance);
+      return !context.mode().checks(instance)
+          && !context.mode().diffs(instance)
+          && context.mode().repair().isEmpty();
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /**
  * When and how often a task repeats its call on a host: {@code until}, {@code retries}, {@code
@@ -25,10 +26,20 @@ public final class Retries {
   private final HostRun host;
   private final TaskContext context;
   private final ResultConditions conditions;
+  private final BooleanSupplier checks;
   private int item = -1;
   private int attempts;
 
-  Retries(TaskInstance instance, HostRun host, TaskContext context, ResultConditions conditions) {
+  /**
+   * @param checks whether the current call is only checked
+   */
+  Retries(
+      TaskInstance instance,
+      HostRun host,
+      TaskContext context,
+      ResultConditions conditions,
+      BooleanSupplier checks) {
+    this.checks = checks;
     this.instance = instance;
     this.task = instance.task();
     this.host = host;
@@ -43,14 +54,14 @@ public final class Retries {
 
   /** Adds the number of attempts to the result of a task with retries. */
   Outcome withAttempts(Outcome outcome) {
-    return task.retry().isEmpty() || context.mode().checks(instance)
+    return task.retry().isEmpty() || checks.getAsBoolean()
         ? outcome
         : outcome.with("attempts", Value.number(attempts));
   }
 
   /** Returns the maximum number of retries. */
   public int limit(ModuleCall<?, ?> call) {
-    return task.retry().isEmpty() || context.mode().checks(instance)
+    return task.retry().isEmpty() || checks.getAsBoolean()
         ? 0
         : number(task.retry().get().retries(), call.loopVars()).intValue();
   }
@@ -63,7 +74,7 @@ public final class Retries {
 
   /** Waits between two items of the loop, as {@code loop_control} requests. */
   void pauseBeforeItem(int index) {
-    if (index > 0 && !context.mode().checks(instance)) {
+    if (index > 0 && !checks.getAsBoolean()) {
       task.loop()
           .flatMap(Loop::pause)
           .ifPresent(pause -> context.executor().pause(seconds(pause, Map.of())));
@@ -83,7 +94,7 @@ public final class Retries {
 
   /** Returns the outcome after the last attempt. */
   public Outcome afterLastTry(ModuleCall<?, ?> call, Outcome outcome) {
-    if (context.mode().checks(instance) || outcome.failed() || !needsRetry(call, outcome)) {
+    if (checks.getAsBoolean() || outcome.failed() || !needsRetry(call, outcome)) {
       return outcome;
     }
     if (task.failedWhen().isPresent()) {

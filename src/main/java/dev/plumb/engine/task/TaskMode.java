@@ -1,6 +1,8 @@
 package dev.plumb.engine.task;
 
+import dev.plumb.engine.hook.DriftRepair;
 import dev.plumb.engine.prepare.TaskInstance;
+import java.util.Optional;
 
 /**
  * How the command line wants tasks to run. Keywords of a task override it.
@@ -8,8 +10,9 @@ import dev.plumb.engine.prepare.TaskInstance;
  * @param check whether the whole run ends with the plan
  * @param diff whether changes of files include their lines
  * @param verbosity how often {@code -v} is given
+ * @param repair empty unless an apply is limited to drift
  */
-public record TaskMode(boolean check, boolean diff, int verbosity) {
+public record TaskMode(boolean check, boolean diff, int verbosity, Optional<DriftRepair> repair) {
 
   /** Returns whether a task is only checked: the playbook may ask for that in an apply. */
   public boolean checks(TaskInstance instance) {

@@ -110,12 +110,7 @@ public final class TaskRun {
       case TaskModule<S, T> module -> {
         Notification notification = task.start(call);
         HostCall<S, T> onHost = new HostCall<>(call, module, task, rest);
-        Outcome outcome =
-            context.mode().checks(call.instance())
-                ? new ModuleCheck<>(
-                        onHost, task.host().hasPendingChange(), hosts.havePendingChange())
-                    .outcome()
-                : apply(new ModuleRun<>(onHost, notification), call);
+        Outcome outcome = checkOrApply(onHost, notification);
         Outcome evaluated = task.evaluate(call, outcome, notification);
         if (evaluated.status() == Status.OK || evaluated.status() == Status.CHANGED) {
           task.addEffects(call);
@@ -125,6 +120,21 @@ public final class TaskRun {
       case ClusterModule<S, T> _ ->
           throw new IllegalStateException("must be run for all hosts at once");
     };
+  }
+
+  private Outcome checkOrApply(HostCall<?, ?> onHost, Notification notification) {
+    if (task.isWithheld()) {
+      // A repair leaves pending changes out, so the call may lack what one of them provides.
+      Outcome checked = new ModuleCheck<>(onHost, true, true).outcome();
+      task.releaseIfDrifted(checked);
+      if (task.checks()) {
+        return checked;
+      }
+    }
+    return task.checks()
+        ? new ModuleCheck<>(onHost, task.host().hasPendingChange(), hosts.havePendingChange())
+            .outcome()
+        : apply(new ModuleRun<>(onHost, notification), onHost.call());
   }
 
   /** Hosts that delegate to the same one take turns: each must probe what the others changed. */

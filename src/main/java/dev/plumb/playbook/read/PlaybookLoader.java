@@ -227,4 +227,9 @@ public final class PlaybookLoader {
             .flatMap(folder -> RoleReader.file(folder.resolve("playbooks"), parts[2]))
         : Optional.empty();
   }
+
+  /** Returns the name of a module without the prefix of a collection that playbooks may use. */
+  public static String shortName(String module) {
+    return TaskReader.shortName(module);
+  }
 }

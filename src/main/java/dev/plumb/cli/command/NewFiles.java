@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The files that {@code plumb init} writes, by their relative paths. */
-final class ProjectFiles {
+final class NewFiles {
 
   private final SortedMap<Path, byte[]> files = new TreeMap<>();
 
