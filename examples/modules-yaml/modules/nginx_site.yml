@@ -25,3 +25,10 @@ properties:
         when: state == "enabled"
       - run: [rm, "${link}"]
         when: state == "disabled"
+footprint:
+  - needs: /etc/nginx/sites-available/${name}
+  - link: ${link}
+    to: /etc/nginx/sites-available/${name}
+    when: state == "enabled"
+  - removes: ${link}
+    when: state == "disabled"

@@ -17,3 +17,9 @@ properties:
         when: version != "absent"
       - run: [npm, uninstall, --global, "${name}"]
         when: version == "absent"
+footprint:
+  - resource: global npm package
+    name: ${name}
+    settings: {version: "${version}"}
+  - installs_packages: true
+    when: version != "absent"

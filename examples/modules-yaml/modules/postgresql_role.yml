@@ -25,3 +25,7 @@ properties:
     now: role.rolconnlimit!connections
     wanted: connections
     steps: [{run: ["${psql}"], input: 'ALTER ROLE :"name" ${options};'}]
+footprint:
+  - resource: PostgreSQL role
+    name: ${name}
+    settings: {login: "${login}", connections: "${connections}"}

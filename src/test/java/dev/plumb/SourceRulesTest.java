@@ -40,6 +40,8 @@ class SourceRulesTest {
           Map.entry("ModuleProgram", Set.of("file")),
           Map.entry("Requirements", Set.of("meta")),
           Map.entry("RolePlay", Set.of("meta", "include_role")),
+          Map.entry("GuessedFootprint", Set.of("group")),
+          Map.entry("Resource", Set.of("user", "group", "package")),
           Map.entry("InitSystem", Set.of("service")),
           Map.entry("ConvertCommand", Set.of("file")),
           Map.entry("TemplateTranslator", Set.of("include", "raw")),

@@ -69,7 +69,7 @@ record PluginModule(String name, ModuleProgram program, String defaultPython)
 
   @Override
   public Footprint footprint(Spec spec) {
-    return Footprint.NONE.with(Footprint.Scope.OTHER_FILES);
+    return Footprint.NONE.with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

@@ -18,6 +18,9 @@ import java.util.Optional;
 public record Change(
     String property, String before, String after, List<Step> steps, Optional<FileText> file) {
 
+  /** The current value of a change that a check can only preview. */
+  public static final String UNKNOWN = "unknown";
+
   public Change {
     Objects.requireNonNull(property, "property");
     Objects.requireNonNull(before, "before");

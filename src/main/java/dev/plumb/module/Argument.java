@@ -59,7 +59,21 @@ public final class Argument {
   private final boolean hostPath;
   private final boolean fromVariable;
 
+  /** A default that a string cannot express. */
+  private final Optional<Value> structuredDefault;
+
   private Argument(String name, Arg arg, String defaultValue, Type type, List<String> choices) {
+    this(name, arg, defaultValue, type, choices, Optional.empty());
+  }
+
+  private Argument(
+      String name,
+      Arg arg,
+      String defaultValue,
+      Type type,
+      List<String> choices,
+      Optional<Value> structuredDefault) {
+    this.structuredDefault = structuredDefault;
     this.name = name;
     this.arg = arg;
     this.type = type;
@@ -109,6 +123,15 @@ public final class Argument {
       String name, Class<?> container, Class<?> type, Arg arg, List<String> choices) {
     Type whole = container == type ? type : new Generic(container, type);
     return new Argument(name, arg, arg.defaultValue(), whole, choices);
+  }
+
+  /**
+   * Returns the argument with a list, a mapping or an empty string as its default.
+   *
+   * @param written the default as written in a playbook
+   */
+  public Argument withDefault(Value value, String written) {
+    return new Argument(name, arg, written, type, choices, Optional.of(value));
   }
 
   /** {@code List<X>} or {@code Optional<X>}. */
@@ -206,6 +229,9 @@ public final class Argument {
   }
 
   @Nullable Object absentValue(ArgContext context) {
+    if (structuredDefault.isPresent()) {
+      return convert(type, structuredDefault.get());
+    }
     if (defaultValue.startsWith("~")) {
       return RemotePath.of(context.absolutePath(defaultValue));
     }

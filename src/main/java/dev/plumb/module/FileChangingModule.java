@@ -6,6 +6,7 @@ import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,6 +86,16 @@ final class FileChangingModule<S extends Record, T>
       S spec, Found<T> found, Function<RemotePath, Optional<Bytes>> pending) {
     T state = module.withPendingTexts(spec, found.state, pending);
     return state.equals(found.state) ? found : new Found<>(state, found.obstacles);
+  }
+
+  @Override
+  public Found<T> withPrerequisites(S spec, Found<T> found, EarlierTasks earlier) {
+    List<ChangesFiles.ChangedPath> targets = files.targets(spec);
+    List<FileObstacles> obstacles = new ArrayList<>();
+    for (int i = 0; i < targets.size(); i++) {
+      obstacles.add(found.obstacles.get(i).after(earlier, targets.get(i)));
+    }
+    return new Found<>(module.withPrerequisites(spec, found.state, earlier), obstacles);
   }
 
   @Override

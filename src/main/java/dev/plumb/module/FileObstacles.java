@@ -12,6 +12,7 @@ import dev.plumb.state.Reading;
 import dev.plumb.value.RemotePath;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -26,6 +27,10 @@ record FileObstacles(String attributes, String entry, String folder) {
 
   private static final Set<String> ATTRIBUTE_PROGRAMS =
       Set.of("chown", "chgrp", "chmod", "touch", "chcon");
+
+  /** What the reasons name as missing on the host. */
+  private static final Pattern MISSING =
+      Pattern.compile("(?:^|\\. )There is no (user|group|program) (\\S+) on the host");
 
   private static final Pattern UNLOCKS = Pattern.compile("^chattr (?:\\+\\w+ )?-\\w*[ai]");
 
@@ -68,6 +73,25 @@ record FileObstacles(String attributes, String entry, String folder) {
   private static FileObstacles parse(String answer) {
     String[] lines = answer.split("\n", 4);
     return new FileObstacles(lines[0], lines[1], lines[2]);
+  }
+
+  /** Returns the obstacles that remain after the earlier tasks of a check. */
+  FileObstacles after(EarlierTasks earlier, ChangesFiles.ChangedPath target) {
+    return new FileObstacles(
+        isProvided(attributes, earlier) ? "" : attributes,
+        isProvided(entry, earlier) ? "" : entry,
+        folder.isEmpty() || earlier.provideDirectory(target.path().parent()) ? "" : folder);
+  }
+
+  private static boolean isProvided(String reason, EarlierTasks earlier) {
+    List<MatchResult> missing = MISSING.matcher(reason).results().toList();
+    return !missing.isEmpty()
+        && missing.stream()
+            .allMatch(
+                thing ->
+                    thing.group(1).equals("program")
+                        ? earlier.mayProvideAnything()
+                        : earlier.provide(Resource.of(thing.group(1), thing.group(2))));
   }
 
   /**

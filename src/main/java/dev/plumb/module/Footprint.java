@@ -15,10 +15,10 @@ import java.util.stream.Stream;
  * Footprint.NONE.writes(spec.target()).needs(Resource.of(Resource.USER, spec.owner()))
  * }
  */
-public record Footprint(List<PathUse> paths, List<ResourceUse> resources, Scope scope) {
+public record Footprint(List<PathUse> paths, List<ResourceUse> resources, Reach reach) {
 
   /** What the steps change apart from the paths and resources that a footprint names. */
-  public enum Scope {
+  public enum Reach {
     /** No other files, but they may have other effects, such as a reloaded service. */
     NAMED_FILES,
     /** Nothing: changes of other tasks can go in the same request, before or after them. */
@@ -32,13 +32,13 @@ public record Footprint(List<PathUse> paths, List<ResourceUse> resources, Scope 
   }
 
   /** The footprint of a task that reads and writes nothing. */
-  public static final Footprint NONE = new Footprint(List.of(), List.of(), Scope.NAMED_FILES);
+  public static final Footprint NONE = new Footprint(List.of(), List.of(), Reach.NAMED_FILES);
 
   /**
    * The footprint of a module that declares none. plumb then guesses one from the names of its
    * arguments, its deprecated traits and the names of its changes.
    */
-  public static final Footprint UNDECLARED = new Footprint(List.of(), List.of(), Scope.UNDECLARED);
+  public static final Footprint UNDECLARED = new Footprint(List.of(), List.of(), Reach.UNDECLARED);
 
   public Footprint {
     paths = List.copyOf(paths);
@@ -46,14 +46,14 @@ public record Footprint(List<PathUse> paths, List<ResourceUse> resources, Scope 
   }
 
   public Footprint with(PathUse use) {
-    return new Footprint(Stream.concat(paths.stream(), Stream.of(use)).toList(), resources, scope);
+    return new Footprint(Stream.concat(paths.stream(), Stream.of(use)).toList(), resources, reach);
   }
 
   public Footprint with(ResourceUse use) {
-    return new Footprint(paths, Stream.concat(resources.stream(), Stream.of(use)).toList(), scope);
+    return new Footprint(paths, Stream.concat(resources.stream(), Stream.of(use)).toList(), reach);
   }
 
-  public Footprint with(Scope other) {
+  public Footprint with(Reach other) {
     return new Footprint(paths, resources, other);
   }
 
@@ -62,12 +62,12 @@ public record Footprint(List<PathUse> paths, List<ResourceUse> resources, Scope 
     return new Footprint(
         Stream.concat(paths.stream(), more.map(path -> PathUse.of(access, path))).toList(),
         resources,
-        scope);
+        reach);
   }
 
   /** Adds any number of resources. */
   public Footprint with(Stream<ResourceUse> more) {
-    return new Footprint(paths, Stream.concat(resources.stream(), more).toList(), scope);
+    return new Footprint(paths, Stream.concat(resources.stream(), more).toList(), reach);
   }
 
   /** Adds a path that the task depends on only by whether it exists. */

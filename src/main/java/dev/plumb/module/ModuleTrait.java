@@ -38,7 +38,7 @@ public enum ModuleTrait {
    * before or after it.
    *
    * @deprecated Has no effect on a module with a footprint. Declare {@link
-   *     Footprint.Scope#NOTHING_ELSE}.
+   *     Footprint.Reach#NOTHING_ELSE}.
    */
   @Deprecated
   CHANGES_ONLY_NAMED_FILES,
@@ -61,7 +61,7 @@ public enum ModuleTrait {
    * Installs packages, which bring files that no argument names.
    *
    * @deprecated Has no effect on a module with a footprint. Declare {@link
-   *     Footprint.Scope#INSTALLS_PACKAGES}.
+   *     Footprint.Reach#INSTALLS_PACKAGES}.
    */
   @Deprecated
   INSTALLS_PACKAGES,

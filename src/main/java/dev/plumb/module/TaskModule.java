@@ -47,6 +47,15 @@ public non-sealed interface TaskModule<S extends Record, T> extends PlumbModule<
   }
 
   /**
+   * Returns the state with what it lacks and earlier tasks of a check would provide, such as a
+   * directory. The check then shows the changes of the task instead of the reason why it is
+   * blocked. Optional; pure apart from its questions.
+   */
+  default T withPrerequisites(S spec, T found, EarlierTasks earlier) {
+    return found;
+  }
+
+  /**
    * Returns the paths, trees and named resources that a task reads and writes. Pure.
    *
    * <p>Every module must override it. The default is deprecated, and exists for modules that were

@@ -1,5 +1,6 @@
 package dev.plumb.savedplan;
 
+import dev.plumb.change.Change;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +33,14 @@ final class PlanOfOtherVersion {
           result.status(),
           result.differences().stream()
               .map(change -> List.of(change.property(), change.before(), change.after()))
+              .toList());
+    }
+
+    Reported asUnknown() {
+      return new Reported(
+          Status.UNKNOWN,
+          changes.stream()
+              .map(change -> List.of(change.get(0), Change.UNKNOWN, change.get(2)))
               .toList());
     }
   }
@@ -81,7 +91,9 @@ final class PlanOfOtherVersion {
     // A newer version may predict what the plan could not.
     boolean wasUnknown = planned.startsWith(Status.UNKNOWN + " ");
     if (result.isSumOfLoop()) {
-      return wasUnknown || planned.startsWith(result.reported().status() + " ")
+      return wasUnknown
+              || result.reported().status() == Status.UNKNOWN
+              || planned.startsWith(result.reported().status() + " ")
           ? Verdict.SAME
           : Verdict.DIFFERENT;
     }
@@ -89,7 +101,9 @@ final class PlanOfOtherVersion {
     boolean sameChanges =
         wasUnknown
             ? List.of(Status.UNKNOWN, Status.CHANGED).contains(result.reported().status())
-            : reportedThen.getOrDefault(row, List.of()).equals(reportedNow.get(row));
+            : isSame(
+                reportedThen.getOrDefault(row, List.of()),
+                reportedNow.getOrDefault(row, List.of()));
     if (!sameChanges) {
       return Verdict.DIFFERENT;
     }
@@ -102,6 +116,14 @@ final class PlanOfOtherVersion {
       return Verdict.SAME;
     }
     return wasUnknown ? Verdict.DIFFERENT : Verdict.UNPROVEN;
+  }
+
+  /** A newer version may also be less certain of the same changes. */
+  private static boolean isSame(List<Reported> then, List<Reported> now) {
+    return then.size() == now.size()
+        && IntStream.range(0, now.size())
+            .allMatch(
+                i -> then.get(i).equals(now.get(i)) || then.get(i).asUnknown().equals(now.get(i)));
   }
 
   /** A template file can use any value, and the digest of a file with a secret is hidden. */

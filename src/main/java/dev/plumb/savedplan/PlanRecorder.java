@@ -181,7 +181,9 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     for (int i = 2; digests.containsKey(unique); i++) {
       unique = name + ", run " + i;
     }
-    digests.put(unique, result.status() + " " + digest(List.of(changes, declared)));
+    // The changes of an unknown task are only a preview of what its arguments declare.
+    List<Change> certain = result.status() == Status.UNKNOWN ? List.of() : changes;
+    digests.put(unique, result.status() + " " + digest(List.of(certain, declared)));
     boolean isSumOfLoop = declaration.filter(List::isEmpty).isPresent();
     results.put(unique, new Result(task, result, changes, declared, isSumOfLoop));
     hasUnknown |= result.status() == Status.UNKNOWN;

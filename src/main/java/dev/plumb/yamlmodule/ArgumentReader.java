@@ -1,5 +1,6 @@
 package dev.plumb.yamlmodule;
 
+import dev.plumb.json.JsonWriter;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ArgReader;
 import dev.plumb.module.Argument;
@@ -41,7 +42,7 @@ final class ArgumentReader {
         "argument",
         KEYS,
         (name, fields) -> {
-          Optional<Value> otherwise = fields.scalar("default");
+          Optional<Value> otherwise = fields.value("default");
           List<String> choices = new ArrayList<>();
           Class<?> type = type(fields, choices);
           boolean optional =
@@ -53,18 +54,24 @@ final class ArgumentReader {
                   type == List.class ? String.class : type,
                   new Arg.Literal(
                       text(fields.required("doc")),
-                      text(fields.required("example")),
+                      text(fields.requiredValue("example")),
                       text(otherwise)),
                   choices);
           otherwise.ifPresent(value -> check(module, argument, value, fields));
           fields.value("example").ifPresent(value -> check(module, argument, value, fields));
-          args.add(argument);
+          args.add(
+              otherwise
+                  .filter(value -> !value.isScalar() || value.toString().isEmpty())
+                  .map(value -> argument.withDefault(value, JsonWriter.write(value)))
+                  .orElse(argument));
         });
     return args;
   }
 
   private static String text(Optional<Value> value) {
-    return value.map(Value::toString).orElse("");
+    return value
+        .map(given -> given.isScalar() ? given.toString() : JsonWriter.write(given))
+        .orElse("");
   }
 
   private static Class<?> type(ModuleFields fields, List<String> choices) {

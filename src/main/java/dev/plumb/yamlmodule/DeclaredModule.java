@@ -5,6 +5,7 @@ import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.module.ArgReader;
 import dev.plumb.module.Argument;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A module that a file declares.
@@ -29,6 +31,7 @@ record DeclaredModule(
     Map<String, ProbeDeclaration> probes,
     List<Requirement> requirements,
     List<PropertyDeclaration> properties,
+    Optional<FootprintDeclaration> declaredFootprint,
     Templates templates)
     implements TaskModule<DeclaredSpec, DeclaredState> {
 
@@ -46,7 +49,16 @@ record DeclaredModule(
   }
 
   @Override
+  public Footprint footprint(DeclaredSpec spec) {
+    return declaredFootprint
+        .map(declared -> declared.footprint(environment(spec)))
+        .orElse(Footprint.UNDECLARED);
+  }
+
+  @Override
   public Probe<DeclaredState> probe(DeclaredSpec spec) {
+    // An argument that makes the footprint invalid must fail an apply as it fails a check.
+    footprint(spec);
     Environment environment = environment(spec);
     List<String> names = List.copyOf(probes.keySet());
     return Probe.all(probes.values().stream().map(probe -> probe.probe(environment)).toList())
@@ -90,7 +102,7 @@ record DeclaredModule(
         Value now = now(property, state, environment);
         Value wanted = environment.evaluate(property.wanted());
         if (!PropertyDeclaration.same(now, wanted)) {
-          changes.add(property.change(now, wanted, environment));
+          changes.addAll(property.changes(now, wanted, environment));
           moved.put(property.name(), wanted);
         }
       }

@@ -43,6 +43,10 @@ record Environment(Templates templates, Map<String, Value> values) implements Sc
     return templates.holds(expression, this);
   }
 
+  Value render(Value template) {
+    return templates.render(template, this);
+  }
+
   String text(Value template) {
     return scalar(templates.render(template, this), template);
   }

@@ -40,6 +40,20 @@ record ModuleFields(Value.Entries entries, String what, Diagnostics problems, Te
     return this;
   }
 
+  /** Reports the keys that are known, but have no meaning together with this one. */
+  ModuleFields onlyWith(String key, String... others) {
+    for (String given : entries.map().keySet()) {
+      if (!given.equals(key) && !List.of(others).contains(given)) {
+        problem(
+            "Contradicting keys",
+            entries.keyPlace(given),
+            "%s cannot have \"%s\" with \"%s\", only: %s."
+                .formatted(what, given, key, String.join(", ", others)));
+      }
+    }
+    return this;
+  }
+
   boolean has(String key) {
     return value(key).isPresent();
   }
@@ -58,10 +72,15 @@ record ModuleFields(Value.Entries entries, String what, Diagnostics problems, Te
   }
 
   Optional<Value> required(String key) {
+    return requiredValue(key).flatMap(_ -> scalar(key));
+  }
+
+  /** As {@link #required}, for a value of any type. */
+  Optional<Value> requiredValue(String key) {
     if (!has(key)) {
       problem("Missing key", entries.place(), "%s needs \"%s\".".formatted(what, key));
     }
-    return scalar(key);
+    return value(key);
   }
 
   boolean flag(String key, boolean otherwise) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 final class ModuleFile {
 
   private static final List<String> KEYS =
-      List.of("doc", "args", "vars", "probes", "requires", "properties");
+      List.of("doc", "args", "vars", "probes", "requires", "properties", "footprint");
 
   private ModuleFile() {}
 
@@ -53,6 +53,7 @@ final class ModuleFile {
     Map<String, ProbeDeclaration> probes = ProbeReader.read(file);
     List<Requirement> requirements = requirements(file);
     List<PropertyDeclaration> properties = PropertyReader.read(file);
+    Optional<FootprintDeclaration> footprint = FootprintDeclaration.read(file);
     if (!file.problems().hasErrors()) {
       new NameCheck(file, args).check();
     }
@@ -63,6 +64,7 @@ final class ModuleFile {
         probes,
         requirements,
         properties,
+        footprint,
         file.templates());
   }
 

@@ -49,6 +49,7 @@ final class NameCheck {
     if (!problems.hasErrors()) {
       file.mapping("vars").map().values().forEach(value -> check(value, false, false));
       file.mapping("probes").map().values().forEach(value -> check(value, false, true));
+      file.list("footprint").forEach(this::checkFootprint);
       file.list("requires").forEach(value -> check(value, false, false));
       file.mapping("properties").map().values().forEach(value -> check(value, false, false));
     }
@@ -142,6 +143,25 @@ final class NameCheck {
           "\"%s\" is the answer of a probe, or needs one, but all probes are sent at once. A probe can use arguments, and variables over arguments."
               .formatted(name.name()));
     }
+  }
+
+  private void checkFootprint(Value item) {
+    check(item, false, false);
+    Set<String> used = names(item);
+    if (item instanceof Value.Entries entries) {
+      entries
+          .get("when")
+          .ifPresent(when -> NameScanner.inExpression(when).forEach(name -> used.add(name.name())));
+    }
+    used.stream()
+        .filter(name -> needsProbe(name, new HashSet<>()))
+        .forEach(
+            name ->
+                problems.addError(
+                    "Footprint needs an answer",
+                    item.place(),
+                    "\"%s\" is the answer of a probe, or needs one. A footprint can use arguments, and variables over arguments."
+                        .formatted(name)));
   }
 
   private boolean needsProbe(String name, Set<String> seen) {

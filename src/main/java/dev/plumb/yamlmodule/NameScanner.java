@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 
 /**
  * Finds the names of variables in templates and expressions. It knows strings, interpolations,
- * properties, built-ins and lambdas; directives ({@code <#if>}) are left to the evaluation.
+ * properties, built-ins and lambdas; of directives ({@code <#list>}) it knows only the variables
+ * that they define.
  */
 final class NameScanner {
 
@@ -19,6 +20,14 @@ final class NameScanner {
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
   private static final Pattern LAMBDA = Pattern.compile("([A-Za-z_][A-Za-z0-9_]*)\\s*->");
+  private static final Pattern LOOP =
+      Pattern.compile("(?s)<#(?:list|items)\\b(?:(?!<#).)*?\\sas\\s+(\\w+(?:\\s*,\\s*\\w+)?)\\s*>");
+
+  /** The first group is set if all names in the directive are defined by it. */
+  private static final Pattern DEFINITION =
+      Pattern.compile("(?s)<#(?:(macro|function)|assign|local|global)(\\s(?:(?!<#|\\$\\{).)*)");
+
+  private static final Pattern ASSIGNED = Pattern.compile("(?<=^\\s)\\w+|\\w+(?=\\s*=(?!=))");
   private static final Set<String> WORDS =
       Set.of("true", "false", "gt", "gte", "lt", "lte", "and", "or", "not", "in", "as", "using");
 
@@ -53,12 +62,25 @@ final class NameScanner {
     return scanner.free();
   }
 
-  /** All but the parameters of lambdas. */
+  /** All but the parameters of lambdas and the variables that directives define. */
   private List<Name> free() {
     Set<String> parameters = new HashSet<>();
     Matcher lambda = LAMBDA.matcher(text);
     while (lambda.find()) {
       parameters.add(lambda.group(1));
+    }
+    Matcher loop = LOOP.matcher(text);
+    while (loop.find()) {
+      for (String variable : loop.group(1).split("\\s*,\\s*", -1)) {
+        parameters.addAll(List.of(variable, variable + "_index", variable + "_has_next"));
+      }
+    }
+    Matcher definition = DEFINITION.matcher(text);
+    while (definition.find()) {
+      (definition.group(1) == null ? ASSIGNED : NAME)
+          .matcher(definition.group(2))
+          .results()
+          .forEach(name -> parameters.add(name.group()));
     }
     return names.stream().filter(name -> !parameters.contains(name.name())).toList();
   }

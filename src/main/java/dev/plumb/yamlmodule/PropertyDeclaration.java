@@ -5,10 +5,10 @@ import dev.plumb.change.FileText;
 import dev.plumb.change.Property;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.remote.Step;
-import dev.plumb.value.Content;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A property that a module keeps.
@@ -29,7 +29,8 @@ record PropertyDeclaration(
     return a.equals(b) || (a.isScalar() && b.isScalar() && a.toString().equals(b.toString()));
   }
 
-  Change change(Value before, Value after, Environment environment) {
+  /** Returns the change of the property, then one for the diff of each further file. */
+  List<Change> changes(Value before, Value after, Environment environment) {
     List<Step> moves = steps.stream().flatMap(step -> step.step(environment).stream()).toList();
     if (moves.isEmpty()) {
       throw new BadInputException(
@@ -39,20 +40,24 @@ record PropertyDeclaration(
               .formatted(name, describe(before), describe(after)));
     }
     Change change = new Change(name, describe(before), describe(after), moves, Optional.empty());
-    // The diff of a whole file, where the property is its content.
-    return moves.stream()
-        .filter(Step.Write.class::isInstance)
-        .map(Step.Write.class::cast)
-        .filter(write -> write.content().equals(Content.utf8(after.toString())))
-        .findFirst()
-        .map(
-            write ->
-                change.withFileText(
-                    new FileText(
-                        write.path(),
-                        Optional.of(Content.utf8(before.toString())),
-                        write.content())))
-        .orElse(change);
+    // The engine reads the old texts if a diff is requested.
+    List<FileText> files =
+        moves.stream()
+            .filter(Step.Write.class::isInstance)
+            .map(Step.Write.class::cast)
+            .map(write -> new FileText(write.path(), Optional.empty(), write.content()))
+            .toList();
+    if (files.isEmpty()) {
+      return List.of(change);
+    }
+    return Stream.concat(
+            Stream.of(change.withFileText(files.getFirst())),
+            files.stream()
+                .skip(1)
+                .map(
+                    file ->
+                        Change.of(file.path().value(), "as it is", "written").withFileText(file)))
+        .toList();
   }
 
   private static String describe(Value value) {

@@ -12,9 +12,20 @@ import java.util.Optional;
 final class PropertyReader {
 
   private static final List<String> KEYS = List.of("when", "now", "wanted", "steps");
-  private static final List<String> ACTIONS = List.of("run", "write");
+  private static final List<String> ACTIONS = List.of("run", "write", "directory", "remove");
   private static final List<String> STEP_KEYS =
-      List.of("run", "write", "when", "input", "content", "mode", "owner", "group", "validate");
+      List.of(
+          "run",
+          "write",
+          "directory",
+          "remove",
+          "when",
+          "input",
+          "content",
+          "mode",
+          "owner",
+          "group",
+          "validate");
 
   private PropertyReader() {}
 
@@ -86,6 +97,24 @@ final class PropertyReader {
                         fields.scalar("group"),
                         fields.words("validate"))));
       }
+      case "directory" ->
+          fields
+              .onlyWith("directory", "when", "mode", "owner", "group")
+              .scalar("directory")
+              .map(
+                  path ->
+                      new StepDeclaration(
+                          when,
+                          new Action.Directory(
+                              path,
+                              fields.scalar("mode"),
+                              fields.scalar("owner"),
+                              fields.scalar("group"))));
+      case "remove" ->
+          fields
+              .onlyWith("remove", "when")
+              .scalar("remove")
+              .map(path -> new StepDeclaration(when, new Action.Remove(path)));
       default -> Optional.empty();
     };
   }

@@ -1,5 +1,7 @@
 package dev.plumb.yamlmodule;
 
+import dev.plumb.host.files.FileCommands;
+import dev.plumb.host.files.Permissions;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Bytes;
@@ -22,6 +24,13 @@ record StepDeclaration(Optional<Value> when, Action action) {
 
     /** Runs a program. */
     record Run(List<Value> words, Optional<Value> input) implements Action {}
+
+    /** Creates a directory and those above it, unless it exists; sets the given permissions. */
+    record Directory(Value path, Optional<Value> mode, Optional<Value> owner, Optional<Value> group)
+        implements Action {}
+
+    /** Removes a file or a link, unless it is missing. */
+    record Remove(Value path) implements Action {}
 
     /** Writes a file. */
     record Write(
@@ -48,6 +57,9 @@ record StepDeclaration(Optional<Value> when, Action action) {
                     .map(text -> command.withInput(Bytes.utf8(environment.text(text))))
                     .orElse(command));
           }
+          case Action.Directory directory -> step(directory, environment);
+          case Action.Remove(Value path) ->
+              FileCommands.remove(environment.typed(path, RemotePath::of), false);
           case Action.Write write ->
               new Step.Write(
                   environment.typed(write.path(), RemotePath::of),
@@ -61,5 +73,15 @@ record StepDeclaration(Optional<Value> when, Action action) {
                   false,
                   true);
         });
+  }
+
+  private static Step step(Action.Directory directory, Environment environment) {
+    RemotePath path = environment.typed(directory.path(), RemotePath::of);
+    Permissions owners =
+        new Permissions(
+            Optional.empty(),
+            directory.owner().map(name -> environment.typed(name, UserName::of)),
+            directory.group().map(name -> environment.typed(name, UserName::of)));
+    return FileCommands.keepFolder(path, owners, directory.mode().map(environment::mode));
   }
 }

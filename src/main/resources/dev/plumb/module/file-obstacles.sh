@@ -39,7 +39,11 @@ for request; do
   while directory=${directory:-/}; [ ! -e "$directory" ] && [ ! -L "$directory" ]; do
     missing_directory="There is no directory ${entry_path%/*} on the host" entry_name=${directory##*/} directory=${directory%/*}
   done
-  if ! known "$owner" passwd; then attribute_obstacle="There is no user $owner on the host" entry_obstacle=$attribute_obstacle
+  if ! known "$owner" passwd; then
+    attribute_obstacle="There is no user $owner on the host"
+    # An earlier task of a check may create only one of the two.
+    known "$group" group || attribute_obstacle="$attribute_obstacle. There is no group $group on the host"
+    entry_obstacle=$attribute_obstacle
   elif ! known "$group" group; then attribute_obstacle="There is no group $group on the host" entry_obstacle=$attribute_obstacle
   elif [ "$owner" ] && [ -z "$is_root" ] && [ "$owner" != "$(id -un)" ]; then attribute_obstacle="Only root can give a file to user $owner" entry_obstacle=$attribute_obstacle
   elif cd -P -- "$directory" 2>/dev/null && [ "$PWD" = "$directory" ] && { [ -z "$follow" ] || [ ! -L "./$entry_name" ]; }; then reasons

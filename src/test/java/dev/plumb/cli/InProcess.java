@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Plumb as a person runs it, without a separate process: for tests that run it often. */
 public final class InProcess {
@@ -33,28 +34,25 @@ public final class InProcess {
    * in their order.
    */
   public static Map<String, String> taskStatuses(Path folder, String command) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    PrintStream stream = new PrintStream(out, true, StandardCharsets.UTF_8);
-    String playbook = folder.resolve("site.yml").toString();
-    new Cli(TestEnvironments.of(stream, stream, false, Map.of(), folder, Optional.empty()))
-        .run(
-            command,
-            playbook,
-            "-i",
-            "localhost,",
-            "-c",
-            "local",
-            "--format",
-            "jsonl",
-            "--lock-timeout",
-            "60");
+    String out = output(folder, command, "--format", "jsonl");
     Map<String, String> statuses = new LinkedHashMap<>();
-    out.toString(StandardCharsets.UTF_8)
-        .lines()
+    out.lines()
         .map(ENDED::matcher)
         .filter(Matcher::find)
         .forEach(ended -> statuses.put(ended.group(1), ended.group(2)));
-    assertThat(statuses).as(out.toString(StandardCharsets.UTF_8)).isNotEmpty();
+    assertThat(statuses).as(out).isNotEmpty();
     return statuses;
+  }
+
+  /** Runs a command for {@code site.yml} of a directory on the control machine. */
+  public static String output(Path folder, String... command) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    PrintStream stream = new PrintStream(out, true, StandardCharsets.UTF_8);
+    String playbook = folder.resolve("site.yml").toString();
+    Stream<String> local =
+        Stream.of(playbook, "-i", "localhost,", "-c", "local", "--lock-timeout", "60");
+    new Cli(TestEnvironments.of(stream, stream, false, Map.of(), folder, Optional.empty()))
+        .run(Stream.concat(Stream.of(command), local).toArray(String[]::new));
+    return out.toString(StandardCharsets.UTF_8);
   }
 }

@@ -12,8 +12,8 @@ import java.util.Set;
 /** Checks that the footprint of a task contains what its steps change. */
 final class FootprintCheck {
 
-  private static final Set<Footprint.Scope> NAME_ALL_FILES =
-      Set.of(Footprint.Scope.NAMED_FILES, Footprint.Scope.NOTHING_ELSE);
+  private static final Set<Footprint.Reach> NAME_ALL_FILES =
+      Set.of(Footprint.Reach.NAMED_FILES, Footprint.Reach.NOTHING_ELSE);
 
   private final Footprint footprint;
 
@@ -41,11 +41,11 @@ final class FootprintCheck {
 
   /** Checks a path that a step changes. */
   void assertCovers(RemotePath changed) {
-    if (NAME_ALL_FILES.contains(footprint.scope())
+    if (NAME_ALL_FILES.contains(footprint.reach())
         && footprint.paths().stream().noneMatch(use -> use.mayChange(changed))) {
       fail(
           "The steps change %s, but the footprint allows changes only of %s. Add the path to the"
-              + " footprint, or Footprint.Scope.OTHER_FILES if the arguments do not show it.",
+              + " footprint, or Footprint.Reach.OTHER_FILES if the arguments do not show it.",
           changed, footprint.paths().stream().filter(PathUse::changes).map(PathUse::path).toList());
     }
   }

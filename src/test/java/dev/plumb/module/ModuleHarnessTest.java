@@ -9,8 +9,13 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Content;
+import dev.plumb.value.RemotePath;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -93,5 +98,55 @@ class ModuleHarnessTest {
       })
   void acceptsReadOnlyCommands(String line) {
     assertThat(ReadOnlyCommands.objection(Command.shell(line))).isEmpty();
+  }
+
+  /** Writes two files, by a step that shows the path or by one that does not; declares one. */
+  private record Untidy(boolean hidden) implements TaskModule<Untidy.Spec, String> {
+
+    record Spec(@Arg(doc = "The file.", example = "/a") RemotePath target) {}
+
+    @Override
+    public ModuleInfo<Spec> info() {
+      return ModuleInfo.of("untidy", Spec.class, "Writes too much.");
+    }
+
+    @Override
+    public Footprint footprint(Spec spec) {
+      return Footprint.NONE.writes(spec.target());
+    }
+
+    @Override
+    public Probe<String> probe(Spec spec) {
+      return Probe.constant("old");
+    }
+
+    @Override
+    public Plan<String> plan(Spec spec, String state) {
+      RemotePath other = RemotePath.of(spec.target() + ".other");
+      return Plan.converge(
+          "file",
+          state,
+          "new",
+          Step.run("touch", spec.target().value()),
+          hidden
+              ? Step.run("touch", other.value())
+              : Step.Write.of(other, Content.utf8(""), Optional.empty()));
+    }
+  }
+
+  @Test
+  void rejectsAWriteOutsideTheFootprint() {
+    assertThatThrownBy(() -> ModuleHarness.of(new Untidy(false)).plan("target: /a", "old"))
+        .hasMessageStartingWith(
+            "The steps change /a.other, but the footprint allows changes only of [/a].");
+  }
+
+  @Test
+  void findsWhatAProgramChangesOutsideTheFootprint(@TempDir Path directory) {
+    assertThatThrownBy(
+            () ->
+                LocalModuleRunner.in(directory)
+                    .apply(ModuleHarness.of(new Untidy(true)), "target: " + directory + "/a"))
+        .hasMessageStartingWith("The steps change " + directory + "/a.other, but");
   }
 }

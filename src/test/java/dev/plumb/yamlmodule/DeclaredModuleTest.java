@@ -200,7 +200,8 @@ class DeclaredModuleTest {
                         List.of()))));
     Environment environment = new Environment(new Templates(), Map.of("name", Value.text("x")));
 
-    assertThat(property.change(Value.text("a\nb\n"), Value.text("a x\nb\n"), environment))
+    assertThat(property.changes(Value.text("a\nb\n"), Value.text("a x\nb\n"), environment))
+        .singleElement()
         .satisfies(
             change -> {
               assertThat(change.describe()).isEqualTo("content: 2 lines -> 2 lines");

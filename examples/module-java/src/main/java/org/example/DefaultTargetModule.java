@@ -2,7 +2,10 @@ package org.example;
 
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -23,6 +26,12 @@ public final class DefaultTargetModule implements TaskModule<DefaultTargetModule
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
         "default_target", Spec.class, "Sets the systemd target that a host boots into.");
+  }
+
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE.with(
+        ResourceUse.of(Resource.of("default target"), true).with("name", spec.name()));
   }
 
   @Override

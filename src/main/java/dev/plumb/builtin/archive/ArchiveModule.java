@@ -153,7 +153,7 @@ public final class ArchiveModule
     return spec.remove()
         ? footprint
             .with(PathUse.Access.REMOVES, spec.path().stream())
-            .with(Footprint.Scope.OTHER_FILES)
+            .with(Footprint.Reach.OTHER_FILES)
         : footprint;
   }
 

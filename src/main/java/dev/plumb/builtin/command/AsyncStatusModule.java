@@ -78,7 +78,7 @@ public final class AsyncStatusModule
 
   @Override
   public Footprint footprint(Spec spec) {
-    return Footprint.NONE.with(Footprint.Scope.OTHER_FILES);
+    return Footprint.NONE.with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

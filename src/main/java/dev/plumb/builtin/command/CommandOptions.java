@@ -108,7 +108,7 @@ record CommandOptions(
     return Footprint.NONE
         .with(PathUse.Access.CREATES, creates.flatMap(this::resolve).stream())
         .with(PathUse.Access.REMOVES, removes.flatMap(this::resolve).stream())
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   private Optional<RemotePath> resolve(String path) {

@@ -65,7 +65,7 @@ public final class MakeModule implements TaskModule<MakeModule.Spec, MakeModule.
     return Footprint.NONE
         .readsTree(spec.chdir())
         .with(PathUse.Access.READS, spec.file().stream())
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

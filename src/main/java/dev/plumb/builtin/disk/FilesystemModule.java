@@ -92,7 +92,7 @@ public final class FilesystemModule implements TaskModule<FilesystemModule.Spec,
             ResourceUse.of(Resource.of("file system", spec.dev()), spec.state())
                 .with("fstype", spec.fstype()))
         .needs(spec.dev())
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   /** The type of the file system; empty without one. */

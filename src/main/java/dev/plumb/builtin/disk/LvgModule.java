@@ -88,7 +88,7 @@ public final class LvgModule implements TaskModule<LvgModule.Spec, LvgModule.Sta
             ResourceUse.of(Resource.of("volume group", spec.vg()), spec.state())
                 .with("pvs", spec.pvs()))
         .with(PathUse.Access.NEEDS, spec.pvs().stream())
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

@@ -118,7 +118,7 @@ public final class LvolModule implements TaskModule<LvolModule.Spec, Lvm> {
                 .with("size", spec.size())
                 .with("active", spec.active()))
         .needs(Resource.of("volume group", spec.vg()))
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

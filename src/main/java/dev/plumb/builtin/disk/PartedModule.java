@@ -138,7 +138,7 @@ public final class PartedModule implements TaskModule<PartedModule.Spec, PartedM
 
   @Override
   public Footprint footprint(Spec spec) {
-    Footprint device = Footprint.NONE.needs(spec.device()).with(Footprint.Scope.OTHER_FILES);
+    Footprint device = Footprint.NONE.needs(spec.device()).with(Footprint.Reach.OTHER_FILES);
     Resource partition =
         Resource.of(
             "partition", spec.device() + spec.number().map(number -> " " + number).orElse(""));

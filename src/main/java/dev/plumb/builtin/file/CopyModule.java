@@ -7,6 +7,7 @@ import dev.plumb.host.files.FileProblems;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TargetFile;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Findings;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -42,9 +43,9 @@ public final class CopyModule implements TaskModule<CopySpec, CopyFound>, Change
     Permissions access = spec.access().ofSource(Permissions.NEW_FILE);
     PathUse.Access use = spec.force() ? PathUse.Access.WRITES : PathUse.Access.CREATES;
     return switch (spec.src().orElse(null)) {
-      case null -> access.footprint(PathUse.of(use, dest)).with(Footprint.Scope.NOTHING_ELSE);
+      case null -> access.footprint(PathUse.of(use, dest)).with(Footprint.Reach.NOTHING_ELSE);
       case FileSource.Upload file ->
-          spec.dest().footprint(access, use, file.name()).with(Footprint.Scope.NOTHING_ELSE);
+          spec.dest().footprint(access, use, file.name()).with(Footprint.Reach.NOTHING_ELSE);
       case FileSource.Folder folder ->
           access.footprint(
               PathUse.of(use, folder.contents() ? dest : dest.child(folder.name())).withTree(true));
@@ -88,6 +89,33 @@ public final class CopyModule implements TaskModule<CopySpec, CopyFound>, Change
     return List.of(
         spec.options(spec.dest().path(), Permissions.NEW_FILE)
             .target(spec.src().map(FileSource::name)));
+  }
+
+  @Override
+  public CopyFound withPrerequisites(CopySpec spec, CopyFound found, EarlierTasks earlier) {
+    if (spec.src().orElse(null) instanceof FileSource.Folder) {
+      return found;
+    }
+    RemotePath dest = spec.dest().path();
+    boolean isFolder =
+        found.isFolder()
+            || (spec.src().isPresent()
+                && found.at().entry() instanceof FileEntry.Missing
+                && earlier.makeDirectoryOf(dest));
+    return new CopyFound(
+        found.at().withDirectory(dest, earlier),
+        isFolder,
+        found
+            .inside()
+            .map(
+                inside ->
+                    isFolder
+                        ? inside.withDirectory(dest.child(spec.src().orElseThrow().name()), earlier)
+                        : inside),
+        found.source(),
+        found.below(),
+        found.checksum(),
+        found.difference());
   }
 
   @Override

@@ -10,6 +10,7 @@ import dev.plumb.host.files.FileProblems;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TreeEntry;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Findings;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -63,7 +64,7 @@ public final class FileModule implements TaskModule<FileSpec, FileFound>, Change
     return spec.access()
         .footprint(use)
         .with(PathUse.Access.NEEDS, spec.src().stream().map(_ -> RemotePath.of(spec.linkTarget())))
-        .with(Footprint.Scope.NOTHING_ELSE);
+        .with(Footprint.Reach.NOTHING_ELSE);
   }
 
   @Override
@@ -97,6 +98,38 @@ public final class FileModule implements TaskModule<FileSpec, FileFound>, Change
             false,
             Optional.empty(),
             Optional.empty()));
+  }
+
+  @Override
+  public FileFound withPrerequisites(FileSpec spec, FileFound found, EarlierTasks earlier) {
+    if (spec.state().equals(Optional.of(FileSpec.State.DIRECTORY))) {
+      return found;
+    }
+    FileEntry file = new FileEntry.Regular(FileAttributes.ofNewFile(Permissions.NEW_FILE));
+    if (spec.state().equals(Optional.of(FileSpec.State.ABSENT))) {
+      return found.entry() instanceof FileEntry.Missing && earlier.mayProvideAnything()
+          ? found.with(file)
+          : found;
+    }
+    // The permissions of a future target are not known, and a hard link has those of its target.
+    boolean needsOnlyTarget =
+        spec.state().equals(Optional.of(FileSpec.State.LINK)) && spec.mode().isEmpty();
+    return new FileFound(
+        found.entry(),
+        found.above().stream()
+            .map(parent -> parent.orProvidedDirectory(spec.path().parent(), earlier))
+            .toList(),
+        found
+            .source()
+            .map(
+                target ->
+                    target instanceof FileEntry.Missing
+                            && needsOnlyTarget
+                            && earlier.provide(RemotePath.of(spec.linkTarget()))
+                        ? file
+                        : target),
+        found.below(),
+        found.isOccupied());
   }
 
   @Override

@@ -178,7 +178,7 @@ public final class SynchronizeModule
 
   @Override
   public Footprint footprint(Spec spec) {
-    return copy.footprint(spec.copy()).with(Footprint.Scope.NAMED_FILES);
+    return copy.footprint(spec.copy()).with(Footprint.Reach.NAMED_FILES);
   }
 
   @Override

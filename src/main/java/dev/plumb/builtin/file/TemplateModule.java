@@ -2,6 +2,7 @@ package dev.plumb.builtin.file;
 
 import dev.plumb.change.Plan;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Findings;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -49,6 +50,11 @@ public final class TemplateModule
   @Override
   public List<ChangedPath> targets(TemplateSpec spec) {
     return copy.targets(spec.asCopy());
+  }
+
+  @Override
+  public CopyFound withPrerequisites(TemplateSpec spec, CopyFound found, EarlierTasks earlier) {
+    return copy.withPrerequisites(spec.asCopy(), found, earlier);
   }
 
   @Override

@@ -102,7 +102,7 @@ public final class FirewalldModule
                     spec.state() == Wanted.ENABLED || spec.state() == Wanted.PRESENT)
                 .with("permanent", spec.permanent())
                 .with("immediate", spec.immediate()))
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

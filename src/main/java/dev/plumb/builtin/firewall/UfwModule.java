@@ -178,7 +178,7 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
 
   @Override
   public Footprint footprint(Spec spec) {
-    Footprint footprint = Footprint.NONE.with(Footprint.Scope.OTHER_FILES);
+    Footprint footprint = Footprint.NONE.with(Footprint.Reach.OTHER_FILES);
     if (spec.rule().isPresent()) {
       Object rule =
           List.of(

@@ -147,7 +147,7 @@ public final class GitConfigModule implements TaskModule<GitConfigModule.Spec, L
                 .with("value", spec.value()))
         .with(PathUse.Access.NEEDS, spec.repo().stream())
         .with(PathUse.Access.EDITS, spec.file().stream())
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

@@ -37,7 +37,7 @@ public final class GitModule implements TaskModule<GitSpec, GitState> {
     return Footprint.NONE
         .writesTree(spec.dest())
         .with(PathUse.Access.NEEDS, spec.keyFile().stream())
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

@@ -52,7 +52,7 @@ public final class IptablesChainModule
                     Resource.of("iptables chain", List.of(spec.table(), spec.chain(), spec.name())),
                     spec.state())
                 .with("arguments", spec))
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

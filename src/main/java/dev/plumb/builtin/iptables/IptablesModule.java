@@ -47,7 +47,7 @@ public final class IptablesModule implements TaskModule<IptablesSpec, ObservedTa
                         List.of(spec.table(), spec.chain(), spec.rule(), spec.flush())),
                     spec.state())
                 .with("policy", spec.policy()))
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

@@ -48,7 +48,7 @@ public final class NetworkLinkModule implements TaskModule<NetworkLinkSpec, Obse
                         spec.namespace().map(in -> in + "/").orElse("") + spec.name()),
                     spec.state())
                 .with("arguments", spec))
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

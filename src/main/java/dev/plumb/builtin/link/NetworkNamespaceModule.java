@@ -36,7 +36,7 @@ public final class NetworkNamespaceModule
         .with(
             ResourceUse.of(Resource.of("network namespace", spec.name()), spec.state())
                 .with("persist", spec.persist()))
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

@@ -83,7 +83,7 @@ public final class RebootModule implements TaskModule<RebootModule.Spec, String>
 
   @Override
   public Footprint footprint(Spec spec) {
-    return Footprint.NONE.with(Footprint.Scope.OTHER_FILES);
+    return Footprint.NONE.with(Footprint.Reach.OTHER_FILES);
   }
 
   /** The id of the running system, and when its first process started: containers share the id. */

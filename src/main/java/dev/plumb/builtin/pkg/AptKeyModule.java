@@ -137,7 +137,7 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
             spec.state())
         .with(PathUse.Access.READS, spec.file().stream())
         .with(PathUse.Access.EDITS, spec.keyring().stream())
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

@@ -64,7 +64,7 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
         .with(
             Stream.of(ResourceUse.of(Resource.of("package lists"), true))
                 .filter(_ -> spec.updateCache()))
-        .with(installs ? Footprint.Scope.INSTALLS_PACKAGES : Footprint.Scope.OTHER_FILES);
+        .with(installs ? Footprint.Reach.INSTALLS_PACKAGES : Footprint.Reach.OTHER_FILES);
   }
 
   @Override

@@ -91,7 +91,7 @@ public final class AptRepositoryModule
     return Footprint.NONE
         .manages(Resource.of("apt source", spec.repo()), spec.state())
         .edits(spec.file())
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

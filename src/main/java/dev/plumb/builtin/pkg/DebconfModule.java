@@ -84,7 +84,7 @@ public final class DebconfModule implements TaskModule<DebconfModule.Spec, Debco
         .with(
             ResourceUse.of(Resource.of("debconf answer", spec.question()), true)
                 .with("value", spec.value()))
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

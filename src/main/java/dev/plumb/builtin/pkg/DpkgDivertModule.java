@@ -96,7 +96,7 @@ public final class DpkgDivertModule
             PathUse.Access.AFFECTS,
             Stream.of(spec.path(), spec.divert().orElse(RemotePath.of(spec.path() + ".distrib")))
                 .filter(_ -> spec.rename()))
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

@@ -62,7 +62,7 @@ public final class DpkgSelectionsModule implements TaskModule<DpkgSelectionsModu
             ResourceUse.of(Resource.of("package selection", spec.name()), true)
                 .with("selection", spec.selection()))
         .needs(Resource.of(Resource.PACKAGE, spec.name()))
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

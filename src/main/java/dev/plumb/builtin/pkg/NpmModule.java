@@ -145,8 +145,8 @@ public final class NpmModule implements TaskModule<NpmModule.Spec, NpmModule.Fou
         .with(PathUse.Access.NEEDS, spec.path().stream())
         .with(
             spec.state() == State.ABSENT
-                ? Footprint.Scope.OTHER_FILES
-                : Footprint.Scope.INSTALLS_PACKAGES);
+                ? Footprint.Reach.OTHER_FILES
+                : Footprint.Reach.INSTALLS_PACKAGES);
   }
 
   @Override

@@ -168,8 +168,8 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
                 .filter(_ -> spec.updateCache()))
         .with(
             present && spec.name().isPresent()
-                ? Footprint.Scope.INSTALLS_PACKAGES
-                : Footprint.Scope.OTHER_FILES);
+                ? Footprint.Reach.INSTALLS_PACKAGES
+                : Footprint.Reach.OTHER_FILES);
   }
 
   @Override

@@ -53,7 +53,7 @@ public final class RpmKeyModule implements TaskModule<RpmKeyModule.Spec, Boolean
   public Footprint footprint(Spec spec) {
     return Footprint.NONE
         .manages(Resource.of("rpm key", spec.key()), spec.state())
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

@@ -64,7 +64,7 @@ public final class SebooleanModule
             ResourceUse.of(Resource.of("SELinux boolean", spec.name()), true)
                 .with("state", spec.state())
                 .with("persistent", spec.persistent()))
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

@@ -137,7 +137,7 @@ public final class SefcontextModule implements TaskModule<SefcontextModule.Spec,
                 .with("substitute", spec.substitute())
                 .with("seuser", spec.seuser())
                 .with("selevel", spec.selevel()))
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

@@ -82,7 +82,7 @@ public final class SelinuxModule
                 .with("state", spec.state())
                 .with("policy", spec.policy()))
         .edits(spec.configfile())
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

@@ -81,7 +81,7 @@ public final class SeportModule implements TaskModule<SeportModule.Spec, Semanag
                                 Resource.of("SELinux port", port + "/" + spec.proto()),
                                 spec.state())
                             .with("setype", spec.setype())))
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

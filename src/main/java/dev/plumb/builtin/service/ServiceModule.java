@@ -7,6 +7,7 @@ import dev.plumb.host.systemd.LoadState;
 import dev.plumb.host.systemd.UnitFileState;
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.host.systemd.UnitState;
+import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Findings;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -17,6 +18,7 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
+import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,12 +43,13 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
     Footprint footprint =
         Footprint.NONE
             .with(PathUse.Access.READS, spec.restartWhenNewer().stream())
-            .with(Footprint.Scope.OTHER_FILES);
+            .with(Footprint.Reach.OTHER_FILES);
     if (spec.unit().isEmpty()) {
       return footprint;
     }
     UnitName unit = spec.unit().get();
     return footprint
+        .needs(RemotePath.of("/etc/systemd/system/" + unit))
         // A service often has the name of its package.
         .needs(Resource.of(Resource.PACKAGE, unit.value().replaceFirst("\\.service$", "")))
         .with(
@@ -88,6 +91,23 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
         : unit.and(
             InitScripts.probe(spec),
             (state, script) -> state instanceof UnitState.NoSystemd ? script.orElse(state) : state);
+  }
+
+  @Override
+  public UnitState withPrerequisites(ServiceSpec spec, UnitState found, EarlierTasks earlier) {
+    if (!(found instanceof UnitState.NotFound) || !earlier.mayProvideAnything()) {
+      return found;
+    }
+    // A package may or may not start and enable its service: assume what leaves the most to do.
+    boolean starts = spec.state().equals(Optional.of(ServiceSpec.State.STARTED));
+    return new UnitState.Found(
+        LoadState.LOADED,
+        starts ? ActiveState.INACTIVE : ActiveState.ACTIVE,
+        starts ? "dead" : "running",
+        spec.enabled().orElse(true) ? UnitFileState.DISABLED : UnitFileState.ENABLED,
+        false,
+        false,
+        Optional.empty());
   }
 
   @Override

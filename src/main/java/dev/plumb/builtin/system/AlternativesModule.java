@@ -154,7 +154,7 @@ public final class AlternativesModule
                 .with("state", spec.state()))
         .with(PathUse.Access.NEEDS, spec.path().stream())
         .with(PathUse.Access.AFFECTS, spec.link().stream())
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

@@ -45,7 +45,7 @@ public final class Apache2ModuleModule implements TaskModule<Apache2ModuleModule
   public Footprint footprint(Spec spec) {
     return Footprint.NONE
         .manages(Resource.of("Apache module", spec.name()), spec.state())
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

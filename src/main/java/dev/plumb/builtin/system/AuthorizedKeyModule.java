@@ -131,7 +131,7 @@ public final class AuthorizedKeyModule
         .with(ResourceUse.of(keys, spec.state()).with("options", spec.keyOptions()))
         .needs(Resource.of(Resource.USER, spec.user()))
         .with(PathUse.Access.EDITS, spec.path().stream())
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
@@ -182,7 +183,7 @@ public final class CronModule
                     user ->
                         ResourceUse.of(ResourceUse.Access.NEEDS, Resource.of(Resource.USER, user))))
         .with(PathUse.Access.EDITS, spec.file().stream())
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override
@@ -212,6 +213,17 @@ public final class CronModule
   @Override
   public List<ChangedPath> targets(Spec spec) {
     return spec.file().map(ChangedPath::of).stream().toList();
+  }
+
+  @Override
+  public State withPrerequisites(Spec spec, State found, EarlierTasks earlier) {
+    boolean provided =
+        switch (found) {
+          case State.NoCron _ -> earlier.mayProvideAnything();
+          case State.NoUser(UserName user) -> earlier.provide(Resource.of(Resource.USER, user));
+          case State.Table _ -> false;
+        };
+    return provided ? new State.Table(new Crontab(List.of())) : found;
   }
 
   @Override

@@ -67,7 +67,7 @@ public final class GroupModule implements TaskModule<GroupModule.Spec, GroupModu
         .with(
             ResourceUse.of(Resource.of(Resource.GROUP, spec.name()), spec.state())
                 .with("gid", spec.gid()))
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

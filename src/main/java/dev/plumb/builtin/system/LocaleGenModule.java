@@ -68,7 +68,7 @@ public final class LocaleGenModule
             spec.name().stream()
                 .map(name -> ResourceUse.of(Resource.of("locale", name), spec.state())))
         .edits(FILE)
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

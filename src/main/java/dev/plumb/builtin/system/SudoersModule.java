@@ -12,6 +12,7 @@ import dev.plumb.host.files.ValidationCommand;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Findings;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -122,6 +123,11 @@ public final class SudoersModule
   @Override
   public List<ChangedPath> targets(Spec spec) {
     return List.of(spec.placement().options().target(Optional.empty()));
+  }
+
+  @Override
+  public TargetFile withPrerequisites(Spec spec, TargetFile found, EarlierTasks earlier) {
+    return found.withDirectory(spec.placement().options().path(), earlier);
   }
 
   @Override

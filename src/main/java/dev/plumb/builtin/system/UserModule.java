@@ -78,11 +78,13 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
                     name ->
                         ResourceUse.of(
                             ResourceUse.Access.NEEDS, Resource.of(Resource.GROUP, name))))
-            .with(Footprint.Scope.OTHER_FILES);
+            .with(Footprint.Reach.OTHER_FILES);
     if (spec.group().isEmpty()) {
       footprint =
           footprint.with(
-              ResourceUse.of(ResourceUse.Access.AFFECTS, Resource.of(Resource.GROUP, spec.name())));
+              ResourceUse.of(
+                  present ? ResourceUse.Access.KEEPS : ResourceUse.Access.AFFECTS,
+                  Resource.of(Resource.GROUP, spec.name())));
     }
     return (present ? spec.createHome() : spec.remove())
         ? footprint.with(home.withTree(!present))
@@ -91,11 +93,14 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
 
   @Override
   public Findings findings(UserSpec spec, UserState found) {
-    // An existing user keeps its own group and its home directory.
+    boolean hasGroup = !(found instanceof UserState.Absent(boolean ownGroup)) || ownGroup;
+    Findings findings =
+        Findings.NONE
+            .with(Resource.of(Resource.USER, spec.name()), found)
+            .with(Resource.of(Resource.GROUP, spec.name()), hasGroup);
     if (!(found instanceof UserState.Present user)) {
-      return Findings.NONE;
+      return findings;
     }
-    Findings findings = Findings.NONE.with(Resource.of(Resource.GROUP, spec.name()), true);
     return user.hasHome() && user.home().startsWith("/") && !user.home().contains("..")
         ? findings.with(
             RemotePath.of(user.home()), new Findings.Entry(Findings.Type.DIRECTORY, "", ""))

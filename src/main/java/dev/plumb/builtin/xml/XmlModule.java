@@ -14,6 +14,7 @@ import dev.plumb.host.files.TargetFile;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
+import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Findings;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -285,6 +286,13 @@ public final class XmlModule implements FileEditModule<XmlModule.Spec> {
     return node.getNamespaceURI() == null
         ? node.getNodeName()
         : "{%s}%s".formatted(node.getNamespaceURI(), node.getLocalName());
+  }
+
+  @Override
+  public EditedFile withPrerequisites(Spec spec, EditedFile found, EarlierTasks earlier) {
+    return spec.path().isEmpty()
+        ? found
+        : FileEditModule.super.withPrerequisites(spec, found, earlier);
   }
 
   @Override

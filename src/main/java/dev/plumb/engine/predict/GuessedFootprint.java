@@ -120,16 +120,16 @@ final class GuessedFootprint {
     Set<PathUse.Permission> permissions =
         reports || hasArgument(PERMISSIONS) ? EnumSet.allOf(PathUse.Permission.class) : Set.of();
     uses.replaceAll(use -> use.withTree(tree).withPermissions(permissions));
-    return new Footprint(uses, readOnly ? List.of() : resources(), scope());
+    return new Footprint(uses, readOnly ? List.of() : resources(), reach());
   }
 
-  private Footprint.Scope scope() {
+  private Footprint.Reach reach() {
     if (has(ModuleTrait.INSTALLS_PACKAGES)) {
-      return Footprint.Scope.INSTALLS_PACKAGES;
+      return Footprint.Reach.INSTALLS_PACKAGES;
     }
     return has(ModuleTrait.CHANGES_ONLY_NAMED_FILES) && !copiesTree()
-        ? Footprint.Scope.NOTHING_ELSE
-        : Footprint.Scope.OTHER_FILES;
+        ? Footprint.Reach.NOTHING_ELSE
+        : Footprint.Reach.OTHER_FILES;
   }
 
   private PathUse changing(RemotePath path, List<Change> planned) {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * What one plan depends on and changes: the footprint of its task, narrowed by what the probe found
@@ -33,12 +34,13 @@ public final class Impact {
   private final Findings after;
   private final Map<RemotePath, Set<Aspect>> changed = new LinkedHashMap<>();
   private final BooleanSupplier guessedEmpty;
-  private final boolean hasChanges;
+  private final List<Change> changes;
+  private final boolean isGuessed;
 
   private <S extends Record, T> Impact(
       ModuleCall<S, T> call, TaskModule<S, T> module, Optional<T> state, Plan<T> plan) {
     S spec = call.spec();
-    List<Change> changes =
+    changes =
         switch (plan) {
           case Plan.Needed<T>(var needed, _) -> needed;
           case Plan.Action<T>(var actions, _) -> actions;
@@ -53,7 +55,7 @@ public final class Impact {
             : Findings.NONE;
     Footprint declared = module.footprint(spec);
     Optional<GuessedFootprint> guess =
-        declared.scope() == Footprint.Scope.UNDECLARED
+        declared.reach() == Footprint.Reach.UNDECLARED
             ? Optional.of(new GuessedFootprint(call))
             : Optional.empty();
     footprint = guess.map(each -> each.footprint(changes)).orElse(declared);
@@ -62,8 +64,9 @@ public final class Impact {
             guess.isPresent()
                 && state.isPresent()
                 && guess.get().foundNothing(module.result(spec, state.get(), List.of()));
-    hasChanges = !changes.isEmpty();
-    if (hasChanges || state.isEmpty()) {
+
+    isGuessed = guess.isPresent();
+    if (hasChanges() || state.isEmpty()) {
       findChanged(guess.map(each -> each.aspects(changes)), state.isPresent());
     }
   }
@@ -162,19 +165,24 @@ public final class Impact {
   /** Returns whether the changes of other tasks can go in the same request. */
   public static <S extends Record, T> boolean canBeGrouped(
       ModuleCall<S, T> call, TaskModule<S, T> module) {
-    return unknown(call, module).footprint.scope() == Footprint.Scope.NOTHING_ELSE;
+    return unknown(call, module).footprint.reach() == Footprint.Reach.NOTHING_ELSE;
   }
 
   TaskInstance task() {
     return task;
   }
 
-  Footprint footprint() {
+  public Footprint footprint() {
     return footprint;
   }
 
+  /** Returns the changes of the plan. */
+  public List<Change> changes() {
+    return changes;
+  }
+
   boolean hasChanges() {
-    return hasChanges;
+    return !changes.isEmpty();
   }
 
   /** Returns the new texts of files. */
@@ -184,6 +192,30 @@ public final class Impact {
 
   Map<RemotePath, Set<Aspect>> changedPaths() {
     return changed;
+  }
+
+  /** Returns the paths that the task creates, each with whether it is a directory. */
+  Map<RemotePath, Boolean> provided() {
+    Map<RemotePath, Boolean> provided = new LinkedHashMap<>();
+    for (PathUse use : isGuessed ? List.<PathUse>of() : footprint.paths()) {
+      boolean keeps =
+          switch (use.access()) {
+            case DIRECTORY, LINK -> true;
+            // Without a plan, it is not known whether the path is the file or its directory.
+            case WRITES, EDITS, CREATES -> hasChanges();
+            case NEEDS, READS, REMOVES, ADJUSTS, AFFECTS -> false;
+          };
+      if (keeps && changed.getOrDefault(use.path(), Set.of()).contains(Aspect.EXISTENCE)) {
+        provided.put(use.path(), use.access() == PathUse.Access.DIRECTORY || readsBelow(use));
+      }
+    }
+    return provided;
+  }
+
+  /** Returns whether the new text of a file does not depend on the old one. */
+  boolean writesWhole(RemotePath file) {
+    return footprint.paths().stream()
+        .anyMatch(use -> use.access() == PathUse.Access.WRITES && use.mayChange(file));
   }
 
   /** Returns whether the plan changes a resource; empty if the findings do not show it. */
@@ -211,7 +243,9 @@ public final class Impact {
 
   /** Returns whether the result of the task depends on what is below a path. */
   boolean readsBelow(PathUse use) {
-    Findings.Entry found = before.paths().get(use.path());
-    return use.tree() && (found == null || found.type() != Findings.Type.FILE);
+    return use.tree()
+        && Stream.of(before, after)
+            .map(findings -> findings.paths().get(use.path()))
+            .noneMatch(entry -> entry != null && entry.type() == Findings.Type.FILE);
   }
 }

@@ -2,11 +2,15 @@ package dev.plumb.engine.predict;
 
 import dev.plumb.change.FileText;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.PathUse;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -17,6 +21,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What an apply would have changed on a host before a task of a check: what a probe finds there now
@@ -27,6 +32,10 @@ public final class PendingChanges {
 
   private static final Set<Aspect> EDITS = Set.of(Aspect.CONTENT, Aspect.PART_OF_CONTENT);
 
+  /** The Filesystem Hierarchy Standard leaves these to the site and its users. */
+  private static final List<RemotePath> WITHOUT_PACKAGES =
+      Stream.of("/srv", "/home", "/root", "/tmp", "/mnt", "/media").map(RemotePath::of).toList();
+
   /** For each path, the last task that changes each of its aspects. */
   private final NavigableMap<String, Map<Aspect, TaskInstance>> paths = new TreeMap<>();
 
@@ -35,6 +44,13 @@ public final class PendingChanges {
 
   /** The targets of links that earlier tasks would create: a change of the link may change them. */
   private final Map<RemotePath, RemotePath> links = new HashMap<>();
+
+  /** The paths that exist after earlier tasks, whatever those turn out to change. */
+  private final NavigableMap<String, Provided> provided = new TreeMap<>();
+
+  private record Provided(TaskInstance task, boolean isDirectory, int order) {}
+
+  private int providedCount;
 
   private final PendingResources resources = new PendingResources();
 
@@ -75,6 +91,77 @@ public final class PendingChanges {
         texts.put(text.path(), text.after());
       }
     }
+    addProvided(impact);
+  }
+
+  /**
+   * Adds a task that may change all that its footprint allows.
+   *
+   * @param likely the impact of the plan that it probably has
+   */
+  public synchronized void addUnknown(Impact possible, Optional<Impact> likely) {
+    add(possible, false);
+    likely.ifPresent(
+        impact -> {
+          addProvided(impact);
+          for (FileText text : impact.texts()) {
+            if (impact.writesWhole(text.path())) {
+              texts.put(text.path(), text.after());
+            }
+          }
+        });
+  }
+
+  private void addProvided(Impact impact) {
+    impact
+        .provided()
+        .forEach(
+            (path, isDirectory) ->
+                provided.put(
+                    path.value(), new Provided(impact.task(), isDirectory, providedCount++)));
+  }
+
+  /** Returns the earlier task after which a path certainly exists. */
+  synchronized Optional<Dependency> provider(RemotePath path, boolean asDirectory) {
+    return Optional.ofNullable(provided.get(path.value()))
+        .filter(entry -> entry.isDirectory() || !asDirectory)
+        .or(
+            () ->
+                below(provided, path.value()).values().stream()
+                    .min(Comparator.comparingInt(Provided::order)))
+        .map(entry -> new Dependency(entry.task(), "creates " + path));
+  }
+
+  synchronized Optional<Dependency> provider(Resource resource) {
+    return resources.provider(resource);
+  }
+
+  /** Returns the earlier task after which a path may exist. */
+  synchronized Optional<Dependency> possibleProvider(RemotePath path) {
+    return find(PathUse.of(PathUse.Access.NEEDS, path), false, true, Set.of())
+        .or(() -> resources.installer(path));
+  }
+
+  synchronized Optional<Dependency> possibleProvider(Resource resource) {
+    return resources
+        .possibleProvider(resource)
+        .or(() -> resources.installer("the " + resource.kind()));
+  }
+
+  /** Returns the earlier task that most likely provides what a blocked task lacks. */
+  public synchronized Optional<Dependency> possibleProvider(Footprint footprint) {
+    Stream<Optional<Dependency>> ofPaths =
+        footprint.paths().stream()
+            .filter(use -> use.access() != PathUse.Access.AFFECTS)
+            .map(use -> find(use, false, false, Set.of()));
+    Stream<Optional<Dependency>> ofResources =
+        footprint.resources().stream()
+            .filter(use -> use.access() == ResourceUse.Access.NEEDS)
+            .map(use -> resources.possibleProvider(use.resource()));
+    return Stream.concat(ofPaths, ofResources)
+        .flatMap(Optional::stream)
+        .findFirst()
+        .or(() -> resources.installer("what is missing"));
   }
 
   /** Adds the other paths that a task uses: a later change of them would affect it. */
@@ -94,7 +181,11 @@ public final class PendingChanges {
       emptyDirectories.remove(path);
       texts.remove(path);
     }
+    if (aspects.contains(Aspect.EXISTENCE)) {
+      provided.remove(path.value());
+    }
     if (aspects.contains(Aspect.FILES_BELOW)) {
+      below(provided, path.value()).clear();
       texts.keySet().removeIf(file -> path.contains(file.value()));
     }
   }
@@ -164,20 +255,33 @@ public final class PendingChanges {
       return Optional.empty();
     }
     for (PathUse use : uses) {
+      if (use.access() == PathUse.Access.NEEDS && provider(use.path(), false).isPresent()) {
+        continue;
+      }
       // A task that creates a file may create its directory, but an empty directory brings no more.
       boolean needsMore =
           use.access() != PathUse.Access.DIRECTORY && use.access() != PathUse.Access.ADJUSTS;
       Optional<Dependency> found =
           find(
-              use,
-              onTexts,
-              impact.createsDirectory(use) || impact.readsBelow(use),
-              needsMore ? emptyDirectories : Set.of());
+                  use,
+                  onTexts,
+                  impact.createsDirectory(use) || impact.readsBelow(use),
+                  needsMore ? emptyDirectories : Set.of())
+              .or(
+                  () ->
+                      resources.installer(use.path()).filter(_ -> mayComeWithPackage(impact, use)));
       if (found.isPresent()) {
         return found;
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns whether a package may have the very directory or link that a task creates. */
+  private static boolean mayComeWithPackage(Impact impact, PathUse use) {
+    return (use.access() == PathUse.Access.DIRECTORY || use.access() == PathUse.Access.LINK)
+        && impact.foundNothing(use)
+        && WITHOUT_PACKAGES.stream().noneMatch(directory -> directory.contains(use.path().value()));
   }
 
   private static List<PathUse> dependencies(Impact impact) {
@@ -232,6 +336,8 @@ public final class PendingChanges {
       case EDITS -> {
         if (!onTexts) {
           relevant.add(Aspect.CONTENT);
+        } else if (use.permissions().isEmpty()) {
+          relevant.remove(Aspect.EXISTENCE);
         }
       }
       default -> {}
@@ -257,11 +363,15 @@ public final class PendingChanges {
       }
     }
     if (below) {
-      String directory = RemotePath.of(path).value().replaceFirst("/$", "");
-      // "0" is the character after the slash.
-      found.addAll(paths.subMap(directory + "/", directory + "0").entrySet());
+      found.addAll(below(paths, path).entrySet());
     }
     return found;
+  }
+
+  private static <V> Map<String, V> below(NavigableMap<String, V> byPath, String path) {
+    String directory = RemotePath.of(path).value().replaceFirst("/$", "");
+    // "0" is the character after the slash.
+    return byPath.subMap(directory + "/", directory + "0");
   }
 
   /**

@@ -46,7 +46,7 @@ final class PendingResources {
             .add(new Pending(impact.task(), use));
       }
     }
-    if (impact.footprint().scope() == Footprint.Scope.INSTALLS_PACKAGES) {
+    if (impact.footprint().reach() == Footprint.Reach.INSTALLS_PACKAGES) {
       installer = Optional.of(impact.task());
     }
   }
@@ -55,6 +55,24 @@ final class PendingResources {
   Optional<Dependency> installer(Object brought) {
     return installer.map(
         task -> new Dependency(task, "installs packages, which may bring " + brought));
+  }
+
+  /** Returns the earlier task after which a resource certainly exists. */
+  Optional<Dependency> provider(Resource resource) {
+    return latest(resource)
+        .filter(last -> last.use().access() == ResourceUse.Access.KEEPS)
+        .map(Pending::dependency);
+  }
+
+  /** Returns the earlier task after which a resource may exist. */
+  Optional<Dependency> possibleProvider(Resource resource) {
+    return latest(resource).map(Pending::dependency);
+  }
+
+  private Optional<Pending> latest(Resource resource) {
+    return byResource.getOrDefault(resource, List.of()).reversed().stream()
+        .filter(each -> each.use().access() != ResourceUse.Access.NEEDS)
+        .findFirst();
   }
 
   /** Returns the pending change after which a task may no longer be in sync. */
@@ -81,12 +99,10 @@ final class PendingResources {
       if (!use.manages() || changes.equals(Optional.of(false))) {
         continue;
       }
-      List<Pending> earlier =
-          byResource.getOrDefault(use.resource(), List.of()).stream()
-              .filter(each -> each.use().access() != ResourceUse.Access.NEEDS)
-              .toList();
-      if (!earlier.isEmpty() && !contradicts(earlier.getLast().use(), use)) {
-        found = Optional.of(earlier.getLast().dependency());
+      Optional<Pending> earlier =
+          latest(use.resource()).filter(last -> !contradicts(last.use(), use));
+      if (earlier.isPresent()) {
+        found = earlier.map(Pending::dependency);
       } else if (changes.isPresent()) {
         // This change remains.
         return Optional.empty();

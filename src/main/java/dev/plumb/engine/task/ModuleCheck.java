@@ -5,9 +5,11 @@ import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.predict.Assumptions;
 import dev.plumb.engine.predict.Dependency;
 import dev.plumb.engine.predict.Impact;
 import dev.plumb.engine.predict.PendingChanges;
+import dev.plumb.engine.predict.Reasons;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.module.TaskModule;
@@ -16,7 +18,7 @@ import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Reading;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Checks a call of a task module: probes and plans, and predicts what an apply would do. */
 final class ModuleCheck<S extends Record, T> {
@@ -29,6 +31,9 @@ final class ModuleCheck<S extends Record, T> {
   private final HostTask task;
   private final boolean pendingHere;
   private final boolean pendingAnywhere;
+
+  /** The impact of the plan that an unknown task probably has. */
+  private Optional<Impact> likely = Optional.empty();
 
   /**
    * @param pendingHere whether an earlier task would change this host
@@ -49,7 +54,7 @@ final class ModuleCheck<S extends Record, T> {
     try {
       Outcome outcome = probeAndPlan();
       if (outcome.status() == Status.UNKNOWN) {
-        pending.add(Impact.unknown(call, module), false);
+        pending.addUnknown(Impact.unknown(call, module), likely);
       }
       return outcome;
     } catch (UnreachableException e) {
@@ -65,51 +70,80 @@ final class ModuleCheck<S extends Record, T> {
       // A pending change of an earlier task may be what makes it readable.
       case Reading.Unreadable<T>(String why) ->
           pendingHere
-              ? Outcome.unknownUntilApply("probe failed: " + why)
+              ? unknownBecause("probe failed: " + why, List.of())
               : Outcome.unreadable(why, false);
-      case Reading.Observed<T>(T state) -> planOnPendingTexts(state);
+      case Reading.Observed<T>(T state) ->
+          pendingHere ? planWithPrerequisites(state) : planOnPendingTexts(state);
     };
+  }
+
+  /** Plans as if earlier tasks had created the directories, files and users that they declare. */
+  private Outcome planWithPrerequisites(T found) {
+    Assumptions certain = Assumptions.certain(pending, module.footprint(call.spec()));
+    T provided = module.withPrerequisites(call.spec(), found, certain);
+    Outcome outcome =
+        certain.usesTexts()
+            ? predict(module.plan(call.spec(), provided), provided, true)
+            : planOnPendingTexts(provided);
+    if (outcome.status() != Status.CHANGED || certain.dependencies().isEmpty()) {
+      return outcome;
+    }
+    return outcome.withMessage(
+        certain.dependencies().stream()
+            .map(this::name)
+            .distinct()
+            .collect(Collectors.joining(" and ", "after ", "")));
   }
 
   /** Plans a text edit as if earlier tasks had written their texts. */
   private Outcome planOnPendingTexts(T found) {
     Plan<T> now = module.plan(call.spec(), found);
-
     T later =
         pending.isEmpty() ? found : module.withPendingTexts(call.spec(), found, pending::text);
     if (later.equals(found)) {
-      return foresee(now, found, false);
+      return predict(now, found, false);
     }
     Plan<T> plan = module.plan(call.spec(), later);
-    if (now instanceof Plan.InSync && plan instanceof Plan.Needed) {
-      return Outcome.unknownUntilApply("an earlier task changes the text");
-    }
     if (!(plan instanceof Plan.Needed)) {
-      return foresee(plan, later, true);
+      return predict(plan, later, true);
     }
     Impact impact = Impact.of(call, module, later, plan);
-    Outcome outcome =
-        unknownOr(pending.findForChanges(impact, true), () -> foresee(now, found, true));
+    Optional<Dependency> dependency =
+        now instanceof Plan.InSync
+            ? pending.findForInSync(impact, false)
+            : pending.findForChanges(impact, true);
+    if (dependency.isPresent()) {
+      return preview(unknownAfter(dependency.get()), impact);
+    }
+    // The changes show how the host differs now, which is what a drift report needs.
+    Outcome outcome = predict(now instanceof Plan.InSync ? plan : now, found, true);
     pending.add(impact, true);
     return outcome;
   }
 
-  private Outcome foresee(Plan<T> plan, T state, boolean onTexts) {
+  /**
+   * @param onTexts whether the state has the texts that earlier tasks would write
+   */
+  private Outcome predict(Plan<T> plan, T state, boolean onTexts) {
     Impact impact = Impact.of(call, module, state, plan);
     return switch (plan) {
       case Plan.InSync<T> _ ->
-          unknownOr(pending.findForInSync(impact, onTexts), () -> onHost.inSync(state, List.of()));
-      case Plan.Needed<T>(var changes, _) ->
-          unknownOr(
-              pending.findForChanges(impact, onTexts), () -> wouldChange(changes, impact, true));
-      case Plan.Action<T>(var changes, var foresight) ->
-          switch (foresight) {
-            case CHANGES, DUE ->
-                unknownOr(
-                    pending.findForAction(impact, onTexts),
-                    () -> wouldChange(changes, impact, foresight == Plan.CheckVerdict.DUE));
-            case UNKNOWN -> Outcome.unknown("not run in a check");
-          };
+          pending
+              .findForInSync(impact, onTexts)
+              .map(dependency -> preview(unknownAfter(dependency), assuming(possible(), state)))
+              .orElseGet(() -> onHost.inSync(state, List.of()));
+      case Plan.Needed<T> _ ->
+          pending
+              .findForChanges(impact, onTexts)
+              .map(dependency -> preview(unknownAfter(dependency), impact))
+              .orElseGet(() -> wouldChange(impact, true, onTexts));
+      case Plan.Action<T>(_, var verdict) ->
+          verdict == Plan.CheckVerdict.UNKNOWN
+              ? Outcome.unknown("not run in a check")
+              : pending
+                  .findForAction(impact, onTexts)
+                  .map(dependency -> preview(unknownAfter(dependency), impact))
+                  .orElseGet(() -> wouldChange(impact, verdict == Plan.CheckVerdict.DUE, onTexts));
       // A change on another host may bring what the plan waits for.
       case Plan.Waiting<T>(Step until, Diagnostic timeoutReason, boolean holdsNow) ->
           holdsNow && !isAwaited(until)
@@ -119,29 +153,65 @@ final class ModuleCheck<S extends Record, T> {
           fixable
                   && (pendingHere
                       || (pendingAnywhere && call.instance().task().retry().isPresent()))
-              ? unknownBecause(reason)
+              ? unblocked(reason, state)
               : onHost.failed(reason, state, List.of());
       case Plan.Refused<T>(Diagnostic reason, boolean fixable) ->
-          fixable && pendingHere ? unknownBecause(reason) : Outcome.refused(reason);
+          fixable && pendingHere
+              ? unknownBecause(Reasons.of(reason), List.of())
+              : Outcome.refused(reason);
     };
   }
 
-  /** An earlier task may provide what is missing. */
-  private static Outcome unknownBecause(Diagnostic reason) {
-    return Outcome.unknownUntilApply(
-        reason.summary() + ": " + reason.detail().lines().findFirst().orElse(""));
+  /** Shows what a blocked task does if earlier tasks turn out to provide what is missing. */
+  private Outcome unblocked(Diagnostic reason, T state) {
+    Assumptions possible = possible();
+    Impact impact = assuming(possible, state);
+    return preview(unknownBecause(Reasons.of(reason), possible.dependencies()), impact);
   }
 
-  /** Does not rely on what an earlier task would change. */
-  private Outcome unknownOr(Optional<Dependency> pendingChange, Supplier<Outcome> otherwise) {
-    return pendingChange.map(this::describe).map(Outcome::unknownUntilApply).orElseGet(otherwise);
+  private Assumptions possible() {
+    return Assumptions.possible(pending, module.footprint(call.spec()));
+  }
+
+  private Impact assuming(Assumptions assumptions, T found) {
+    T provided = module.withPrerequisites(call.spec(), found, assumptions);
+    return Impact.of(call, module, provided, module.plan(call.spec(), provided));
+  }
+
+  /** Adds the changes that an unknown task probably makes. What they start from is not known. */
+  private Outcome preview(Outcome unknown, Impact impact) {
+    likely = Optional.of(impact);
+    return unknown.with(
+        onHost.withFileTexts(impact.changes()).stream()
+            .map(
+                each ->
+                    new Change(
+                        each.property(), Change.UNKNOWN, each.after(), each.steps(), each.file()))
+            .toList());
+  }
+
+  /**
+   * @param providers those that may remove the reason; if empty, the footprint may show one
+   */
+  private Outcome unknownBecause(String reason, List<Dependency> providers) {
+    return Outcome.unknownUntilApply(
+        providers.stream()
+            .findFirst()
+            .or(() -> pending.possibleProvider(Impact.unknown(call, module).footprint()))
+            .map(first -> Reasons.ended(reason) + " The earlier task " + describe(first) + ".")
+            .orElse(reason));
+  }
+
+  private Outcome unknownAfter(Dependency dependency) {
+    return Outcome.unknownUntilApply("the earlier task " + describe(dependency));
   }
 
   private String describe(Dependency dependency) {
-    return "the earlier task \"%s\" %s"
-        .formatted(
-            task.context().expressions().name(dependency.task(), task.host().vars()),
-            dependency.change());
+    return name(dependency) + " " + dependency.change();
+  }
+
+  private String name(Dependency dependency) {
+    return '"' + task.context().expressions().name(dependency.task(), task.host().vars()) + '"';
   }
 
   /** Returns whether later tasks use the answer to a question. */
@@ -152,8 +222,8 @@ final class ModuleCheck<S extends Record, T> {
   /**
    * @param found whether a probe found the differences; otherwise the task always acts
    */
-  private Outcome wouldChange(List<Change> planned, Impact impact, boolean found) {
-    List<Change> changes = onHost.withFileTexts(planned);
+  private Outcome wouldChange(Impact impact, boolean found, boolean onTexts) {
+    List<Change> changes = onHost.withFileTexts(impact.changes());
     task.context()
         .applied()
         .determineOrigins(
@@ -164,7 +234,7 @@ final class ModuleCheck<S extends Record, T> {
             warning -> task.context().events().publish(new Event.Warned(warning)));
     if (task.context().mode().check()) {
       // In an apply, nothing is pending after a task that only checks.
-      pending.add(impact, false);
+      pending.add(impact, onTexts);
     }
     return Outcome.of(Status.CHANGED, true).with(changes);
   }

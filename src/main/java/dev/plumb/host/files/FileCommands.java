@@ -106,7 +106,14 @@ public final class FileCommands {
 
   /** Creates a directory and those above it if missing; it alone gets the permissions anyway. */
   public static Step keepFolder(RemotePath path, Permissions permissions, FileMode mode) {
-    return folder("visit \"$1\" :\nmade\n", path, permissions, Optional.of(mode));
+    return keepFolder(path, permissions, Optional.of(mode));
+  }
+
+  /**
+   * As {@link #keepFolder(RemotePath, Permissions, FileMode)}; without a mode, it keeps its own.
+   */
+  public static Step keepFolder(RemotePath path, Permissions permissions, Optional<FileMode> mode) {
+    return folder("visit \"$1\" :\nmade\n", path, permissions, mode);
   }
 
   private static Step folder(

@@ -2,6 +2,7 @@ package dev.plumb.host.files;
 
 import dev.plumb.change.Plan;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Findings;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.PathUse;
@@ -30,7 +31,7 @@ public interface FileEditModule<S extends Record>
 
   @Override
   default Footprint footprint(S spec) {
-    return options(spec).footprint(PathUse.Access.EDITS).with(Footprint.Scope.NOTHING_ELSE);
+    return options(spec).footprint(PathUse.Access.EDITS).with(Footprint.Reach.NOTHING_ELSE);
   }
 
   @Override
@@ -57,6 +58,23 @@ public interface FileEditModule<S extends Record>
             .apply(options(spec).path())
             .map(text -> new EditedFile(new TextFile.Present(text), found.at()))
             .orElse(found);
+  }
+
+  @Override
+  default EditedFile withPrerequisites(S spec, EditedFile found, EarlierTasks earlier) {
+    if (!(found.text() instanceof TextFile.Missing)) {
+      return found;
+    }
+    RemotePath path = options(spec).path();
+    TargetFile at = found.at().withDirectory(path, earlier);
+    FileEntry written = new FileEntry.Regular(FileAttributes.ofNewFile(Permissions.NEW_FILE));
+    return earlier
+        .text(path)
+        .map(
+            text ->
+                new EditedFile(
+                    new TextFile.Present(text), new TargetFile(written, at.folder(), at.digest())))
+        .orElse(new EditedFile(found.text(), at));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.plumb.host.files;
 
+import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Findings;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -95,6 +96,13 @@ public sealed interface FileEntry {
       case Link link -> new Findings.Entry(Findings.Type.LINK, permissions, link.target());
       case Other _ -> new Findings.Entry(Findings.Type.OTHER, permissions, "");
     };
+  }
+
+  /** Returns a new directory if the entry is missing and earlier tasks provide one at its path. */
+  default FileEntry orProvidedDirectory(RemotePath path, EarlierTasks earlier) {
+    return this instanceof Missing && earlier.provideDirectory(path)
+        ? new Directory(FileAttributes.ofNewFile(Permissions.NEW_FOLDER))
+        : this;
   }
 
   /** The entry in words, for messages. */

@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.ArgReader;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Effect;
 import dev.plumb.module.Findings;
 import dev.plumb.module.Footprint;
@@ -187,6 +188,14 @@ public final class LabelledModule<S extends Record & LabelledModule.Labelled, T>
       S spec, Found<T> found, Function<RemotePath, Optional<Bytes>> pending) {
     return new Found<>(
         module.withPendingTexts(spec, found.file(), pending), found.contexts(), found.attributes());
+  }
+
+  @Override
+  public Found<T> withPrerequisites(S spec, Found<T> found, EarlierTasks earlier) {
+    return new Found<>(
+        module.withPrerequisites(spec, found.file(), earlier),
+        found.contexts(),
+        found.attributes());
   }
 
   @Override

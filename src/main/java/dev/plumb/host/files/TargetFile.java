@@ -1,5 +1,6 @@
 package dev.plumb.host.files;
 
+import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Findings;
 import dev.plumb.state.Probe;
 import dev.plumb.value.RemotePath;
@@ -55,5 +56,10 @@ public record TargetFile(FileEntry entry, FileEntry folder, Optional<Sha256> dig
   /** Returns the file for {@link Findings}. */
   public Findings.Entry finding() {
     return entry.finding(digest);
+  }
+
+  /** Returns the file with its directory, if that is missing and earlier tasks provide it. */
+  public TargetFile withDirectory(RemotePath path, EarlierTasks earlier) {
+    return new TargetFile(entry, folder.orProvidedDirectory(path.parent(), earlier), digest);
   }
 }

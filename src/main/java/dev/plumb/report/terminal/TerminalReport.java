@@ -138,7 +138,8 @@ public final class TerminalReport implements EventSink {
     if (verbose || !failed) {
       ResultText.changes(result, style, verbose).forEach(line -> lines.add("    " + line));
     }
-    if (!failed && (verbose || result.status() != Status.CHANGED || result.printsMessage())) {
+    if (!failed
+        && (verbose || check || result.status() != Status.CHANGED || result.printsMessage())) {
       result.message().ifPresent(text -> text.lines().forEach(line -> lines.add("    " + line)));
     }
     group

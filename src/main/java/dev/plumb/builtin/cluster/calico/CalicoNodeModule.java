@@ -43,7 +43,7 @@ public final class CalicoNodeModule implements TaskModule<CalicoNodeSpec, Calico
   public Footprint footprint(CalicoNodeSpec spec) {
     return Footprint.NONE
         .with(ResourceUse.of(Resource.of("Calico node"), spec.state()).with("arguments", spec))
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

@@ -30,7 +30,7 @@ final class PreflightChecks {
   private final SortedMap<HostName, PreflightSpec> specs;
   private final SortedMap<HostName, ObservedHost> observed;
 
-  private final Findings findings = new Findings();
+  private final PreflightFindings findings = new PreflightFindings();
 
   private PreflightChecks(Map<HostName, PreflightSpec> specs, Map<HostName, ObservedHost> found) {
     this.specs = new TreeMap<>(specs);

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param refusals reasons not to begin
  * @param warnings the same on a host that runs its part already, whose repair must stay possible
  */
-record SystemChecks(Findings refusals, Findings warnings) {
+record SystemChecks(PreflightFindings refusals, PreflightFindings warnings) {
 
   /** RFC 1918, RFC 6598, RFC 4193, loopback and link-local addresses. */
   private static final List<IpNetwork> PRIVATE =
@@ -32,7 +32,7 @@ record SystemChecks(Findings refusals, Findings warnings) {
           .toList();
 
   static SystemChecks of(Map<HostName, PreflightSpec> specs, Map<HostName, ObservedHost> found) {
-    SystemChecks checks = new SystemChecks(new Findings(), new Findings());
+    SystemChecks checks = new SystemChecks(new PreflightFindings(), new PreflightFindings());
     new TreeMap<>(found)
         .forEach((host, is) -> checks.check(host, Objects.requireNonNull(specs.get(host)), is));
     return checks;
@@ -43,7 +43,7 @@ record SystemChecks(Findings refusals, Findings warnings) {
     boolean runs =
         is.ports().stream()
             .anyMatch(holder -> holder.isUnit(spec.ports().getOrDefault(holder.port(), "")));
-    Findings doubts = runs ? warnings : refusals;
+    PreflightFindings doubts = runs ? warnings : refusals;
     checkPlatform(host, spec, is, doubts);
     HostSystem system = is.system();
     for (String conflict : system.conflicts()) {
@@ -64,7 +64,8 @@ record SystemChecks(Findings refusals, Findings warnings) {
     spec.address().filter(SystemChecks::isPublic).ifPresent(at -> checkPublic(host, spec, at));
   }
 
-  private void checkPlatform(HostName host, PreflightSpec spec, ObservedHost is, Findings doubts) {
+  private void checkPlatform(
+      HostName host, PreflightSpec spec, ObservedHost is, PreflightFindings doubts) {
     HostSystem system = is.system();
     if (!spec.systems().isEmpty() && spec.systems().stream().noneMatch(system::is)) {
       doubts.add(

@@ -37,7 +37,7 @@ public final class WeaveModule implements TaskModule<WeaveSpec, WeaveState> {
   public Footprint footprint(WeaveSpec spec) {
     return Footprint.NONE
         .with(ResourceUse.of(Resource.of("Weave router"), spec.state()).with("arguments", spec))
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

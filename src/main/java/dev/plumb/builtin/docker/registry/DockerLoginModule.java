@@ -131,7 +131,7 @@ public final class DockerLoginModule
                 .with("username", spec.username())
                 .with("password", spec.password()))
         .with(PathUse.Access.EDITS, spec.configPath().stream())
-        .with(Footprint.Scope.OTHER_FILES);
+        .with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileProblems;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Findings;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -95,6 +96,21 @@ public final class GetUrlModule
   @Override
   public List<ChangedPath> targets(GetUrlSpec spec) {
     return List.of(spec.options(spec.dest().path()).target(Optional.of(spec.url().fileName())));
+  }
+
+  @Override
+  public Found withPrerequisites(GetUrlSpec spec, Found found, EarlierTasks earlier) {
+    RemotePath dest = spec.dest().path();
+    boolean into =
+        spec.dest().folder()
+            || (found.at.entry instanceof FileEntry.Missing && earlier.makeDirectoryOf(dest));
+    FileEntry entry = into ? found.at.entry.orProvidedDirectory(dest, earlier) : found.at.entry;
+    return new Found(
+        new DownloadTarget(
+            entry, found.at.folder.orProvidedDirectory(dest.parent(), earlier), found.at.digest),
+        into ? new DownloadTarget(found.inside.entry, entry, found.inside.digest) : found.inside,
+        found.downloader,
+        found.offered);
   }
 
   @Override

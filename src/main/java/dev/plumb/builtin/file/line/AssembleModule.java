@@ -14,6 +14,7 @@ import dev.plumb.host.files.ValidationCommand;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Findings;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -187,6 +188,12 @@ public final class AssembleModule
   @Override
   public List<ChangedPath> targets(Spec spec) {
     return List.of(spec.options().target(Optional.empty()));
+  }
+
+  @Override
+  public Found withPrerequisites(Spec spec, Found found, EarlierTasks earlier) {
+    return new Found(
+        found.fragments(), found.at().withDirectory(spec.dest(), earlier), found.checksum());
   }
 
   @Override

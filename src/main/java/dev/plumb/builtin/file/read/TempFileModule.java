@@ -75,7 +75,7 @@ public final class TempFileModule
 
   @Override
   public Footprint footprint(Spec spec) {
-    return Footprint.NONE.needs(spec.path()).with(Footprint.Scope.OTHER_FILES);
+    return Footprint.NONE.needs(spec.path()).with(Footprint.Reach.OTHER_FILES);
   }
 
   @Override

@@ -160,7 +160,7 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
                 .map(RemotePath::of)
                 .stream())
         .with(PathUse.Access.AFFECTS, spec.virtualenv().stream())
-        .with(present ? Footprint.Scope.INSTALLS_PACKAGES : Footprint.Scope.OTHER_FILES);
+        .with(present ? Footprint.Reach.INSTALLS_PACKAGES : Footprint.Reach.OTHER_FILES);
   }
 
   @Override

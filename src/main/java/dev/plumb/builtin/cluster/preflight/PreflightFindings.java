@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Texts in the order of their discovery, each with the hosts that it applies to. */
-final class Findings {
+final class PreflightFindings {
 
   private final Map<String, List<String>> hostsByText = new LinkedHashMap<>();
 

@@ -1,0 +1,3 @@
+web_root: /srv/www
+web_port: 8080
+web_title: It works

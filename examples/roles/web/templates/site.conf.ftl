@@ -1,0 +1,4 @@
+server {
+    listen ${web_port};
+    root ${web_root};
+}
