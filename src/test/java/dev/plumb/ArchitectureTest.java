@@ -41,6 +41,7 @@ class ArchitectureTest {
     "dev.plumb.module..",
     "dev.plumb.builtin..",
     "dev.plumb.transport.shell..",
+    "dev.plumb.jinja..",
     "dev.plumb.template.."
   };
 
@@ -142,19 +143,32 @@ class ArchitectureTest {
               "json",
               "value",
               "diagnostic"),
+          row("jinja.syntax", "Jinja2's grammar"),
+          row("jinja.python", "Python's values and operations", "value", "diagnostic"),
+          row(
+              "jinja.library",
+              "Filters, tests and lookups of Jinja2 and Ansible",
+              "jinja.*",
+              "template.function",
+              "playbook.yaml",
+              "vault",
+              "json",
+              "value",
+              "diagnostic"),
+          row("jinja", "Evaluates Jinja2", "jinja.*", "value", "diagnostic"),
           row(
               "template",
-              "Templates and expressions, by FreeMarker",
+              "Templates and expressions, in the language of their file",
+              "jinja..",
               "template.function",
               "playbook.yaml",
               "json",
               "value",
               "diagnostic"),
-          row("convert.jinja", "Jinja2's grammar"),
           row(
               "convert",
               "Ansible's files into plumb's",
-              "convert.jinja",
+              "jinja.syntax",
               "template..",
               "playbook..",
               "module",
@@ -565,7 +579,7 @@ class ArchitectureTest {
   static final ArchRule onlyClassesThatFewRunsLoadNameBouncyCastle =
       noClasses()
           .that()
-          .haveNameNotMatching(".*\\.(Sntrup|KeyWrap)")
+          .haveNameNotMatching(".*\\.(Sntrup|KeyWrap|Bcrypt)")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.bouncycastle..");

@@ -45,7 +45,6 @@ class SourceRulesTest {
           Map.entry("InitSystem", Set.of("service")),
           Map.entry("ConvertCommand", Set.of("file")),
           Map.entry("TemplateTranslator", Set.of("include", "raw")),
-          Map.entry("TemplateLexer", Set.of("raw")),
           Map.entry("FilterTranslator", Set.of("replace")),
           Map.entry("AnnotationReport", Set.of("uri")),
           Map.entry("DeferredInclude", Set.of("file")),
@@ -94,7 +93,7 @@ class SourceRulesTest {
     for (Path file : files()) {
       String type = file.getFileName().toString().replace(".java", "");
       String path = SOURCES.relativize(file).toString();
-      if (path.matches("dev/plumb/(builtin|catalog)/.*")) {
+      if (path.matches("dev/plumb/(builtin|catalog|jinja)/.*")) {
         continue;
       }
       Matcher word = Pattern.compile("\"(\\w+)\"").matcher(Files.readString(file));

@@ -1,8 +1,8 @@
 package dev.plumb.convert;
 
 import dev.plumb.convert.Code.ValueKind;
-import dev.plumb.convert.jinja.Expr;
-import dev.plumb.convert.jinja.ExpressionParser;
+import dev.plumb.jinja.syntax.Expr;
+import dev.plumb.jinja.syntax.ExpressionParser;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -132,7 +132,7 @@ final class ExpressionTranslator {
    * Translates an expression as the source has it.
    *
    * @throws Untranslatable if a person must do it
-   * @throws dev.plumb.convert.jinja.JinjaSyntaxException if Jinja2 would not accept it
+   * @throws dev.plumb.jinja.syntax.JinjaSyntaxException if Jinja2 would not accept it
    */
   Code translate(String source) {
     return translate(ExpressionParser.parse(source));
@@ -188,10 +188,11 @@ final class ExpressionTranslator {
     return switch (expression) {
       case Expr.Name(String name) -> name(name);
       case Expr.Str(String text) -> text(text);
+      case Expr.Spread _ -> throw new Untranslatable("arguments with * or **");
       case Expr.Numeral(String digits) -> Code.of(digits, ValueKind.NUMBER);
       case Expr.Constant(Optional<Boolean> truth) ->
           truth.map(t -> Code.of(t.toString(), ValueKind.BOOL)).orElseGet(this::none);
-      case Expr.Sequence(List<Expr> items) -> Code.of("[" + list(items) + "]", ValueKind.LIST);
+      case Expr.Sequence(List<Expr> items, _) -> Code.of("[" + list(items) + "]", ValueKind.LIST);
       case Expr.Mapping(List<Map.Entry<Expr, Expr>> entries) ->
           Code.of(
               entries.stream()

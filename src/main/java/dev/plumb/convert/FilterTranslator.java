@@ -1,7 +1,7 @@
 package dev.plumb.convert;
 
 import dev.plumb.convert.Code.ValueKind;
-import dev.plumb.convert.jinja.Expr;
+import dev.plumb.jinja.syntax.Expr;
 import dev.plumb.template.Functions;
 import dev.plumb.template.function.ExpressionFunction;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ final class FilterTranslator {
         Expr found = new Expr.Subscript(args.list().getFirst(), filter.of());
         for (Expr key : args.list().subList(1, args.list().size())) {
           found =
-              key instanceof Expr.Sequence(List<Expr> keys)
+              key instanceof Expr.Sequence(List<Expr> keys, _)
                   ? keys.stream().reduce(found, Expr.Subscript::new)
                   : new Expr.Subscript(found, key);
         }

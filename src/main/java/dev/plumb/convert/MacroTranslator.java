@@ -1,8 +1,8 @@
 package dev.plumb.convert;
 
 import dev.plumb.convert.Code.ValueKind;
-import dev.plumb.convert.jinja.Expr;
-import dev.plumb.convert.jinja.ExpressionParser;
+import dev.plumb.jinja.syntax.Expr;
+import dev.plumb.jinja.syntax.ExpressionParser;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

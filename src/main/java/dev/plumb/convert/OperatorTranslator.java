@@ -1,7 +1,7 @@
 package dev.plumb.convert;
 
 import dev.plumb.convert.Code.ValueKind;
-import dev.plumb.convert.jinja.Expr;
+import dev.plumb.jinja.syntax.Expr;
 import java.util.List;
 
 /**
@@ -30,7 +30,7 @@ final class OperatorTranslator {
       return new FormatTranslator(translator)
           .format(
               left,
-              binary.right() instanceof Expr.Sequence(List<Expr> items)
+              binary.right() instanceof Expr.Sequence(List<Expr> items, _)
                   ? items
                   : List.of(binary.right()));
     }

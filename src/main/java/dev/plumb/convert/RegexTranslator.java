@@ -1,7 +1,7 @@
 package dev.plumb.convert;
 
 import dev.plumb.convert.Code.ValueKind;
-import dev.plumb.convert.jinja.Expr;
+import dev.plumb.jinja.syntax.Expr;
 import java.util.Map;
 import java.util.regex.Pattern;
 

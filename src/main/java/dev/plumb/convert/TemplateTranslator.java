@@ -2,11 +2,11 @@ package dev.plumb.convert;
 
 import dev.plumb.convert.Code.ValueKind;
 import dev.plumb.convert.Finding.Verdict;
-import dev.plumb.convert.jinja.Expr;
-import dev.plumb.convert.jinja.ExpressionParser;
-import dev.plumb.convert.jinja.JinjaSyntaxException;
-import dev.plumb.convert.jinja.LoopHeader;
-import dev.plumb.convert.jinja.TemplateLexer;
+import dev.plumb.jinja.syntax.Expr;
+import dev.plumb.jinja.syntax.ExpressionParser;
+import dev.plumb.jinja.syntax.JinjaSyntaxException;
+import dev.plumb.jinja.syntax.LoopHeader;
+import dev.plumb.jinja.syntax.TemplateLexer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.plumb.convert;
 
 import dev.plumb.convert.Code.ValueKind;
-import dev.plumb.convert.jinja.Expr;
+import dev.plumb.jinja.syntax.Expr;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -137,7 +137,7 @@ final class TestTranslator {
   private Optional<Code> same(Expr value, Expr constant) {
     return switch (constant) {
       case Expr.Constant(Optional<Boolean> truth) when truth.isEmpty() -> Optional.of(none(value));
-      case Expr.Sequence(List<Expr> items) ->
+      case Expr.Sequence(List<Expr> items, _) ->
           Optional.of(sameContent(value, constant, items.isEmpty()));
       case Expr.Mapping(var entries) ->
           Optional.of(sameContent(value, constant, entries.isEmpty()));

@@ -1,7 +1,7 @@
 package dev.plumb.convert;
 
 import dev.plumb.convert.Code.ValueKind;
-import dev.plumb.convert.jinja.Expr;
+import dev.plumb.jinja.syntax.Expr;
 import java.util.Optional;
 
 /** Translates filters for times. Times are numbers of seconds in plumb. */

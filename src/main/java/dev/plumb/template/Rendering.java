@@ -1,7 +1,9 @@
 package dev.plumb.template;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.jinja.library.JinjaPlugins;
 import dev.plumb.template.function.ControllerAccess;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
@@ -37,7 +39,12 @@ final class Rendering implements TemplateHashModel {
 
   private static final Pattern OTHER = Pattern.compile("\\$\\{(\\w+(?:\\.\\w+)*)\\}");
 
+  /** The result of Jinja2's {@code omit}, which lists and mappings leave out; by identity. */
+  static final Value OMITTED = new Value.Null(Place.NONE);
+
   private final TemplateCompiler compiler;
+  private final Optional<JinjaPlugins> plugins;
+  private @Nullable JinjaRendering jinja;
   private final ControllerAccess controller;
   private final Scope scope;
   private final WorkMeter meter;
@@ -67,12 +74,21 @@ final class Rendering implements TemplateHashModel {
 
   private boolean assumesNotSkipped;
 
-  Rendering(TemplateCompiler compiler, ControllerAccess outside, Scope scope) {
-    this(compiler, outside, scope, new WorkMeter());
+  Rendering(
+      TemplateCompiler compiler,
+      ControllerAccess outside,
+      Optional<JinjaPlugins> plugins,
+      Scope scope) {
+    this(compiler, outside, plugins, scope, new WorkMeter());
   }
 
   private Rendering(
-      TemplateCompiler compiler, ControllerAccess outside, Scope scope, WorkMeter meter) {
+      TemplateCompiler compiler,
+      ControllerAccess outside,
+      Optional<JinjaPlugins> plugins,
+      Scope scope,
+      WorkMeter meter) {
+    this.plugins = plugins;
     this.meter = meter;
     this.compiler = compiler;
     this.controller = outside;
@@ -81,6 +97,26 @@ final class Rendering implements TemplateHashModel {
 
   ControllerAccess controller() {
     return controller;
+  }
+
+  TemplateCompiler compiler() {
+    return compiler;
+  }
+
+  Optional<JinjaPlugins> plugins() {
+    return plugins;
+  }
+
+  JinjaRendering jinja() {
+    if (jinja == null) {
+      jinja = new JinjaRendering(this);
+    }
+    return jinja;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // All nulls are equal.
+  static boolean isOmitted(Value value) {
+    return value == OMITTED;
   }
 
   WorkMeter meter() {
@@ -178,8 +214,8 @@ final class Rendering implements TemplateHashModel {
   }
 
   /** Returns the rendering for another scope; a cycle may lead through several. */
-  private Rendering in(Scope other) {
-    Rendering there = new Rendering(compiler, controller, other, meter);
+  Rendering in(Scope other) {
+    Rendering there = new Rendering(compiler, controller, plugins, other, meter);
     inProgress.stream()
         .filter(path -> scope.scopeOf(path).isPresent())
         .forEach(there.inProgress::add);
@@ -210,6 +246,7 @@ final class Rendering implements TemplateHashModel {
           attempt.attempt(() -> list.add(renderDeep(item, itemPath)));
         }
         attempt.throwCollected();
+        list.removeIf(Rendering::isOmitted);
         yield new Value.Items(list, items.place());
       }
       case Value.Entries entries -> {
@@ -225,6 +262,7 @@ final class Rendering implements TemplateHashModel {
                             map.put(
                                 key, renderDeep(item, path.isEmpty() ? "" : path + "." + key))));
         attempt.throwCollected();
+        map.values().removeIf(Rendering::isOmitted);
         yield new Value.Entries(map, entries.keyPlaces(), entries.open(), entries.place());
       }
       case Value.Unknown unknown -> throw new UnknownValueException(unknown.why());
@@ -265,6 +303,9 @@ final class Rendering implements TemplateHashModel {
   }
 
   private Value text(Value.Text text) {
+    if (text.place().language() == Language.JINJA2) {
+      return jinja().text(text);
+    }
     TemplateSource written = TemplateSource.text(text);
     written.rejectJinja(scope);
     FastTemplate simple = compiler.fastTemplate(written);

@@ -44,6 +44,15 @@ public interface Scope {
     return folders().stream().flatMap(folder -> Stream.of(folder + "/" + kind, folder)).toList();
   }
 
+  /**
+   * Returns the hosts of the inventory that a pattern matches.
+   *
+   * @throws IllegalArgumentException with a full sentence if there is no inventory
+   */
+  default List<String> hosts(String pattern) {
+    throw new IllegalArgumentException("The inventory is not available here.");
+  }
+
   /** Returns all names, for suggestions. */
   Set<String> names();
 }

@@ -29,6 +29,8 @@ final class TemplateCompiler {
   /** The variable that receives an expression's value. */
   static final String RESULT = "r";
 
+  private @Nullable JinjaCompiler jinja;
+
   private static final String PREFIX = "<#assign " + RESULT + "=(";
   private static final String SUFFIX = ")>";
 
@@ -202,5 +204,13 @@ final class TemplateCompiler {
     } catch (ClassNotFoundException e) {
       throw new IllegalStateException("No logging needs no class. This is a bug in plumb.", e);
     }
+  }
+
+  /** Returns the parser of Jinja2, whose classes a run without Jinja2 never loads. */
+  synchronized JinjaCompiler jinja() {
+    if (jinja == null) {
+      jinja = new JinjaCompiler();
+    }
+    return jinja;
   }
 }

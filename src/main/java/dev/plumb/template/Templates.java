@@ -3,8 +3,10 @@ package dev.plumb.template;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.jinja.library.JinjaPlugins;
 import dev.plumb.template.function.ControllerAccess;
 import dev.plumb.value.JinjaExpression;
 import dev.plumb.value.UnknownValueException;
@@ -18,7 +20,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Renders templates and evaluates expressions with FreeMarker. Thread-safe.
+ * Renders templates and evaluates expressions, each in the {@link Language} of its place:
+ * FreeMarker, or Jinja2 for Ansible's content. Thread-safe.
  *
  * <p>Every method with a scope throws {@link BadInputException} with the place in the user's file
  * when rendering fails, and {@link dev.plumb.value.UnknownValueException} when it needs an unknown
@@ -30,7 +33,8 @@ public final class Templates {
   private static final Pattern HINT =
       Pattern.compile("(?s)(?<=not expected here\\.) (In|To test).*|\\s*In FreeMarker, \"x \\| .*");
 
-  private final TemplateCompiler compiler = new TemplateCompiler();
+  private final TemplateCompiler compiler;
+  private final Optional<JinjaPlugins> plugins;
   private final ControllerAccess outside;
   private final Function<String, Optional<String>> translation;
 
@@ -47,8 +51,31 @@ public final class Templates {
    * @param translation of a condition that is written in Jinja2, for errors; nothing for others
    */
   public Templates(ControllerAccess outside, Function<String, Optional<String>> translation) {
+    this(new TemplateCompiler(), outside, translation, Optional.empty());
+  }
+
+  private Templates(
+      TemplateCompiler compiler,
+      ControllerAccess outside,
+      Function<String, Optional<String>> translation,
+      Optional<JinjaPlugins> plugins) {
+    this.compiler = compiler;
     this.outside = outside;
     this.translation = translation;
+    this.plugins = plugins;
+  }
+
+  /** Returns templates whose Jinja2 can also call the plugins of a project. */
+  public Templates with(JinjaPlugins added) {
+    return new Templates(compiler, outside, translation, Optional.of(added));
+  }
+
+  private Rendering rendering(Scope scope) {
+    return new Rendering(compiler, outside, plugins, scope);
+  }
+
+  private static boolean isJinja(Place place) {
+    return place.language() == Language.JINJA2;
   }
 
   /** Renders every template within a value. A text that is exactly one ${...} keeps its type. */
@@ -56,21 +83,20 @@ public final class Templates {
     return switch (value) {
       case Value.Text text when !text.template() -> text;
       case Value.Num _, Value.Bool _, Value.Null _ -> value;
-      default ->
-          bounded(
-              value.place(), () -> new Rendering(compiler, outside, scope).renderDeep(value, ""));
+      default -> {
+        Value result = bounded(value.place(), () -> rendering(scope).renderDeep(value, ""));
+        yield Rendering.isOmitted(result) ? new Value.Null(value.place()) : result;
+      }
     };
   }
 
   /** Evaluates a bare expression ({@code when}); a Bool or Num is returned unchanged. */
   public Value evaluate(Value expression, Scope scope) {
     return switch (expression) {
+      case Value.Text text when isJinja(text.place()) ->
+          bounded(text.place(), () -> rendering(scope).jinja().expression(text));
       case Value.Text text ->
-          bounded(
-              text.place(),
-              () ->
-                  new Rendering(compiler, outside, scope)
-                      .expression(TemplateSource.expression(text)));
+          bounded(text.place(), () -> rendering(scope).expression(TemplateSource.expression(text)));
       case Value.Bool _, Value.Num _ -> expression;
       case Value.Unknown(String why, _) -> throw new UnknownValueException(why);
       default -> throw notAnExpression(expression);
@@ -88,18 +114,30 @@ public final class Templates {
           switch (text.text().strip()) {
             case "true", "True", "yes", "on" -> true;
             case "false", "False", "no", "off" -> false;
-            default -> holds(text, scope);
+            default ->
+                isJinja(text.place()) ? holdsInJinja(text, scope, false) : holds(text, scope);
           };
+      case Value.Num number when isJinja(number.place()) -> number.exact().doubleValue() != 0;
+      case Value.Null(Place place) when isJinja(place) -> true;
       case Value.Unknown(String why, _) -> throw new UnknownValueException(why);
       default -> throw notAnExpression(expression);
     };
   }
 
+  /** As {@link #holds}; in Jinja2, a template may also yield a list of conditions. */
+  public boolean asserts(Value expression, Scope scope) {
+    return (expression instanceof Value.Text text && text.template() && isJinja(text.place()))
+        ? holdsInJinja(text, scope, true)
+        : holds(expression, scope);
+  }
+
+  private boolean holdsInJinja(Value.Text text, Scope scope, boolean assertion) {
+    return bounded(text.place(), () -> rendering(scope).jinja().holds(text, assertion));
+  }
+
   private boolean holds(Value.Text text, Scope scope) {
     try {
-      return bounded(
-          text.place(),
-          () -> new Rendering(compiler, outside, scope).holds(TemplateSource.expression(text)));
+      return bounded(text.place(), () -> rendering(scope).holds(TemplateSource.expression(text)));
     } catch (BadInputException e) {
       throw new BadInputException(withTranslation(text, e.diagnostics()));
     }
@@ -130,14 +168,37 @@ public final class Templates {
    * @throws IllegalArgumentException with a full sentence that describes the problem
    */
   public Value call(String function, List<Value> args, Scope scope) {
-    return Functions.call(function, args, new Rendering(compiler, outside, scope));
+    return Functions.call(function, args, rendering(scope));
+  }
+
+  /**
+   * Returns the items of Ansible's loop {@code with_NAME}, for any lookup.
+   *
+   * @param terms not rendered
+   * @param kind the directory in which {@code first_found} searches first
+   */
+  public List<Value> lookup(String name, Value terms, String kind, Scope scope) {
+    return bounded(terms.place(), () -> rendering(scope).jinja().loop(name, terms, kind));
   }
 
   /** Renders a whole template file. */
   public String renderFile(SourceText template, Scope scope) {
+    return renderFile(template.name(), template, Value.Entries.EMPTY, scope);
+  }
+
+  /**
+   * Renders the template file of a task.
+   *
+   * @param name as the task names the file
+   * @param args the arguments of the task, not rendered; Jinja2 reads its options from them
+   */
+  public String renderFile(String name, SourceText template, Value.Entries args, Scope scope) {
+    if (template.language() == Language.JINJA2) {
+      return bounded(
+          Place.of(template, 1, 1), () -> rendering(scope).jinja().file(name, template, args));
+    }
     return bounded(
-        Place.of(template, 1, 1),
-        () -> new Rendering(compiler, outside, scope).file(TemplateSource.file(template)));
+        Place.of(template, 1, 1), () -> rendering(scope).file(TemplateSource.file(template)));
   }
 
   /** Reports a template that is too deep or too large for the JVM as an error of the user. */
@@ -174,7 +235,7 @@ public final class Templates {
     List<Diagnostic> found = new ArrayList<>();
     value.forEachScalar(
         part -> {
-          if (part instanceof Value.Text text && text.template()) {
+          if (part instanceof Value.Text text && text.template() && !isJinja(text.place())) {
             JinjaExpression.in(text.text()).stream()
                 .map(each -> TemplateSource.text(text).problem(each, isVariable.test(each.name())))
                 .forEach(found::add);
@@ -193,6 +254,7 @@ public final class Templates {
         problems.addAll(withTranslation(text, found.all()));
       }
       case Value.Bool _, Value.Num _ -> {}
+      case Value.Null(Place place) when isJinja(place) -> {}
       default -> problems.addAll(notAnExpression(expression).diagnostics());
     }
     return problems.all();
@@ -205,12 +267,29 @@ public final class Templates {
     return problems.all();
   }
 
+  /** Returns what a string in Jinja2 names: a template, or a bare expression. */
+  public TemplateUsage usage(Value.Text text, boolean isExpression) {
+    return usage(isExpression ? TemplateSource.expression(text) : TemplateSource.text(text));
+  }
+
+  /** Returns what a template file in Jinja2 names. */
+  public TemplateUsage usage(SourceText template) {
+    return usage(TemplateSource.file(template));
+  }
+
+  private TemplateUsage usage(TemplateSource written) {
+    return bounded(written.place(), () -> JinjaChecks.usage(compiler.jinja(), written));
+  }
+
   private void check(TemplateSource written, Diagnostics problems) {
-    if (compiler.fastTemplate(written) != null) {
-      return;
-    }
     try {
-      bounded(written.place(), () -> compiler.compile(written));
+      if (isJinja(written.place())) {
+        problems.addAll(
+            bounded(
+                written.place(), () -> JinjaChecks.problems(compiler.jinja(), written, plugins)));
+      } else if (compiler.fastTemplate(written) == null) {
+        bounded(written.place(), () -> compiler.compile(written));
+      }
     } catch (BadInputException e) {
       problems.addAll(e.diagnostics());
     }

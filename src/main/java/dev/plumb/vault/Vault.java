@@ -114,6 +114,11 @@ public final class Vault {
    * @throws BadInputException if plumb could not read the result
    */
   public static String encrypt(Bytes content, VaultPassword password) {
+    return encrypt(content, password, Optional.empty());
+  }
+
+  /** As {@link #encrypt(Bytes, VaultPassword)}; a fixed salt makes the result repeatable. */
+  public static String encrypt(Bytes content, VaultPassword password, Optional<Bytes> fixedSalt) {
     if (content.size() > Ciphertext.MAX_VAULT_CONTENT) {
       throw new BadInputException(
           "File too large",
@@ -126,6 +131,7 @@ public final class Vault {
     }
     byte[] salt = new byte[SALT];
     new SecureRandom().nextBytes(salt);
+    salt = fixedSalt.map(Bytes::toArray).orElse(salt);
     VaultCipher cipher = new VaultCipher(password.secret(), salt);
     byte[] data = cipher.encrypt(content.toArray());
     Optional<String> id =

@@ -17,9 +17,12 @@ import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -28,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Gives expressions access to the control machine. */
@@ -85,8 +89,7 @@ public final class LocalControllerAccess implements ControllerAccess {
           ? TextDecoder.decode(Bytes.utf8(decrypt(text, file)).toArray())
           : text;
     } catch (IOException e) {
-      throw new IllegalArgumentException(
-          "The file \"%s\" %s".formatted(file, InputFile.problem(file, e)), e);
+      throw unreadable(file, e);
     }
   }
 
@@ -204,6 +207,68 @@ public final class LocalControllerAccess implements ControllerAccess {
     }
     environment.redaction().register(Secret.of(password));
     return password;
+  }
+
+  @Override
+  public synchronized String updateSecret(
+      String path, String folder, UnaryOperator<String> change) {
+    Path file = Path.of(folder).resolve(path);
+    String before = Files.exists(file) ? file(path, folder).stripTrailing() : "";
+    String after = change.apply(before);
+    if (!after.equals(before)) {
+      if (Files.exists(file) && isEncrypted(file.toString())) {
+        throw new IllegalArgumentException(
+            "The file \"%s\" is encrypted, so no salt can be added to it.".formatted(file));
+      }
+      store(file, after);
+    }
+    return after;
+  }
+
+  @Override
+  public Optional<Status> status(String path, boolean follow) {
+    Path file = Path.of(path);
+    LinkOption[] options =
+        follow ? new LinkOption[0] : new LinkOption[] {LinkOption.NOFOLLOW_LINKS};
+    try {
+      return Files.exists(file, options)
+          ? Optional.of(
+              new Status(
+                  Files.readAttributes(file, PosixFileAttributes.class, options),
+                  (Long) Files.getAttribute(file, "unix:dev", options)))
+          : Optional.empty();
+    } catch (IOException e) {
+      throw unreadable(file, e);
+    }
+  }
+
+  @Override
+  public boolean isEncrypted(String path) {
+    try {
+      return Ciphertext.isVault(Bytes.of(InputFile.bytes(Path.of(path))).text());
+    } catch (IOException e) {
+      throw unreadable(Path.of(path), e);
+    }
+  }
+
+  private static IllegalArgumentException unreadable(Path file, IOException e) {
+    return new IllegalArgumentException(
+        "The file \"%s\" %s".formatted(file, InputFile.problem(file, e)), e);
+  }
+
+  @Override
+  public String download(Download request) {
+    return UrlReader.read(request, environment.variables());
+  }
+
+  @Override
+  public Instant now() {
+    return Instant.now();
+  }
+
+  @Override
+  public String hostName() {
+    return output("uname -n", ".").strip();
   }
 
   private static void store(Path file, String password) {

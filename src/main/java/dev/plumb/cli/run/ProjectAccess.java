@@ -6,8 +6,10 @@ import dev.plumb.remote.Target;
 import dev.plumb.template.function.ControllerAccess;
 import dev.plumb.value.Redaction;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Gives expressions access to the files of the project, which are the same on all workers of a
@@ -64,6 +66,31 @@ final class ProjectAccess implements ControllerAccess {
   @Override
   public String password(String path, String folder, int length) {
     throw unavailable("Generated passwords");
+  }
+
+  @Override
+  public String updateSecret(String path, String folder, UnaryOperator<String> change) {
+    throw unavailable("Generated passwords");
+  }
+
+  @Override
+  public String download(Download request) {
+    throw unavailable("URLs");
+  }
+
+  @Override
+  public Optional<Status> status(String path, boolean follow) {
+    return machine.status(checked(path), follow);
+  }
+
+  @Override
+  public boolean isEncrypted(String path) {
+    return machine.isEncrypted(checked(path));
+  }
+
+  @Override
+  public Instant now() {
+    return machine.now();
   }
 
   @Override

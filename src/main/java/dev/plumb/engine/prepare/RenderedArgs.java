@@ -1,10 +1,14 @@
 package dev.plumb.engine.prepare;
 
+import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.SourceText;
 import dev.plumb.engine.files.LocalFiles;
 import dev.plumb.engine.vars.HostScope;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.module.ArgContext;
+import dev.plumb.module.KeyValueArgs;
 import dev.plumb.playbook.SearchPath;
 import dev.plumb.remote.RunAs;
 import dev.plumb.template.Templates;
@@ -67,12 +71,21 @@ record RenderedArgs(
 
   @Override
   public Content template(String name, Place place) {
+    SourceText file = files.template(local(name), instance.task(), instance.play(), place);
     return Content.utf8(
-        templates.renderFile(
-            files
-                .template(local(name), instance.task(), instance.play(), place)
-                .in(place.language()),
-            scope));
+        templates.renderFile(name, file.in(place.language()), taskArgs(place), scope));
+  }
+
+  /** Returns the arguments of the task, among which Jinja2 has options. */
+  private Value.Entries taskArgs(Place place) {
+    Value args = instance.task().args();
+    if (args instanceof Value.Text text && place.language() == Language.JINJA2) {
+      args =
+          text.text().strip().startsWith("{")
+              ? render(text)
+              : KeyValueArgs.parse(text, new Diagnostics());
+    }
+    return args instanceof Value.Entries entries ? entries : Value.Entries.EMPTY;
   }
 
   /** Expands {@code ~} in a path of the control machine. */
@@ -105,7 +118,7 @@ record RenderedArgs(
 
   @Override
   public boolean holds(Value expression) {
-    return templates.holds(expression, scope);
+    return templates.asserts(expression, scope);
   }
 
   /**

@@ -335,6 +335,13 @@ public final class HostScope implements Scope {
         .orElseGet(Scope.super::folders);
   }
 
+  @Override
+  public List<String> hosts(String pattern) {
+    // A task may add hosts.
+    usedTaskResults = true;
+    return run.matchHosts(pattern, Place.NONE).stream().map(HostName::value).toList();
+  }
+
   private static Optional<Value> pick(Map<String, Value> vars, String name) {
     return Optional.ofNullable(vars.get(name));
   }

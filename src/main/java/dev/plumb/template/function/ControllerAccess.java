@@ -1,8 +1,14 @@
 package dev.plumb.template.function;
 
 import dev.plumb.value.Redaction;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Gives expressions access to the control machine. Thread-safe. */
 public interface ControllerAccess {
@@ -64,6 +70,68 @@ public interface ControllerAccess {
    */
   default String output(String command, String folder) {
     throw new IllegalArgumentException("Commands are not available here.");
+  }
+
+  /**
+   * Returns the secret line in a file after a change; a missing file is empty. A changed line is
+   * stored where only its owner can read it.
+   *
+   * @throws IllegalArgumentException with a full sentence that describes the problem
+   */
+  default String updateSecret(String path, String folder, UnaryOperator<String> change) {
+    throw new IllegalArgumentException("Passwords are not available here.");
+  }
+
+  /** What a path names. */
+  record Status(PosixFileAttributes attributes, long device) {
+    public boolean isSame(Status other) {
+      return Objects.equals(attributes.fileKey(), other.attributes.fileKey());
+    }
+  }
+
+  /**
+   * Returns what a path names, if anything.
+   *
+   * @param follow whether a symbolic link is followed
+   * @throws IllegalArgumentException with a full sentence that describes the problem
+   */
+  default Optional<Status> status(String path, boolean follow) {
+    throw new IllegalArgumentException("Files are not available here.");
+  }
+
+  /** Returns whether a file is encrypted with Ansible Vault. */
+  default boolean isEncrypted(String path) {
+    throw new IllegalArgumentException("Files are not available here.");
+  }
+
+  /**
+   * A request for the content of a URL.
+   *
+   * @param proxy whether a proxy that the environment names is used
+   * @param redirects whether redirects are followed
+   */
+  record Download(
+      String url,
+      Map<String, String> headers,
+      Duration timeout,
+      boolean proxy,
+      boolean redirects) {}
+
+  /**
+   * Returns the content of a URL.
+   *
+   * @throws IllegalArgumentException with a full sentence that describes the problem
+   */
+  default String download(Download request) {
+    throw new IllegalArgumentException("URLs are not available here.");
+  }
+
+  default Instant now() {
+    throw new IllegalArgumentException("The time is not available here.");
+  }
+
+  default String hostName() {
+    throw new IllegalArgumentException("The name of the control machine is not available here.");
   }
 
   /** Returns the known secrets. What a function makes of one is added to them. */

@@ -5,14 +5,12 @@ import dev.plumb.playbook.yaml.PythonYaml;
 import dev.plumb.value.Value;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,7 +23,7 @@ public final class FormatFunctions {
       Pattern.compile("%([-+ 0]*\\d*(?:\\.\\d+)?)([sdifxX%])");
 
   /** Ansible's namespace of generated UUIDs. */
-  private static final UUID NAMESPACE = UUID.fromString("361e6d51-faec-444a-9079-341386da8e2e");
+  public static final String NAMESPACE = "361e6d51faec444a9079341386da8e2e";
 
   public static final List<ExpressionFunction> ALL =
       List.of(
@@ -105,7 +103,10 @@ public final class FormatFunctions {
               "Returns the UUID that Ansible derives from a string.",
               "to_uuid('plumb')?length",
               "36",
-              (args, _) -> Value.text(uuid(args.getFirst().toString()))),
+              (args, _) ->
+                  Value.text(
+                      uuid(
+                          NAMESPACE, args.getFirst().toString().getBytes(StandardCharsets.UTF_8)))),
           new ExpressionFunction(
               "human_readable(bytes)",
               "Returns a number of bytes with a unit.",
@@ -171,15 +172,11 @@ public final class FormatFunctions {
   }
 
   /** Version 5 of RFC 9562: a SHA-1 digest of the namespace and the name. */
-  private static String uuid(String name) {
+  public static String uuid(String namespace, byte[] name) {
     try {
       MessageDigest sha1 = MessageDigest.getInstance("SHA-1");
-      sha1.update(
-          ByteBuffer.allocate(16)
-              .putLong(NAMESPACE.getMostSignificantBits())
-              .putLong(NAMESPACE.getLeastSignificantBits())
-              .array());
-      byte[] digest = sha1.digest(name.getBytes(StandardCharsets.UTF_8));
+      sha1.update(HexFormat.of().parseHex(namespace));
+      byte[] digest = sha1.digest(name);
       digest[6] = (byte) ((digest[6] & 0x0f) | 0x50);
       digest[8] = (byte) ((digest[8] & 0x3f) | 0x80);
       return HexFormat.of()

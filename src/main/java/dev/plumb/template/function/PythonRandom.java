@@ -10,7 +10,7 @@ import java.security.NoSuchAlgorithmException;
  * Python's generator of pseudo-random numbers, the Mersenne Twister: the same seed yields the same
  * numbers, so that a host keeps the values that Ansible chose for it.
  */
-final class PythonRandom {
+public final class PythonRandom {
 
   private static final int SIZE = 624;
   private static final int SHIFT = 397;
@@ -21,10 +21,10 @@ final class PythonRandom {
   /**
    * @param seed a text or a whole number
    */
-  PythonRandom(Value seed) {
+  public PythonRandom(Value seed) {
     this(
-        seed instanceof Value.Num
-            ? BigInteger.valueOf(Arguments.whole(seed)).abs()
+        seed instanceof Value.Num number
+            ? number.number().toBigIntegerExact().abs()
             : withDigest(seed.toString().getBytes(StandardCharsets.UTF_8)));
   }
 
@@ -93,11 +93,20 @@ final class PythonRandom {
   }
 
   /** Returns a number from 0 to the limit, which must be positive and is excluded. */
-  int below(int limit) {
-    int unused = Integer.numberOfLeadingZeros(limit);
-    int number;
+  public int below(int limit) {
+    return (int) below((long) limit);
+  }
+
+  /** As {@link #below(int)}. */
+  public long below(long limit) {
+    int bits = Long.SIZE - Long.numberOfLeadingZeros(limit);
+    long number;
     do {
-      number = word() >>> unused;
+      long low = Integer.toUnsignedLong(word());
+      number =
+          bits <= 32
+              ? low >>> (32 - bits)
+              : low | Integer.toUnsignedLong(word()) >>> (64 - bits) << 32;
     } while (number >= limit);
     return number;
   }

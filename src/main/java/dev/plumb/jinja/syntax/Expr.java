@@ -1,4 +1,4 @@
-package dev.plumb.convert.jinja;
+package dev.plumb.jinja.syntax;
 
 import java.util.List;
 import java.util.Map;
@@ -13,14 +13,21 @@ public sealed interface Expr {
   /** A text literal, unescaped. */
   record Str(String text) implements Expr {}
 
-  /** A number literal as FreeMarker reads it, too. */
+  /** A number literal in decimal digits. */
   record Numeral(String digits) implements Expr {}
 
   /** {@code true}, {@code false} or {@code none}. */
   record Constant(Optional<Boolean> truth) implements Expr {}
 
   /** A list or a tuple. */
-  record Sequence(List<Expr> items) implements Expr {}
+  record Sequence(List<Expr> items, boolean tuple) implements Expr {
+    public Sequence(List<Expr> items) {
+      this(items, false);
+    }
+  }
+
+  /** {@code *of} or {@code **of} among the arguments of a call. */
+  record Spread(Expr of, boolean named) implements Expr {}
 
   /** A mapping; the order of its entries is kept. */
   record Mapping(List<Map.Entry<Expr, Expr>> entries) implements Expr {}

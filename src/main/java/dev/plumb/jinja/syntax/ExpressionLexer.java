@@ -1,5 +1,6 @@
-package dev.plumb.convert.jinja;
+package dev.plumb.jinja.syntax;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -22,53 +23,79 @@ final class ExpressionLexer {
   /**
    * @param text the name, the unescaped text, the digits or the operator
    */
-  record Token(Kind kind, String text) {
+  record Token(Kind kind, String text, int start, int end) {
     boolean is(String word) {
       return kind != Kind.TEXT && text.equals(word);
     }
   }
 
+  static final String QUOTED = "'(?:[^'\\\\]++|\\\\.)*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"";
+
   private static final Pattern TOKEN =
       Pattern.compile(
-          "[\\s\\p{Z}]*(?:(?<number>\\d[\\d_]*(?:\\.\\d+)?(?:[eE][+-]?\\d+)?)"
+          "[\\s\\p{Z}]*(?<token>(?<number>0[xX][\\p{XDigit}_]+|0[oO][0-7_]+|0[bB][01_]+"
+              + "|(?<=\\.)\\d+|\\d[\\d_]*(?:\\.\\d[\\d_]*)?(?:[eE][+-]?\\d+)?)"
               + "|(?<name>[\\p{L}_][\\p{L}\\p{N}_]*)"
-              + "|(?<text>'(?:[^'\\\\]|\\\\.)*'|\"(?:[^\"\\\\]|\\\\.)*\")"
+              + "|(?<text>"
+              + QUOTED
+              + ")"
               + "|(?<operator>\\*\\*|//|==|!=|<=|>=|[-+*/%~<>=|.:,()\\[\\]{}]))",
           Pattern.DOTALL);
   private static final Pattern BLANK = Pattern.compile("[\\s\\p{Z}]*");
   private static final Pattern ESCAPE =
       Pattern.compile(
-          "\\\\(x[0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8}|[0-7]{1,3}|.)", Pattern.DOTALL);
+          "\\\\(x[0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|U00(?:0[0-9a-fA-F]|10)[0-9a-fA-F]{4}|[0-7]{1,3}|.)",
+          Pattern.DOTALL);
 
   private ExpressionLexer() {}
 
-  static List<Token> tokens(String text) {
+  /**
+   * @param offset the index of the text in its template
+   * @param raw whether backslashes in strings are ordinary characters
+   */
+  static List<Token> tokens(String text, int offset, boolean raw) {
     List<Token> tokens = new ArrayList<>();
-    Matcher matcher = TOKEN.matcher(text);
+    Matcher matcher = TOKEN.matcher(text).useTransparentBounds(true);
     int at = 0;
     while (!BLANK.matcher(text).region(at, text.length()).matches()) {
-      if (!matcher.find(at) || matcher.start() != at) {
+      if (!matcher.region(at, text.length()).lookingAt()) {
         throw new JinjaSyntaxException(
-            "\"%s\" is not an expression of Jinja2.".formatted(text.substring(at).strip()));
+            "\"%s\" is not an expression of Jinja2.".formatted(text.substring(at).strip()),
+            offset + text.length() - text.substring(at).stripLeading().length());
       }
       at = matcher.end();
+      int start = offset + matcher.start("token");
+      int end = offset + at;
       if (matcher.group("number") != null) {
-        tokens.add(new Token(Kind.NUMBER, matcher.group("number").replace("_", "")));
+        tokens.add(
+            new Token(Kind.NUMBER, decimal(matcher.group("number").replace("_", "")), start, end));
       } else if (matcher.group("name") != null) {
-        tokens.add(new Token(Kind.NAME, matcher.group("name")));
+        tokens.add(new Token(Kind.NAME, matcher.group("name"), start, end));
       } else if (matcher.group("text") != null) {
         String quoted = matcher.group("text");
-        tokens.add(new Token(Kind.TEXT, unescape(quoted.substring(1, quoted.length() - 1))));
+        String inner = quoted.substring(1, quoted.length() - 1);
+        tokens.add(new Token(Kind.TEXT, raw ? inner : unescape(inner), start, end));
       } else {
-        tokens.add(new Token(Kind.OPERATOR, matcher.group("operator")));
+        tokens.add(new Token(Kind.OPERATOR, matcher.group("operator"), start, end));
       }
     }
-    tokens.add(new Token(Kind.END, END));
+    tokens.add(new Token(Kind.END, END, offset + at, offset + at));
     return tokens;
   }
 
+  private static String decimal(String digits) {
+    int radix =
+        switch (digits.length() > 2 ? Character.toLowerCase(digits.charAt(1)) : ' ') {
+          case 'x' -> 16;
+          case 'o' -> 8;
+          case 'b' -> 2;
+          default -> 10;
+        };
+    return radix == 10 ? digits : new BigInteger(digits.substring(2), radix).toString();
+  }
+
   /** As Python does: an unknown escape keeps its backslash. */
-  private static String unescape(String text) {
+  static String unescape(String text) {
     return ESCAPE
         .matcher(text)
         .replaceAll(

@@ -1,8 +1,8 @@
-package dev.plumb.convert.jinja;
+package dev.plumb.jinja.syntax;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,21 +34,19 @@ public final class TemplateLexer {
    */
   public record Piece(Kind kind, String text, int start, String source) {}
 
-  private static final Pattern OPEN = Pattern.compile("\\{([{%#])([-+]?)");
-  private static final Pattern RAW = Pattern.compile("\\{%[-+]?\\s*endraw\\s*[-+]?%\\}");
-  private static final Pattern HEADER = Pattern.compile("#jinja2:(.*)\\R?");
   private static final Pattern BLOCK =
       Pattern.compile("(if|for|macro|call|filter|block|with|raw|autoescape|set [^=]*$)");
-  private static final Pattern QUOTED =
-      Pattern.compile("'(?:[^'\\\\]|\\\\.)*'|\"(?:[^\"\\\\]|\\\\.)*\"", Pattern.DOTALL);
+  private static final Pattern QUOTED = Pattern.compile(ExpressionLexer.QUOTED, Pattern.DOTALL);
 
   private final String template;
+  private final SyntaxOptions options;
   private final List<Piece> pieces = new ArrayList<>();
-  private boolean trimBlocks = true;
-  private boolean stripBlocks;
+  private int at;
 
-  private TemplateLexer(String template) {
+  private TemplateLexer(String template, SyntaxOptions options) {
     this.template = template;
+    this.options = options;
+    this.at = SyntaxOptions.bodyStart(template);
   }
 
   /**
@@ -57,8 +55,12 @@ public final class TemplateLexer {
    * @throws JinjaSyntaxException if a tag is not closed
    */
   public static List<Piece> pieces(String template) {
-    TemplateLexer lexer = new TemplateLexer(template);
-    lexer.read(lexer.header());
+    return pieces(template, SyntaxOptions.DEFAULT.withHeader(template));
+  }
+
+  static List<Piece> pieces(String template, SyntaxOptions options) {
+    TemplateLexer lexer = new TemplateLexer(template, options);
+    lexer.read();
     return List.copyOf(lexer.pieces);
   }
 
@@ -158,118 +160,111 @@ public final class TemplateLexer {
     return text.length() - text.replaceFirst("\n+$", "").length();
   }
 
-  /** Reads the options that a template sets in its first line; returns where the rest begins. */
-  private int header() {
-    Matcher header = HEADER.matcher(template);
-    if (!header.lookingAt()) {
-      return 0;
+  private void read() {
+    String variable = options.start("variable");
+    String block = options.start("block");
+    // The longest delimiter wins.
+    List<String> starts = new ArrayList<>(List.of(variable, block, options.start("comment")));
+    starts.sort(Comparator.comparingInt(start -> -start.length()));
+    for (int open = at; open < template.length(); open = Math.max(open + 1, at)) {
+      for (String start : starts) {
+        if (template.startsWith(start, open)) {
+          delimited(
+              start.equals(variable) ? Kind.VALUE : start.equals(block) ? Kind.TAG : Kind.COMMENT,
+              open);
+          break;
+        }
+      }
     }
-    String options = header.group(1).toLowerCase(Locale.ROOT).replace(" ", "");
-    trimBlocks = !options.contains("trim_blocks:false");
-    stripBlocks = options.contains("lstrip_blocks:true");
-    if (!options.matches("(l?(s?trip|trim)_blocks:(true|false),?)+")) {
-      throw new JinjaSyntaxException("The options \"" + header.group() + "\" are not supported.");
-    }
-    return header.end();
+    add(Kind.TEXT, template.substring(at), at);
   }
 
-  private void read(int begin) {
-    int at = begin;
-    boolean stripStart = false;
-    Matcher open = OPEN.matcher(template);
-    while (open.find(at)) {
-      boolean block = !open.group(1).equals("{");
-      String text = template.substring(at, open.start());
-      text = stripStart ? text.stripLeading() : text;
-      if (open.group(2).equals("-")) {
-        text = text.stripTrailing();
-      } else if (block && stripBlocks && !open.group(2).equals("+")) {
-        text = text.replaceFirst("(^|(?<=\n))[ \t]+$", "");
-      }
-      add(Kind.TEXT, text, at, text);
-      String close =
-          switch (open.group(1)) {
-            case "{" -> "}}";
-            case "%" -> "%}";
-            default -> "#}";
-          };
-      int end = end(open.end(), close);
-      String inner = template.substring(open.end(), end);
-      char mark = inner.isEmpty() ? ' ' : inner.charAt(inner.length() - 1);
-      boolean marked = mark == '-' || (mark == '+' && block);
-      inner = marked ? inner.substring(0, inner.length() - 1) : inner;
-      Kind kind =
-          switch (close) {
-            case "}}" -> Kind.VALUE;
-            case "%}" -> Kind.TAG;
-            default -> Kind.COMMENT;
-          };
-      at = end + 2;
-      pieces.add(
-          new Piece(
-              kind,
-              kind == Kind.COMMENT ? inner : inner.strip(),
-              open.start(),
-              template.substring(open.start(), at)));
-      stripStart = marked && mark == '-';
-      if (kind == Kind.TAG && inner.strip().equals("raw")) {
-        at = raw(at);
-        stripStart = false;
-      }
-      if (block && trimBlocks && !marked && template.startsWith("\n", at)) {
-        add(Kind.REMOVED_BREAK, "\n", at, "\n");
+  /** Adds the text before a delimiter and the piece that it begins. */
+  private void delimited(Kind kind, int open) {
+    String name = kind == Kind.VALUE ? "variable" : kind == Kind.TAG ? "block" : "comment";
+    int begin = open + options.start(name).length();
+    char first = begin < template.length() ? template.charAt(begin) : ' ';
+    textBefore(open, first, kind != Kind.VALUE);
+    begin += first == '-' || first == '+' ? 1 : 0;
+    String close = options.end(name);
+    int end = kind == Kind.COMMENT ? template.indexOf(close, begin) : end(begin, close);
+    if (end < 0) {
+      throw new JinjaSyntaxException(
+          "\"%s\" is never closed.".formatted(options.start(name)), open);
+    }
+    char last = end > begin ? template.charAt(end - 1) : ' ';
+    boolean marked = last == '-' || (last == '+' && kind != Kind.VALUE);
+    String inner = template.substring(begin, marked ? end - 1 : end);
+    at = end + close.length();
+    pieces.add(
+        new Piece(
+            kind,
+            kind == Kind.COMMENT ? inner : inner.strip(),
+            open,
+            template.substring(open, at)));
+    boolean raw = kind == Kind.TAG && inner.strip().equals("raw");
+    if (last == '-') {
+      while (at < template.length() && Character.isWhitespace(template.charAt(at))) {
         at++;
       }
+    } else if (kind != Kind.VALUE
+        && !marked
+        && !raw
+        && options.isOn("trim_blocks")
+        && template.startsWith("\n", at)) {
+      add(Kind.REMOVED_BREAK, "\n", at++);
     }
-    String rest = template.substring(at);
-    rest = stripStart ? rest.stripLeading() : rest;
-    add(Kind.TEXT, rest, at, rest);
+    if (raw) {
+      Matcher endOfRaw =
+          Pattern.compile(
+                  Pattern.quote(options.start(name))
+                      + "[-+]?\\s*endraw\\s*[-+]?"
+                      + Pattern.quote(close))
+              .matcher(template);
+      if (!endOfRaw.find(at)) {
+        throw new JinjaSyntaxException("\"raw\" is never closed.", open);
+      }
+      delimited(Kind.TAG, endOfRaw.start());
+    }
   }
 
-  /** Adds the text up to {@code endraw} and that tag; returns where it ends. */
-  private int raw(int begin) {
-    Matcher end = RAW.matcher(template);
-    if (!end.find(begin)) {
-      throw new JinjaSyntaxException("\"raw\" is never closed.");
+  /**
+   * @param mark the character after the delimiter
+   */
+  private void textBefore(int open, char mark, boolean block) {
+    String text = template.substring(at, open);
+    if (mark == '-') {
+      text = text.stripTrailing();
+    } else if (block && mark != '+' && options.isOn("lstrip_blocks")) {
+      int line = text.lastIndexOf('\n') + 1;
+      boolean beginsLine = line > 0 || at == 0 || template.charAt(at - 1) == '\n';
+      text = beginsLine && text.substring(line).isBlank() ? text.substring(0, line) : text;
     }
-    boolean trimmed = trimBlocks && template.startsWith("\n", begin);
-    int start = trimmed ? begin + 1 : begin;
-    if (trimmed) {
-      add(Kind.REMOVED_BREAK, "\n", begin, "\n");
-    }
-    String text = template.substring(start, end.start());
-    add(Kind.TEXT, text, start, text);
-    pieces.add(new Piece(Kind.TAG, "endraw", end.start(), end.group()));
-    return end.end();
+    add(Kind.TEXT, text, at);
   }
 
-  /** Returns where a tag ends; quoted texts and braces inside it do not count. */
+  /** Returns where a tag ends, or -1; strings and brackets inside it do not count. */
   private int end(int begin, String close) {
-    int at = begin;
     int depth = 0;
     Matcher quoted = QUOTED.matcher(template);
-    while (at < template.length()) {
-      if (depth == 0 && template.startsWith(close, at)) {
-        return at;
+    for (int i = begin; i < template.length(); i++) {
+      char c = template.charAt(i);
+      if (depth == 0 && template.startsWith(close, i)) {
+        return i;
+      } else if ((c == '\'' || c == '"') && quoted.region(i, template.length()).lookingAt()) {
+        i = quoted.end() - 1;
+      } else if (c == '{' || c == '[') {
+        depth++;
+      } else if ((c == '}' || c == ']') && depth > 0) {
+        depth--;
       }
-      char c = template.charAt(at);
-      if (!close.equals("#}")
-          && (c == '\'' || c == '"')
-          && quoted.find(at)
-          && quoted.start() == at) {
-        at = quoted.end();
-        continue;
-      }
-      depth += close.equals("#}") ? 0 : c == '{' ? 1 : c == '}' && depth > 0 ? -1 : 0;
-      at++;
     }
-    throw new JinjaSyntaxException(
-        "\"%s\" is never closed.".formatted(template.substring(begin - 2, begin)));
+    return -1;
   }
 
-  private void add(Kind kind, String text, int start, String source) {
+  private void add(Kind kind, String text, int start) {
     if (!text.isEmpty()) {
-      pieces.add(new Piece(kind, text, start, source));
+      pieces.add(new Piece(kind, text, start, text));
     }
   }
 }

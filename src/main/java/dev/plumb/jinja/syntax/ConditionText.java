@@ -1,4 +1,4 @@
-package dev.plumb.convert.jinja;
+package dev.plumb.jinja.syntax;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

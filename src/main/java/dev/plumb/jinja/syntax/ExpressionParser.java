@@ -1,13 +1,15 @@
-package dev.plumb.convert.jinja;
+package dev.plumb.jinja.syntax;
 
-import dev.plumb.convert.jinja.ExpressionLexer.Kind;
-import dev.plumb.convert.jinja.ExpressionLexer.Token;
+import dev.plumb.jinja.syntax.ExpressionLexer.Kind;
+import dev.plumb.jinja.syntax.ExpressionLexer.Token;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Parses expressions with the precedence of Jinja2: {@code not a == b} is {@code not (a == b)}, and
@@ -24,11 +26,22 @@ public final class ExpressionParser {
       List.of(Set.of("+", "-"), Set.of("~"), Set.of("*", "/", "//", "%"), Set.of("**"));
 
   private final List<Token> tokens;
+  private final Map<Expr, SourceSpan> spans;
   private int at;
   private int depth;
 
+  /**
+   * @param offset the index of the text in its template
+   * @param raw whether backslashes in strings are ordinary characters
+   * @param spans receives the position of each expression
+   */
+  ExpressionParser(String text, int offset, boolean raw, Map<Expr, SourceSpan> spans) {
+    this.tokens = ExpressionLexer.tokens(text, offset, raw);
+    this.spans = spans;
+  }
+
   private ExpressionParser(String text) {
-    tokens = ExpressionLexer.tokens(text);
+    this(text, 0, false, new IdentityHashMap<>());
   }
 
   /**
@@ -37,10 +50,7 @@ public final class ExpressionParser {
    * @throws JinjaSyntaxException if Jinja2 would not accept the text
    */
   public static Expr parse(String text) {
-    ExpressionParser parser = new ExpressionParser(text);
-    Expr expression = parser.tuple(ExpressionLexer.END);
-    parser.expect(ExpressionLexer.END);
-    return expression;
+    return new ExpressionParser(text).whole();
   }
 
   /**
@@ -59,64 +69,119 @@ public final class ExpressionParser {
       parser.expect(")");
     }
     parser.expect("in");
-    Expr over = parser.or();
-    if (parser.here().is(",")) {
-      List<Expr> items = new ArrayList<>(List.of(over));
-      while (parser.accept(",")) {
-        items.add(parser.or());
-      }
-      over = new Expr.Sequence(items);
-    }
+    Expr over = parser.iterable();
     Optional<Expr> condition =
         parser.accept("if") ? Optional.of(parser.choice()) : Optional.empty();
-    parser.expect(ExpressionLexer.END);
+    parser.end();
     return new LoopHeader(targets, over, condition);
+  }
+
+  Expr whole() {
+    Expr expression = tuple();
+    end();
+    return expression;
   }
 
   private Token here() {
     return tokens.get(at);
   }
 
-  private boolean accept(String word) {
-    if (here().is(word)) {
+  /** Records that an expression reaches from a token to the last one that was read. */
+  private Expr from(int first, Expr expression) {
+    spans.putIfAbsent(
+        expression, new SourceSpan(tokens.get(first).start(), tokens.get(at - 1).end()));
+    return expression;
+  }
+
+  private JinjaSyntaxException mistake(String message) {
+    return new JinjaSyntaxException(message.formatted(here().text()), here().start());
+  }
+
+  boolean isAt(String word) {
+    return here().is(word);
+  }
+
+  boolean isAtEnd() {
+    return here().kind() == Kind.END;
+  }
+
+  boolean accept(String word) {
+    if (isAt(word)) {
       at++;
       return true;
     }
     return false;
   }
 
-  private void expect(String word) {
+  boolean accept(String word, String second) {
+    if (isAt(word) && tokens.get(at + 1).is(second)) {
+      at += 2;
+      return true;
+    }
+    return false;
+  }
+
+  void expect(String word) {
     if (!accept(word)) {
-      throw new JinjaSyntaxException(
-          word.equals(ExpressionLexer.END)
-              ? "The expression should end before \"%s\".".formatted(here().text())
-              : "\"%s\" was expected, but was \"%s\".".formatted(word, here().text()));
+      throw mistake("\"" + word + "\" was expected, but was \"%s\".");
     }
   }
 
-  private String name() {
+  void end() {
+    if (!isAtEnd()) {
+      throw mistake("The expression should end before \"%s\".");
+    }
+  }
+
+  String name() {
     if (here().kind() != Kind.NAME) {
-      throw new JinjaSyntaxException("A name was expected, but was \"" + here().text() + "\".");
+      throw mistake("A name was expected, but was \"%s\".");
     }
     return tokens.get(at++).text();
   }
 
-  private Expr tuple(String end) {
-    Expr first = choice();
-    if (!here().is(",")) {
-      return first;
-    }
-    List<Expr> items = new ArrayList<>(List.of(first));
-    while (accept(",") && !here().is(end)) {
-      items.add(choice());
-    }
-    return new Expr.Sequence(items);
+  Expr tuple() {
+    return tupleOf(this::choice);
   }
 
-  private Expr choice() {
-    if (++depth > MAX_DEPTH) {
-      throw new JinjaSyntaxException("The expression is nested more than " + MAX_DEPTH + " deep.");
+  /** Reads what a loop visits, where {@code if} begins the loop's condition. */
+  Expr iterable() {
+    return tupleOf(this::or);
+  }
+
+  /** Reads the left side of an assignment. */
+  Expr target() {
+    return tupleOf(
+        () -> {
+          int first = at;
+          if (accept("(")) {
+            Expr inner = target();
+            expect(")");
+            return inner;
+          }
+          Expr name = new Expr.Name(name());
+          return from(first, accept(".") ? new Expr.Attribute(name, name()) : name);
+        });
+  }
+
+  private Expr tupleOf(Supplier<Expr> item) {
+    int first = at;
+    Expr single = item.get();
+    if (!isAt(",")) {
+      return single;
     }
+    List<Expr> items = new ArrayList<>(List.of(single));
+    while (accept(",") && !isAtEnd() && !isAt(")") && !isAt("in")) {
+      items.add(item.get());
+    }
+    return from(first, new Expr.Sequence(items, true));
+  }
+
+  Expr choice() {
+    if (++depth > MAX_DEPTH) {
+      throw mistake("The expression is nested more than " + MAX_DEPTH + " deep.");
+    }
+    int first = at;
     Expr value = or();
     while (accept("if")) {
       Expr condition = or();
@@ -124,7 +189,7 @@ public final class ExpressionParser {
       value = new Expr.Choice(condition, value, no);
     }
     depth--;
-    return value;
+    return from(first, value);
   }
 
   private Expr or() {
@@ -148,6 +213,7 @@ public final class ExpressionParser {
   }
 
   private Expr comparison() {
+    int first = at;
     Expr left = arithmetic(0);
     Optional<Expr> all = Optional.empty();
     while (true) {
@@ -161,7 +227,7 @@ public final class ExpressionParser {
         return all.orElse(left);
       }
       Expr right = arithmetic(0);
-      Expr link = new Expr.Comparison(operator, left, right);
+      Expr link = from(first, new Expr.Comparison(operator, left, right));
       all = Optional.of(all.<Expr>map(a -> new Expr.Binary("and", a, link)).orElse(link));
       left = right;
     }
@@ -171,15 +237,17 @@ public final class ExpressionParser {
     if (level == LEVELS.size()) {
       return unary(true);
     }
+    int first = at;
     Expr left = arithmetic(level + 1);
     while (here().kind() == Kind.OPERATOR && LEVELS.get(level).contains(here().text())) {
       String operator = tokens.get(at++).text();
-      left = new Expr.Binary(operator, left, arithmetic(level + 1));
+      left = from(first, new Expr.Binary(operator, left, arithmetic(level + 1)));
     }
     return left;
   }
 
   private Expr unary(boolean filters) {
+    int first = at;
     Expr value;
     if (accept("-")) {
       value = new Expr.Negative(unary(false));
@@ -188,20 +256,30 @@ public final class ExpressionParser {
     } else {
       value = primary();
     }
-    value = postfix(value);
+    value = postfix(first, from(first, value));
     while (filters) {
       if (accept("|")) {
-        String name = dottedName();
-        value = new Expr.Filter(value, name, here().is("(") ? args() : Expr.Args.NONE);
+        value = filter(value);
       } else if (accept("is")) {
         value = test(value);
       } else if (here().is("(")) {
-        value = new Expr.Call(value, args());
+        value = from(first, new Expr.Call(value, args()));
       } else {
         break;
       }
     }
     return value;
+  }
+
+  /** Reads one filter, without the bar before it. */
+  Expr filter(Expr of) {
+    int first = at;
+    return from(first, new Expr.Filter(of, dottedName(), isAt("(") ? args() : Expr.Args.NONE));
+  }
+
+  /** Reads any number of filters, each after a bar. */
+  Expr filters(Expr of) {
+    return accept("|") ? filters(filter(of)) : of;
   }
 
   private String dottedName() {
@@ -214,6 +292,7 @@ public final class ExpressionParser {
 
   private Expr test(Expr of) {
     boolean negated = accept("not");
+    int first = at;
     String name = dottedName();
     Expr.Args args = Expr.Args.NONE;
     Token next = here();
@@ -225,9 +304,9 @@ public final class ExpressionParser {
         || next.is("{")
         || (next.kind() == Kind.NAME
             && !Set.of("else", "or", "and", "if", "is", "in", "not").contains(next.text()))) {
-      args = new Expr.Args(List.of(postfix(primary())), Map.of());
+      args = new Expr.Args(List.of(postfix(at, from(at, primary()))), Map.of());
     }
-    Expr test = new Expr.Test(of, name, args);
+    Expr test = from(first, new Expr.Test(of, name, args));
     return negated ? new Expr.Not(test) : test;
   }
 
@@ -253,9 +332,9 @@ public final class ExpressionParser {
           switch (token.text()) {
             case "(" -> {
               if (accept(")")) {
-                yield new Expr.Sequence(List.of());
+                yield new Expr.Sequence(List.of(), true);
               }
-              Expr inner = tuple(")");
+              Expr inner = tuple();
               expect(")");
               yield inner;
             }
@@ -268,7 +347,8 @@ public final class ExpressionParser {
   }
 
   private static JinjaSyntaxException unexpected(Token token) {
-    return new JinjaSyntaxException("A value was expected, but was \"" + token.text() + "\".");
+    return new JinjaSyntaxException(
+        "A value was expected, but was \"" + token.text() + "\".", token.start());
   }
 
   private List<Expr> list(String end) {
@@ -295,15 +375,14 @@ public final class ExpressionParser {
     return new Expr.Mapping(entries);
   }
 
-  private Expr postfix(Expr start) {
+  private Expr postfix(int first, Expr start) {
     Expr value = start;
     while (true) {
       if (accept(".")) {
-        Token token = tokens.get(at++);
         value =
-            token.kind() == Kind.NUMBER
-                ? new Expr.Subscript(value, new Expr.Numeral(token.text()))
-                : new Expr.Attribute(value, token.text());
+            here().kind() == Kind.NUMBER
+                ? new Expr.Subscript(value, primary())
+                : new Expr.Attribute(value, name());
       } else if (accept("[")) {
         value = subscript(value);
       } else if (here().is("(")) {
@@ -311,6 +390,7 @@ public final class ExpressionParser {
       } else {
         return value;
       }
+      from(first, value);
     }
   }
 
@@ -323,14 +403,15 @@ public final class ExpressionParser {
         slice = true;
         parts.add(part);
         part = Optional.empty();
+      } else if (part.isEmpty()) {
+        part = Optional.of(tuple());
       } else {
-        part = Optional.of(choice());
+        expect("]");
       }
     }
     parts.add(part);
     if (!slice) {
-      return new Expr.Subscript(
-          of, part.orElseThrow(() -> new JinjaSyntaxException("[] needs a key.")));
+      return new Expr.Subscript(of, part.orElseThrow(() -> mistake("[] needs a key.")));
     }
     return new Expr.Slice(
         of, parts.get(0), parts.get(1), parts.size() > 2 ? parts.get(2) : Optional.empty());
@@ -345,6 +426,9 @@ public final class ExpressionParser {
         String name = name();
         at++;
         named.put(name, choice());
+      } else if (isAt("*") || isAt("**")) {
+        boolean byName = tokens.get(at++).is("**");
+        list.add(new Expr.Spread(choice(), byName));
       } else {
         list.add(choice());
       }

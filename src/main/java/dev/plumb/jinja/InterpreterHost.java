@@ -1,0 +1,19 @@
+package dev.plumb.jinja;
+
+import dev.plumb.diagnostic.Place;
+import dev.plumb.jinja.library.Surroundings;
+import dev.plumb.jinja.syntax.SyntaxOptions;
+import java.util.Optional;
+
+/** What the statements of a template need in addition to what its functions need. */
+public interface InterpreterHost extends Surroundings {
+
+  /** Returns a template that another one includes, imports or extends, if it exists. */
+  Optional<LoadedTemplate> template(String name, SyntaxOptions options);
+
+  /** Renders a string constant that is a template itself. */
+  Object embedded(String template, Place place);
+
+  /** Counts the call of a macro against the limit of work. */
+  void countCall();
+}
