@@ -11,11 +11,12 @@ from collections.abc import Iterator
 from typing import Any
 
 PAGES = pathlib.Path(__file__).resolve().parent.parent / "docs" / "modules"
-MOST_USED = """
-    file command set_fact template copy shell service fail package lineinfile debug stat systemd apt assert wait_for user get_url uri include_vars git replace pip
-    cron group pause find add_host dnf slurp apt_repository fetch setup mount sysctl unarchive seboolean blockinfile set_stats dpkg_divert firewalld ini_file
-    package_facts iptables apt_key authorized_key
-    """.split()
+MOST_USED = (
+    "file", "command", "set_fact", "template", "copy", "shell", "service", "fail", "package", "lineinfile", "debug", "stat", "systemd", "apt", "assert",
+    "wait_for", "user", "get_url", "uri", "include_vars", "git", "replace", "pip", "cron", "group", "pause", "find", "add_host", "dnf", "slurp",
+    "apt_repository", "fetch", "setup", "mount", "sysctl", "unarchive", "seboolean", "blockinfile", "set_stats", "dpkg_divert", "firewalld", "ini_file",
+    "package_facts", "iptables", "apt_key", "authorized_key",
+)
 # Of these, all modules count.
 FAMILIES = ("docker_", "mysql_", "postgresql_")
 COLLECTIONS = ("ansible.builtin", "ansible.posix", "community.crypto", "community.docker", "community.general", "community.mysql", "community.postgresql")

@@ -36,10 +36,12 @@ import dev.plumb.builtin.crypto.OpensslCsrModule;
 import dev.plumb.builtin.crypto.OpensslPrivatekeyModule;
 import dev.plumb.builtin.crypto.X509CertificateModule;
 import dev.plumb.builtin.database.MysqlDbModule;
+import dev.plumb.builtin.database.MysqlReplicationModule;
 import dev.plumb.builtin.database.MysqlUserModule;
 import dev.plumb.builtin.database.PostgresqlDbModule;
 import dev.plumb.builtin.database.PostgresqlExtModule;
 import dev.plumb.builtin.database.PostgresqlPrivsModule;
+import dev.plumb.builtin.database.PostgresqlSchemaModule;
 import dev.plumb.builtin.database.PostgresqlUserModule;
 import dev.plumb.builtin.disk.FilesystemModule;
 import dev.plumb.builtin.disk.LvgModule;
@@ -58,6 +60,7 @@ import dev.plumb.builtin.docker.service.DockerSwarmServiceModule;
 import dev.plumb.builtin.docker.swarm.DockerSwarmModule;
 import dev.plumb.builtin.docker.volume.DockerVolumeModule;
 import dev.plumb.builtin.facts.GetentModule;
+import dev.plumb.builtin.facts.MountFactsModule;
 import dev.plumb.builtin.facts.PackageFactsModule;
 import dev.plumb.builtin.facts.PingModule;
 import dev.plumb.builtin.facts.ServiceFactsModule;
@@ -115,6 +118,7 @@ import dev.plumb.builtin.system.Apache2ModuleModule;
 import dev.plumb.builtin.system.AuthorizedKeyModule;
 import dev.plumb.builtin.system.CapabilitiesModule;
 import dev.plumb.builtin.system.CronModule;
+import dev.plumb.builtin.system.CronvarModule;
 import dev.plumb.builtin.system.GroupModule;
 import dev.plumb.builtin.system.HostnameModule;
 import dev.plumb.builtin.system.LocaleGenModule;
@@ -157,6 +161,7 @@ public final class Modules {
         new CommandModule(),
         new LabelledModule<>(new CopyModule()),
         new CronModule(),
+        new CronvarModule(),
         new Deb822RepositoryModule(),
         new DebconfModule(),
         new DebugModule(),
@@ -207,7 +212,9 @@ public final class Modules {
         new MetaModule(),
         new ModprobeModule(),
         new MountModule(),
+        new MountFactsModule(),
         new MysqlDbModule(),
+        new MysqlReplicationModule(),
         new MysqlUserModule(),
         new NetworkLinkModule(),
         new NetworkNamespaceModule(),
@@ -226,6 +233,7 @@ public final class Modules {
         new PostgresqlDbModule(),
         new PostgresqlExtModule(),
         new PostgresqlPrivsModule(),
+        new PostgresqlSchemaModule(),
         new PostgresqlUserModule(),
         new PreflightModule(),
         new RebootModule(),

@@ -62,6 +62,9 @@ public @interface Arg {
    */
   String ignoreFile() default "";
 
+  /** For a path on the host: words that stand for themselves and are not made absolute. */
+  String[] keywords() default {};
+
   /** Where a {@code Content} comes from, or what a text names. */
   enum Source {
     /** The text itself is the content. */
@@ -91,6 +94,11 @@ public @interface Arg {
     @Override
     public String ansibleDefault() {
       return "";
+    }
+
+    @Override
+    public String[] keywords() {
+      return new String[0];
     }
 
     @Override

@@ -322,7 +322,16 @@ public final class Argument {
     if (arg.from() == Arg.Source.HOST_PATH) {
       return convert(type, HostPaths.withHome(value, context));
     }
-    return convert(type, hostPath ? HostPaths.absolute(value, raw, context) : value);
+    boolean isPath = hostPath && !List.of(arg.keywords()).contains(value.toString());
+    try {
+      return convert(type, isPath ? HostPaths.absolute(value, raw, context) : value);
+    } catch (IllegalArgumentException e) {
+      // Roles pass an empty string for what they do not set.
+      if (value.equals(Value.text("")) && (isA(Optional.class) || isA(Map.class))) {
+        return isA(Map.class) ? Map.of() : Optional.empty();
+      }
+      throw e;
+    }
   }
 
   /** Removes the line end that YAML adds to a folded text of one line. */

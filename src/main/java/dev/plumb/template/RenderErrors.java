@@ -227,7 +227,11 @@ final class RenderErrors {
           + question;
     }
     if (name.startsWith("ansible_")) {
-      return problem + " Facts exist only in plays that gather them (gather_facts)." + question;
+      return problem
+          + (known.contains("ansible_facts")
+              ? " It is no fact of this host; \"plumb facts HOST\" lists them."
+              : " Facts exist only in plays that gather them (gather_facts).")
+          + question;
     }
     return (question.isEmpty()
             ? problem + " Set it, or specify a default:\n    %s!\"...\"".formatted(name)

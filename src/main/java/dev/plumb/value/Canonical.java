@@ -30,6 +30,14 @@ public final class Canonical {
   @Target(ElementType.RECORD_COMPONENT)
   public @interface Added {}
 
+  /**
+   * Marks a list that was a single value in a released plumb. A list of one item is written as that
+   * item, so stored digests stay valid.
+   */
+  @Retention(RetentionPolicy.RUNTIME)
+  @Target(ElementType.RECORD_COMPONENT)
+  public @interface Widened {}
+
   /** Keeps the text of a record that was renamed, or made of components of another one. */
   @Retention(RetentionPolicy.RUNTIME)
   @Target(ElementType.TYPE)
@@ -136,7 +144,12 @@ public final class Canonical {
   public static Object component(Record structure, RecordComponent component) {
     try {
       component.getAccessor().setAccessible(true);
-      return component.getAccessor().invoke(structure);
+      Object value = component.getAccessor().invoke(structure);
+      return value instanceof List<?> list
+              && list.size() == 1
+              && component.isAnnotationPresent(Widened.class)
+          ? list.getFirst()
+          : value;
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }

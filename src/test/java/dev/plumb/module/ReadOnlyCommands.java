@@ -73,6 +73,10 @@ final class ReadOnlyCommands {
           Map.entry("ss", without("-K", "--kill")),
           Map.entry("findmnt", ANY_ARGUMENTS),
           Map.entry("lsmod", ANY_ARGUMENTS),
+          Map.entry("lsblk", ANY_ARGUMENTS),
+          Map.entry("findfs", ANY_ARGUMENTS),
+          Map.entry("lspci", ANY_ARGUMENTS),
+          Map.entry("capsh", first("--print")),
           Map.entry(
               "ip",
               args ->
@@ -86,6 +90,7 @@ final class ReadOnlyCommands {
           Map.entry(
               "systemctl",
               first(
+                  "--version",
                   "show",
                   "cat",
                   "status",
@@ -183,7 +188,10 @@ final class ReadOnlyCommands {
       return lineObjection(args.get(1));
     }
     if (program.equals("timeout") && args.size() > 1) {
-      return objection(args.subList(1, args.size()));
+      // As in a shell line, a program in a variable is not examined.
+      return args.get(1).startsWith("\"")
+          ? Optional.empty()
+          : objection(args.subList(1, args.size()));
     }
     if (program.equals("env")) {
       return objection(
@@ -200,7 +208,10 @@ final class ReadOnlyCommands {
 
   /** A rough reading of a shell line, good enough for the lines that we write ourselves. */
   private static Optional<String> lineObjection(String line) {
-    String plain = line.replaceAll("'[^']*'", "Q").replaceAll("(?m)(^|\\s)#.*$", "$1");
+    String plain =
+        line.replace("\\\n", " ").replaceAll("'[^']*'", "Q").replaceAll("(?m)(^|\\s)#.*$", "$1");
+    // The patterns of a case.
+    plain = plain.replaceAll("(\\bin\\s+|;;\\s*)[^\\s()]+(\\s*\\|\\s*[^\\s()]+)*\\)", "$1\n");
     Set<String> functions =
         FUNCTION.matcher(plain).results().map(f -> f.group(1)).collect(Collectors.toSet());
     plain =
@@ -241,7 +252,10 @@ final class ReadOnlyCommands {
   private static Predicate<List<String>> first(String... allowed) {
     return args ->
         args.stream()
-            .filter(arg -> List.of(allowed).contains(arg) || !arg.startsWith("-"))
+            .filter(
+                arg ->
+                    List.of(allowed).contains(arg)
+                        || !(arg.startsWith("-") || arg.equals("$scope")))
             .findFirst()
             .filter(List.of(allowed)::contains)
             .isPresent();

@@ -10,18 +10,25 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
-import dev.plumb.remote.ShellScript;
+import dev.plumb.remote.CommandBuilder;
+import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
-import java.time.Duration;
+import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Manages databases of MySQL and MariaDB. */
-public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Boolean> {
+public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Set<String>> {
 
   /** What happens to a database. */
   enum State {
@@ -32,11 +39,12 @@ public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Boole
   }
 
   record Spec(
-      @Arg(
-              doc = "The database. With dump and import, all means each one.",
+      @Canonical.Widened
+          @Arg(
+              doc = "The databases. With dump and import, all means each one.",
               example = "app",
               aliases = "db")
-          String name,
+          List<String> name,
       @Arg(
               doc =
                   "Whether it exists. dump writes it to \"target\" and import runs the statements in"
@@ -47,15 +55,28 @@ public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Boole
       @Arg(
               doc =
                   "With state dump and import: the file on the host. It is compressed if its name"
-                      + " ends in .gz, .bz2 or .xz. Only its owner may read a new one.",
+                      + " ends in .gz, .bz2, .xz or .zst. Only its owner may read a new one.",
               example = "/var/backups/app.sql.gz")
           Optional<RemotePath> target,
       @Arg(doc = "The character set of a new one.", example = "utf8mb4") Optional<String> encoding,
       @Arg(doc = "The collation of a new one.", example = "utf8mb4_unicode_ci")
           Optional<String> collation,
-      MysqlLogin login) {
+      MysqlLogin login,
+      @Canonical.Added
+          @Arg(
+              doc = "Whether the changes go to the binary log, and so to replicas. Default: true.",
+              example = "false")
+          Optional<Boolean> sqlLogBin,
+      @Canonical.Added MysqlDumpOptions transfer) {
 
     Spec {
+      name = name.stream().map(String::strip).filter(one -> !one.isEmpty()).distinct().toList();
+      encoding = encoding.filter(text -> !text.isEmpty());
+      collation = collation.filter(text -> !text.isEmpty());
+      if (name.isEmpty() || (state == State.IMPORT && name.size() > 1)) {
+        throw new IllegalArgumentException(
+            "must have a database as \"name\", and only one for an import");
+      }
       if (!(encoding.orElse("x") + collation.orElse("x")).matches("\\w+")) {
         throw new IllegalArgumentException("must have names of a character set and a collation");
       }
@@ -66,7 +87,7 @@ public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Boole
     }
 
     boolean isAll() {
-      return name.equals("all") && (state == State.DUMP || state == State.IMPORT);
+      return name.equals(List.of("all")) && (state == State.DUMP || state == State.IMPORT);
     }
 
     /**
@@ -74,28 +95,31 @@ public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Boole
      * databases.
      */
     List<String> selection() {
-      if (state == State.DUMP) {
-        return isAll() ? List.of("--all-databases") : List.of("--", name);
+      if (isAll()) {
+        return state == State.DUMP ? List.of("--all-databases") : List.of();
       }
-      return isAll() ? List.of() : List.of("--one-database", "--", name);
+      List<String> options =
+          state == State.IMPORT
+              ? List.of("--one-database", "--")
+              : name.size() > 1 ? List.of("--databases", "--") : List.of("--");
+      return Stream.concat(options.stream(), name.stream()).toList();
+    }
+
+    Step run(String statement) {
+      return new Step.Run(
+          login.mysql((sqlLogBin.orElse(true) ? "" : "SET sql_log_bin = 0;\n") + statement));
+    }
+
+    /** Returns the statement that creates or drops a database. */
+    String statement(String database) {
+      return state == State.ABSENT
+          ? "DROP DATABASE " + MysqlLogin.quoted(database)
+          : "CREATE DATABASE "
+              + MysqlLogin.quoted(database)
+              + encoding.map(to -> " CHARACTER SET " + to).orElse("")
+              + collation.map(to -> " COLLATE " + to).orElse("");
     }
   }
-
-  private static final ShellScript DUMP = ShellScript.of(MysqlDbModule.class, "mysql-db-dump.sh");
-
-  private static final String IMPORT =
-      """
-      # import database from
-      f=$1
-      shift
-      case $f in
-        *.gz) z=gzip ;;
-        *.bz2) z=bzip2 ;;
-        *.xz) z=xz ;;
-        *) exec mysql "$@" <"$f" ;;
-      esac
-      $z -t -- "$f" && $z -dc -- "$f" | mysql "$@"
-      """;
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -104,79 +128,127 @@ public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Boole
 
   @Override
   public Footprint footprint(Spec spec) {
-    Resource database = Resource.of("MySQL database", spec.name());
+    Function<ResourceUse.Access, Stream<ResourceUse>> uses =
+        access -> databases(spec).map(database -> ResourceUse.of(access, database));
     return switch (spec.state()) {
       case PRESENT, ABSENT ->
-          Footprint.NONE.with(ResourceUse.of(database, spec.state() == State.PRESENT));
+          Footprint.NONE.with(
+              databases(spec)
+                  .map(database -> ResourceUse.of(database, spec.state() == State.PRESENT)));
       case DUMP ->
-          Footprint.NONE.needs(database).with(PathUse.Access.AFFECTS, spec.target().stream());
+          Footprint.NONE
+              .with(uses.apply(ResourceUse.Access.NEEDS))
+              .with(PathUse.Access.AFFECTS, spec.target().stream());
       case IMPORT ->
           Footprint.NONE
-              .with(ResourceUse.of(ResourceUse.Access.AFFECTS, database))
+              .with(uses.apply(ResourceUse.Access.AFFECTS))
               .with(PathUse.Access.READS, spec.target().stream());
     };
   }
 
+  private static Stream<Resource> databases(Spec spec) {
+    return spec.name().stream().map(name -> Resource.of("MySQL database", name));
+  }
+
+  /** Returns those of the databases that exist. */
   @Override
-  public Probe<Boolean> probe(Spec spec) {
-    return Probe.output(
-            spec.login()
-                .mysql(
+  public Probe<Set<String>> probe(Spec spec) {
+    String queries =
+        spec.name().stream()
+            .map(
+                name ->
                     "SELECT COUNT(*) FROM information_schema.schemata WHERE schema_name = "
-                        + MysqlLogin.literal(spec.name())))
-        .map(count -> spec.isAll() || !count.strip().equals("0"));
+                        + MysqlLogin.literal(name))
+            .collect(Collectors.joining(";\n"));
+    return Probe.output(spec.login().mysql(queries))
+        .map(
+            printed -> {
+              List<String> counts = printed.lines().toList();
+              return IntStream.range(0, spec.name().size())
+                  .filter(i -> spec.isAll() || !counts.get(i).equals("0"))
+                  .mapToObj(spec.name()::get)
+                  .collect(Collectors.toSet());
+            });
   }
 
   @Override
-  public Plan<Boolean> plan(Spec spec, Boolean exists) {
-    String name = MysqlLogin.quoted(spec.name());
+  public Plan<Set<String>> plan(Spec spec, Set<String> existing) {
+    boolean present = spec.state() != State.ABSENT;
+    List<String> due = due(spec, existing);
+    List<Change> changes = new ArrayList<>();
+    for (String name : due) {
+      String property =
+          spec.name().size() == 1 ? "database exists" : "database " + name + " exists";
+      changes.add(
+          Change.of(
+              property,
+              present ? "no" : "yes",
+              present ? "yes" : "no",
+              spec.run(spec.statement(name))));
+    }
     return switch (spec.state()) {
-      case PRESENT -> Plan.converge("database exists", exists, true, create(spec));
-      case ABSENT ->
-          Plan.converge(
-              "database exists",
-              exists,
-              false,
-              new Step.Run(spec.login().mysql("DROP DATABASE " + name)));
+      case PRESENT, ABSENT -> Plan.of(changes, present ? Set.copyOf(spec.name()) : Set.of());
       case DUMP ->
-          exists
+          due.isEmpty()
               ? new Plan.Action<>(
-                  List.of(Change.of("dump", "as it is", "written", transfer(spec, DUMP.text()))),
+                  List.of(Change.of("dump", "as it is", "written", transfer(spec))),
                   Plan.CheckVerdict.CHANGES)
               : Plan.blocked(
-                  "No such database", "The server has no database %s.".formatted(spec.name()));
+                  "No such database",
+                  "The server has no database %s.".formatted(String.join(", ", due)));
       case IMPORT -> {
-        List<Change> changes = new ArrayList<>();
-        if (!exists) {
-          changes.add(Change.of("database exists", "no", "yes", create(spec)));
-        }
-        changes.add(Change.of("content", "as it is", "imported", transfer(spec, IMPORT)));
+        changes.add(Change.of("content", "as it is", "imported", transfer(spec)));
         yield new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES);
       }
     };
   }
 
-  private static Step create(Spec spec) {
-    return new Step.Run(
-        spec.login()
-            .mysql(
-                "CREATE DATABASE "
-                    + MysqlLogin.quoted(spec.name())
-                    + spec.encoding().map(to -> " CHARACTER SET " + to).orElse("")
-                    + spec.collation().map(to -> " COLLATE " + to).orElse("")));
+  private static List<String> due(Spec spec, Set<String> existing) {
+    return spec.name().stream()
+        .filter(name -> existing.contains(name) == (spec.state() == State.ABSENT))
+        .toList();
   }
 
-  private static Step transfer(Spec spec, String script) {
-    List<String> words =
-        Stream.of(
-                List.of(spec.target().orElseThrow().value()),
-                spec.login().options(),
-                spec.selection())
-            .flatMap(List::stream)
-            .toList();
-    return new Step.Run(
+  private static Step transfer(Spec spec) {
+    boolean dumps = spec.state() == State.DUMP;
+    Command program =
+        new CommandBuilder(dumps ? "mysqldump" : "mysql")
+            .add(spec.login().options().toArray(String[]::new))
+            .addIf(
+                spec.encoding().isPresent(),
+                "--default-character-set=" + spec.encoding().orElse(""))
+            .addIf(dumps, spec.transfer().forDump())
+            .addIf(!dumps && spec.transfer().force(), "--force")
+            .addIf(!dumps && !spec.sqlLogBin().orElse(true), "--init-command=SET sql_log_bin = 0")
+            .add(spec.selection().toArray(String[]::new))
+            .build();
+    RemotePath file = spec.target().orElseThrow();
+    Command command =
         spec.login()
-            .authenticated(Command.shell(script, words.toArray(String[]::new)))
-            .withTimeout(Duration.ofHours(4)));
+            .authenticated(dumps ? DumpFile.write(file, program) : DumpFile.read(file, program))
+            .withTimeout(DumpFile.TIMEOUT);
+    return new Step.Run(
+        spec.transfer()
+            .chdir()
+            .map(directory -> command.inFolder(directory.value()))
+            .orElse(command));
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, Set<String> existing, List<Exec> ran) {
+    return result(spec, existing, existing, ran);
+  }
+
+  @Override
+  public Map<String, Value> result(
+      Spec spec, Set<String> before, Set<String> after, List<Exec> ran) {
+    return Value.object(
+            "db",
+            String.join(" ", spec.name()),
+            "db_list",
+            spec.name(),
+            "executed_commands",
+            due(spec, before).stream().map(spec::statement).toList())
+        .map();
   }
 }

@@ -3,6 +3,7 @@ package dev.plumb.builtin.database;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -26,6 +27,45 @@ record MysqlGrants(SortedMap<String, SortedSet<String>> byObject) {
   /** What MySQL lists instead of all privileges. */
   private static final Set<String> NAMES_OF_ALL =
       Set.of("SELECT", "CREATE USER", "RELOAD", "SHUTDOWN", "SUPER", "FILE", "EVENT", "TRIGGER");
+
+  /** MariaDB accepts both names of these privileges, and shows the one or the other. */
+  private static final Map<String, String> SYNONYMS =
+      Map.of(
+          "BINLOG MONITOR",
+          "REPLICATION CLIENT",
+          "REPLICATION REPLICA",
+          "REPLICATION SLAVE",
+          "REPLICATION REPLICA ADMIN",
+          "REPLICATION SLAVE ADMIN",
+          "REPLICA MONITOR",
+          "SLAVE MONITOR",
+          "READ ONLY ADMIN",
+          "READ_ONLY ADMIN");
+
+  /** What ALL stands for on a database. MariaDB has more, which these must not bring with them. */
+  private static final Set<String> ALL_OF_DATABASE =
+      Set.of(
+          "SELECT",
+          "INSERT",
+          "UPDATE",
+          "DELETE",
+          "CREATE",
+          "DROP",
+          "REFERENCES",
+          "INDEX",
+          "ALTER",
+          "CREATE TEMPORARY TABLES",
+          "LOCK TABLES",
+          "EXECUTE",
+          "CREATE VIEW",
+          "SHOW VIEW",
+          "CREATE ROUTINE",
+          "ALTER ROUTINE",
+          "EVENT",
+          "TRIGGER");
+
+  private static final Pattern KIND =
+      Pattern.compile("(?i)(FUNCTION|PROCEDURE|TABLE) +(.+)\\.(.+)");
 
   private static final Pattern GRANT =
       Pattern.compile("GRANT (?<what>.+?) ON (?<object>.+?) TO .+?(?<rest> WITH .*)?");
@@ -61,7 +101,7 @@ record MysqlGrants(SortedMap<String, SortedSet<String>> byObject) {
     SortedMap<String, SortedSet<String>> all = new TreeMap<>();
     for (String part : text.split("/")) {
       int colon = part.lastIndexOf(':');
-      String object = part.substring(0, Math.max(0, colon)).strip().replace("`", "");
+      String object = part.substring(0, Math.max(0, colon)).strip().replaceAll("[`'\"]", "");
       if (!object.contains(".")) {
         throw new IllegalArgumentException(
             "must have privileges such as \"app.*:SELECT,INSERT\", but was given \"" + part + "\"");
@@ -72,16 +112,20 @@ record MysqlGrants(SortedMap<String, SortedSet<String>> byObject) {
   }
 
   private static void add(
-      SortedMap<String, SortedSet<String>> all, String object, String privileges) {
+      SortedMap<String, SortedSet<String>> all, String written, String privileges) {
+    String object = normalized(written);
     SortedSet<String> known = all.computeIfAbsent(object, _ -> new TreeSet<>());
     for (String word : COMMA.split(privileges.strip())) {
       int columns = (word + "(").indexOf('(');
-      String name = word.substring(0, columns).strip().toUpperCase(Locale.ROOT);
+      String name =
+          word.substring(0, columns).strip().toUpperCase(Locale.ROOT).replaceAll("\\s+", " ");
       switch (name) {
         case "USAGE", "" -> {}
         case "ALL" -> known.add(ALL);
         case "GRANT" -> known.add(OPTION);
-        default -> known.add((name + columns(word.substring(columns))).strip());
+        default ->
+            known.add(
+                (SYNONYMS.getOrDefault(name, name) + columns(word.substring(columns))).strip());
       }
     }
     if (known.containsAll(NAMES_OF_ALL)) {
@@ -93,6 +137,43 @@ record MysqlGrants(SortedMap<String, SortedSet<String>> byObject) {
     if (known.isEmpty()) {
       all.remove(object);
     }
+  }
+
+  /** Returns an object as the server shows it: names of routines have no case. */
+  private static String normalized(String object) {
+    Matcher kind = KIND.matcher(object);
+    if (!kind.matches()) {
+      return object;
+    }
+    String word = kind.group(1).toUpperCase(Locale.ROOT);
+    return word.equals("TABLE")
+        ? kind.group(2) + "." + kind.group(3)
+        : word + " " + kind.group(2) + "." + kind.group(3).toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Returns these privileges, with ALL replaced by the desired ones where they list all that it
+   * stands for: the server shows such a list as ALL.
+   */
+  MysqlGrants spelledAs(MysqlGrants desired, boolean mariadb) {
+    SortedMap<String, SortedSet<String>> all = new TreeMap<>(byObject);
+    desired.byObject.forEach(
+        (object, listed) -> {
+          SortedSet<String> shown = all.get(object);
+          if (shown != null
+              && shown.contains(ALL)
+              && !object.equals("*.*")
+              && listed.containsAll(ALL_OF_DATABASE)
+              && (!mariadb || listed.contains("DELETE HISTORY"))) {
+            SortedSet<String> spelled = new TreeSet<>(listed);
+            spelled.remove(OPTION);
+            if (shown.contains(OPTION)) {
+              spelled.add(OPTION);
+            }
+            all.put(object, spelled);
+          }
+        });
+    return new MysqlGrants(all);
   }
 
   /** Returns the columns in parentheses and in order: the server has another order. */

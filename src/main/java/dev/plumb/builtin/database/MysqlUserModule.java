@@ -12,21 +12,30 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Manages users of MySQL and MariaDB. */
 public final class MysqlUserModule
-    implements TaskModule<MysqlUserModule.Spec, Optional<MysqlUserModule.Account>> {
+    implements TaskModule<MysqlUserModule.Spec, MysqlUserModule.Found> {
 
   /** When the password of an existing user is changed. */
   enum UpdatePassword {
@@ -68,9 +77,43 @@ public final class MysqlUserModule
           Optional<Value> tlsRequires,
       @Arg(doc = "Whether the user exists.", example = "absent", defaultValue = "present")
           Presence state,
-      MysqlLogin login) {
+      MysqlLogin login,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "Whether the task is for each existing account of the user, instead of the one of \"host\".")
+          boolean hostAll,
+      @Canonical.Added
+          @Arg(doc = "Whether the privileges of \"priv\" are revoked, and others are kept.")
+          boolean subtractPrivs,
+      @Canonical.Added
+          @Arg(
+              doc = "Whether the changes go to the binary log, and so to replicas. Default: true.",
+              example = "false")
+          Optional<Boolean> sqlLogBin,
+      @Canonical.Added
+          @Arg(
+              doc = "Variables of the session in which the changes are made.",
+              example = "{wsrep_on: 'OFF'}")
+          Map<String, String> sessionVars,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "Accepted for Ansible compatibility; ignored: plumb selects no default database.")
+          boolean forceContext,
+      @Canonical.Added MysqlPlugin authentication,
+      @Canonical.Added MysqlAccountOptions options) {
 
     Spec {
+      priv = priv.filter(given -> !given.equals(Value.text("")));
+      tlsRequires = tlsRequires.filter(given -> !given.equals(Value.text("")));
+      if (appendPrivs && subtractPrivs) {
+        throw new IllegalArgumentException(
+            "must not have both \"append_privs\" and \"subtract_privs\"");
+      }
+      if (sessionVars.keySet().stream().anyMatch(variable -> !variable.matches("\\w+"))) {
+        throw new IllegalArgumentException("must have names of variables in \"session_vars\"");
+      }
       // As in Ansible: roles pass an empty text for a password that they do not manage.
       password = password.filter(given -> !given.reveal().isEmpty());
       if (encrypted
@@ -90,23 +133,82 @@ public final class MysqlUserModule
                       ? String.join(
                           "/",
                           entries.map().entrySet().stream()
-                              .map(entry -> entry.getKey() + ":" + entry.getValue())
+                              .map(
+                                  entry ->
+                                      entry.getKey()
+                                          + ":"
+                                          + (entry.getValue() instanceof Value.Items list
+                                              ? String.join(
+                                                  ",",
+                                                  list.list().stream()
+                                                      .map(Value::toString)
+                                                      .toList())
+                                              : entry.getValue()))
                               .toList())
                       : value.toString()));
     }
 
-    String account() {
-      return literal(name) + "@" + literal(host);
+    String account(String from) {
+      return literal(name) + "@" + literal(from);
+    }
+
+    /** The server stores host names in lower case. */
+    String storedHost() {
+      return host.toLowerCase(Locale.ROOT);
+    }
+
+    Command mysql(String statements) {
+      return password
+          .filter(_ -> !encrypted)
+          .or(authentication::pluginAuthString)
+          .map(own -> login.mysqlSetting(name, own, statements))
+          .orElseGet(() -> login.mysql(statements));
+    }
+
+    Step run(List<String> statements) {
+      List<String> all = new ArrayList<>();
+      if (!sqlLogBin.orElse(true)) {
+        all.add("SET sql_log_bin = 0");
+      }
+      new TreeMap<>(sessionVars)
+          .forEach(
+              (variable, value) ->
+                  all.add(
+                      "SET SESSION "
+                          + variable
+                          + " = "
+                          + (value.matches("\\w+") ? value : literal(value))));
+      all.addAll(statements);
+      return new Step.Run(mysql(String.join(";\n", all)));
     }
   }
 
   /**
-   * A user that exists.
+   * An account that exists.
    *
-   * @param hasPassword whether the password is the wanted one, if any
+   * @param hasPassword whether password and plugin are the desired ones, if any
    * @param requires the clause REQUIRE
+   * @param missingOptions the clauses of ALTER USER that are due
    */
-  record Account(boolean hasPassword, MysqlGrants grants, String requires) {}
+  record Account(
+      boolean hasPassword, MysqlGrants grants, String requires, List<String> missingOptions) {}
+
+  /**
+   * The accounts that the task is for.
+   *
+   * @param accounts by host
+   */
+  record Found(boolean mariadb, SortedMap<String, Account> accounts) {}
+
+  /** Separates the accounts in the probe's output. */
+  private static final String MARK = "\036";
+
+  /** SHOW takes no subquery, so a first query prints the statements for a second one. */
+  private static final String TWO_QUERIES =
+      """
+      # mysql, twice:
+      statements=$("$@") && printf '%s\\n' "$statements" | "$@"
+      """;
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -123,34 +225,60 @@ public final class MysqlUserModule
   }
 
   @Override
-  public Probe<Optional<Account>> probe(Spec spec) {
-    Probe<String> stored =
-        Probe.output(
-            spec.login()
-                .mysql(
-                    "SELECT %s, authentication_string FROM mysql.user WHERE User = %s AND Host = %s"
-                        .formatted(MysqlTls.COLUMNS, literal(spec.name()), literal(spec.host()))));
-    Command show = spec.login().mysql("SHOW GRANTS FOR " + spec.account());
-    Probe<Optional<MysqlGrants>> grants =
-        Probe.of(
-            show,
-            answer ->
-                answer.succeeded()
-                    ? Reading.of(Optional.of(MysqlGrants.parse(answer.out().lines().toList())))
-                    : answer.err().startsWith("ERROR 1141 ")
-                        ? Reading.of(Optional.empty())
-                        : Reading.unreadable(
-                            "The grants could not be read: " + answer.err().strip()));
-    return stored.and(
-        grants,
-        (line, found) -> {
-          // The hash comes last, because its salt may contain a tab.
-          String[] fields = (line + "\t\t\t\t").split("\t", 5);
-          return found.map(
-              all ->
-                  new Account(
-                      hasPassword(spec, fields[4].stripTrailing()), all, MysqlTls.parse(fields)));
-        });
+  public Probe<Found> probe(Spec spec) {
+    String account = "QUOTE(User), '@', QUOTE(Host)";
+    // The hash comes last and in hexadecimal, because its salt can contain any byte.
+    String row =
+        "SELECT CONCAT(CHAR(30), Host), %s, plugin, HEX(authentication_string) FROM mysql.user WHERE User = "
+            .formatted(MysqlTls.COLUMNS);
+    Command first =
+        spec.mysql(
+            "SELECT 'SELECT VERSION();';\nSELECT CONCAT(%s, QUOTE(User), ' AND Host = ', QUOTE(Host), '; SHOW GRANTS FOR ', %s, ';'%s) FROM mysql.user WHERE User = %s%s"
+                .formatted(
+                    literal(row),
+                    account,
+                    spec.options().isDeclared()
+                        ? ", 'SHOW CREATE USER ', " + account + ", ';'"
+                        : "",
+                    literal(spec.name()),
+                    spec.hostAll() ? "" : " AND Host = " + literal(spec.storedHost())));
+    Command both =
+        Command.shell(TWO_QUERIES, first.words().toArray(String[]::new))
+            .withInput(first.input())
+            .withEnvironment(first.environment());
+    return Probe.of(
+        both,
+        answer ->
+            answer.succeeded()
+                ? Reading.of(parse(spec, answer.out()))
+                : Reading.unreadable("The user could not be read: " + answer.err().strip()));
+  }
+
+  static Found parse(Spec spec, String printed) {
+    String[] parts = printed.split("\n" + MARK);
+    SortedMap<String, Account> accounts = new TreeMap<>();
+    for (int i = 1; i < parts.length; i++) {
+      List<String> lines = parts[i].lines().toList();
+      String[] fields = lines.getFirst().split("\t", -1);
+      String stored =
+          fields[6].equals("NULL")
+              ? ""
+              : new String(HexFormat.of().parseHex(fields[6]), StandardCharsets.UTF_8);
+      // MariaDB lists the privileges of PUBLIC for each user.
+      List<String> grants =
+          lines.stream().filter(line -> !line.matches("GRANT .* TO PUBLIC")).toList();
+      accounts.put(
+          fields[0],
+          new Account(
+              spec.authentication().plugin().isPresent()
+                  ? spec.authentication().matches(fields[5], stored) && hasPassword(spec, stored)
+                  : hasPassword(spec, stored),
+              MysqlGrants.parse(grants),
+              MysqlTls.parse(Arrays.copyOfRange(fields, 1, 5)),
+              spec.options()
+                  .missingIn(parts[i].substring(parts[i].indexOf("\nCREATE USER ") + 1))));
+    }
+    return new Found(parts[0].contains("MariaDB"), accounts);
   }
 
   private static boolean hasPassword(Spec spec, String stored) {
@@ -164,33 +292,86 @@ public final class MysqlUserModule
   }
 
   @Override
-  public Plan<Optional<Account>> plan(Spec spec, Optional<Account> found) {
+  public Plan<Found> plan(Spec spec, Found found) {
+    Set<String> existing = found.accounts().keySet();
     if (spec.state() == Presence.ABSENT) {
-      return Plan.converge(
-          "user exists",
-          found,
-          Optional.empty(),
-          new Step.Run(spec.login().mysql("DROP USER " + spec.account())));
+      return existing.isEmpty()
+          ? Plan.inSync()
+          : Plan.of(
+              List.of(
+                  Change.of(
+                      "user exists",
+                      String.join(", ", existing),
+                      "no",
+                      spec.run(
+                          existing.stream()
+                              .map(host -> "DROP USER " + spec.account(host))
+                              .toList()))),
+              new Found(found.mariadb(), new TreeMap<>()));
     }
-    MysqlGrants now = found.map(Account::grants).orElse(new MysqlGrants(new TreeMap<>()));
-    MysqlGrants after =
-        Spec.grants(spec.priv())
-            .map(wanted -> spec.appendPrivs() ? now.with(wanted) : wanted)
-            .orElse(now);
+    if (spec.hostAll() && existing.isEmpty()) {
+      return Plan.blocked(
+          "No such user",
+          "The server has no user %s, and \"host_all\" creates none. Name a \"host\"."
+              .formatted(spec.name()));
+    }
     List<Change> changes = new ArrayList<>();
     List<String> sql = new ArrayList<>();
+    SortedMap<String, Account> expected = new TreeMap<>();
+    for (String host : spec.hostAll() ? existing : Set.of(spec.storedHost())) {
+      expected.put(
+          host,
+          planAccount(
+              spec,
+              spec.account(host),
+              Optional.ofNullable(found.accounts().get(host)),
+              found.mariadb(),
+              changes,
+              sql));
+    }
+    return changes.isEmpty()
+        ? Plan.inSync()
+        : Plan.of(
+            Change.withSteps(changes, List.of(spec.run(sql))),
+            new Found(found.mariadb(), expected));
+  }
+
+  /** Adds the changes and statements for one account, and returns the account after them. */
+  private static Account planAccount(
+      Spec spec,
+      String account,
+      Optional<Account> found,
+      boolean mariadb,
+      List<Change> changes,
+      List<String> sql) {
+    Optional<MysqlGrants> declared = Spec.grants(spec.priv());
+    MysqlGrants shown = found.map(Account::grants).orElse(new MysqlGrants(new TreeMap<>()));
+    MysqlGrants now = declared.map(listed -> shown.spelledAs(listed, mariadb)).orElse(shown);
+    MysqlGrants after =
+        declared
+            .map(
+                listed ->
+                    spec.appendPrivs()
+                        ? now.with(listed)
+                        : spec.subtractPrivs() ? new MysqlGrants(now.without(listed)) : listed)
+            .orElse(now);
     if (found.isEmpty()) {
       changes.add(Change.of("user", "absent", "present"));
-      sql.add("CREATE USER " + spec.account() + identified(spec));
+      sql.add("CREATE USER " + account + identified(spec, mariadb));
     } else if (!found.get().hasPassword() && spec.updatePassword() == UpdatePassword.ALWAYS) {
       changes.add(Change.of("password", "another one", "set"));
-      sql.add("ALTER USER " + spec.account() + identified(spec));
+      sql.add("ALTER USER " + account + identified(spec, mariadb));
     }
     String required = found.map(Account::requires).orElse(MysqlTls.NONE);
     String requires = spec.tlsRequires().map(MysqlTls::declared).orElse(required);
     if (!requires.equals(required)) {
       changes.add(Change.of("required of connections", required, requires));
-      sql.add("ALTER USER " + spec.account() + " REQUIRE " + requires);
+      sql.add("ALTER USER " + account + " REQUIRE " + requires);
+    }
+    for (String clause :
+        found.map(Account::missingOptions).orElseGet(() -> spec.options().missingIn(""))) {
+      changes.add(Change.of("account", "as it is", clause));
+      sql.add("ALTER USER " + account + " " + clause);
     }
     Change.addDifference(changes, "privileges", now, after);
     // One statement cannot revoke both ALL PRIVILEGES and GRANT OPTION.
@@ -201,23 +382,32 @@ public final class MysqlUserModule
                     privilege ->
                         sql.add(
                             "REVOKE %s ON %s FROM %s"
-                                .formatted(
-                                    privilege, MysqlGrants.quoted(object), spec.account()))));
-    after.without(now).forEach((object, more) -> sql.add(grant(spec, object, more)));
-    return changes.isEmpty()
-        ? Plan.inSync()
-        : Plan.of(
-            Change.withSteps(
-                changes, List.of(new Step.Run(spec.login().mysql(String.join(";\n", sql))))),
-            Optional.of(
-                new Account(
-                    spec.updatePassword() == UpdatePassword.ALWAYS
-                        || found.map(Account::hasPassword).orElse(true),
-                    after,
-                    requires)));
+                                .formatted(privilege, MysqlGrants.quoted(object), account))));
+    after.without(now).forEach((object, more) -> sql.add(grant(account, object, more)));
+    return new Account(
+        spec.updatePassword() == UpdatePassword.ALWAYS
+            || found.map(Account::hasPassword).orElse(true),
+        after,
+        requires,
+        List.of());
   }
 
-  private static String identified(Spec spec) {
+  @Override
+  public Map<String, Value> result(Spec spec, Found found, List<Exec> ran) {
+    return Map.of("user", Value.text(spec.name()));
+  }
+
+  private static String identified(Spec spec, boolean mariadb) {
+    MysqlPlugin given = spec.authentication();
+    Optional<Secret> plain =
+        spec.password().filter(_ -> given.plugin().isPresent() && !spec.encrypted());
+    Optional<String> plugin =
+        new MysqlPlugin(
+                given.plugin(), given.pluginAuthString().or(() -> plain), given.pluginHashString())
+            .clause(mariadb);
+    if (plugin.isPresent() && !spec.encrypted()) {
+      return plugin.get();
+    }
     return spec.password()
         .map(
             password ->
@@ -227,14 +417,14 @@ public final class MysqlUserModule
         .orElse("");
   }
 
-  private static String grant(Spec spec, String object, SortedSet<String> privileges) {
+  private static String grant(String account, String object, SortedSet<String> privileges) {
     SortedSet<String> names = new TreeSet<>(privileges);
     boolean option = names.remove(MysqlGrants.OPTION);
     return "GRANT %s ON %s TO %s%s"
         .formatted(
             names.isEmpty() ? "USAGE" : String.join(", ", names),
             MysqlGrants.quoted(object),
-            spec.account(),
+            account,
             option ? " WITH GRANT OPTION" : "");
   }
 }

@@ -12,11 +12,18 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Canonical;
+import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Manages extensions of a PostgreSQL database. */
 public final class PostgresqlExtModule
@@ -33,14 +40,41 @@ public final class PostgresqlExtModule
               example = "latest")
           Optional<String> version,
       @Arg(doc = "Whether to also install what it needs, or remove what needs it.") boolean cascade,
-      PostgresLogin login) {}
+      PostgresLogin login,
+      @Canonical.Added @Arg(doc = "The role to work as after the connection.", example = "owner")
+          Optional<String> sessionRole,
+      @Canonical.Added
+          @Arg(
+              doc = "Its comment; an empty one removes it. Left unchanged by default.",
+              example = "For the search")
+          Optional<String> comment) {
+
+    Spec {
+      schema = schema.filter(text -> !text.isEmpty());
+      version = version.filter(text -> !text.isEmpty());
+    }
+
+    Command psql(String statements) {
+      return login.psql(db, PostgresLogin.setRole(sessionRole) + statements);
+    }
+
+    List<PostgresSetting> settings() {
+      return comment.stream()
+          .map(
+              text ->
+                  PostgresSetting.comment(
+                      text, "EXTENSION " + quoted(name), "obj_description(oid, 'pg_extension')"))
+          .toList();
+    }
+  }
 
   /**
    * An extension that is installed.
    *
    * @param newest the newest version that the server has
+   * @param differing the names of the settings that it lacks
    */
-  record Extension(String version, String schema, String newest) {}
+  record Extension(String version, String schema, String newest, Set<String> differing) {}
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -62,19 +96,21 @@ public final class PostgresqlExtModule
   @Override
   public Probe<Optional<Extension>> probe(Spec spec) {
     return Probe.output(
-            spec.login()
-                .psql(
-                    spec.db(),
-                    "SELECT extversion, nspname, coalesce(default_version, extversion)"
-                        + " FROM pg_extension e JOIN pg_namespace n ON n.oid = extnamespace"
-                        + " LEFT JOIN pg_available_extensions a ON a.name = extname"
-                        + " WHERE extname = "
-                        + literal(spec.name())))
-        .map(
-            row -> {
+            spec.psql(
+                "SELECT extversion, nspname, coalesce(default_version, extversion)"
+                    + " FROM pg_extension e JOIN pg_namespace n ON n.oid = extnamespace"
+                    + " LEFT JOIN pg_available_extensions a ON a.name = extname"
+                    + " WHERE extname = "
+                    + literal(spec.name())))
+        .and(
+            PostgresSetting.differing(
+                spec.settings(),
+                "FROM pg_extension WHERE extname = " + literal(spec.name()),
+                spec::psql),
+            (row, differing) -> {
               String[] fields = row.strip().split("\\|", -1);
               return fields.length == 3
-                  ? Optional.of(new Extension(fields[0], fields[1], fields[2]))
+                  ? Optional.of(new Extension(fields[0], fields[1], fields[2], differing))
                   : Optional.empty();
             });
   }
@@ -102,8 +138,11 @@ public final class PostgresqlExtModule
               + name
               + spec.schema().map(schema -> " SCHEMA " + quoted(schema)).orElse("")
               + version.map(wanted -> " VERSION " + literal(wanted)).orElse("")
-              + cascade;
-      Extension made = new Extension(version.orElse(""), spec.schema().orElse(""), "");
+              + cascade
+              + spec.settings().stream()
+                  .map(setting -> ";\n" + setting.statement())
+                  .collect(Collectors.joining());
+      Extension made = new Extension(version.orElse(""), spec.schema().orElse(""), "", Set.of());
       return Plan.of(
           List.of(Change.of("extension", "absent", version.orElse("present"), run(spec, create))),
           Optional.of(made));
@@ -128,10 +167,31 @@ public final class PostgresqlExtModule
               schema,
               run(spec, "ALTER EXTENSION " + name + " SET SCHEMA " + quoted(schema))));
     }
-    return Plan.of(changes, Optional.of(new Extension(wanted, schema, now.newest())));
+    spec.settings().stream()
+        .filter(setting -> now.differing().contains(setting.name()))
+        .forEach(setting -> changes.add(setting.change(run(spec, setting.statement()))));
+    return Plan.of(changes, Optional.of(new Extension(wanted, schema, now.newest(), Set.of())));
   }
 
   private static Step run(Spec spec, String statement) {
-    return new Step.Run(spec.login().psql(spec.db(), statement));
+    return new Step.Run(spec.psql(statement));
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, Optional<Extension> found, List<Exec> ran) {
+    return result(spec, found, found, ran);
+  }
+
+  @Override
+  public Map<String, Value> result(
+      Spec spec, Optional<Extension> before, Optional<Extension> after, List<Exec> ran) {
+    return Value.object(
+            "prev_version",
+            before.map(Extension::version).orElse(""),
+            "version",
+            after.map(Extension::version).orElse(""),
+            "queries",
+            PostgresSetting.statementsOf(plan(spec, before)))
+        .map();
   }
 }

@@ -11,11 +11,14 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,7 +43,8 @@ public final class PostgresqlPrivsModule
     FOREIGN_DATA_WRAPPER,
     FOREIGN_SERVER,
     GROUP,
-    DEFAULT_PRIVS;
+    DEFAULT_PRIVS,
+    PARAMETER;
 
     String sql() {
       return name().replace('_', ' ');
@@ -84,7 +88,10 @@ public final class PostgresqlPrivsModule
           Optional<String> schema,
       @Arg(doc = "For default_privs: the roles whose new objects it is about.", example = "[owner]")
           List<String> targetRoles,
-      @Arg(doc = "Whether the roles may grant the privileges to others.", example = "true")
+      @Arg(
+              doc = "Whether the roles may grant the privileges to others.",
+              example = "true",
+              aliases = "admin_option")
           Optional<Boolean> grantOption,
       @Arg(
               doc = "Whether the roles have the privileges.",
@@ -106,7 +113,9 @@ public final class PostgresqlPrivsModule
           privs.stream()
               .flatMap(text -> Stream.of(text.split(",(?![^()]*\\))")))
               .map(String::strip)
+              .filter(name -> !name.isEmpty())
               .toList();
+      schema = schema.filter(name -> !name.isEmpty());
       if (roles.isEmpty()) {
         throw new IllegalArgumentException("must have a role in \"roles\"");
       }
@@ -124,7 +133,7 @@ public final class PostgresqlPrivsModule
 
     /** The statements of a session. */
     String statements() {
-      return sessionRole.map(role -> "SET ROLE " + quoted(role) + ";\n").orElse("")
+      return PostgresLogin.setRole(sessionRole)
           + (failOnRole
               ? sql(roles)
               : roles.stream().map(this::sqlIfExists).collect(Collectors.joining(";\n")));
@@ -272,7 +281,12 @@ public final class PostgresqlPrivsModule
   /** Tries the statements in a transaction that is taken back, and compares the lists. */
   @Override
   public Probe<Boolean> probe(Spec spec) {
-    String trial = String.join(";\n", "BEGIN", LISTS, spec.statements(), LISTS, "ROLLBACK");
+    // This catalog exists since PostgreSQL 15.
+    String lists =
+        spec.type() == Type.PARAMETER
+            ? "SELECT md5(coalesce(string_agg(parname || paracl::text, ' ' ORDER BY parname), '')) FROM pg_parameter_acl"
+            : LISTS;
+    String trial = String.join(";\n", "BEGIN", lists, spec.statements(), lists, "ROLLBACK");
     return Probe.output(spec.login().psql(spec.database(), trial))
         .flatMap(
             out -> {
@@ -290,5 +304,15 @@ public final class PostgresqlPrivsModule
         asWanted,
         true,
         new Step.Run(spec.login().psql(spec.database(), spec.statements())));
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, Boolean found, List<Exec> ran) {
+    return result(spec, found, found, ran);
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, Boolean before, Boolean after, List<Exec> ran) {
+    return Value.object("queries", PostgresSetting.statementsOf(plan(spec, before))).map();
   }
 }

@@ -12,19 +12,26 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Secret;
+import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Manages users (roles) of PostgreSQL. */
 public final class PostgresqlUserModule
@@ -42,6 +49,11 @@ public final class PostgresqlUserModule
                   "LOGIN", "rolcanlogin",
                   "REPLICATION", "rolreplication",
                   "BYPASSRLS", "rolbypassrls")));
+
+  private static final String IN_USE = "objects";
+
+  /** Among the differing settings if the server hides the hash of the password. */
+  private static final String HIDDEN = "hidden password";
 
   record Spec(
       @Arg(doc = "The user.", example = "app", aliases = "user") String name,
@@ -67,17 +79,134 @@ public final class PostgresqlUserModule
               defaultValue = "postgres",
               aliases = "db")
           String loginDb,
-      PostgresLogin login) {
+      PostgresLogin login,
+      @Canonical.Added @Arg(doc = "The role to work as after the connection.", example = "owner")
+          Optional<String> sessionRole,
+      @Canonical.Added
+          @Arg(
+              doc = "Its comment; an empty one removes it. Left unchanged by default.",
+              example = "The shop")
+          Optional<String> comment,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "The time at which the password expires, or infinity. Left unchanged by default.",
+              example = "'2030-01-01'")
+          Optional<String> expires,
+      @Canonical.Added
+          @Arg(doc = "Whether only a new user gets the password. The task then needs no superuser.")
+          boolean noPasswordChanges,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "With state absent: whether a user that still has objects or privileges is an error; else it stays. Default: true.",
+              example = "false",
+              aliases = "fail_on_role")
+          Optional<Boolean> failOnUser,
+      @Canonical.Added
+          @Arg(doc = "Parameters for the user's sessions.", example = "{work_mem: 16MB}")
+          Map<String, String> configuration,
+      @Canonical.Added @Arg(doc = "Whether other parameters are reset.")
+          boolean resetUnspecifiedConfiguration,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "Whether each value is one string; false allows the list of search_path. Default: true.",
+              example = "false")
+          Optional<Boolean> quoteConfigurationValues) {
 
     Spec {
+      expires = expires.filter(time -> !time.isEmpty());
+      if (configuration.keySet().stream().anyMatch(parameter -> !parameter.matches("[\\w.]+"))) {
+        throw new IllegalArgumentException("must have names of parameters in \"configuration\"");
+      }
       roleAttrFlags =
-          roleAttrFlags.stream().map(flag -> flag.strip().toUpperCase(Locale.ROOT)).toList();
+          roleAttrFlags.stream()
+              .flatMap(flags -> Stream.of(flags.split("[,\\s]+")))
+              .filter(flag -> !flag.isEmpty())
+              .map(flag -> flag.toUpperCase(Locale.ROOT))
+              .toList();
       for (String flag : roleAttrFlags) {
         if (!FLAGS.containsKey(flag.replaceFirst("^NO(?!$)", "")) && !FLAGS.containsKey(flag)) {
           throw new IllegalArgumentException(
               "must have flags such as CREATEDB or NOCREATEDB, but was given \"" + flag + "\"");
         }
       }
+    }
+
+    Command psql(String statements) {
+      Command psql = login.psql(loginDb, PostgresLogin.setRole(sessionRole) + statements);
+      return password.map(own -> login.setting(name, own, psql)).orElse(psql);
+    }
+
+    List<PostgresSetting> settings() {
+      String object = "ROLE " + quoted(name);
+      if (state == Presence.ABSENT) {
+        return failOnUser.orElse(true)
+            ? List.of()
+            : List.of(
+                new PostgresSetting(
+                    IN_USE,
+                    "",
+                    "NOT EXISTS (SELECT FROM pg_shdepend WHERE refobjid = pg_roles.oid)",
+                    ""));
+      }
+      List<PostgresSetting> settings = new ArrayList<>();
+      comment.ifPresent(
+          text ->
+              settings.add(
+                  PostgresSetting.comment(text, object, "shobj_description(oid, 'pg_authid')")));
+      expires.ifPresent(
+          time ->
+              settings.add(
+                  new PostgresSetting(
+                      "expires",
+                      time,
+                      "rolvaliduntil = %s::timestamptz".formatted(literal(time)),
+                      "ALTER %s VALID UNTIL %s".formatted(object, literal(time)))));
+      if (!configuration.isEmpty() || resetUnspecifiedConfiguration) {
+        settings.add(parameters(object));
+      }
+      return settings;
+    }
+
+    /** The server stores names in its own case, and lists with its own quotes and spaces. */
+    private PostgresSetting parameters(String object) {
+      List<String> statements =
+          new ArrayList<>(
+              resetUnspecifiedConfiguration
+                  ? List.of("ALTER " + object + " RESET ALL")
+                  : List.of());
+      List<String> entries = new ArrayList<>();
+      new TreeMap<>(configuration)
+          .forEach(
+              (parameter, value) -> {
+                Stream<String> items =
+                    quoteConfigurationValues.orElse(true)
+                        ? Stream.of(value)
+                        : Stream.of(value.split(","))
+                            .map(item -> item.strip().replaceAll("^['\"]|['\"]$", ""));
+                statements.add(
+                    "ALTER %s SET %s TO %s"
+                        .formatted(
+                            object,
+                            parameter,
+                            items.map(PostgresLogin::literal).collect(Collectors.joining(", "))));
+                entries.add(
+                    literal(
+                        parameter.toLowerCase(Locale.ROOT) + "=" + value.replaceAll("[\"' ]", "")));
+              });
+      String stored =
+          "ARRAY(SELECT lower(split_part(c, '=', 1)) || translate(substr(c, strpos(c, '=')), '\"'' ', '') FROM unnest(rolconfig) c)";
+      String desired = "ARRAY[%s]::text[]".formatted(String.join(", ", entries));
+      return new PostgresSetting(
+          "configuration",
+          String.join(", ", new TreeSet<>(configuration.keySet())),
+          stored
+              + " @> "
+              + desired
+              + (resetUnspecifiedConfiguration ? " AND " + stored + " <@ " + desired : ""),
+          String.join(";\n", statements));
     }
   }
 
@@ -86,8 +215,15 @@ public final class PostgresqlUserModule
    *
    * @param flags the flags that are set
    * @param hasPassword whether the password is the wanted one, if any
+   * @param differing the names of the settings that it lacks
    */
-  record DatabaseRole(SortedSet<String> flags, int limit, boolean hasPassword) {}
+  record DatabaseRole(
+      SortedSet<String> flags, int limit, boolean hasPassword, Set<String> differing) {
+
+    DatabaseRole(SortedSet<String> flags, int limit, boolean hasPassword) {
+      this(flags, limit, hasPassword, Set.of());
+    }
+  }
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -106,11 +242,45 @@ public final class PostgresqlUserModule
   @Override
   public Probe<Optional<DatabaseRole>> probe(Spec spec) {
     // Only a superuser may read the hashes of passwords.
-    String table = spec.password().isPresent() ? "pg_authid" : "pg_roles";
+    String table =
+        spec.password().isPresent() && !spec.noPasswordChanges() && spec.state() == Presence.PRESENT
+            ? "CASE WHEN has_table_privilege('pg_authid', 'SELECT') THEN 'pg_authid' ELSE 'pg_roles' END"
+            : "'pg_roles'";
     String sql =
-        "SELECT %s, rolconnlimit, coalesce(rolpassword, '') FROM %s WHERE rolname = %s"
-            .formatted(String.join(", ", FLAGS.values()), table, literal(spec.name()));
-    return Probe.output(spec.login().psql(spec.loginDb(), sql)).map(row -> parse(spec, row));
+        "SELECT %s AS roles \\gset\nSELECT %s, rolconnlimit, coalesce(rolpassword, '') FROM :roles WHERE rolname = %s"
+            .formatted(table, String.join(", ", FLAGS.values()), literal(spec.name()));
+    return Probe.output(spec.psql(sql))
+        .and(
+            PostgresSetting.differing(
+                spec.settings(),
+                "FROM pg_roles WHERE rolname = " + literal(spec.name()),
+                spec::psql),
+            (row, differing) ->
+                parse(spec, row)
+                    .map(
+                        role ->
+                            new DatabaseRole(
+                                role.flags(),
+                                role.limit(),
+                                role.hasPassword(),
+                                row.endsWith("|********") ? with(differing, HIDDEN) : differing)));
+  }
+
+  private static Set<String> with(Set<String> names, String name) {
+    return Stream.concat(names.stream(), Stream.of(name)).collect(Collectors.toSet());
+  }
+
+  @Override
+  public Plan<Optional<DatabaseRole>> recheck(Spec spec, Optional<DatabaseRole> after) {
+    return plan(
+        spec,
+        after.map(
+            role ->
+                new DatabaseRole(
+                    role.flags(),
+                    role.limit(),
+                    role.hasPassword() || role.differing().contains(HIDDEN),
+                    role.differing())));
   }
 
   static Optional<DatabaseRole> parse(Spec spec, String row) {
@@ -128,7 +298,13 @@ public final class PostgresqlUserModule
     String stored = fields[column + 1];
     boolean same =
         spec.password()
-            .map(password -> PostgresPassword.matches(password.reveal(), spec.name(), stored))
+            .filter(_ -> !spec.noPasswordChanges())
+            // An empty password removes the password.
+            .map(
+                password ->
+                    password.reveal().isEmpty()
+                        ? stored.isEmpty()
+                        : PostgresPassword.matches(password.reveal(), spec.name(), stored))
             .orElse(true);
     return Optional.of(new DatabaseRole(flags, Integer.parseInt(fields[column]), same));
   }
@@ -137,7 +313,7 @@ public final class PostgresqlUserModule
   public Plan<Optional<DatabaseRole>> plan(Spec spec, Optional<DatabaseRole> found) {
     String role = quoted(spec.name());
     if (spec.state() == Presence.ABSENT) {
-      return found.isEmpty()
+      return found.filter(user -> !user.differing().contains(IN_USE)).isEmpty()
           ? Plan.inSync()
           : Plan.of(
               List.of(Change.of("user", "present", "absent", run(spec, "DROP ROLE " + role))),
@@ -169,18 +345,29 @@ public final class PostgresqlUserModule
         changes.add(Change.of("password", "another one", "set"));
       }
     }
+    List<PostgresSetting> due =
+        spec.settings().stream()
+            .filter(
+                setting -> found.map(now -> now.differing().contains(setting.name())).orElse(true))
+            .toList();
+    due.forEach(setting -> changes.add(setting.change()));
     if (changes.isEmpty()) {
       return Plan.inSync();
     }
     StringBuilder sql = new StringBuilder(found.isEmpty() ? "CREATE ROLE " : "ALTER ROLE ");
     sql.append(role).append(" WITH");
     FLAGS.keySet().forEach(flag -> appendFlag(sql, flag, flags.contains(flag), found));
-    sql.append(" CONNECTION LIMIT ").append(limit);
+    // A user can change its own password, but not name its limit.
+    if (found.filter(now -> now.limit() == limit).isEmpty()) {
+      sql.append(" CONNECTION LIMIT ").append(limit);
+    }
     if (found.filter(DatabaseRole::hasPassword).isEmpty()) {
       spec.password()
           .ifPresent(password -> sql.append(" PASSWORD ").append(literal(password.reveal())));
     }
-    return Plan.of(Change.withSteps(changes, List.of(run(spec, sql.toString()))), wanted);
+    due.forEach(setting -> sql.append(";\n").append(setting.statement()));
+    String statements = due.isEmpty() ? sql.toString() : "BEGIN;\n" + sql + ";\nCOMMIT";
+    return Plan.of(Change.withSteps(changes, List.of(run(spec, statements))), wanted);
   }
 
   /** Flags that stay are left out: only a superuser may name some of them. */
@@ -193,6 +380,19 @@ public final class PostgresqlUserModule
   }
 
   private static Step run(Spec spec, String statement) {
-    return new Step.Run(spec.login().psql(spec.loginDb(), statement));
+    return new Step.Run(spec.psql(statement));
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, Optional<DatabaseRole> found, List<Exec> ran) {
+    return result(spec, found, found, ran);
+  }
+
+  @Override
+  public Map<String, Value> result(
+      Spec spec, Optional<DatabaseRole> before, Optional<DatabaseRole> after, List<Exec> ran) {
+    return Value.object(
+            "user", spec.name(), "queries", PostgresSetting.statementsOf(plan(spec, before)))
+        .map();
   }
 }

@@ -4,29 +4,32 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.FileEntry;
-import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TextFile;
+import dev.plumb.host.text.MountEntry;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
-import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.RemotePath;
+import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Manages a mount point: whether it is mounted, and its line in /etc/fstab. */
 public final class MountModule
@@ -39,7 +42,12 @@ public final class MountModule
     UNMOUNTED,
     ABSENT,
     ABSENT_FROM_FSTAB,
-    REMOUNTED;
+    REMOUNTED,
+    EPHEMERAL;
+
+    boolean isMounted() {
+      return this == MOUNTED || this == EPHEMERAL;
+    }
 
     boolean isListed() {
       return this == MOUNTED || this == PRESENT;
@@ -52,15 +60,16 @@ public final class MountModule
 
   record Spec(
       @Arg(
-              doc = "The mount point.",
+              doc = "The mount point; none or swap for a swap area.",
+              keywords = {"none", "swap"},
               example = "/srv/data",
               aliases = {"name", "dest"})
-          RemotePath path,
+          MountPoint path,
       @Arg(
               doc =
                   "mounted: listed in fstab and mounted. present: only listed. unmounted: not"
                       + " mounted, but still listed. absent: neither. absent_from_fstab: not listed,"
-                      + " but still mounted. remounted: mounted again with the options of fstab.",
+                      + " but still mounted. remounted: mounted again with the options of fstab. ephemeral: mounted, and fstab stays as it is.",
               example = "mounted")
           State state,
       @Arg(doc = "The device or remote directory.", example = "UUID=f1d2") Optional<String> src,
@@ -79,15 +88,28 @@ public final class MountModule
               example = "/etc/fstab",
               defaultValue = "/etc/fstab")
           RemotePath fstab,
-      @Arg(doc = "Whether the old content of the list is kept beside it.") boolean backup) {
+      @Arg(doc = "Whether the old content of the list is kept beside it.") boolean backup,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "Whether reports and the result leave out the options, which can contain a password.")
+          boolean optsNoLog) {
 
     Spec {
-      if (state.isListed() && (src.isEmpty() || fstype.isEmpty())) {
+      src = src.filter(text -> !text.isEmpty());
+      opts = opts.isBlank() ? "defaults" : opts;
+      dump = dump.isBlank() ? "0" : dump;
+      passno = passno.isBlank() ? "0" : passno;
+      if ((state.isListed() || state.isMounted()) && (src.isEmpty() || fstype.isEmpty())) {
         throw new IllegalArgumentException(
-            "must have \"src\" and \"fstype\" for the states mounted and present");
+            "must have \"src\" and \"fstype\" for the states mounted, present and ephemeral");
       }
-      if (path.value().equals("/") && !state.isListed() && state != State.REMOUNTED) {
+      if (path.toString().equals("/") && (state == State.UNMOUNTED || state.isUnlisted())) {
         throw new IllegalArgumentException("must not unmount the root of the host");
+      }
+      if (path.word().isPresent() && state != State.PRESENT && !state.isUnlisted()) {
+        throw new IllegalArgumentException(
+            "must have the state present or absent for a swap area, which is not mounted; swapon and swapoff switch it");
       }
     }
 
@@ -96,36 +118,17 @@ public final class MountModule
       return boot || List.of(opts.split(",")).contains("noauto") ? opts : opts + ",noauto";
     }
 
-    /** The line in fstab, without its end. */
-    String line() {
-      return String.join(
-          " ",
-          escaped(src.orElse("none")),
-          escaped(path.value()),
-          fstype.orElse("auto"),
-          escaped(options()),
-          dump,
-          passno);
+    MountEntry entry() {
+      return new MountEntry(
+          src.orElse("none"), path.toString(), fstype.orElse("auto"), options(), dump, passno);
     }
   }
 
-  /**
-   * What is known of a mount point.
-   *
-   * @param mounted what is mounted there, and its type; empty if nothing is
-   */
-  record Found(Bytes fstab, Optional<String> mounted, boolean exists) {}
-
-  private static final ShellScript SHARED = ShellScript.of(MountModule.class, "mount-shared.sh");
+  /** What is known of a mount point. */
+  record Found(Bytes fstab, Mounted mounted, boolean exists) {}
 
   private static final ShellScript MOUNT = ShellScript.of(MountModule.class, "mount.sh");
-
-  private static final String UNMOUNT =
-      "# umount\n"
-          + SHARED.text()
-          + """
-          if secure; then exec umount "$1"; else exec umount --no-canonicalize "./$entry_name"; fi
-          """;
+  private static final ShellScript UNMOUNT = ShellScript.of(MountModule.class, "mount-detach.sh");
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -139,37 +142,29 @@ public final class MountModule
   public Footprint footprint(Spec spec) {
     boolean present = spec.state() != State.ABSENT && spec.state() != State.ABSENT_FROM_FSTAB;
     return Footprint.NONE
-        .with(ResourceUse.of(Resource.of("mount", spec.path()), present).with("arguments", spec))
+        .with(
+            ResourceUse.of(
+                    Resource.of(
+                        "mount",
+                        spec.path().word().flatMap(_ -> spec.src()).orElse(spec.path().toString())),
+                    present)
+                .with("arguments", spec))
         .edits(spec.fstab())
-        .affects(spec.path());
+        .with(PathUse.Access.AFFECTS, spec.path().directory().stream());
   }
 
   @Override
   public Probe<Found> probe(Spec spec) {
+    Probe<Bytes> fstab = TextFile.probe(spec.fstab()).map(TextFile::content);
+    if (spec.path().word().isPresent()) {
+      return fstab.map(
+          text -> new Found(text, new Mounted("", Mounted.Source.UNKNOWN, List.of()), false));
+    }
+    RemotePath path = spec.path().path();
+    String source = spec.src().filter(_ -> spec.state().isMounted()).orElse("");
+    boolean bind = Stream.of(spec.opts().split(",")).anyMatch(option -> option.matches("r?bind"));
     return Probe.combine(
-        TextFile.probe(spec.fstab()).map(TextFile::content),
-        Probe.output(Command.of("cat", "/proc/self/mounts"))
-            .map(mounts -> mounted(mounts, spec.path())),
-        FileEntry.exists(spec.path()),
-        Found::new);
-  }
-
-  /** The last one hides those below. */
-  private static Optional<String> mounted(String mounts, RemotePath path) {
-    return mounts
-        .lines()
-        .map(line -> line.split(" "))
-        .filter(fields -> fields.length > 2 && fields[1].equals(escaped(path.value())))
-        .map(fields -> fields[0] + " " + fields[2])
-        .reduce((_, last) -> last);
-  }
-
-  /** As fstab and the kernel write spaces. */
-  private static String escaped(String text) {
-    return text.replace("\\", "\\134")
-        .replace(" ", "\\040")
-        .replace("\t", "\\011")
-        .replace("\n", "\\012");
+        fstab, Mounted.probe(path, source, bind), FileEntry.exists(path), Found::new);
   }
 
   @Override
@@ -179,112 +174,140 @@ public final class MountModule
 
   @Override
   public Plan<Found> plan(Spec spec, Found found) {
-    String path = spec.path().value();
+    RemotePath path = spec.path().path();
     if (spec.state() == State.REMOUNTED) {
-      Step again = Step.run("mount", "-o", "remount", path);
+      String options = spec.opts().equals("defaults") ? "remount" : "remount," + spec.opts();
       return new Plan.Action<>(
-          List.of(Change.of("mount point", "mounted", "remounted", again)),
+          List.of(
+              Change.of(
+                  "mount point",
+                  "mounted",
+                  "remounted",
+                  Step.run("mount", "-o", options, path.value()))),
           Plan.CheckVerdict.CHANGES);
     }
     List<Change> changes = new ArrayList<>();
-    boolean mounted = found.mounted().isPresent();
-    boolean exists = found.exists();
-    if (spec.state() == State.MOUNTED && !exists) {
-      changes.add(
-          Change.of(
-              "directory",
-              "absent",
-              "present",
-              FileCommands.makeFolder(spec.path(), Permissions.NONE, Optional.empty())));
-      exists = true;
+    Mounted mounted = found.mounted();
+    Fstab fstab = new Fstab(found.fstab(), spec, mounted.realPath());
+    boolean exists = found.exists() || spec.state().isMounted();
+    if (spec.state().isMounted()) {
+      if (!found.exists()) {
+        // The script creates it, and removes it if the mount fails.
+        changes.add(Change.of("directory", "absent", "present"));
+      }
+      Optional<MountEntry> listed =
+          fstab.entries().stream().findFirst().filter(_ -> spec.state().isListed());
+      planMount(spec, found, listed).ifPresent(changes::add);
+      mounted = new Mounted(mounted.realPath(), Mounted.Source.SAME, List.of(spec.entry()));
+    } else if (!mounted.stack().isEmpty()
+        && (spec.state() == State.UNMOUNTED || spec.state() == State.ABSENT)) {
+      Step[] each =
+          mounted.stack().stream()
+              .map(_ -> new Step.Run(UNMOUNT.command(path.value())))
+              .toArray(Step[]::new);
+      changes.add(Change.of("mounted", "yes", "no", each));
+      mounted = new Mounted(mounted.realPath(), Mounted.Source.UNKNOWN, List.of());
     }
-    if (mounted && (spec.state() == State.UNMOUNTED || spec.state() == State.ABSENT)) {
-      changes.add(Change.of("mounted", "yes", "no", new Step.Run(Command.shell(UNMOUNT, path))));
-      mounted = false;
-    }
-    Bytes fstab = spec.state() == State.UNMOUNTED ? found.fstab() : edited(spec, found.fstab());
-    if (!fstab.equals(found.fstab())) {
+    Bytes text =
+        spec.state().isListed() || spec.state().isUnlisted()
+            ? fstab.with(Optional.of(spec.entry()).filter(_ -> spec.state().isListed()))
+            : found.fstab();
+    if (!text.equals(found.fstab())) {
+      Optional<Content> before =
+          found.fstab().size() == 0
+              ? Optional.empty()
+              : Optional.of(new Content.Inline(found.fstab()));
       changes.add(
           Change.of(
               "line in " + spec.fstab(),
-              lines(spec, found.fstab()).isEmpty() ? "absent" : "another one",
-              spec.state().isUnlisted() ? "absent" : spec.line(),
-              Step.Write.edited(
-                      spec.fstab(),
-                      Optional.of(new Content.Inline(found.fstab())),
-                      new Content.Inline(fstab))
+              fstab.entries().isEmpty() ? "absent" : "another one",
+              spec.state().isUnlisted()
+                  ? "absent"
+                  : spec.optsNoLog() ? "present" : spec.entry().line(),
+              Step.Write.edited(spec.fstab(), before, new Content.Inline(text))
                   .withBackup(spec.backup())));
-      if (spec.state() == State.MOUNTED && mounted) {
-        changes.add(
-            Change.of("mount options", "old", "new", Step.run("mount", "-o", "remount", path)));
-      }
-    }
-    if (spec.state() == State.MOUNTED && !mounted) {
-      changes.add(Change.of("mounted", "no", "yes", mount(spec)));
-      mounted = true;
     }
     // An empty directory that was only a mount point goes; one with files stays, as an error.
-    if (spec.state() == State.ABSENT && exists && !changes.isEmpty()) {
+    if (spec.state() == State.ABSENT
+        && exists
+        && !changes.isEmpty()
+        && mounted.realPath().endsWith("/" + path.name())) {
       changes.add(
-          Change.of("directory", "present", "absent", FileCommands.removeEmptyFolder(spec.path())));
+          Change.of("directory", "present", "absent", FileCommands.removeEmptyFolder(path)));
       exists = false;
     }
-    Optional<String> expected =
-        mounted ? found.mounted().or(() -> Optional.of(spec.src().orElse(""))) : Optional.empty();
-    return Plan.of(changes, new Found(fstab, expected, exists));
+    return Plan.of(changes, new Found(text, mounted, exists));
+  }
+
+  /**
+   * Returns what brings the kernel to the task's source and options.
+   *
+   * @param listed the entry that fstab has so far
+   */
+  private static Optional<Change> planMount(Spec spec, Found found, Optional<MountEntry> listed) {
+    Mounted mounted = found.mounted();
+    if (mounted.stack().isEmpty()) {
+      return Optional.of(
+          Change.of("mounted", "no", "yes", mount(spec, found.exists() ? "mount" : "create")));
+    }
+    MountEntry desired = spec.entry();
+    if (mounted.hasOtherSource(desired, listed)) {
+      return Optional.of(
+          Change.of(
+              "source",
+              mounted.stack().getLast().source(),
+              desired.source(),
+              mount(spec, "replace")));
+    }
+    List<String> lacking = mounted.lacks(desired.options());
+    boolean remote = Mounted.isRemote(desired);
+    if (listed.filter(old -> !old.options().equals(desired.options())).isPresent()
+        || (listed.isEmpty() && spec.state().isListed() && !remote)) {
+      // NFS and CIFS refuse or ignore most options in a remount.
+      return Optional.of(
+          Change.of("mount options", "old", "new", mount(spec, remote ? "replace" : "remount")));
+    }
+    return lacking.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Change.of(
+                "mount options",
+                "without " + String.join(",", lacking),
+                "new",
+                mount(spec, "remount")));
   }
 
   @Override
   public Map<String, Value> result(Spec spec, Found found, List<Exec> ran) {
     Map<String, Value> result = new LinkedHashMap<>();
-    result.put("name", Value.text(spec.path().value()));
+    result.put("name", Value.text(spec.path().toString()));
     spec.src().ifPresent(src -> result.put("src", Value.text(src)));
     spec.fstype().ifPresent(type -> result.put("fstype", Value.text(type)));
-    result.put("opts", Value.text(spec.options()));
+    result.put("opts", Value.text(spec.optsNoLog() ? Secret.MASK : spec.options()));
     result.put("dump", Value.text(spec.dump()));
     result.put("passno", Value.text(spec.passno()));
     result.put("fstab", Value.text(spec.fstab().value()));
     return result;
   }
 
-  private static Step mount(Spec spec) {
+  private static Step mount(Spec spec, String action) {
+    MountEntry entry = spec.entry();
     return new Step.Run(
         MOUNT
-            .command(spec.path().value())
+            .command(entry.path())
             .withEnvironment(
                 Map.of(
-                    "PLUMB_FSTAB", spec.fstab().value(),
-                    "PLUMB_TYPE", spec.fstype().orElseThrow(),
-                    "PLUMB_OPTIONS", spec.opts(),
-                    "PLUMB_SOURCE", spec.src().orElseThrow())));
-  }
-
-  /** The lines of a mount point; comments have none. */
-  private static List<String> lines(Spec spec, Bytes fstab) {
-    return fstab.lines().stream().filter(line -> isAt(spec, line)).toList();
-  }
-
-  private static boolean isAt(Spec spec, String line) {
-    String[] fields = line.strip().split("\\s+");
-    return !line.strip().startsWith("#")
-        && fields.length > 1
-        && fields[1].equals(Bytes.line(escaped(spec.path().value())));
-  }
-
-  private static Bytes edited(Spec spec, Bytes fstab) {
-    List<String> old = lines(spec, fstab);
-    String wanted = Bytes.line(spec.line());
-    if (spec.state().isUnlisted()
-        ? old.isEmpty()
-        : old.size() == 1 && old.getFirst().strip().replaceAll("\\s+", " ").equals(wanted)) {
-      return fstab;
-    }
-    List<String> lines = new ArrayList<>(fstab.lines());
-    int at = old.isEmpty() ? lines.size() : lines.indexOf(old.getFirst());
-    lines.removeIf(line -> isAt(spec, line));
-    if (!spec.state().isUnlisted()) {
-      lines.add(at, wanted);
-    }
-    return Bytes.ofLines(lines);
+                    "PLUMB_ACTION",
+                    action,
+                    "PLUMB_LINE",
+                    entry.line(),
+                    "PLUMB_FSTAB",
+                    spec.fstab().value(),
+                    "PLUMB_TYPE",
+                    entry.type(),
+                    "PLUMB_OPTIONS",
+                    spec.opts(),
+                    "PLUMB_SOURCE",
+                    entry.source())));
   }
 }

@@ -2,14 +2,16 @@ package dev.plumb.builtin.facts;
 
 import dev.plumb.value.Value;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The facts of a host, by Ansible's names. */
 record HostFacts(Map<String, Value> facts) {
@@ -32,69 +34,74 @@ record HostFacts(Map<String, Value> facts) {
           "weekday_number",
           "weeknumber");
 
-  static final Set<String> NAMES =
-      Set.of(
-          "ansible_facts",
-          "ansible_env",
-          "ansible_date_time",
-          "ansible_system",
-          "ansible_kernel",
-          "ansible_architecture",
-          "ansible_machine",
-          "ansible_userspace_bits",
-          "ansible_userspace_architecture",
-          "ansible_machine_id",
-          "ansible_nodename",
-          "ansible_hostname",
-          "ansible_fqdn",
-          "ansible_domain",
-          "ansible_distribution",
-          "ansible_distribution_version",
-          "ansible_distribution_major_version",
-          "ansible_distribution_release",
-          "ansible_os_family",
-          "ansible_processor_vcpus",
-          "ansible_processor_nproc",
-          "ansible_memtotal_mb",
-          "ansible_memfree_mb",
-          "ansible_swaptotal_mb",
-          "ansible_swapfree_mb",
-          "ansible_user_id",
-          "ansible_user_uid",
-          "ansible_user_gid",
-          "ansible_service_mgr",
-          "ansible_pkg_mgr",
-          "ansible_virtualization_type",
-          "ansible_virtualization_role",
-          "ansible_lsb",
-          "ansible_selinux",
-          "ansible_mounts",
-          "ansible_python",
-          "ansible_python_version",
-          "ansible_product_name",
-          "ansible_interfaces",
-          "ansible_default_ipv4",
-          "ansible_all_ipv4_addresses",
-          "ansible_all_ipv6_addresses");
+  private static final String PLAIN_NAMES =
+      """
+      all_ipv4_addresses all_ipv6_addresses apparmor architecture bios_date bios_vendor bios_version
+      board_asset_tag board_name board_serial board_vendor board_version chassis_asset_tag
+      chassis_serial chassis_vendor chassis_version cmdline date_time default_ipv4 default_ipv6
+      device_links devices distribution distribution_file_parsed distribution_file_path
+      distribution_file_variety distribution_major_version distribution_minor_version
+      distribution_release distribution_version dns domain effective_group_id effective_user_id env
+      facts fibre_channel_wwn fips flags form_factor fqdn hostname hostnqn interfaces is_chroot
+      iscsi_iqn kernel kernel_version loadavg local locally_reachable_ips lsb lvm machine machine_id
+      memfree_mb memory_mb memtotal_mb mounts nodename os_family pkg_mgr proc_cmdline processor
+      processor_cores processor_count processor_nproc processor_threads_per_core processor_vcpus
+      product_name product_serial product_uuid product_version python python_version real_group_id
+      real_user_id selinux selinux_python_present service_mgr ssh_host_key_dsa_public
+      ssh_host_key_dsa_public_keytype ssh_host_key_ecdsa_public ssh_host_key_ecdsa_public_keytype
+      ssh_host_key_ed25519_public ssh_host_key_ed25519_public_keytype ssh_host_key_rsa_public
+      ssh_host_key_rsa_public_keytype swapfree_mb swaptotal_mb system system_capabilities
+      system_capabilities_enforced system_vendor systemd uptime_seconds user_dir user_gecos user_gid
+      user_id user_shell user_uid userspace_architecture userspace_bits virtualization_role
+      virtualization_tech_guest virtualization_tech_host virtualization_type
+      """;
+
+  static final Set<String> NAMES = names();
+
+  private static Set<String> names() {
+    // A loop, because each run does this at its start.
+    Set<String> names = new HashSet<>();
+    for (String name : PLAIN_NAMES.replace('\n', ' ').split(" ")) {
+      names.add("ansible_" + name);
+    }
+    return Collections.unmodifiableSet(names);
+  }
 
   static HostFacts of(FactSections host) {
     Map<String, Value> facts = new TreeMap<>();
     kernel(host, facts);
     distribution(host, facts);
-    hardware(host, facts);
-    user(host.first("user"), facts);
+    user(host, facts);
     facts.put("ansible_env", environment(host.of("env")));
     facts.put("ansible_date_time", time(host.first("date").split(" ")));
     put(facts, "service_mgr", serviceManager(host));
     put(facts, "pkg_mgr", host.first("packages").isEmpty() ? "unknown" : host.first("packages"));
     put(facts, "machine_id", host.first("machine"));
-    put(facts, "product_name", host.first("board"));
-    String virtual = host.first("virtual");
-    put(facts, "virtualization_type", virtual.isEmpty() ? "unknown" : virtual);
-    put(facts, "virtualization_role", virtual.matches("|none") ? "NA" : "guest");
-    SystemFacts.of(host).forEach((name, value) -> facts.put("ansible_" + name, value));
-    NetworkFacts.of(host).facts().forEach((name, value) -> facts.put("ansible_" + name, value));
+    virtualization(host, facts);
+    facts.put("ansible_local", LocalFacts.of(host));
+    // An interface may have any name, and must not replace another fact.
+    Stream.of(
+            SystemFacts.of(host),
+            KernelFacts.of(host),
+            HardwareFacts.of(host),
+            StorageFacts.of(host),
+            NetworkFacts.of(host).facts())
+        .forEach(
+            part -> part.forEach((name, value) -> facts.putIfAbsent("ansible_" + name, value)));
     return new HostFacts(facts);
+  }
+
+  private static void virtualization(FactSections host, Map<String, Value> facts) {
+    String virtual = host.first("virtual");
+    boolean guest = !virtual.matches("|none");
+    put(facts, "virtualization_type", virtual.isEmpty() ? "unknown" : virtual);
+    put(facts, "virtualization_role", guest ? "guest" : "NA");
+    Set<String> technologies = new TreeSet<>(guest ? Set.of(virtual) : Set.of());
+    if (host.has("container") || virtual.matches("docker|podman|lxc.*|openvz|systemd-nspawn")) {
+      technologies.add("container");
+    }
+    facts.put("ansible_virtualization_tech_guest", Value.texts(List.copyOf(technologies)));
+    facts.put("ansible_virtualization_tech_host", Value.texts(host.of("hypervisors")));
   }
 
   /** What the module service uses; without any of these, the name of process 1. */
@@ -127,7 +134,7 @@ record HostFacts(Map<String, Value> facts) {
     if (words.length < TIME.size()) {
       return Value.map(time);
     }
-    for (int i = 0; i < words.length; i++) {
+    for (int i = 0; i < TIME.size(); i++) {
       time.put(TIME.get(i), Value.text(words[i]));
     }
     String date = String.join("-", List.of(words).subList(0, 3));
@@ -136,7 +143,14 @@ record HostFacts(Map<String, Value> facts) {
     time.put("date", Value.text(date));
     time.put("time", Value.text(clock));
     time.put("iso8601_basic_short", Value.text(basic));
-    time.put("iso8601", Value.text(Instant.ofEpochSecond(Long.parseLong(words[6])).toString()));
+    String utc = Instant.ofEpochSecond(Long.parseLong(words[6])).toString();
+    // BusyBox's date has no nanoseconds.
+    String nanos = words[words.length - 1];
+    String micros = nanos.matches("\\d{9}") ? nanos.substring(0, 6) : "000000";
+    time.put("iso8601", Value.text(utc));
+    time.put("iso8601_micro", Value.text(utc.replace("Z", "." + micros + "Z")));
+    time.put("iso8601_basic", Value.text(basic + micros));
+    time.put("epoch_int", Value.text(words[6]));
     return Value.map(time);
   }
 
@@ -198,7 +212,30 @@ record HostFacts(Map<String, Value> facts) {
     put(facts, "distribution_version", version);
     put(facts, "distribution_major_version", version.split("\\.")[0]);
     put(facts, "distribution_release", os.getOrDefault("VERSION_CODENAME", ""));
-    put(facts, "os_family", family(id, os.getOrDefault("ID_LIKE", "")));
+    String family = family(id, os.getOrDefault("ID_LIKE", ""));
+    put(facts, "os_family", family);
+    if (id.matches("debian|amzn") && version.contains(".")) {
+      put(facts, "distribution_minor_version", version.split("\\.", -1)[1]);
+    }
+    String variety =
+        switch (family) {
+          case "RedHat" -> id.matches("amzn|centos|ol") ? distributionName(id, "") : family;
+          case "Suse" -> "SUSE";
+          case "Debian", "Alpine", "Archlinux" -> family;
+          default -> "NA";
+        };
+    put(facts, "distribution_file_variety", variety);
+    put(
+        facts,
+        "distribution_file_path",
+        switch (variety) {
+          case "OracleLinux" -> "/etc/oracle-release";
+          case "Archlinux" -> "/etc/arch-release";
+          case "RedHat", "CentOS", "Alpine" ->
+              "/etc/" + variety.toLowerCase(Locale.ROOT) + "-release";
+          default -> "/etc/os-release";
+        });
+    facts.put("ansible_distribution_file_parsed", Value.bool(!os.isEmpty()));
   }
 
   private static String distributionName(String id, String name) {
@@ -245,31 +282,23 @@ record HostFacts(Map<String, Value> facts) {
     return id.isEmpty() ? "unknown" : id.substring(0, 1).toUpperCase(Locale.ROOT) + id.substring(1);
   }
 
-  private static void hardware(FactSections host, Map<String, Value> facts) {
-    List<String> lines = host.of("cpu");
-    long processors = lines.stream().filter(line -> line.startsWith("processor")).count();
-    facts.put("ansible_processor_vcpus", Value.number(Math.max(1, processors)));
-    facts.put("ansible_processor_nproc", Value.number(Math.max(1, processors)));
-    Map<String, String> names = new LinkedHashMap<>();
-    names.put("MemTotal:", "memtotal_mb");
-    names.put("MemFree:", "memfree_mb");
-    names.put("SwapTotal:", "swaptotal_mb");
-    names.put("SwapFree:", "swapfree_mb");
-    for (String line : lines) {
-      String[] words = line.split("\\s+");
-      Optional.ofNullable(names.get(words[0]))
-          .filter(_ -> words.length > 1 && words[1].matches("\\d+"))
-          .ifPresent(
-              name -> facts.put("ansible_" + name, Value.number(Long.parseLong(words[1]) / 1024)));
-    }
-  }
-
   /** Reads {@code uid=0(root) gid=0(root) groups=...}. */
-  private static void user(String id, Map<String, Value> facts) {
-    for (String word : id.split(" ")) {
+  private static void user(FactSections host, Map<String, Value> facts) {
+    String[] account = host.first("passwd").split(":", -1);
+    if (account.length == 7) {
+      put(facts, "user_gecos", account[4]);
+      put(facts, "user_dir", account[5]);
+      put(facts, "user_shell", account[6]);
+    }
+    for (String word : host.first("user").split(" ")) {
       if (word.matches("[ug]id=\\d+.*")) {
         String number = word.substring(4).replaceAll("\\D.*", "");
-        facts.put("ansible_user_" + word.substring(0, 3), Value.number(Long.parseLong(number)));
+        Value id = Value.number(Long.parseLong(number));
+        String kind = word.startsWith("u") ? "user_id" : "group_id";
+        facts.put("ansible_user_" + word.substring(0, 3), id);
+        // A shell drops an effective ID that differs from the real one.
+        facts.put("ansible_real_" + kind, id);
+        facts.put("ansible_effective_" + kind, id);
         if (word.startsWith("uid=") && word.contains("(")) {
           put(facts, "user_id", word.substring(word.indexOf('(') + 1, word.lastIndexOf(')')));
         }

@@ -7,12 +7,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * A host's interfaces and addresses. Interfaces that come and go with containers ({@code veth*},
  * {@code cali*}) are left out.
  */
 final class NetworkFacts {
+
+  private static final String NET = "/sys/class/net";
+
+  /** By the kernel's numbers, ARPHRD_*. */
+  private static final Map<String, String> TYPES =
+      Map.of("1", "ether", "32", "infiniband", "512", "ppp", "772", "loopback", "65534", "tunnel");
 
   /** An address of an interface, as {@code ip} prints it. */
   private record Address(String address, int prefix, Optional<String> broadcast, String scope) {}
@@ -31,9 +38,9 @@ final class NetworkFacts {
 
   static NetworkFacts of(FactSections host) {
     NetworkFacts network = new NetworkFacts(host);
-    host.lines().keySet().stream()
-        .filter(section -> section.startsWith("link "))
-        .forEach(section -> network.interfaces.put(section.substring(5), new Interface()));
+    host.children(NET).stream()
+        .filter(name -> !name.startsWith("veth") && !name.startsWith("cali"))
+        .forEach(name -> network.interfaces.put(name, new Interface()));
     host.of("ip").forEach(network::addAddress);
     return network;
   }
@@ -83,13 +90,28 @@ final class NetworkFacts {
     facts.put("all_ipv4_addresses", Value.texts(all4));
     facts.put("all_ipv6_addresses", Value.texts(all6));
     facts.put("default_ipv4", Value.map(defaultIpv4()));
+    facts.put("default_ipv6", Value.map(defaultIpv6()));
+    Map<Boolean, List<String>> local =
+        host.of("own routes").stream()
+            .map(FactSections::words)
+            .flatMap(words -> after(words, "local").stream())
+            .distinct()
+            .collect(Collectors.partitioningBy(address -> address.contains(":")));
+    facts.put(
+        "locally_reachable_ips",
+        Value.object(
+            "ipv4",
+            local.getOrDefault(false, List.of()),
+            "ipv6",
+            local.getOrDefault(true, List.of())));
     return facts;
   }
 
   private Map<String, Value> facts(String name, Interface one) {
     Map<String, Value> facts = new LinkedHashMap<>(link(name));
     facts.put("device", Value.text(name));
-    facts.put("active", Value.bool(!host.first("oper " + name).equals("down")));
+    facts.put("active", Value.bool(!setting(name, "operstate").equals("down")));
+    addHardware(name, facts);
     if (!one.ipv4.isEmpty()) {
       facts.put("ipv4", Value.map(ipv4(one.ipv4.getFirst())));
     }
@@ -118,14 +140,53 @@ final class NetworkFacts {
 
   private Map<String, Value> link(String name) {
     Map<String, Value> link = new LinkedHashMap<>();
-    if (!host.first("link " + name).isEmpty()) {
-      link.put("macaddress", Value.text(host.first("link " + name)));
+    if (!setting(name, "address").isEmpty()) {
+      link.put("macaddress", Value.text(setting(name, "address")));
     }
-    String mtu = host.first("mtu " + name);
+    link.put("type", Value.text(type(name)));
+    String mtu = setting(name, "mtu");
     if (mtu.matches("\\d+")) {
       link.put("mtu", Value.number(Long.parseLong(mtu)));
     }
     return link;
+  }
+
+  private String setting(String device, String file) {
+    return host.file(NET + "/" + device + "/" + file).orElse("");
+  }
+
+  private String type(String name) {
+    if (!setting(name, "bridge/bridge_id").isEmpty()) {
+      return "bridge";
+    }
+    return setting(name, "bonding/mode").isEmpty()
+        ? TYPES.getOrDefault(setting(name, "type"), "unknown")
+        : "bonding";
+  }
+
+  private void addHardware(String name, Map<String, Value> facts) {
+    String directory = NET + "/" + name;
+    // IFF_PROMISC is 0x100.
+    facts.put("promisc", Value.bool(setting(name, "flags").matches("0x.*[13579bdf]..")));
+    if (setting(name, "speed").matches("-?\\d+")) {
+      facts.put("speed", Value.number(Long.parseLong(setting(name, "speed"))));
+    }
+    host.linkName(directory + "/device").ifPresent(id -> facts.put("pciid", Value.text(id)));
+    host.linkName(directory + "/device/driver/module")
+        .ifPresent(module -> facts.put("module", Value.text(module)));
+    host.file(directory + "/bonding_slave/perm_hwaddr")
+        .ifPresent(address -> facts.put("perm_macaddress", Value.text(address)));
+    if (type(name).equals("bridge")) {
+      facts.put("interfaces", Value.texts(host.children(directory + "/brif")));
+      facts.put("id", Value.text(setting(name, "bridge/bridge_id")));
+      facts.put("stp", Value.bool(setting(name, "bridge/stp_state").equals("1")));
+    } else if (type(name).equals("bonding")) {
+      facts.put("slaves", Value.texts(FactSections.words(setting(name, "bonding/slaves"))));
+      for (String option : List.of("mode", "miimon", "lacp_rate", "primary")) {
+        host.file(directory + "/bonding/" + option)
+            .ifPresent(value -> facts.put(option, Value.text(value.split(" ")[0])));
+      }
+    }
   }
 
   private static Map<String, Value> ipv4(Address address) {
@@ -177,6 +238,35 @@ final class NetworkFacts {
     facts.put("alias", Value.text(device));
     after(words, "via").ifPresent(gateway -> facts.put("gateway", Value.text(gateway)));
     facts.putAll(link(device));
+    return facts;
+  }
+
+  private Map<String, Value> defaultIpv6() {
+    List<String> words = FactSections.words(host.first("route6"));
+    String device = after(words, "dev").orElse("");
+    Optional<String> source = after(words, "src");
+    Map<String, Value> facts = new LinkedHashMap<>();
+    interfaces.getOrDefault(device, new Interface()).ipv6.stream()
+        .filter(
+            address ->
+                source.map(address.address()::equals).orElse(address.scope().equals("global")))
+        .findFirst()
+        .ifPresent(
+            address -> {
+              facts.putAll(
+                  Value.object(
+                          "address",
+                          address.address(),
+                          "prefix",
+                          String.valueOf(address.prefix()),
+                          "scope",
+                          address.scope(),
+                          "interface",
+                          device)
+                      .map());
+              after(words, "via").ifPresent(gateway -> facts.put("gateway", Value.text(gateway)));
+              facts.putAll(link(device));
+            });
     return facts;
   }
 }

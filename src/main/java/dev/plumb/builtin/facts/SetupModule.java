@@ -8,17 +8,19 @@ import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import dev.plumb.value.Wildcards;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Gathers facts: variables that describe a host, with Ansible's names and values. Values that
- * change from one second to the next, such as the time, are omitted.
+ * Gathers facts: variables that describe a host, with Ansible's names and values.
  *
  * <p>No playbook needs to call it: the facts of a host are gathered when the first one is used.
  */
@@ -37,7 +39,18 @@ public final class SetupModule implements ReadOnlyModule<SetupModule.Spec, HostF
       @Arg(
               doc = "Accepted for Ansible compatibility; ignored: one probe gathers all facts.",
               example = "[network]")
-          List<String> gatherSubset) {
+          List<String> gatherSubset,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "The directory of the files NAME.fact, which become ansible_local.NAME. Default: /etc/ansible/facts.d.",
+              example = "/etc/facts.d")
+          Optional<String> factPath,
+      @Canonical.Added
+          @Arg(
+              doc = "The time that file systems and LVM have to answer. Default: 10 seconds.",
+              example = "30")
+          Optional<Duration> gatherTimeout) {
 
     boolean includes(String fact) {
       return filter.isEmpty()
@@ -80,7 +93,9 @@ public final class SetupModule implements ReadOnlyModule<SetupModule.Spec, HostF
   @Override
   public Probe<HostFacts> probe(Spec spec) {
     return Probe.of(
-        FactSections.command(),
+        FactSections.command(
+            spec.factPath().orElse("/etc/ansible/facts.d"),
+            spec.gatherTimeout().orElse(Duration.ofSeconds(10))),
         ended ->
             ended.succeeded()
                 ? Reading.of(HostFacts.of(FactSections.parse(ended.out())))
@@ -98,6 +113,9 @@ public final class SetupModule implements ReadOnlyModule<SetupModule.Spec, HostF
     Map<String, Value> kept = kept(spec, state);
     Map<String, Value> plain = new LinkedHashMap<>();
     kept.forEach((name, value) -> plain.put(name.substring("ansible_".length()), value));
+    // In Ansible, this one keeps its prefix.
+    Optional.ofNullable(kept.get("ansible_local"))
+        .ifPresent(local -> plain.put("ansible_local", local));
     Map<String, Value> facts = new LinkedHashMap<>(kept);
     facts.put("ansible_facts", Value.map(plain));
     return facts;

@@ -4,9 +4,11 @@ import dev.plumb.builtin.pkg.AptState.FileVersion;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.remote.ShellScript;
+import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Installs a package from a file on the host or from a URL. */
@@ -30,7 +32,13 @@ final class AptFile {
   }
 
   static Plan<AptState> plan(AptSpec spec, FileVersion found) {
-    return found.current()
+    boolean downgrades =
+        (spec.allowDowngrade() || spec.overrides().force())
+            && DebianVersion.compare(found.installed(), found.version()) > 0;
+    List<Step> steps =
+        new ArrayList<>(spec.updateCache() ? List.of(AptSteps.update(spec)) : List.of());
+    steps.add(AptSteps.installFile(spec));
+    return (found.current() && !downgrades) || (spec.onlyUpgrade() && found.installed().isEmpty())
         ? Plan.inSync()
         : Plan.of(
             List.of(
@@ -38,7 +46,7 @@ final class AptFile {
                     found.name(),
                     found.installed().isEmpty() ? "absent" : found.installed(),
                     found.version(),
-                    AptSteps.installFile(spec))),
+                    steps.toArray(Step[]::new))),
             new FileVersion(found.name(), found.version(), found.version(), true));
   }
 }

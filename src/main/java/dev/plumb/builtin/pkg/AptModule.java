@@ -181,7 +181,21 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
       if (spec.onlyUpgrade() && !(found instanceof PackageState.Installed)) {
         continue;
       }
-      Optional<String> candidate = Optional.ofNullable(seen.candidates().get(asked.name()));
+      // apt-cache prints no native architecture.
+      Optional<String> candidate =
+          Optional.ofNullable(
+              seen.candidates()
+                  .getOrDefault(asked.name(), seen.candidates().get(asked.name().split(":")[0])));
+      if (asked.orNewer()
+          && spec.state() != AptSpec.State.ABSENT
+          && !spec.updateCache()
+          && !isPresent(asked, found)
+          && candidate.filter(asked::acceptsVersion).isEmpty()) {
+        return Plan.blocked(
+            "No such version",
+            "The package lists of the host have %s only in the version %s. If they are outdated, add \"update_cache: true\"."
+                .formatted(asked.name(), candidate.orElse("none")));
+      }
       if (found instanceof PackageState.Unlisted
           && spec.state() != AptSpec.State.ABSENT
           && !spec.updateCache()) {
@@ -212,6 +226,13 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
       }
     }
     List<Change> changes = changes(spec, seen, names(spec, seen, requests), ask, moved);
+    if (changes.isEmpty()
+        && spec.state() == AptSpec.State.LATEST
+        && spec.updateCache()
+        && seen.listsAge().isEmpty()) {
+      // Only current lists show whether there is a newer version.
+      return AptSteps.updateFirst(spec);
+    }
     Optional<Duration> age = changes.isEmpty() ? seen.listsAge() : Optional.of(Duration.ZERO);
     return Plan.of(changes, new AptState.Packages(expected, seen.candidates(), age));
   }
@@ -256,6 +277,9 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
           steps.addAll(List.of(AptSteps.update(spec)));
         }
         steps.add(installs ? AptSteps.install(spec, asked) : AptSteps.remove(spec, ask));
+        if (spec.clean()) {
+          steps.add(AptSteps.all(spec, AptUpgrade.CLEAN));
+        }
         if (spec.autoclean()) {
           steps.add(AptSteps.all(spec, AptUpgrade.AUTOCLEAN));
         }
@@ -301,7 +325,7 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
                         ? new PackageState.NotInstalled()
                         : new PackageState.ConfigFilesLeft());
           };
-      case PRESENT ->
+      case PRESENT, BUILD_DEP, FIXED ->
           isPresent(asked, found)
               ? Optional.empty()
               : Optional.of(new PackageState.Installed(asked.version().orElse("")));

@@ -1,9 +1,12 @@
 package dev.plumb.builtin.pkg;
 
 import dev.plumb.module.Arg;
+import dev.plumb.value.Canonical;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Arguments of module {@code apt} for what apt-get refuses by default. */
 record AptOverrides(
@@ -12,7 +15,9 @@ record AptOverrides(
                 "Whether apt-get may also downgrade packages, remove essential ones, change held"
                     + " ones, and install ones without a valid signature.")
         boolean force,
-    @Arg(doc = "Whether to install packages without a valid signature.")
+    @Arg(
+            doc = "Whether to install packages without a valid signature.",
+            aliases = "allow-unauthenticated")
         boolean allowUnauthenticated,
     @Arg(doc = "Whether to change the version of held packages.") boolean allowChangeHeldPackages,
     @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb always uses apt-get.")
@@ -24,10 +29,59 @@ record AptOverrides(
             example = "101")
         Optional<Integer> policyRcD,
     @Arg(doc = "Whether an installation or upgrade fails if it must remove other packages.")
-        boolean failOnAutoremove) {
+        boolean failOnAutoremove,
+    @Canonical.Added
+        @Arg(
+            doc =
+                "Options of dpkg without their dashes, separated by commas. Default: force-confdef,force-confold, which keep changed configuration files.",
+            example = "force-confnew")
+        List<String> dpkgOptions,
+    @Canonical.Added
+        @Arg(
+            doc =
+                "How often apt retries a download of the package lists. Default: the configuration of the host.",
+            example = "5")
+        Optional<Integer> updateCacheRetries,
+    @Canonical.Added @Arg(doc = "The longest time between those attempts.", example = "12")
+        Optional<Duration> updateCacheRetryMaxDelay,
+    @Canonical.Added
+        @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb needs no Python library.")
+        boolean autoInstallModuleDeps) {
 
   static final AptOverrides NONE =
-      new AptOverrides(false, false, false, false, Optional.empty(), false);
+      new AptOverrides(
+          false,
+          false,
+          false,
+          false,
+          Optional.empty(),
+          false,
+          List.of(),
+          Optional.empty(),
+          Optional.empty(),
+          false);
+
+  /** Returns the options of apt-get that it passes to dpkg. */
+  List<String> forDpkg() {
+    return (dpkgOptions.isEmpty() ? List.of("force-confdef", "force-confold") : dpkgOptions)
+        .stream()
+            .filter(option -> !option.isBlank())
+            .flatMap(
+                option ->
+                    Stream.of("-o", "Dpkg::Options::=--" + option.strip().replaceFirst("^--", "")))
+            .toList();
+  }
+
+  /** Returns the options of apt-get update. */
+  List<String> forUpdate() {
+    List<String> options = new ArrayList<>();
+    updateCacheRetries.ifPresent(
+        times -> options.addAll(List.of("-o", "Acquire::Retries=" + times)));
+    updateCacheRetryMaxDelay.ifPresent(
+        time ->
+            options.addAll(List.of("-o", "Acquire::Retries::Delay::Maximum=" + time.toSeconds())));
+    return options;
+  }
 
   /** Returns the options of apt-get for installations and upgrades. */
   List<String> installOptions() {

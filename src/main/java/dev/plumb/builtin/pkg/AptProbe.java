@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.plumb.builtin.pkg.AptState.Removal;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
@@ -37,6 +38,17 @@ final class AptProbe {
       }
       """
           + QUERY.text().replace("SEARCH", "search");
+
+  /**
+   * apt-get installs a package for all architectures under these names too; dpkg does not find it.
+   */
+  private static final String ANY_ARCHITECTURE =
+      """
+      case ${1#*:} in
+        any | all | native) set -- "${1%:*}" ;;
+        *) [ "$(dpkg-query --show --showformat='${Architecture}' -- "${1%:*}" 2>/dev/null)" != all ] || set -- "${1%:*}" ;;
+      esac
+      """;
 
   private static final ShellScript AGE = ShellScript.of(AptProbe.class, "apt-probe-age.sh");
 
@@ -84,8 +96,9 @@ final class AptProbe {
                                 .map(found -> found.map(state -> Map.of(one.name(), state))))
                 .toList());
     Probe<Map<String, String>> candidates =
-        spec.state() == AptSpec.State.LATEST && !asked.isEmpty()
-            ? Probe.of(policy(asked), AptProbe::candidates)
+        (spec.state() == AptSpec.State.LATEST && !asked.isEmpty())
+                || asked.stream().anyMatch(PackageRequest::orNewer)
+            ? Probe.of(policy(asked, spec.defaultRelease()), AptProbe::candidates)
             : Probe.constant(Map.of());
     Probe<Optional<Duration>> age =
         spec.limitsListsAge() ? listsAge() : Probe.constant(Optional.empty());
@@ -118,8 +131,14 @@ final class AptProbe {
         : Reading.unreadable("apt-get -s failed:\n    " + simulation.err().strip());
   }
 
-  private static Command policy(List<PackageRequest> asked) {
-    List<String> words = new ArrayList<>(List.of("apt-cache", "policy", "--"));
+  private static Command policy(List<PackageRequest> asked, Optional<String> release) {
+    List<String> words =
+        new ArrayList<>(
+            new CommandBuilder("apt-cache", "policy")
+                .option("-t", release)
+                .add("--")
+                .build()
+                .words());
     asked.forEach(p -> words.add(p.name()));
     return Command.of(words);
   }
@@ -129,7 +148,7 @@ final class AptProbe {
     // Two architectures of one package are indistinguishable in one query.
     Command question =
         asked.name().contains(":")
-            ? Command.shell(query, asked.name())
+            ? Command.shell(ANY_ARCHITECTURE + query, asked.name())
             : Command.ofMergeable(prefix, asked.name());
     return Probe.of(
         question,
@@ -160,7 +179,7 @@ final class AptProbe {
             });
     return installs
         ? known.and(
-            Probe.of(policy(List.of(pattern)), AptProbe::candidates),
+            Probe.of(policy(List.of(pattern), Optional.empty()), AptProbe::candidates),
             (states, offers) -> states.map(found -> withOffers(found, offers)))
         : known;
   }

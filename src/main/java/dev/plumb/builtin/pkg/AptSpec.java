@@ -1,7 +1,9 @@
 package dev.plumb.builtin.pkg;
 
 import dev.plumb.module.Arg;
+import dev.plumb.value.Canonical;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -9,7 +11,7 @@ import java.util.stream.Stream;
 record AptSpec(
     @Arg(
             doc =
-                "The packages, each NAME or NAME=VERSION; both may contain * and ?, so php* stands"
+                "The packages, each NAME, NAME=VERSION or NAME>=VERSION; the first two may contain * and ?, so php* stands"
                     + " for all packages whose names begin with php. A virtual package, such as awk, is present if an installed package provides"
                     + " it. An empty list is allowed.",
             example = "[etcd-server, docker.io=20.10*]",
@@ -18,19 +20,19 @@ record AptSpec(
     @Arg(
             doc =
                 "The desired state: present keeps an installed package at its version, latest"
-                    + " upgrades it to the newest version in the host's package lists.",
+                    + " upgrades it to the newest version in the host's package lists. build-dep installs what a source package needs to be built, and fixed repairs broken dependencies.",
             example = "latest",
             defaultValue = "present")
         State state,
     @Arg(
             doc =
-                "Whether to update the package lists before installing. A task whose packages are"
+                "Whether to update the package lists before installing. With state present, a task whose packages are"
                     + " all installed updates nothing.",
             aliases = {"update-cache"})
         boolean updateCache,
     @Arg(
             doc =
-                "With update_cache: the age of the package lists, in seconds, from which they are"
+                "The age of the package lists, in seconds, from which they are"
                     + " updated in any case. 0 means no limit.",
             example = "86400",
             defaultValue = "0")
@@ -69,19 +71,28 @@ record AptSpec(
             example = "bookworm-backports",
             aliases = "default-release")
         Optional<String> defaultRelease,
-    @Arg(doc = "Whether the requested version may be older than the installed one.")
+    @Arg(
+            doc = "Whether the requested version may be older than the installed one.",
+            aliases = {"allow-downgrade", "allow_downgrades", "allow-downgrades"})
         boolean allowDowngrade,
     AptOverrides overrides,
     @Arg(
             doc = "The timeout for the lock of another apt, in seconds.",
             example = "300",
             defaultValue = "120")
-        Duration lockTimeout) {
+        Duration lockTimeout,
+    @Canonical.Added
+        @Arg(
+            doc =
+                "Whether to delete all downloaded packages. With \"name\": only if the task changes packages.")
+        boolean clean) {
 
   enum State {
     PRESENT,
     ABSENT,
-    LATEST
+    LATEST,
+    BUILD_DEP,
+    FIXED
   }
 
   /** How to upgrade all packages. */
@@ -96,6 +107,14 @@ record AptSpec(
   }
 
   AptSpec {
+    deb = deb.filter(file -> !file.isEmpty());
+    defaultRelease = defaultRelease.filter(release -> !release.isEmpty());
+    name = name.filter(names -> !names.equals(List.of("")));
+    updateCache |= cacheValidTime.isPositive();
+    if (deb.isPresent() && state != State.PRESENT && state != State.LATEST) {
+      throw new IllegalArgumentException(
+          "must have \"state: present\" for \"deb\"; remove a package by its \"name\"");
+    }
     if (name.filter(List.of("*")::equals).isPresent()) {
       if (state != State.LATEST) {
         throw new IllegalArgumentException(
@@ -105,11 +124,6 @@ record AptSpec(
       upgrade = Upgrade.YES;
     }
     boolean upgrades = upgrade != Upgrade.NO && upgrade != Upgrade.FALSE;
-    if (name.isEmpty() && deb.isEmpty() && !updateCache && !upgrades && !autoremove && !autoclean) {
-      throw new IllegalArgumentException(
-          "must have a \"name\", \"deb\", \"upgrade\", \"autoremove: true\", \"autoclean: true\" or"
-              + " \"update_cache: true\"");
-    }
     if (Stream.of(name.isPresent(), deb.isPresent(), upgrades).filter(given -> given).count() > 1) {
       throw new IllegalArgumentException("must have only one of \"name\", \"deb\" and \"upgrade\"");
     }
@@ -121,43 +135,39 @@ record AptSpec(
 
   /** Returns the spec of a task that only updates the package lists. */
   static AptSpec updating() {
-    return of(
+    return updating(AptOverrides.NONE);
+  }
+
+  static AptSpec updating(AptOverrides overrides) {
+    return new AptSpec(
         Optional.empty(),
         State.PRESENT,
         true,
         Duration.ZERO,
+        Optional.empty(),
+        Upgrade.NO,
+        false,
+        false,
         false,
         false,
         Optional.empty(),
+        Optional.empty(),
+        false,
+        overrides,
+        Duration.ofMinutes(2),
         false);
   }
 
-  /** Returns the spec of a task of another module. */
-  static AptSpec of(
-      Optional<List<String>> name,
-      State state,
-      boolean updateCache,
-      Duration cacheValidTime,
-      boolean purge,
-      boolean autoremove,
-      Optional<Boolean> installRecommends,
-      boolean allowDowngrade) {
-    return new AptSpec(
-        name,
-        state,
-        updateCache,
-        cacheValidTime,
-        Optional.empty(),
-        Upgrade.NO,
-        purge,
-        autoremove,
-        false,
-        false,
-        installRecommends,
-        Optional.empty(),
-        allowDowngrade,
-        AptOverrides.NONE,
-        Duration.ofMinutes(2));
+  /** Returns the options that decide which packages apt-get selects. */
+  List<String> selection() {
+    List<String> options = new ArrayList<>();
+    installRecommends.ifPresent(
+        yes -> options.add(yes ? "--install-recommends" : "--no-install-recommends"));
+    defaultRelease.ifPresent(release -> options.addAll(List.of("-t", release)));
+    if (allowDowngrade) {
+      options.add("--allow-downgrades");
+    }
+    return options;
   }
 
   /** The packages; commas separate several in one text, as in Ansible. */

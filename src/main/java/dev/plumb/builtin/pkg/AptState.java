@@ -67,7 +67,7 @@ sealed interface AptState {
     }
 
     Packages justUpdated() {
-      return new Packages(packages, candidates, listsAge.map(_ -> Duration.ZERO), removal);
+      return new Packages(packages, candidates, Optional.of(Duration.ZERO), removal);
     }
   }
 

@@ -2,6 +2,8 @@ package dev.plumb.builtin.pkg;
 
 import static java.util.regex.Matcher.quoteReplacement;
 
+import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.remote.Cleanup;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
@@ -34,16 +36,12 @@ final class AptSteps {
           "");
 
   /** Without Pattern-Only, apt-get reads an unknown name such as g++ as a regular expression. */
-  private static final List<String> OPTIONS =
-      List.of(
-          "-q",
-          "-y",
-          "-o",
-          "Dpkg::Options::=--force-confdef",
-          "-o",
-          "Dpkg::Options::=--force-confold",
-          "-o",
-          "APT::Cmd::Pattern-Only=true");
+  private static List<String> options(AptSpec spec) {
+    List<String> words = new ArrayList<>(List.of("-q", "-y"));
+    words.addAll(spec.overrides().forDpkg());
+    words.addAll(List.of("-o", "APT::Cmd::Pattern-Only=true"));
+    return words;
+  }
 
   private static final ShellScript APT_GET = ShellScript.of(AptSteps.class, "apt-get.sh");
 
@@ -74,11 +72,24 @@ final class AptSteps {
   private static final Map<String, String> IN_MEMORY = Map.of("TMPDIR", "/dev/shm");
 
   static Step[] update(AptSpec spec) {
-    Command update = command(spec, APT_GET.text(), List.of("-q", "-o", STRICT, "update"));
+    List<String> words = new ArrayList<>(spec.overrides().forUpdate());
+    words.addAll(List.of("-q", "-o", STRICT, "update"));
+    Command update = command(spec, APT_GET.text(), words);
     return new Step[] {
       new Step.Run(update.withEnvironment(IN_MEMORY)),
       new Step.Run(Command.of("touch", "-c", "/var/lib/apt/lists"))
     };
+  }
+
+  /**
+   * Returns a plan that updates the package lists, which is no change; the engine then plans again.
+   */
+  static Plan<AptState> updateFirst(AptSpec spec) {
+    return new Plan.Waiting<>(
+        new Step.Await(updateOnce(), spec.lockTimeout(), Duration.ofSeconds(1)),
+        Diagnostic.error(
+            "Package lists cannot be updated", "To see why, run on the host:\n    apt-get update"),
+        true);
   }
 
   /** Updates the package lists as a question that may be repeated. */
@@ -91,19 +102,17 @@ final class AptSteps {
 
   /** Finishes what an interrupted dpkg left. */
   static Step finish(AptSpec spec) {
-    List<String> words = new ArrayList<>(OPTIONS);
+    List<String> words = options(spec);
     words.addAll(List.of("--fix-broken", "--no-remove", "install"));
     return aptGet(spec, words);
   }
 
   static Step install(AptSpec spec, List<String> packages) {
-    List<String> words = new ArrayList<>(OPTIONS);
+    List<String> words = options(spec);
     words.addAll(spec.overrides().installOptions());
-    spec.installRecommends()
-        .ifPresent(yes -> words.add(yes ? "--install-recommends" : "--no-install-recommends"));
-    spec.defaultRelease().ifPresent(release -> words.addAll(List.of("-t", release)));
-    if (spec.allowDowngrade()) {
-      words.add("--allow-downgrades");
+    words.addAll(spec.selection());
+    if (spec.autoremove()) {
+      words.add("--auto-remove");
     }
     words.add("install");
     words.add("--");
@@ -114,9 +123,10 @@ final class AptSteps {
 
   /** Runs a task of apt-get for all packages. */
   static Step all(AptSpec spec, List<String> verb) {
-    List<String> words = new ArrayList<>(OPTIONS);
-    boolean upgrades = verb.getFirst().endsWith("upgrade");
+    List<String> words = options(spec);
+    boolean upgrades = !AptUpgrade.removes(verb);
     words.addAll(upgrades ? spec.overrides().installOptions() : spec.overrides().options());
+    words.addAll(spec.selection());
     if (spec.autoremove()) {
       words.add("--auto-remove");
     }
@@ -132,18 +142,16 @@ final class AptSteps {
 
   static Step installFile(AptSpec spec) {
     List<String> words = new ArrayList<>(List.of(spec.deb().orElseThrow()));
-    words.addAll(OPTIONS);
+    words.addAll(options(spec));
     words.addAll(spec.overrides().installOptions());
-    if (spec.allowDowngrade()) {
-      words.add("--allow-downgrades");
-    }
+    words.addAll(spec.selection());
     // Without it, apt-get would skip a package that is unpacked in part.
     words.addAll(List.of("--reinstall", "install"));
     return new Step.Run(command(spec, INSTALL_FILE.text(), words));
   }
 
   static Step remove(AptSpec spec, List<String> packages) {
-    List<String> words = new ArrayList<>(OPTIONS);
+    List<String> words = options(spec);
     words.addAll(spec.overrides().options());
     if (spec.autoremove()) {
       words.add("--auto-remove");

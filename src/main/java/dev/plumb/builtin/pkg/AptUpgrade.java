@@ -3,7 +3,6 @@ package dev.plumb.builtin.pkg;
 import dev.plumb.builtin.pkg.AptState.Pending;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
-import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -15,11 +14,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Upgrades all packages, or removes those and the downloads that are no longer needed. */
 final class AptUpgrade {
 
   static final List<String> AUTOCLEAN = List.of("autoclean");
+
+  static final List<String> CLEAN = List.of("clean");
 
   /** How apt-get reports what it would do. */
   private static final Pattern MOVE = Pattern.compile("(?:Inst|Remv|Purg|Del) (\\S+) .*");
@@ -28,6 +30,10 @@ final class AptUpgrade {
   private static final String SIMULATE =
       """
       # apt-get -s
+      if [ "$1" = clean ]; then
+        for x in /var/cache/apt/archives/*.deb; do [ ! -e "$x" ] || echo "Del ${x##*/} download"; done
+        exit 0
+      fi
       for x in /var/lib/dpkg/updates/[0-9]*; do :; done
       if [ "$1" != autoclean ] && { [ -e "$x" ] || grep -qs -e '^Status: .* half-installed$' -e '^Status: .* unpacked$' /var/lib/dpkg/status; }; then
         set -- --fix-broken "$@"
@@ -40,6 +46,15 @@ final class AptUpgrade {
   /** The tasks of apt-get for all packages; empty if the task names packages. */
   static List<List<String>> verbs(AptSpec spec) {
     List<List<String>> verbs = new ArrayList<>();
+    if (spec.state() == AptSpec.State.FIXED
+        || (spec.state() == AptSpec.State.BUILD_DEP && !spec.packages().isEmpty())) {
+      Stream<String> verb =
+          spec.state() == AptSpec.State.FIXED
+              ? Stream.of("install", "--fix-broken", "--")
+              : Stream.of("build-dep", "--");
+      verbs.add(
+          Stream.concat(verb, spec.packages().stream().map(PackageRequest::toString)).toList());
+    }
     switch (spec.upgrade()) {
       case YES, TRUE, SAFE -> verbs.add(List.of("upgrade", "--with-new-pkgs"));
       case FULL, DIST -> verbs.add(List.of("dist-upgrade"));
@@ -52,7 +67,15 @@ final class AptUpgrade {
     if (spec.autoclean() && spec.name().isEmpty() && spec.deb().isEmpty()) {
       verbs.add(AUTOCLEAN);
     }
+    if (spec.clean() && spec.name().isEmpty() && spec.deb().isEmpty()) {
+      verbs.add(CLEAN);
+    }
     return verbs;
+  }
+
+  /** Returns whether a task of apt-get only removes packages or downloads. */
+  static boolean removes(List<String> verb) {
+    return verb.getFirst().matches("auto.*|clean");
   }
 
   static Probe<AptState> probe(AptSpec spec) {
@@ -61,6 +84,9 @@ final class AptUpgrade {
       List<String> words = new ArrayList<>();
       if (spec.autoremove() && verb.getFirst().endsWith("upgrade")) {
         words.add("--auto-remove");
+      }
+      if (!removes(verb)) {
+        words.addAll(spec.selection());
       }
       words.addAll(verb);
       simulations.add(
@@ -107,15 +133,8 @@ final class AptUpgrade {
         spec.updateCache()
             && found.listsAge().map(age -> age.compareTo(spec.cacheValidTime()) > 0).orElse(true);
     if (found.packages().isEmpty()) {
-      // Only current lists show whether there is something to upgrade; the engine then plans again.
-      return old
-          ? new Plan.Waiting<>(
-              new Step.Await(AptSteps.updateOnce(), spec.lockTimeout(), Duration.ofSeconds(1)),
-              Diagnostic.error(
-                  "Package lists cannot be updated",
-                  "To see why, run on the host:\n    apt-get update"),
-              true)
-          : Plan.inSync();
+      // Only current lists show whether there is something to upgrade.
+      return old ? AptSteps.updateFirst(spec) : Plan.inSync();
     }
     List<Step> steps = new ArrayList<>();
     if (old) {
@@ -127,7 +146,11 @@ final class AptUpgrade {
             Change.of(
                 "packages",
                 String.join(", ", found.packages()),
-                verbs(spec).getFirst().getFirst().startsWith("auto") ? "removed" : "upgraded",
+                removes(verbs(spec).getFirst())
+                    ? "removed"
+                    : verbs(spec).getFirst().getFirst().endsWith("upgrade")
+                        ? "upgraded"
+                        : "installed",
                 steps.toArray(Step[]::new))),
         new Pending(List.of(), old ? Optional.of(Duration.ZERO) : found.listsAge()));
   }

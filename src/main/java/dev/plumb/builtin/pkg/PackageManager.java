@@ -10,6 +10,7 @@ import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.RemotePath;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The package managers of distributions other than Debian: what they report, how they change. */
 enum PackageManager {
@@ -40,7 +42,14 @@ enum PackageManager {
     arguments.add(String.join("\n", selection(spec)));
     arguments.addAll(spec.names());
     Command question = QUERY.command(arguments.toArray(String[]::new)).withTimeout(LIMIT);
-    return Probe.of(question, answer -> parse(spec.names(), answer));
+    Map<String, String> more =
+        new TreeMap<>(
+            Map.of(
+                "ADVISORIES", String.join("\n", spec.options().advisories()),
+                "APK_OPTIONS", String.join("\n", spec.options().ofApk()),
+                "INSTALL_ROOT", spec.options().installroot().map(RemotePath::value).orElse("")));
+    more.values().removeIf(String::isEmpty);
+    return Probe.of(question.withEnvironment(more), answer -> parse(spec.names(), answer));
   }
 
   static Reading<Found> parse(List<String> names, Exec.Exited answer) {
@@ -66,7 +75,7 @@ enum PackageManager {
         switch (this) {
           case DNF, YUM -> command("-y", "makecache").add(selection(spec));
           case ZYPPER -> command("--non-interactive", "refresh");
-          case APK -> command("update");
+          case APK -> apk(spec, "update");
           case PACMAN -> command("-Sy", "--noconfirm");
         });
   }
@@ -79,7 +88,7 @@ enum PackageManager {
               zypper(spec, "install", "--auto-agree-with-licenses")
                   .addIf(spec.allowDowngrade(), "--oldpackage")
                   .addIf(spec.installWeakDeps().equals(no()), "--no-recommends");
-          case APK -> command("add");
+          case APK -> apk(spec, "add");
           case PACMAN -> command("-S", "--noconfirm", "--needed");
         },
         names);
@@ -89,9 +98,12 @@ enum PackageManager {
     boolean all = names.contains("*");
     return run(
         switch (this) {
-          case DNF, YUM -> options(spec, command("-y", "upgrade"));
+          case DNF, YUM -> options(spec, command("-y", "upgrade")).add(spec.options().advisories());
           case ZYPPER -> zypper(spec, "update", "--auto-agree-with-licenses");
-          case APK -> all ? command("upgrade") : command("add", "--upgrade");
+          case APK ->
+              all
+                  ? apk(spec, "upgrade").addIf(spec.options().available(), "--available")
+                  : apk(spec, "add", "--upgrade");
           case PACMAN -> command(all ? "-Su" : "-S", "--noconfirm");
         },
         all ? List.of() : names);
@@ -102,8 +114,10 @@ enum PackageManager {
         switch (this) {
           case DNF ->
               command("-y", "remove")
+                  .add(selection(spec))
                   .addIf(!spec.autoremove(), "--setopt=clean_requirements_on_remove=False");
-          case YUM -> command("-y", spec.autoremove() ? "autoremove" : "remove");
+          case YUM ->
+              command("-y", spec.autoremove() ? "autoremove" : "remove").add(selection(spec));
           case ZYPPER ->
               command("--non-interactive", "remove").addIf(spec.autoremove(), "--clean-deps");
           case APK -> command("del");
@@ -116,13 +130,17 @@ enum PackageManager {
     return new CommandBuilder(name().toLowerCase(Locale.ROOT)).add(words);
   }
 
+  private CommandBuilder apk(Spec spec, String... words) {
+    return command(words).add(spec.options().ofApk().toArray(String[]::new));
+  }
+
   private CommandBuilder zypper(Spec spec, String... words) {
     return command("--non-interactive").addIf(spec.disableGpgCheck(), "--no-gpg-checks").add(words);
   }
 
   /** Returns options of dnf and yum, which apply them in their order. */
   private static String[] selection(Spec spec) {
-    List<String> options = new ArrayList<>();
+    List<String> options = new ArrayList<>(spec.options().ofDnf());
     spec.disablerepo().forEach(name -> options.add("--disablerepo=" + name));
     spec.enablerepo().forEach(name -> options.add("--enablerepo=" + name));
     spec.exclude().forEach(name -> options.add("--exclude=" + name));
@@ -137,6 +155,12 @@ enum PackageManager {
         .addIf(
             this == DNF && hasFiles && !spec.disableGpgCheck(), "--setopt=localpkg_gpgcheck=True")
         .addIf(spec.disableGpgCheck(), "--nogpgcheck")
+        .addIf(this == DNF && spec.options().allowerasing(), "--allowerasing")
+        .addIf(spec.options().skipBroken(), "--skip-broken")
+        .addIf(spec.options().downloadOnly(), "--downloadonly")
+        .option(
+            this == DNF ? "--destdir" : "--downloaddir",
+            spec.options().downloadDir().filter(_ -> spec.options().downloadOnly()))
         .addIf(
             this == DNF && spec.installWeakDeps().equals(no()), "--setopt=install_weak_deps=False");
   }

@@ -12,6 +12,7 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
       @Arg(
               doc =
                   "The packages, as the host's package manager names them. With state latest, *"
-                      + " means all installed packages, except on Debian.",
+                      + " means all installed packages.",
               example = "[chrony, curl]",
               aliases = {"pkg", "package"})
           Optional<List<String>> name,
@@ -58,7 +59,7 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
               doc =
                   "Whether to update the package lists before installing. A task whose packages are"
                       + " all installed updates nothing. With state latest, apk and pacman always do, which is a change.",
-              aliases = {"update-cache", "refresh"})
+              aliases = {"update-cache", "refresh", "expire-cache"})
           boolean updateCache,
       @Arg(
               doc = "On Debian: the age of package lists from which they are updated, in seconds.",
@@ -88,11 +89,47 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
               doc = "Accepted for Ansible compatibility; ignored: the host decides.",
               example = "auto",
               aliases = "use_backend")
-          Optional<String> use) {
+          Optional<String> use,
+      @Canonical.Added
+          @Arg(
+              doc = "Whether to leave out packages that are not installed.",
+              aliases = "only_upgrade")
+          boolean updateOnly,
+      @Canonical.Added
+          @Arg(
+              doc = "Whether to upgrade all packages; on Debian also how, as in apt.",
+              example = "yes",
+              defaultValue = "no")
+          AptSpec.Upgrade upgrade,
+      @Canonical.Added
+          @Arg(
+              doc = "On Debian: a package to install from a path or a URL.",
+              example = "/tmp/agent.deb")
+          Optional<String> deb,
+      @Canonical.Added
+          @Arg(
+              doc = "On Debian: the release to install packages from.",
+              example = "bookworm-backports")
+          Optional<String> defaultRelease,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "On Debian: the timeout for the lock of another apt. Default: 120 seconds. dnf waits by itself.",
+              example = "300")
+          Optional<Duration> lockTimeout,
+      @Canonical.Added AptOverrides overrides,
+      @Canonical.Added ManagerOptions options) {
 
     Spec {
-      if (name.isEmpty() && !updateCache) {
-        throw new IllegalArgumentException("must have a \"name\" or \"update_cache: true\"");
+      name =
+          name.map(
+              names -> names.stream().map(String::strip).filter(one -> !one.isEmpty()).toList());
+      enablerepo = enablerepo.stream().filter(one -> !one.isEmpty()).toList();
+      disablerepo = disablerepo.stream().filter(one -> !one.isEmpty()).toList();
+      exclude = exclude.stream().filter(one -> !one.isEmpty()).toList();
+      if (upgrade != AptSpec.Upgrade.NO && upgrade != AptSpec.Upgrade.FALSE && name.isEmpty()) {
+        name = Optional.of(List.of("*"));
+        state = State.LATEST;
       }
       for (String one : name.orElse(List.of())) {
         if (!one.matches("[^-@\\s,][^\\s,]*( (=|[<>]=?) [^\\s,]+)?")) {
@@ -109,17 +146,26 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
 
     /** The same task for module {@code apt}; its names must be names of Debian packages. */
     AptSpec apt() {
-      return AptSpec.of(
-          name,
+      boolean isDistUpgrade = upgrade == AptSpec.Upgrade.DIST || upgrade == AptSpec.Upgrade.FULL;
+      return new AptSpec(
+          name.filter(_ -> !isDistUpgrade),
           state.isAbsent()
               ? AptSpec.State.ABSENT
               : state == State.LATEST ? AptSpec.State.LATEST : AptSpec.State.PRESENT,
           updateCache,
           cacheValidTime,
+          deb,
+          upgrade,
           purge,
           autoremove,
+          false,
+          updateOnly,
           installWeakDeps,
-          allowDowngrade);
+          defaultRelease,
+          allowDowngrade,
+          overrides,
+          lockTimeout.orElse(Duration.ofMinutes(2)),
+          false);
     }
   }
 
@@ -150,7 +196,7 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
             Spec.class,
             "Manages packages with the package manager of the host: apt, dnf, yum, zypper, apk or"
                 + " pacman.")
-        .alias("dnf", "yum", "zypper", "apk", "pacman");
+        .alias("dnf", "dnf5", "yum", "zypper", "apk", "pacman");
   }
 
   @Override
@@ -238,6 +284,11 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
           List.of(Change.of("package lists", "as they are", "current", manager.refresh(spec))),
           Plan.CheckVerdict.CHANGES);
     }
+    if (spec.deb().isPresent()) {
+      return Plan.failed(
+          "Host does not run Debian",
+          "\"deb\" needs dpkg. Give the path of a package of this host as \"name\".");
+    }
     // These never update their lists by themselves, so the probe saw only old versions.
     if (isLatest(spec)
         && spec.updateCache()
@@ -261,6 +312,7 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
       Installation now = packages.getOrDefault(name, Installation.ABSENT);
       boolean same =
           now == wanted
+              || (now == Installation.ABSENT && spec.updateOnly())
               || (now == Installation.OUTDATED && wanted != Installation.ABSENT && !isLatest(spec));
       expected.put(name, same ? now : wanted);
       if (!same) {
@@ -294,7 +346,9 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
               ? manager.remove(spec, others)
               : manager.upgrade(spec, others));
     }
-    return Plan.of(Change.withSteps(changes, steps), new Found.Other(manager, expected));
+    return spec.options().downloadOnly()
+        ? new Plan.Action<>(Change.withSteps(changes, steps), Plan.CheckVerdict.CHANGES)
+        : Plan.of(Change.withSteps(changes, steps), new Found.Other(manager, expected));
   }
 
   private static boolean isLatest(Spec spec) {
@@ -303,6 +357,25 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
 
   @Override
   public Map<String, Value> result(Spec spec, Found found, List<Exec> ran) {
-    return AptModule.output(ran);
+    return result(spec, found, found, ran);
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, Found before, Found after, List<Exec> ran) {
+    Map<String, Value> result = AptModule.output(ran);
+    List<Change> changes =
+        plan(spec, before) instanceof Plan.Needed<Found> needed ? needed.changes() : List.of();
+    result.putAll(
+        Value.object(
+                "rc",
+                0,
+                "failures",
+                List.of(),
+                "results",
+                changes.stream().map(Change::describe).toList(),
+                "packages",
+                changes.stream().map(Change::property).filter(spec.names()::contains).toList())
+            .map());
+    return result;
   }
 }

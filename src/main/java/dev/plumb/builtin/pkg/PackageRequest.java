@@ -11,8 +11,9 @@ import java.util.stream.Stream;
  *
  * @param name may contain *, ? and [characters]
  * @param version the wanted version; may contain * and ?
+ * @param orNewer whether the version is a minimum, as in {@code curl>=7.88}
  */
-record PackageRequest(String name, Optional<String> version) {
+record PackageRequest(String name, Optional<String> version, boolean orNewer) {
 
   PackageRequest {
     if (name.matches("[*?]+")) {
@@ -38,14 +39,19 @@ record PackageRequest(String name, Optional<String> version) {
   public static PackageRequest of(String text) {
     int sign = text.indexOf('=');
     return sign < 0
-        ? new PackageRequest(text.strip(), Optional.empty())
+        ? new PackageRequest(text.strip(), Optional.empty(), false)
         : new PackageRequest(
-            text.substring(0, sign).strip(), Optional.of(text.substring(sign + 1).strip()));
+            text.substring(0, sign).replaceFirst(">$", "").strip(),
+            Optional.of(text.substring(sign + 1).strip()),
+            text.startsWith(">", sign - 1));
   }
 
   /** Whether an installed version is the requested one. */
   boolean acceptsVersion(String found) {
-    return version.isEmpty() || Wildcards.match(version.get(), found);
+    return version.isEmpty()
+        || (orNewer
+            ? DebianVersion.compare(found, version.get()) >= 0
+            : Wildcards.match(version.get(), found));
   }
 
   /** Whether the name stands for all packages that match it, as {@code php*} does. */
@@ -64,13 +70,13 @@ record PackageRequest(String name, Optional<String> version) {
         ? packages.stream()
             .filter(this::acceptsName)
             .sorted()
-            .map(one -> new PackageRequest(one, version))
+            .map(one -> new PackageRequest(one, version, orNewer))
         : Stream.of(this);
   }
 
   /** As apt-get expects it. */
   @Override
   public String toString() {
-    return version.map(v -> name + "=" + v).orElse(name);
+    return version.filter(_ -> !orNewer).map(v -> name + "=" + v).orElse(name);
   }
 }

@@ -6,6 +6,7 @@ import dev.plumb.change.Plan;
 import dev.plumb.host.init.InitSystem;
 import dev.plumb.host.systemd.UnitState;
 import dev.plumb.host.systemd.UnitState.InitScript;
+import dev.plumb.host.text.QuotedWords;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -130,8 +131,8 @@ final class InitScripts {
   }
 
   private static List<Step> steps(ServiceSpec spec, State state, InitScript found) {
-    Step start = found.init().run(name(spec), "start");
-    Step stop = found.init().run(name(spec), "stop");
+    Step start = run(spec, found, "start");
+    Step stop = run(spec, found, "stop");
     if (state == State.STOPPED) {
       return List.of(stop);
     }
@@ -139,12 +140,18 @@ final class InitScripts {
       return List.of(start);
     }
     if (state == State.RELOADED && found.state().equals(RUNNING)) {
-      return List.of(found.init().run(name(spec), "reload"));
+      return List.of(run(spec, found, "reload"));
     }
     // OpenRC does not start a service that has crashed, but restarts it.
     return spec.sleep().isPositive()
         ? List.of(stop, spec.pause(), start)
-        : List.of(found.init().run(name(spec), "restart"));
+        : List.of(run(spec, found, "restart"));
+  }
+
+  private static Step run(ServiceSpec spec, InitScript found, String action) {
+    return found
+        .init()
+        .run(name(spec), action, spec.arguments().map(QuotedWords::split).orElse(List.of()));
   }
 
   private static Step await(ServiceSpec spec, String state) {

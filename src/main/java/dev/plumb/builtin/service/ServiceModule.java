@@ -25,6 +25,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Keeps a service running or stopped, enabled or not, masked or not, and up to date. */
 public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
@@ -85,6 +88,17 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
 
   @Override
   public Probe<UnitState> probe(ServiceSpec spec) {
+    Probe<UnitState> state = probeWithoutResult(spec);
+    return spec.unit()
+        .map(
+            unit ->
+                state.<Map<String, String>, UnitState>and(
+                    UnitProbe.properties(spec, unit), UnitState.Described::new))
+        .orElse(state);
+  }
+
+  @Override
+  public Probe<UnitState> probeWithoutResult(ServiceSpec spec) {
     Probe<UnitState> unit = UnitProbe.of(spec);
     return spec.name().isEmpty()
         ? unit
@@ -112,7 +126,64 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
 
   @Override
   public Plan<UnitState> plan(ServiceSpec spec, UnitState state) {
+    Plan<UnitState> plan = planUnit(spec, state);
+    if (!spec.daemonReexec()) {
+      return plan;
+    }
+    Change reexec =
+        Change.of(
+            "systemd",
+            "running",
+            "executed again",
+            new Step.Run(spec.scope().systemctl("daemon-reexec")));
+    Function<List<Change>, Plan<UnitState>> first =
+        rest ->
+            new Plan.Action<>(
+                Stream.concat(Stream.of(reexec), rest.stream()).toList(),
+                Plan.CheckVerdict.CHANGES);
+    return switch (plan) {
+      case Plan.InSync<UnitState> _, Plan.Waiting<UnitState> _ -> first.apply(List.of());
+      case Plan.Needed<UnitState> needed -> first.apply(needed.changes());
+      case Plan.Action<UnitState> action -> first.apply(action.changes());
+      case Plan.Blocked<UnitState> _, Plan.Refused<UnitState> _ -> plan;
+    };
+  }
+
+  @Override
+  public Plan<UnitState> recheck(ServiceSpec spec, UnitState after) {
+    if (after instanceof UnitState.Described(UnitState unit, var _)) {
+      return recheck(spec, unit);
+    }
+    // Disabling a unit removes its aliases.
+    if (after instanceof UnitState.NotFound && spec.enabled().equals(Optional.of(false))) {
+      return Plan.inSync();
+    }
+    if (!(after instanceof UnitState.Found found)) {
+      return plan(spec, after);
+    }
+    ActiveState active = found.active();
+    if (spec.state().equals(Optional.of(ServiceSpec.State.STOPPED))) {
+      active = spec.noBlock() ? ActiveState.INACTIVE : active;
+    } else if (spec.noBlock() || active == ActiveState.INACTIVE) {
+      // The step has failed unless systemd skipped the unit for its conditions.
+      active = ActiveState.ACTIVE;
+    }
+    // Enabling a unit changes files, and so can a service at its start.
+    return plan(
+        spec,
+        new UnitState.Found(
+            found.load(),
+            active,
+            found.subState(),
+            found.file(),
+            false,
+            found.runsOnce(),
+            found.changedSinceStart()));
+  }
+
+  private static Plan<UnitState> planUnit(ServiceSpec spec, UnitState state) {
     return switch (state) {
+      case UnitState.Described described -> planUnit(spec, described.unit());
       case UnitState.NoSystemd none ->
           Plan.failed(
               "Host is not run by systemd",
@@ -120,7 +191,7 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
                   + none.why());
       case UnitState.Manager manager ->
           manager.needsReload()
-              ? Plan.of(List.of(reload()), new UnitState.Manager(false))
+              ? Plan.of(List.of(reload(spec)), new UnitState.Manager(false))
               : Plan.inSync();
       case UnitState.NotFound _ -> planNotFound(spec);
       case UnitState.InitScript script -> InitScripts.plan(spec, script);
@@ -131,7 +202,7 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
   private static Plan<UnitState> planNotFound(ServiceSpec spec) {
     UnitName unit = spec.unit().orElseThrow();
     if (spec.masked().orElse(false)) {
-      Step mask = Step.run("systemctl", "mask", "--", unit.value());
+      Step mask = new Step.Run(spec.scope().systemctl("mask", "--", unit.value()));
       return Plan.of(
           List.of(Change.of("masked", "no", "yes", mask)),
           new UnitState.Found(
@@ -156,13 +227,19 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
             .formatted(unit));
   }
 
-  static Change reload() {
-    return Change.of(
-        "daemon_reload", "outdated", "current", Step.run("systemctl", "daemon-reload"));
+  static Change reload(ServiceSpec spec) {
+    return Change.of("daemon_reload", "outdated", "current", spec.scope().reload());
   }
 
   @Override
   public Map<String, Value> result(ServiceSpec spec, UnitState state, List<Exec> ran) {
+    if (state instanceof UnitState.Described(UnitState unit, Map<String, String> properties)) {
+      Map<String, Value> described = new LinkedHashMap<>(result(spec, unit, ran));
+      if (!properties.isEmpty()) {
+        described.put("status", Value.of(new TreeMap<>(properties)));
+      }
+      return described;
+    }
     Map<String, Value> result = new LinkedHashMap<>();
     spec.name().ifPresent(name -> result.put("name", Value.text(name.written())));
     spec.state()

@@ -9,7 +9,6 @@ import dev.plumb.host.systemd.LoadState;
 import dev.plumb.host.systemd.UnitFileState;
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.host.systemd.UnitState;
-import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import java.time.Duration;
@@ -17,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Plans for a unit that systemd knows. Made for one plan. */
 final class ServicePlanner {
@@ -24,8 +24,8 @@ final class ServicePlanner {
   /** systemd's own limit for a start is 90 s; a unit with a longer one fails late. */
   private static final Duration START_TIMEOUT = Duration.ofSeconds(100);
 
-  private static final ShellScript LAUNCH =
-      ShellScript.of(ServicePlanner.class, "service-planner-launch.sh");
+  private static final ShellScript LAUNCH = ShellScript.of(ServicePlanner.class, "unit-launch.sh");
+  private static final ShellScript ENABLE = ShellScript.of(ServicePlanner.class, "unit-enable.sh");
 
   private final ServiceSpec spec;
   private final UnitName unit;
@@ -116,8 +116,9 @@ final class ServicePlanner {
             || (spec.state().filter(s -> s == State.STARTED).isPresent()
                 && !found.active().running())
             || restartIsDue();
-    if (found.needsReload() && (spec.daemonReload() || aboutToRun)) {
-      changes.add(ServiceModule.reload());
+    if (found.needsReload()
+        && (spec.daemonReload() || aboutToRun || found.load() == LoadState.NOT_FOUND)) {
+      changes.add(ServiceModule.reload(spec));
     }
   }
 
@@ -143,7 +144,7 @@ final class ServicePlanner {
               "enabled",
               "until the next boot",
               "no",
-              Step.run("systemctl", "disable", "--runtime", "--", unit.value())));
+              new Step.Run(spec.scope().systemctl("disable", "--runtime", "--", unit.value()))));
     } else if (found.file().enabled().filter(is -> is != wanted).isPresent()) {
       changes.add(flip("enabled", !wanted, enabling(wanted)));
     }
@@ -193,9 +194,12 @@ final class ServicePlanner {
     switch (found.active()) {
       case ACTIVE, RELOADING, REFRESHING -> {}
       case ACTIVATING -> {
+        if (spec.noBlock()) {
+          break;
+        }
         Step.Await up =
             new Step.Await(
-                Command.of("systemctl", "is-active", "--quiet", "--", unit.value()),
+                spec.scope().systemctl("is-active", "--quiet", "--", unit.value()),
                 START_TIMEOUT,
                 Duration.ofSeconds(1));
         if (changes.isEmpty()) {
@@ -262,12 +266,28 @@ final class ServicePlanner {
   }
 
   private Step systemctl(String verb) {
-    return Step.run("systemctl", verb, "--", unit.value());
+    boolean changesFiles = verb.matches("(en|dis)able|(un)?mask");
+    String[] words =
+        Stream.of(
+                verb,
+                changesFiles
+                    ? (spec.force() ? "--force" : "")
+                    : (spec.noBlock() ? "--no-block" : ""),
+                "--",
+                unit.value())
+            .filter(word -> !word.isEmpty())
+            .toArray(String[]::new);
+    return new Step.Run(
+        verb.endsWith("able")
+            ? spec.scope().script(ENABLE.text(), words)
+            : spec.scope().systemctl(words));
   }
 
   /** Starts or reloads the unit, and prints its log if that fails or the unit ends at once. */
   private Step launch(String verb) {
-    return new Step.Run(LAUNCH.with("VERB", verb).command(unit.value()));
+    return spec.noBlock()
+        ? systemctl(verb)
+        : new Step.Run(spec.scope().script(LAUNCH.text(), verb, "--", unit.value()));
   }
 
   private static String enabling(boolean wanted) {

@@ -4,6 +4,7 @@ import dev.plumb.host.systemd.UnitName;
 import dev.plumb.module.Arg;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +59,31 @@ record ServiceSpec(
             doc = "With OpenRC: the runlevel that \"enabled\" refers to.",
             example = "boot",
             defaultValue = "default")
-        String runlevel) {
+        String runlevel,
+    @Canonical.Added
+        @Arg(
+            doc =
+                "The systemd to address: the system's, the one of the task's user, or with global the unit files of all users.",
+            example = "user",
+            defaultValue = "system")
+        ManagerScope scope,
+    @Canonical.Added
+        @Arg(doc = "Whether the task ends without waiting for the unit to start or stop.")
+        boolean noBlock,
+    @Canonical.Added
+        @Arg(doc = "Whether enabling and masking replace symbolic links that are in the way.")
+        boolean force,
+    @Canonical.Added
+        @Arg(
+            doc = "Whether systemd executes itself again first, which is a change in every run.",
+            aliases = "daemon-reexec")
+        boolean daemonReexec,
+    @Canonical.Added
+        @Arg(
+            doc = "Further words for an init script, after the action. Not used with systemd.",
+            example = "eth0",
+            aliases = "args")
+        Optional<String> arguments) {
 
   /**
    * A unit as a task names it.
@@ -86,7 +111,14 @@ record ServiceSpec(
             || enabled.isPresent()
             || masked.isPresent()
             || !restartWhenNewer.isEmpty();
-    if (name.isEmpty() && (asksAUnit || !daemonReload)) {
+    if (scope == ManagerScope.GLOBAL && (state.isPresent() || daemonReexec)) {
+      throw new IllegalArgumentException(
+          "must only enable or mask a unit with \"scope: global\"; start it with \"scope: user\"");
+    }
+    if (scope != ManagerScope.SYSTEM && !restartWhenNewer.isEmpty()) {
+      throw new IllegalArgumentException("must have \"scope: system\" for \"restart_when_newer\"");
+    }
+    if (name.isEmpty() && (asksAUnit || !(daemonReload || daemonReexec))) {
       throw new IllegalArgumentException(
           "must have a \"name\" (only \"daemon_reload: true\" can do without)");
     }

@@ -8,8 +8,8 @@ import dev.plumb.host.systemd.UnitAge;
 import dev.plumb.host.systemd.UnitFileState;
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.host.systemd.UnitState;
-import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import java.util.Locale;
@@ -22,22 +22,7 @@ final class UnitProbe {
   private static final String PROPERTIES =
       "LoadState,ActiveState,SubState,UnitFileState,NeedDaemonReload,Type,RemainAfterExit";
 
-  /**
-   * An indirect unit, whose {@code Also=} names others, counts as enabled if one of those is.
-   * is-enabled lists their links since systemd 238; it also lists links that are other names.
-   */
-  private static final String SHOW =
-      "# systemctl show\nunit=$2\n"
-          + DaemonReload.OF_UNIT
-          + """
-      [ "$3" ] || exec systemctl show --property="$1" -- "$2"
-      shown=$(systemctl show --property="$1" -- "$2") || exit
-      printf '%s\n' "$shown"
-      if [ "${shown#*UnitFileState=indirect}" != "$shown" ]; then
-        systemctl is-enabled --full -- "$2" | grep -Eq '[.](wants|requires|upholds)/' &&
-          echo OthersEnabled=yes || echo OthersEnabled=no
-      fi
-      """;
+  private static final ShellScript SHOW = ShellScript.of(UnitProbe.class, "unit-show.sh");
 
   /** A missing unit that a reload may create, for example from a new init script. */
   private static final UnitState NOT_GENERATED_YET =
@@ -54,29 +39,25 @@ final class UnitProbe {
 
   static Probe<UnitState> of(ServiceSpec spec) {
     if (spec.unit().isEmpty()) {
-      return Probe.of(
-          Command.shell(
-              "# systemctl show\n"
-                  + DaemonReload.OF_ALL
-                  + "systemctl show --property=NeedDaemonReload '*'"),
-          UnitProbe::parseManager);
+      return manager(spec.scope());
     }
     UnitName unit = spec.unit().get();
+    String newFiles = spec.scope() == ManagerScope.SYSTEM ? DaemonReload.OF_UNIT : "";
     Probe<UnitState> shown =
         Probe.of(
-            Command.shell(
-                SHOW, PROPERTIES, unit.value(), spec.enabled().isPresent() ? "others" : ""),
+            spec.scope()
+                .script(
+                    "# systemctl show\nunit=$2\n" + newFiles + SHOW,
+                    PROPERTIES,
+                    unit.value(),
+                    spec.enabled().isPresent() ? "others" : ""),
             UnitProbe::parse);
     if (spec.daemonReload()) {
       shown =
           shown.and(
-              Probe.of(
-                  Command.shell("# files of systemd\n" + DaemonReload.OF_ALL),
-                  UnitProbe::parseManager),
+              manager(spec.scope()),
               (state, manager) ->
-                  state instanceof UnitState.NotFound && manager.equals(new UnitState.Manager(true))
-                      ? NOT_GENERATED_YET
-                      : state);
+                  manager.equals(new UnitState.Manager(true)) ? outdated(state) : state);
     }
     if (spec.restartWhenNewer().isEmpty()) {
       return shown;
@@ -85,6 +66,42 @@ final class UnitProbe {
         UnitAge.changedSinceStart(unit, spec.restartWhenNewer()),
         (state, newer) ->
             state instanceof UnitState.Found found ? found.withChangedSinceStart(newer) : state);
+  }
+
+  private static Probe<UnitState> manager(ManagerScope scope) {
+    return scope == ManagerScope.GLOBAL
+        ? Probe.constant(new UnitState.Manager(false))
+        : Probe.of(
+            scope.script(
+                "# systemctl show\n"
+                    + scope.newFiles()
+                    + "systemctl $scope show --property=NeedDaemonReload '*'"),
+            UnitProbe::parseManager);
+  }
+
+  /** Returns the state of a unit while systemd has not read the files of this or another one. */
+  private static UnitState outdated(UnitState state) {
+    if (state instanceof UnitState.Found found) {
+      return new UnitState.Found(
+          found.load(),
+          found.active(),
+          found.subState(),
+          found.file(),
+          true,
+          found.runsOnce(),
+          found.changedSinceStart());
+    }
+    return state instanceof UnitState.NotFound ? NOT_GENERATED_YET : state;
+  }
+
+  /** Returns all properties of the unit; none if it has no running systemd. */
+  static Probe<Map<String, String>> properties(ServiceSpec spec, UnitName unit) {
+    return Probe.output(
+            spec.scope()
+                .script(
+                    "# systemctl show\nsystemctl $scope show -- \"$1\" 2>/dev/null || :",
+                    unit.value()))
+        .map(ServiceState::properties);
   }
 
   static Reading<UnitState> parseManager(Exec.Exited ended) {
@@ -107,7 +124,8 @@ final class UnitProbe {
     try {
       LoadState load = constant(LoadState.class, properties, "LoadState");
       if (load == LoadState.NOT_FOUND) {
-        return Reading.of(new UnitState.NotFound());
+        return Reading.of(
+            properties.containsKey("InitScript") ? NOT_GENERATED_YET : new UnitState.NotFound());
       }
       String type = properties.getOrDefault("Type", "");
       return Reading.of(

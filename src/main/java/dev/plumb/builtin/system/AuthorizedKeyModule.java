@@ -24,13 +24,17 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.UserName;
+import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,11 +47,14 @@ public final class AuthorizedKeyModule
 
   private static final Pattern KEY =
       Pattern.compile(
-          "(?:^|.*\\s)((?:ssh|ecdsa|sk-ssh|sk-ecdsa)-\\S+)\\s+([A-Za-z0-9+/]+=*)(?:\\s+(.*))?");
+          "(?:^|.*\\s)((?:ssh|ecdsa|sk-ssh|sk-ecdsa|rsa-sha2|webauthn-sk)-\\S+)\\s+([A-Za-z0-9+/]+=*)(?:\\s+(.*))?");
 
   record Spec(
       @Arg(doc = "The user.", example = "deploy") UserName user,
-      @Arg(doc = "The public keys, one on each line.", example = "${file('files/deploy.pub')}")
+      @Arg(
+              doc =
+                  "The public keys, one on each line; or a URL with them (https, http or file), which the host reads in every run.",
+              example = "${file('files/deploy.pub')}")
           String key,
       @Arg(doc = "Whether the keys are accepted.", example = "absent", defaultValue = "present")
           Presence state,
@@ -63,23 +70,31 @@ public final class AuthorizedKeyModule
               example = "/etc/ssh/keys/deploy")
           Optional<RemotePath> path,
       @Arg(doc = "Whether to create and protect the directory of the file.", defaultValue = "true")
-          boolean manageDir) {
+          boolean manageDir,
+      @Canonical.Added
+          @Arg(doc = "Whether a symbolic link at the path is followed; else it is replaced.")
+          boolean follow,
+      @Canonical.Added
+          @Arg(
+              doc = "Whether to verify the certificate of a URL. Default: true.",
+              example = "false")
+          Optional<Boolean> validateCerts) {
 
     Spec {
-      if (key.lines().noneMatch(line -> !isComment(line))) {
-        throw new IllegalArgumentException("must have a \"key\"");
+      comment = comment.filter(text -> !text.isEmpty());
+      if (exclusive && key.lines().allMatch(AuthorizedKeyModule::isComment)) {
+        throw new IllegalArgumentException(
+            "must have a \"key\" with \"exclusive\", which would remove all keys");
       }
-      for (String line : key.lines().toList()) {
-        if (!isComment(line) && !KEY.matcher(line.strip()).matches()) {
-          throw new IllegalArgumentException(
-              "must have public keys such as \"ssh-ed25519 AAAA... name\"; URLs are not supported");
-        }
+      if (!isUrl(key) && !areKeys(key)) {
+        throw new IllegalArgumentException(
+            "must have public keys such as \"ssh-ed25519 AAAA... name\", or a URL");
       }
     }
 
     /** The lines for the file. */
-    List<String> lines() {
-      return key.lines().filter(line -> !isComment(line)).map(line -> line(line.strip())).toList();
+    List<String> lines(String keys) {
+      return keys.lines().filter(line -> !isComment(line)).map(line -> line(line.strip())).toList();
     }
 
     private String line(String given) {
@@ -93,6 +108,14 @@ public final class AuthorizedKeyModule
     }
   }
 
+  private static boolean isUrl(String key) {
+    return key.strip().matches("(https?|file)://\\S+");
+  }
+
+  private static boolean areKeys(String text) {
+    return text.lines().allMatch(line -> isComment(line) || KEY.matcher(line.strip()).matches());
+  }
+
   private static boolean isComment(String line) {
     return line.isBlank() || line.strip().startsWith("#");
   }
@@ -103,8 +126,27 @@ public final class AuthorizedKeyModule
    * @param path empty if the host has no such user
    * @param group the user's group
    * @param folder whether the file's directory exists
+   * @param fetched the content of the task's URL, if it has one
    */
-  record Found(Optional<RemotePath> path, String group, boolean folder, Bytes keys) {}
+  record Found(
+      Optional<RemotePath> path,
+      String group,
+      boolean folder,
+      Bytes keys,
+      Optional<String> fetched) {
+
+    Found(Optional<RemotePath> path, String group, boolean folder, Bytes keys) {
+      this(path, group, folder, keys, Optional.empty());
+    }
+  }
+
+  private static final String FETCH =
+      """
+      # keys at
+      case $1 in file://*) exec cat -- "${1#file://}" ;; esac
+      if command -v curl >/dev/null; then exec curl -fsSL --max-time 60 --proto-redir "=https,${1%%:*}" ${INSECURE:+-k} -- "$1"; fi
+      exec wget -nv -T 60 -O - ${INSECURE:+--no-check-certificate} -- "$1"
+      """;
 
   private static final ShellScript QUERY =
       ShellScript.of(AuthorizedKeyModule.class, "authorized-key-query.sh");
@@ -137,8 +179,20 @@ public final class AuthorizedKeyModule
   @Override
   public Probe<Found> probe(Spec spec) {
     String path = spec.path().map(RemotePath::value).orElse("");
-    return ConfirmedChange.afterTrial(
-        Probe.of(QUERY.command(spec.user().value(), path), AuthorizedKeyModule::parse));
+    Probe<Found> file =
+        ConfirmedChange.afterTrial(
+            Probe.of(QUERY.command(spec.user().value(), path), AuthorizedKeyModule::parse));
+    if (!isUrl(spec.key())) {
+      return file;
+    }
+    Command fetch =
+        Command.shell(FETCH, spec.key().strip())
+            .withEnvironment(Map.of("INSECURE", spec.validateCerts().orElse(true) ? "" : "yes"));
+    return file.and(
+        Probe.output(fetch),
+        (found, keys) ->
+            new Found(
+                found.path(), found.group(), found.folder(), found.keys(), Optional.of(keys)));
   }
 
   static Reading<Found> parse(Exec.Exited answer) {
@@ -159,10 +213,18 @@ public final class AuthorizedKeyModule
   @Override
   public Plan<Found> plan(Spec spec, Found found) {
     if (found.path().isEmpty()) {
-      return Plan.blocked("No such user", "The host has no user %s.".formatted(spec.user()));
+      return spec.state() == Presence.ABSENT
+          ? Plan.inSync()
+          : Plan.blocked("No such user", "The host has no user %s.".formatted(spec.user()));
+    }
+    String keys = found.fetched().orElse(spec.key());
+    if (!areKeys(keys) || (spec.exclusive() && spec.lines(keys).isEmpty())) {
+      return Plan.failed(
+          "No public keys",
+          "%s has no list of public keys. Check the URL.".formatted(spec.key().strip()));
     }
     List<String> before = found.keys().lines();
-    List<String> after = edited(spec, before);
+    List<String> after = edited(spec, keys, before);
     if (after.equals(before)) {
       return Plan.inSync();
     }
@@ -184,13 +246,16 @@ public final class AuthorizedKeyModule
     }
     boolean removes = !after.containsAll(before.stream().filter(line -> !isComment(line)).toList());
     Bytes text = Bytes.ofLines(after);
-    List<Step> steps = removes ? confirmed(path, owner, text) : List.of(write(path, owner, text));
+    List<Step> steps =
+        removes
+            ? confirmed(path, owner, text, spec.follow())
+            : List.of(write(path, owner, text, spec.follow()));
     changes.add(Change.of("keys", count(before), count(after), steps.toArray(Step[]::new)));
-    return Plan.of(changes, new Found(found.path(), found.group(), true, text));
+    return Plan.of(changes, new Found(found.path(), found.group(), true, text, found.fetched()));
   }
 
-  private static List<String> edited(Spec spec, List<String> before) {
-    List<String> wanted = spec.lines().stream().map(Bytes::line).toList();
+  private static List<String> edited(Spec spec, String keys, List<String> before) {
+    List<String> wanted = spec.lines(keys).stream().map(Bytes::line).toList();
     List<String> after = new ArrayList<>();
     List<String> missing = new ArrayList<>(wanted);
     for (String line : before) {
@@ -220,7 +285,7 @@ public final class AuthorizedKeyModule
     return String.valueOf(lines.stream().filter(line -> !isComment(line)).count());
   }
 
-  private static Step write(RemotePath path, Permissions owner, Bytes text) {
+  private static Step write(RemotePath path, Permissions owner, Bytes text, boolean follow) {
     return new Step.Write(
         path,
         new Content.Inline(text),
@@ -229,17 +294,42 @@ public final class AuthorizedKeyModule
         owner.group(),
         Optional.empty(),
         false,
-        false);
+        follow);
   }
 
   /** A removed key may be the one that plumb logs in with: then the host takes the change back. */
-  private static List<Step> confirmed(RemotePath path, Permissions owner, Bytes text) {
+  private static List<Step> confirmed(
+      RemotePath path, Permissions owner, Bytes text, boolean follow) {
     FileOptions options =
         new FileOptions(
-            path, owner, new WriteOptions(false, false), Optional.empty(), false, false);
+            path, owner, new WriteOptions(false, false), Optional.empty(), false, follow);
     Command fill =
         PlacementScript.withHooks("authorized keys", FILL, "", options, Optional.of(MODE));
     return ConfirmedChange.steps(
         SAVE.command(path.value()), fill.withInput(text), fill, Duration.ofSeconds(30));
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, Found found, List<Exec> ran) {
+    return Value.object(
+            "user",
+            spec.user(),
+            "key",
+            spec.key(),
+            "keyfile",
+            found.path(),
+            "path",
+            spec.path(),
+            "key_options",
+            spec.keyOptions(),
+            "exclusive",
+            spec.exclusive(),
+            "manage_dir",
+            spec.manageDir(),
+            "validate_certs",
+            spec.validateCerts().orElse(true),
+            "state",
+            spec.state().name().toLowerCase(Locale.ROOT))
+        .map();
   }
 }

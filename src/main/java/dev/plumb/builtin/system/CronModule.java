@@ -1,33 +1,23 @@
 package dev.plumb.builtin.system;
 
-import dev.plumb.change.Change;
-import dev.plumb.change.FileText;
 import dev.plumb.change.Plan;
-import dev.plumb.host.files.FileCommands;
-import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
 import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
-import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
-import dev.plumb.remote.Command;
-import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
-import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
-import dev.plumb.state.Reading;
-import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
-import dev.plumb.value.Content;
-import dev.plumb.value.RemotePath;
 import dev.plumb.value.UserName;
+import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** Manages a job or a variable of a crontab. */
@@ -94,9 +84,17 @@ public final class CronModule
               example = "ansible",
               ansibleDefault = "ansible")
           @Canonical.Added
-          Optional<Crontab.Marker> marker) {
+          Optional<Crontab.Marker> marker,
+      @Canonical.Added CronOptions options) {
 
     Spec {
+      cronFile = cronFile.filter(file -> !file.isEmpty());
+      minute = orAny(minute);
+      hour = orAny(hour);
+      day = orAny(day);
+      month = orAny(month);
+      weekday = orAny(weekday);
+      job = job.map(text -> text.replaceFirst("\n+$", ""));
       List<String> fields = List.of(minute, hour, day, month, weekday);
       if (state == Presence.PRESENT && job.isEmpty()) {
         throw new IllegalArgumentException("needs \"job\" for state present");
@@ -104,11 +102,7 @@ public final class CronModule
       if ((name + job.orElse("")).contains("\n")) {
         throw new IllegalArgumentException("takes a name and a job of one line each");
       }
-      if (cronFile.isPresent() && !cronFile.get().matches("/.+|[\\w-][\\w.-]*")) {
-        throw new IllegalArgumentException(
-            "needs a path or a name in /etc/cron.d in \"cron_file\", but was given \"%s\""
-                .formatted(cronFile.get()));
-      }
+      var _ = new CronLocation(user, cronFile);
       if (fields.stream().anyMatch(field -> !field.matches("\\S+"))) {
         throw new IllegalArgumentException("takes time fields without spaces");
       }
@@ -131,10 +125,12 @@ public final class CronModule
       }
     }
 
-    /** The file, unless the crontab is a user's. */
-    Optional<RemotePath> file() {
-      return cronFile.map(
-          file -> RemotePath.of(file.startsWith("/") ? file : "/etc/cron.d/" + file));
+    private static String orAny(String field) {
+      return field.isEmpty() ? "*" : field;
+    }
+
+    CronLocation location() {
+      return new CronLocation(user, cronFile);
     }
 
     /** The line that must be in the table. */
@@ -175,44 +171,17 @@ public final class CronModule
   @Override
   public Footprint footprint(Spec spec) {
     Resource entry = Resource.of("cron entry", List.of(spec.user(), spec.cronFile(), spec.name()));
-    return Footprint.NONE
-        .with(ResourceUse.of(entry, spec.state()).with("arguments", spec))
-        .with(
-            spec.user().stream()
-                .map(
-                    user ->
-                        ResourceUse.of(ResourceUse.Access.NEEDS, Resource.of(Resource.USER, user))))
-        .with(PathUse.Access.EDITS, spec.file().stream())
-        .with(Footprint.Reach.OTHER_FILES);
+    return spec.location().footprint(ResourceUse.of(entry, spec.state()).with("arguments", spec));
   }
 
   @Override
   public Probe<State> probe(Spec spec) {
-    return spec.file().isPresent()
-        ? TextFile.probe(spec.file().get()).map(file -> new State.Table(Crontab.of(file.content())))
-        : Probe.of(crontab(spec, "-l"), answer -> parse(spec, answer));
-  }
-
-  static Reading<State> parse(Spec spec, Exec.Exited crontab) {
-    String error = crontab.err().strip();
-    if (crontab.succeeded() || error.startsWith("no crontab for ")) {
-      return Reading.of(new State.Table(Crontab.of(crontab.stdout())));
-    }
-    if (crontab.status() == 127) {
-      return Reading.of(new State.NoCron());
-    }
-    return spec.user().isPresent() && error.endsWith("unknown")
-        ? Reading.of(new State.NoUser(spec.user().get()))
-        : Reading.unreadable("crontab could not list the jobs: " + error);
-  }
-
-  private static Command crontab(Spec spec, String action) {
-    return new CommandBuilder("crontab").option("-u", spec.user()).add(action).build();
+    return spec.location().probe();
   }
 
   @Override
   public List<ChangedPath> targets(Spec spec) {
-    return spec.file().map(ChangedPath::of).stream().toList();
+    return spec.location().file().map(ChangedPath::of).stream().toList();
   }
 
   @Override
@@ -228,66 +197,25 @@ public final class CronModule
 
   @Override
   public Plan<State> plan(Spec spec, State found) {
-    return switch (found) {
-      case State.Table(Crontab table) -> planTable(spec, table);
-      case State.NoCron _, State.NoUser _ when spec.state() == Presence.ABSENT -> Plan.inSync();
-      case State.NoCron _ ->
-          Plan.blocked(
-              "Cron is not installed",
-              """
-              The host has no program crontab. Install it in an earlier task:
-                  apt: name=cron\
-              """);
-      case State.NoUser(UserName user) ->
-          Plan.blocked(
-              "User does not exist",
-              """
-              The host has no user %s to own a crontab. Create the user in an earlier task, \
-              with module user.\
-              """
-                  .formatted(user));
-    };
+    return CronLocation.plan(
+        found,
+        spec.state(),
+        table ->
+            spec.env()
+                ? spec.options().planVariable(spec.location(), table, spec.name(), spec.line())
+                : spec.location()
+                    .replace(
+                        table,
+                        table.withJob(
+                            spec.name(), spec.line(), spec.marker().orElse(Crontab.Marker.PLUMB)),
+                        "job",
+                        some -> some.job(spec.name()),
+                        spec.options().backup()));
   }
 
-  private static Plan<State> planTable(Spec spec, Crontab table) {
-    Optional<String> line = spec.line();
-    Crontab edited =
-        spec.env()
-            ? table.withVariable(spec.name(), line)
-            : table.withJob(spec.name(), line, spec.marker().orElse(Crontab.Marker.PLUMB));
-    if (edited.equals(table)) {
-      return Plan.inSync();
-    }
-    Change change =
-        Change.of(
-            spec.env() ? "variable" : "job",
-            (spec.env() ? table.variable(spec.name()) : table.job(spec.name()))
-                .map(old -> Bytes.ofLines(List.of(old)).utf8().strip())
-                .orElse("absent"),
-            line.orElse("absent"),
-            write(spec, edited));
-    return new Plan.Needed<>(
-        List.of(
-            spec.file()
-                .map(
-                    file ->
-                        change.withFileText(
-                            new FileText(
-                                file,
-                                Optional.of(new Content.Inline(table.text())),
-                                new Content.Inline(edited.text()))))
-                .orElse(change)),
-        new State.Table(edited));
-  }
-
-  private static Step write(Spec spec, Crontab table) {
-    if (spec.file().isEmpty()) {
-      return new Step.Run(crontab(spec, "-").withInput(table.text()));
-    }
-    RemotePath file = spec.file().get();
-    return table.lines().stream().allMatch(String::isBlank)
-        ? FileCommands.remove(file, false)
-        : Step.Write.of(file, new Content.Inline(table.text()), Optional.empty());
+  @Override
+  public Map<String, Value> result(Spec spec, State state, List<Exec> ran) {
+    return CronLocation.result(state, spec.options().backup(), ran);
   }
 
   /** cron ignores a whole file in /etc/cron.d for one such number. Steps may be larger. */

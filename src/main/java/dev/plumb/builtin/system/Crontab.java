@@ -4,6 +4,7 @@ import dev.plumb.value.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The lines of a crontab, as in {@link Bytes#lines()}. Lines that plumb does not manage are kept
@@ -76,20 +77,39 @@ record Crontab(List<String> lines) {
     return lines.stream().filter(line -> sets(line, name)).findFirst();
   }
 
-  /** The table with that assignment, or without one. New ones go to the top: they hold below. */
-  Crontab withVariable(String name, Optional<String> assignment) {
+  List<String> jobNames() {
+    return Stream.of(text().utf8().split("\n"))
+        .filter(line -> line.startsWith(MARKER) || line.startsWith(ANSIBLE_MARKER))
+        .map(line -> line.split(": ", 2)[1])
+        .toList();
+  }
+
+  List<String> variableNames() {
+    return lines.stream()
+        .filter(line -> line.matches("\\s*\\w+\\s*=.*"))
+        .map(line -> line.split("=", 2)[0].strip())
+        .toList();
+  }
+
+  /**
+   * The table with that assignment, or without one.
+   *
+   * @param position the index of a new line; a variable holds for the jobs below it
+   */
+  Crontab withVariable(String name, Optional<String> assignment, int position) {
     List<String> changed = new ArrayList<>(lines);
     if (assignment.isEmpty()) {
       changed.removeIf(line -> sets(line, name));
     } else if (variable(name).isPresent()) {
       changed.set(lines.indexOf(variable(name).get()), Bytes.line(assignment.get()));
     } else {
-      changed.addFirst(Bytes.line(assignment.get()));
+      changed.add(position, Bytes.line(assignment.get()));
     }
     return new Crontab(changed);
   }
 
   private static boolean sets(String line, String name) {
-    return line.startsWith(name) && line.substring(name.length()).stripLeading().startsWith("=");
+    String text = line.stripLeading();
+    return text.startsWith(name) && text.substring(name.length()).stripLeading().startsWith("=");
   }
 }

@@ -14,6 +14,7 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
@@ -35,7 +36,18 @@ public final class GroupModule implements TaskModule<GroupModule.Spec, GroupModu
                       + " changed in any case.")
           boolean local,
       @Arg(doc = "Whether the group must exist.", example = "absent", defaultValue = "present")
-          Presence state) {
+          Presence state,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "With state absent: whether to delete a group that is the primary one of a user.")
+          boolean force,
+      @Canonical.Added
+          @Arg(doc = "The smallest ID for a new group. Default: /etc/login.defs.", example = "2000")
+          Optional<Integer> gidMin,
+      @Canonical.Added
+          @Arg(doc = "The largest ID for a new group. Default: /etc/login.defs.", example = "2999")
+          Optional<Integer> gidMax) {
     Spec {
       UserSpec.requireName(name);
     }
@@ -78,7 +90,7 @@ public final class GroupModule implements TaskModule<GroupModule.Spec, GroupModu
                 .add(uniqueId(spec).map(String::valueOf).stream().toArray(String[]::new))
                 .build(),
             getent -> parse(spec, getent));
-    return spec.state() == Presence.ABSENT
+    return spec.state() == Presence.ABSENT && !spec.force()
         ? group.and(Probe.output("cat", "/etc/passwd"), GroupModule::withUsers)
         : group;
   }
@@ -140,7 +152,10 @@ public final class GroupModule implements TaskModule<GroupModule.Spec, GroupModu
                       "group",
                       "present",
                       "absent",
-                      new CommandBuilder("groupdel", "--", name).uninterruptedStep())),
+                      new CommandBuilder("groupdel")
+                          .addIf(spec.force(), "-f")
+                          .add("--", name)
+                          .uninterruptedStep())),
               wanted);
       case State.Present(Optional<Integer> gid) ->
           Plan.converge(
@@ -157,7 +172,10 @@ public final class GroupModule implements TaskModule<GroupModule.Spec, GroupModu
   }
 
   private static Step add(Spec spec) {
+    String range = spec.system() ? "SYS_GID" : "GID";
     return new CommandBuilder("groupadd")
+        .option("-K", spec.gidMin().map(id -> range + "_MIN=" + id))
+        .option("-K", spec.gidMax().map(id -> range + "_MAX=" + id))
         .addIf(spec.system(), "-r")
         .option("-g", spec.gid())
         .addIf(spec.nonUnique(), "-o")
@@ -170,6 +188,7 @@ public final class GroupModule implements TaskModule<GroupModule.Spec, GroupModu
     Map<String, Value> result = new LinkedHashMap<>();
     result.put("name", Value.text(spec.name().value()));
     result.put("state", Value.text(state instanceof State.Present ? "present" : "absent"));
+    result.put("system", Value.bool(spec.system()));
     if (state instanceof State.Present(Optional<Integer> gid)) {
       gid.ifPresent(number -> result.put("gid", Value.number(number)));
     }

@@ -6,6 +6,8 @@ import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Canonical;
+import dev.plumb.value.Secret;
 import dev.plumb.value.UserName;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +17,7 @@ import java.util.Optional;
 record SshKeyOptions(
     @Arg(
             doc =
-                "Whether the user has an SSH key. A missing one is created without a passphrase; an"
+                "Whether the user has an SSH key. A missing one is created; an"
                     + " existing one is kept.")
         boolean generateSshKey,
     @Arg(
@@ -28,7 +30,10 @@ record SshKeyOptions(
     @Arg(doc = "The size of a new key. Default: ssh-keygen's default.", example = "4096")
         Optional<Integer> sshKeyBits,
     @Arg(doc = "The comment of a new key. Default: the user and the host.", example = "backups")
-        Optional<String> sshKeyComment) {
+        Optional<String> sshKeyComment,
+    @Canonical.Added
+        @Arg(doc = "The passphrase of a new key. Default: none.", example = "${key_passphrase}")
+        Optional<Secret> sshKeyPassphrase) {
 
   /** The key, as it is reported: its public part may be missing. */
   record Key(String file, String publicKey, String fingerprint) {}
@@ -51,7 +56,7 @@ record SshKeyOptions(
       ShellScript.of(SshKeyOptions.class, "ssh-key-options-create.sh");
 
   private String file() {
-    return sshKeyFile.orElse(".ssh/id_" + sshKeyType);
+    return sshKeyFile.filter(path -> !path.isEmpty()).orElse(".ssh/id_" + sshKeyType);
   }
 
   Probe<Optional<Key>> probe(UserName user) {
@@ -76,9 +81,15 @@ record SshKeyOptions(
             .command(user.value())
             .withEnvironment(
                 Map.of(
-                    "KEY", file(),
-                    "TYPE", sshKeyType,
-                    "BITS", sshKeyBits.map(String::valueOf).orElse(""),
-                    "COMMENT", sshKeyComment.orElse(""))));
+                    "KEY",
+                    file(),
+                    "TYPE",
+                    sshKeyType,
+                    "PASSPHRASE",
+                    sshKeyPassphrase.map(Secret::reveal).orElse(""),
+                    "BITS",
+                    sshKeyBits.filter(bits -> bits > 0).map(String::valueOf).orElse(""),
+                    "COMMENT",
+                    sshKeyComment.orElse(""))));
   }
 }

@@ -33,6 +33,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Manages users. A property that the task does not mention is left unchanged. */
@@ -272,6 +274,7 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
   private static Step[] add(UserSpec spec, UserState.Absent found) {
     List<Step> steps = new ArrayList<>(List.of(UnfinishedUser.begin(spec)));
     String expiry = spec.expiry(Optional.empty()).map(LocalDate::toString).orElse("");
+    String range = spec.system() ? "SYS_UID" : "UID";
     steps.add(
         new CommandBuilder("useradd")
             .option("-u", spec.uid())
@@ -286,6 +289,9 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
             .option("-s", spec.shell())
             .addIf(!expiry.isEmpty(), "-e", expiry)
             .addIf(spec.system(), "-r")
+            .option("-K", spec.uidMin().map(id -> range + "_MIN=" + id))
+            .option("-K", spec.uidMax().map(id -> range + "_MAX=" + id))
+            .option("-Z", spec.seuser())
             .add(spec.createHome() ? "-m" : "-M")
             .addIf(
                 spec.createHome() && !spec.skeleton().value().equals("/etc/skel"),
@@ -354,6 +360,24 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
     Map<String, Value> result = new LinkedHashMap<>();
     result.put("name", Value.text(spec.name().value()));
     result.put("state", Value.text(state instanceof Present ? "present" : "absent"));
+    result.putAll(
+        Value.object(
+                "create_home",
+                spec.createHome(),
+                "move_home",
+                spec.moveHome(),
+                "system",
+                spec.system(),
+                "force",
+                spec.force(),
+                "remove",
+                spec.remove(),
+                "stdout",
+                printed(ran, Exec.Exited::out),
+                "stderr",
+                printed(ran, Exec.Exited::err))
+            .map());
+    spec.password().ifPresent(_ -> result.put("password", Value.text("NOT_LOGGING_PASSWORD")));
     if (state instanceof Present found) {
       found.uid().ifPresent(uid -> result.put("uid", Value.number(uid)));
       found.gid().ifPresent(gid -> result.put("group", Value.number(gid)));
@@ -372,5 +396,13 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
               });
     }
     return result;
+  }
+
+  private static String printed(List<Exec> ran, Function<Exec.Exited, String> stream) {
+    return ran.stream()
+        .filter(Exec.Exited.class::isInstance)
+        .map(Exec.Exited.class::cast)
+        .map(stream)
+        .collect(Collectors.joining());
   }
 }

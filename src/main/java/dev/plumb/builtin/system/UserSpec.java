@@ -2,6 +2,7 @@ package dev.plumb.builtin.system;
 
 import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
 import dev.plumb.value.UserName;
@@ -76,7 +77,25 @@ record UserSpec(
         boolean remove,
     @Arg(doc = "With state absent: whether to delete a user who is logged in.") boolean force,
     PasswordAgeing ageing,
-    SshKeyOptions sshKey) {
+    SshKeyOptions sshKey,
+    @Canonical.Added
+        @Arg(doc = "The smallest ID for a new user. Default: /etc/login.defs.", example = "2000")
+        Optional<Integer> uidMin,
+    @Canonical.Added
+        @Arg(doc = "The largest ID for a new user. Default: /etc/login.defs.", example = "2999")
+        Optional<Integer> uidMax,
+    @Canonical.Added @Arg(doc = "The SELinux user of a new user.", example = "user_u")
+        Optional<String> seuser,
+    @Canonical.Added OtherSystems otherSystems) {
+
+  /** The arguments for macOS, BSD and Solaris, which Ansible ignores on Linux too. */
+  record OtherSystems(
+      @Arg(doc = "For macOS; ignored.") boolean hidden,
+      @Arg(doc = "For BSD; ignored.", example = "staff") Optional<String> loginClass,
+      @Arg(doc = "For Solaris; ignored.", example = "Operator") Optional<String> profile,
+      @Arg(doc = "For Solaris; ignored.", example = "admin") Optional<String> role,
+      @Arg(doc = "For Solaris; ignored.", example = "solaris.admin")
+          Optional<String> authorization) {}
 
   /** When a password is set. */
   enum UpdatePassword {
@@ -87,6 +106,8 @@ record UserSpec(
   private static final String HASH = "[!*]*|!?\\$\\w+\\$[\\w./$=,+-]+";
 
   UserSpec {
+    umask = umask.filter(text -> !text.isEmpty());
+    seuser = seuser.filter(text -> !text.isEmpty());
     if (comment.isPresent() && comment.get().matches("(?s).*[:\\n].*")) {
       throw new IllegalArgumentException("must have a \"comment\" without \":\" and line endings");
     }

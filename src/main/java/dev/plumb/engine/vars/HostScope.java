@@ -37,6 +37,9 @@ public final class HostScope implements Scope {
   private static final String HOSTVARS = "hostvars.";
   private static final String LOCALHOST = "localhost";
 
+  private static final Set<String> ADDED_FACTS =
+      Set.of("packages", "services", "mount_points", "aggregate_mounts");
+
   /** Magic variables that are known when the play begins. */
   private static final Set<String> OF_THE_PLAY =
       Set.of(
@@ -208,6 +211,7 @@ public final class HostScope implements Scope {
         .or(() -> task.flatMap(t -> pick(t.inherited().connection().map(), name)))
         .or(() -> pick(play.roleDefaults().map(), name))
         .or(() -> pick(run.defaults(), name))
+        .or(() -> addedFact(name))
         .or(() -> name.equals("ansible_host") ? Optional.of(address()) : Optional.empty());
   }
 
@@ -245,6 +249,25 @@ public final class HostScope implements Scope {
     }
     run.gatherFacts(host, play);
     return pick(host.facts(), name);
+  }
+
+  /**
+   * Returns a fact of getent, package_facts or their siblings by its plain name. These names are
+   * common, so every other variable takes precedence.
+   */
+  private Optional<Value> addedFact(String name) {
+    if (!(ADDED_FACTS.contains(name) || name.startsWith("getent_"))
+        || !run.isSetByTask(HostVars.FACTS)) {
+      return Optional.empty();
+    }
+    usedTaskResults = true;
+    if (notYetSet.test(HostVars.FACTS) && ahead) {
+      return Optional.of(
+          new Value.Unknown("\"" + name + "\" is set by a task that has not run", Place.NONE));
+    }
+    return host.facts().get(HostVars.FACTS) instanceof Value.Entries all
+        ? all.get(name)
+        : Optional.empty();
   }
 
   /**
@@ -365,6 +388,9 @@ public final class HostScope implements Scope {
     List.of(play.vars(), play.roleVars(), play.roleDefaults())
         .forEach(vars -> names.addAll(vars.map().keySet()));
     names.addAll(host.facts().keySet());
+    if (play.gatherFacts()) {
+      names.add(HostVars.FACTS);
+    }
     names.addAll(host.inventory().keySet());
     return names;
   }

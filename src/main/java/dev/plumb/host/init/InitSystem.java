@@ -1,5 +1,6 @@
 package dev.plumb.host.init;
 
+import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import java.util.List;
@@ -41,7 +42,12 @@ public enum InitSystem {
 
   /** Returns the step that runs an action of a script, such as start. */
   public Step run(String script, String action) {
-    return Step.run(program, script, action);
+    return run(script, action, List.of());
+  }
+
+  /** As {@link #run(String, String)}, with further words for the script. */
+  public Step run(String script, String action, List<String> arguments) {
+    return new CommandBuilder(program, script, action).add(arguments.toArray(String[]::new)).step();
   }
 
   /**

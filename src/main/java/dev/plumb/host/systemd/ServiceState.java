@@ -38,6 +38,8 @@ public record ServiceState(
   private static final String SHOW =
       "# systemctl show\nunit=$1\n"
           + DaemonReload.OF_UNIT
+          // systemd caches the state of a unit file, while is-enabled reads the links.
+          + "systemctl is-enabled -- \"$1\" 2>/dev/null | sed -n 's/^\\(en\\|dis\\)abled$/UnitFileState=&/p'\n"
           + "exec systemctl show --property=LoadState,ActiveState,UnitFileState,NeedDaemonReload -- \"$1\"";
 
   public ServiceState {

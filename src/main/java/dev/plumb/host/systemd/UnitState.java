@@ -2,6 +2,7 @@ package dev.plumb.host.systemd;
 
 import dev.plumb.host.init.InitSystem;
 import dev.plumb.value.RemotePath;
+import java.util.Map;
 import java.util.Optional;
 
 /** What can be found of a unit. */
@@ -27,6 +28,9 @@ public sealed interface UnitState {
    * @param state as {@link InitSystem#FUNCTIONS} prints it
    */
   record InitScript(InitSystem init, String state, boolean enabled) implements UnitState {}
+
+  /** A unit with all properties that {@code systemctl show} prints. */
+  record Described(UnitState unit, Map<String, String> properties) implements UnitState {}
 
   /** The host has no unit or init script of that name. */
   record NotFound() implements UnitState {}

@@ -3,4 +3,6 @@
 
 # include remote/enter.sh
 # include remote/place.sh
+[ "$PLUMB_ACTION" != create ] || visit "$1" true
 enter "$1" yes
+detach() { if secure; then umount "$1"; else umount --no-canonicalize "./$entry_name"; fi; }

@@ -5,10 +5,11 @@ case $1 in
   *://*) if command -v curl >/dev/null; then curl -fsL -- "$1"; else wget -qO- -- "$1"; fi ;;
   *) cat -- "$1" ;;
 esac | {
-  fields=$(dpkg-deb -f - Package Version) && [ "$fields" ] || { echo "$1 is not a package" >&2; exit 2; }
-  package=${fields#Package: } version=${fields##*Version: }
-  package=${package%%[!a-z0-9.+-]*}
-  installed=$(dpkg-query --show --showformat='${db:Status-Abbrev} ${Version}' -- "$package" 2>/dev/null)
+  fields=$(dpkg-deb -f - Package Version Architecture) && [ "$fields" ] || { echo "$1 is not a package" >&2; exit 2; }
+  package=${fields#Package: } version=${fields##*Version: } architecture=${fields##*Architecture: }
+  package=${package%%[!a-z0-9.+-]*} version=${version%%[!A-Za-z0-9.+:~-]*}
+  installed=$(dpkg-query --show --showformat='${db:Status-Abbrev} ${Architecture} ${Version}\n' -- "$package" 2>/dev/null |
+    if [ "$architecture" = all ]; then cat; else grep -e " $architecture " -e ' all '; fi)
   case $installed in
     ?i*) installed=${installed##* } ;;
     *) installed= ;;

@@ -10,6 +10,9 @@ case $file in *://*)
   chmod 755 "$directory"
   if command -v curl >/dev/null; then curl -fsSL -o "$directory/package.deb" -- "$file"; else wget -qO "$directory/package.deb" -- "$file"; fi || exit
   file=$directory/package.deb ;;
+  /*) ;;
+  # apt-get takes any other word for the name of a package.
+  *) file=./$file ;;
 esac
 set -- "$@" -- "$file"
 # include apt-get.sh

@@ -49,7 +49,9 @@ newer() {
 outdated() {
   [ "$1" != '*' ] || set --
   case $manager in
-    apk) upgrades=$(apk version -q -l '<' "$@") || exit 2; [ "$upgrades" ] ;;
+    apk)
+      # shellcheck disable=SC2086 # split on purpose
+      upgrades=$(apk version $APK_OPTIONS -q -l '<' "$@") || exit 2; [ "$upgrades" ] ;;
     pacman)
       # Its status is 1 both without upgrades and without the list of a repository, which update_cache may bring.
       upgrades=$(pacman -Qu "$@" 2>&1 >/dev/null) && return
@@ -59,11 +61,12 @@ outdated() {
       case $upgrades in *"| ${1:+$1 }"*) ;; *) return 1 ;; esac ;;
     *)
       # shellcheck disable=SC2086 # split on purpose
-      "$manager" -q $options check-update "$@" >/dev/null
+      "$manager" -q $options check-update $ADVISORIES "$@" >/dev/null
       case $? in 100) return 0 ;; 0) return 1 ;; *) exit 2 ;; esac ;;
   esac
 }
 installed "$own_package" || { echo "the packages of the host cannot be read" >&2; exit 2; }
+[ -z "$INSTALL_ROOT" ] || rpm() { command rpm --root "$INSTALL_ROOT" "$@"; }
 for package; do
   name=$package found=$package verdict=ABSENT
   case $package in *.rpm) name=$(rpm -qp --queryformat '%{NAME}-%{VERSION}-%{RELEASE}' -- "$package") || exit 2 ;; esac

@@ -7,7 +7,9 @@ new=$KEY.plumb-new
 # An interrupted run may have moved only the first file.
 if [ -e "$KEY" ]; then [ ! -e "$KEY.pub" ] && exec mv -- "$new.pub" "$KEY.pub"; exit; fi
 rm -f -- "$new" "$new.pub"
-set -- -q -t "$TYPE" -N "" -f "$new"
+set -- -q -t "$TYPE" -f "$new"
 [ -z "$BITS" ] || set -- "$@" -b "$BITS"
 [ -z "$COMMENT" ] || set -- "$@" -C "$COMMENT"
-ssh-keygen "$@" </dev/null && mv -- "$new" "$KEY" && mv -- "$new.pub" "$KEY.pub"'
+# Without a terminal, ssh-keygen reads the passphrase from its input; an argument would show it to other users.
+if [ "$PASSPHRASE" ]; then unset DISPLAY WAYLAND_DISPLAY SSH_ASKPASS_REQUIRE; else set -- "$@" -N ""; fi
+printf "%s\n%s\n" "$PASSPHRASE" "$PASSPHRASE" | ssh-keygen "$@" && mv -- "$new" "$KEY" && mv -- "$new.pub" "$KEY.pub"'

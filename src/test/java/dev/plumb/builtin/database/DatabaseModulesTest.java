@@ -11,16 +11,17 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Reading;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class DatabaseModulesTest {
 
-  private final ModuleHarness<PostgresqlDbModule.Spec, Optional<Database>> database =
+  private final ModuleHarness<PostgresqlDbModule.Spec, PostgresqlDbModule.Found> database =
       ModuleHarness.of(new PostgresqlDbModule()).withReadOnly("psql");
   private final ModuleHarness<PostgresqlUserModule.Spec, Optional<DatabaseRole>> user =
       ModuleHarness.of(new PostgresqlUserModule()).withReadOnly("psql");
-  private final ModuleHarness<MysqlDbModule.Spec, Boolean> mysql =
+  private final ModuleHarness<MysqlDbModule.Spec, Set<String>> mysql =
       ModuleHarness.of(new MysqlDbModule()).withReadOnly("mysql");
 
   /** The statements that a plan sends to the client. */
@@ -39,7 +40,7 @@ class DatabaseModulesTest {
                 database
                     .plan(
                         "{name: a\"b, owner: app, encoding: UTF-8, template: template0}",
-                        Optional.empty())
+                        new PostgresqlDbModule.Found(Optional.empty(), false))
                     .plan()))
         .isEqualTo(
             "CREATE DATABASE \"a\"\"b\" OWNER \"app\" TEMPLATE \"template0\" ENCODING 'UTF-8';\n");
@@ -47,8 +48,9 @@ class DatabaseModulesTest {
 
   @Test
   void changesTheOwnerButNeverTheEncoding() {
-    Optional<Database> found =
-        Optional.of(new Database("postgres", "UTF8", "C.UTF-8", "C.UTF-8", -1));
+    var found =
+        new PostgresqlDbModule.Found(
+            Optional.of(new Database("postgres", "UTF8", "C.UTF-8", "C.UTF-8", -1)), false);
     assertThat(sql(database.plan("{name: a, owner: app, encoding: utf-8}", found).plan()))
         .isEqualTo("ALTER DATABASE \"a\" OWNER TO \"app\";\n");
     database.plan("{name: a, encoding: LATIN1}", found).isBlocked("Database has another encoding");
@@ -63,7 +65,10 @@ class DatabaseModulesTest {
                 .module()
                 .probe(database.read("name: a"))
                 .read(List.of(Exec.Exited.of(0, "app|UTF8|C|C|-1\n", ""))))
-        .isEqualTo(Reading.of(Optional.of(new Database("app", "UTF8", "C", "C", -1))));
+        .isEqualTo(
+            Reading.of(
+                new PostgresqlDbModule.Found(
+                    Optional.of(new Database("app", "UTF8", "C", "C", -1)), false)));
   }
 
   /** The values are those of the example in RFC 7677. */
@@ -97,7 +102,7 @@ class DatabaseModulesTest {
         new DatabaseRole(new TreeSet<>(List.of("INHERIT", "LOGIN", "CREATEDB")), -1, true);
     user.plan("{name: app, password: x, role_attr_flags: CREATEDB}", Optional.of(role)).isInSync();
     assertThat(sql(user.plan("{name: app, role_attr_flags: NOCREATEDB}", Optional.of(role)).plan()))
-        .isEqualTo("ALTER ROLE \"app\" WITH NOCREATEDB CONNECTION LIMIT -1;\n");
+        .isEqualTo("ALTER ROLE \"app\" WITH NOCREATEDB;\n");
     user.rejects(
         "{name: app, role_attr_flags: ADMIN}",
         "Invalid arguments: The module postgresql_user must have flags such as CREATEDB or"
@@ -117,31 +122,33 @@ class DatabaseModulesTest {
 
   @Test
   void createsADatabaseOfMysql() {
-    assertThat(sql(mysql.plan("{name: app, encoding: utf8mb4}", false).plan()))
+    assertThat(sql(mysql.plan("{name: app, encoding: utf8mb4}", Set.of()).plan()))
         .isEqualTo("CREATE DATABASE `app` CHARACTER SET utf8mb4;\n");
-    mysql.plan("name: app", true).isInSync();
+    mysql.plan("name: app", Set.of("app")).isInSync();
   }
 
   @Test
   void dumpsAndImportsADatabaseOfMysql() {
     mysql
-        .plan("{name: app, state: dump, target: /b/app.sql.gz, login_user: root}", true)
+        .plan("{name: app, state: dump, target: /b/app.sql.gz, login_user: root}", Set.of("app"))
         .acts(
             Plan.CheckVerdict.CHANGES,
             """
             dump: as it is -> written
-              run dump database to /b/app.sql.gz --default-character-set=utf8mb4 --user=root -- app
+              run dump database to /b/app.sql.gz mysqldump --default-character-set=utf8mb4 --user=root -- app
             """);
-    mysql.plan("{name: app, state: dump, target: /b/app.sql}", false).isBlocked("No such database");
     mysql
-        .plan("{name: app, state: import, target: /b/app.sql}", false)
+        .plan("{name: app, state: dump, target: /b/app.sql}", Set.of())
+        .isBlocked("No such database");
+    mysql
+        .plan("{name: app, state: import, target: /b/app.sql}", Set.of())
         .acts(
             Plan.CheckVerdict.CHANGES,
             """
             database exists: no -> yes
               run mysql --batch --skip-column-names --raw --default-character-set=utf8mb4
             content: as it is -> imported
-              run import database from /b/app.sql --default-character-set=utf8mb4 --one-database -- app
+              run import database from /b/app.sql mysql --default-character-set=utf8mb4 --one-database -- app
             """);
     mysql.rejects(
         "{name: app, state: dump}",

@@ -8,19 +8,28 @@ import dev.plumb.module.ModuleHarness;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Bytes;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class MysqlUserModuleTest {
 
-  private static final Optional<Account> NOBODY = Optional.empty();
+  private static final MysqlUserModule.Found NOBODY =
+      new MysqlUserModule.Found(true, new TreeMap<>());
 
-  private final ModuleHarness<MysqlUserModule.Spec, Optional<Account>> user =
+  private final ModuleHarness<MysqlUserModule.Spec, MysqlUserModule.Found> user =
       ModuleHarness.of(new MysqlUserModule()).withReadOnly("mysql");
 
-  private static Optional<Account> with(String... grants) {
-    return Optional.of(new Account(true, MysqlGrants.parse(List.of(grants)), "NONE"));
+  private static MysqlUserModule.Found with(String... grants) {
+    return new MysqlUserModule.Found(
+        true,
+        new TreeMap<>(
+            Map.of(
+                "localhost",
+                new Account(true, MysqlGrants.parse(List.of(grants)), "NONE", List.of()))));
   }
 
   private static String sql(Plan<?> plan) {
@@ -52,7 +61,7 @@ class MysqlUserModuleTest {
 
   @Test
   void grantsAndRevokesOnlyWhatDiffers() {
-    Optional<Account> found =
+    var found =
         with(
             "GRANT USAGE ON *.* TO `app`@`localhost` IDENTIFIED BY PASSWORD '*00'",
             "GRANT SELECT, INSERT ON `app`.* TO `app`@`localhost`",
@@ -72,8 +81,18 @@ class MysqlUserModuleTest {
   }
 
   @Test
+  void acceptsTheSpellingOfTheServer() {
+    var found = with("GRANT REPLICATION SLAVE, BINLOG MONITOR ON *.* TO `app`@`localhost`");
+
+    user.plan(
+            "{name: app, host: LocalHost, priv: '*.*:REPLICATION CLIENT,REPLICATION REPLICA'}",
+            found)
+        .isInSync();
+  }
+
+  @Test
   void requiresWhatConnectionsMustHave() {
-    Optional<Account> found = with("GRANT USAGE ON *.* TO `app`@`localhost`");
+    var found = with("GRANT USAGE ON *.* TO `app`@`localhost`");
 
     user.plan("{name: app, tls_requires: {}}", found).isInSync();
     assertThat(sql(user.plan("{name: app, tls_requires: {SSL: null}}", found).plan()))
@@ -109,20 +128,17 @@ class MysqlUserModuleTest {
   @Test
   void readsAUser() {
     var probe = user.module().probe(user.read("{name: app, password: pencil}"));
+    String version = "10.11.14-MariaDB\n";
+    String hash =
+        HexFormat.of().formatHex(Bytes.utf8(MysqlPassword.nativeHash("pencil")).toArray());
+    String account =
+        "\036localhost\t\t\t\t\tmysql_native_password\t"
+            + hash
+            + "\nGRANT USAGE ON *.* TO `app`@`localhost`\nGRANT SELECT ON `test`.* TO PUBLIC\n";
 
-    assertThat(
-            probe.read(
-                List.of(
-                    Exec.Exited.of(0, "\t\t\t\t" + MysqlPassword.nativeHash("pencil") + "\n", ""),
-                    Exec.Exited.of(0, "GRANT USAGE ON *.* TO `app`@`localhost`\n", ""))))
+    assertThat(probe.read(List.of(Exec.Exited.of(0, version + account, ""))))
         .isEqualTo(Reading.of(with()));
-    assertThat(
-            probe.read(
-                List.of(
-                    Exec.Exited.of(0, "", ""),
-                    Exec.Exited.of(
-                        1, "", "ERROR 1141 (42000) at line 1: There is no such grant defined\n"))))
-        .isEqualTo(Reading.of(NOBODY));
+    assertThat(probe.read(List.of(Exec.Exited.of(0, version, "")))).isEqualTo(Reading.of(NOBODY));
   }
 
   /** The hashes are those that MariaDB and openssl print. */

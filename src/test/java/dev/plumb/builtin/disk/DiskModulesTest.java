@@ -1,9 +1,10 @@
 package dev.plumb.builtin.disk;
 
 import dev.plumb.change.Plan.CheckVerdict;
+import dev.plumb.host.text.MountEntry;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.value.Bytes;
-import java.util.Optional;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DiskModulesTest {
@@ -16,25 +17,86 @@ class DiskModulesTest {
       ModuleHarness.of(new FilesystemModule()).withReadOnly("/bin/sh");
 
   private static MountModule.Found found(String fstab, boolean mounted) {
+    return found(fstab, Mounted.Source.SAME, mounted ? "/dev/vdb x ext4 rw" : "");
+  }
+
+  private static MountModule.Found found(String fstab, Mounted.Source source, String mounts) {
     return new MountModule.Found(
-        Bytes.utf8(fstab), mounted ? Optional.of("/dev/vdb ext4") : Optional.empty(), true);
+        Bytes.utf8(fstab),
+        new Mounted("/srv/my data", source, MountEntry.parseAll(mounts.lines().toList())),
+        true);
+  }
+
+  private static final Mounted NOTHING = new Mounted("", Mounted.Source.UNKNOWN, List.of());
+  private static final String LINE = "/dev/vdb /srv/my\\040data ext4 defaults 0 0\n";
+
+  @Test
+  void identifiesSwapAreasByTheirDevice() {
+    String fstab = "/dev/a none swap sw 0 0\n/dev/b none swap sw 0 0\n";
+    var found = new MountModule.Found(Bytes.utf8(fstab), NOTHING, false);
+
+    mount
+        .plan("{path: none, src: /dev/b, fstype: swap, opts: sw, state: present}", found)
+        .isInSync();
+    mount
+        .plan("{path: none, src: /dev/a, state: absent}", found)
+        .needs(
+            """
+        line in /etc/fstab: another one -> absent
+          write /etc/fstab
+            |/dev/b none swap sw 0 0
+        """);
+    mount
+        .plan("{path: none, fstype: swap, state: absent}", found)
+        .needs(
+            """
+        line in /etc/fstab: another one -> absent
+          write /etc/fstab (empty)
+        """);
   }
 
   @Test
-  void listsAndMounts() {
+  void replacesAnotherSource() {
     mount
-        .plan(
-            DATA + "mounted}", new MountModule.Found(Bytes.utf8("# x\n"), Optional.empty(), false))
+        .plan(DATA + "mounted}", found(LINE, Mounted.Source.OTHER, "/dev/vdc x ext4 rw"))
+        .needs(
+            """
+        source: /dev/vdc -> /dev/vdb
+          run mount /srv/my data
+        """);
+  }
+
+  @Test
+  void remountsForAFlagThatTheKernelLacks() {
+    mount
+        .plan(DATA + "mounted, opts: noexec}", found(LINE.replace("defaults", "noexec"), true))
+        .needs(
+            """
+        mount options: without noexec -> new
+          run mount /srv/my data
+        """);
+  }
+
+  @Test
+  void readsLinesWithoutOptionalFields() {
+    mount
+        .plan(DATA + "mounted}", found("/dev/vdb /srv/my\\040data/ ext4 defaults # data\n", true))
+        .isInSync();
+  }
+
+  @Test
+  void mountsBeforeItWritesTheLine() {
+    mount
+        .plan(DATA + "mounted}", new MountModule.Found(Bytes.utf8("# x\n"), NOTHING, false))
         .needs(
             """
             directory: absent -> present
-              run mkdir /srv/my data
+            mounted: no -> yes
+              run mount /srv/my data
             line in /etc/fstab: absent -> /dev/vdb /srv/my\\040data ext4 defaults 0 0
               write /etc/fstab
                 |# x
                 |/dev/vdb /srv/my\\040data ext4 defaults 0 0
-            mounted: no -> yes
-              run mount /srv/my data
             """);
   }
 
@@ -71,7 +133,7 @@ class DiskModulesTest {
     mount
         .plan(
             "{path: /srv/a, src: /dev/vdb, fstype: ext4, state: present}",
-            new MountModule.Found(Bytes.utf8(""), Optional.empty(), false))
+            new MountModule.Found(Bytes.utf8(""), NOTHING, false))
         .needs(
             """
             line in /etc/fstab: absent -> /dev/vdb /srv/a ext4 defaults 0 0

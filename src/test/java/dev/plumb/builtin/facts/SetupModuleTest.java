@@ -53,16 +53,44 @@ class SetupModuleTest {
       4: veth12@if3    inet 10.9.9.9/32 scope global veth12\\       valid_lft forever
       >route
       default via 192.168.199.1 dev host0 proto static
-      >link host0
-      52:54:00:12:34:56
-      >mtu host0
-      1500
-      >oper host0
-      up
-      >link lo
-      00:00:00:00:00:00
-      >mtu lo
-      65536
+      >route6
+      default via 2001:db8::1 dev host0 metric 1024
+      >ip
+      2: host0    inet6 fe80::2/64 scope link
+      2: host0    inet6 2001:db8::2/64 scope global
+      >passwd
+      deploy:x:1001:1002:Deployer:/home/deploy:/bin/zsh
+      >files
+      /sys/class/net/host0/address:52:54:00:12:34:56
+      /sys/class/net/host0/mtu:1500
+      /sys/class/net/host0/type:1
+      /sys/class/net/host0/operstate:up
+      /sys/class/net/lo/address:00:00:00:00:00:00
+      /sys/class/net/lo/mtu:65536
+      /sys/block/vda/size:41943040
+      /sys/block/vda/queue/scheduler:[mq-deadline] none
+      /sys/block/vda/vda1/start:2048
+      /sys/block/vda/vda1/size:2097152
+      /sys/class/dmi/id/sys_vendor:QEMU
+      /proc/cmdline:ro console=tty0 console=ttyS0
+      /proc/uptime:81.9 150.2
+      >links
+      lrwxrwxrwx 1 0 0 10 Dec 18 06:30 /dev/disk/by-uuid/f1d2 → ../../vda1
+      >usage
+      4096 100 25 50 40 /my files
+      >uuids
+      /dev/vda1 f1d2
+      >resolver
+      nameserver 192.0.2.53
+      search a.example b.example
+      options ndots:2 rotate
+      >local /etc/ansible/facts.d/app.fact
+      [main]
+      Role = primary
+      >local /etc/ansible/facts.d/disks.fact
+      {"count": 2}
+      >local /etc/ansible/facts.d/broken.fact
+      no section
       >machine
       0123456789abcdef0123456789abcdef
       >init
@@ -87,7 +115,9 @@ class SetupModuleTest {
       >names
       192.168.199.110 node2.example.org node2
       """
-          .replace('>', '\036');
+          .replace('>', '\036')
+          .replace('→', '>')
+          .replace(" > ", " -> ");
 
   private final ModuleHarness<SetupModule.Spec, HostFacts> setup =
       ModuleHarness.of(new SetupModule());
@@ -143,7 +173,7 @@ class SetupModuleTest {
         .containsEntry(
             "ansible_python",
             TestValues.yaml(
-                "{executable: /usr/bin/python3, version: {major: 3, minor: 11, micro: 2}}"))
+                "{executable: /usr/bin/python3, type: cpython, version_info: [3, 11, 2, final, 0], version: {major: 3, minor: 11, micro: 2, releaselevel: final, serial: 0}}"))
         .containsEntry(
             "ansible_selinux",
             TestValues.yaml(
@@ -151,8 +181,52 @@ class SetupModuleTest {
         .containsEntry(
             "ansible_mounts",
             TestValues.yaml(
-                "[{device: /dev/vda1, mount: /my files, fstype: ext4, options: 'rw,noatime'}]"));
+                "[{device: /dev/vda1, mount: /my files, fstype: ext4, options: 'rw,noatime', dump: 0, passno: 0, uuid: f1d2,"
+                    + " block_size: 4096, block_total: 100, block_available: 25, block_used: 75, size_total: 409600, size_available: 102400, inode_total: 50, inode_available: 40, inode_used: 10}]"));
     assertThat(facts("{}", HOST).get("ansible_lsb")).asString().contains("codename: bookworm");
+  }
+
+  @Test
+  void readsLocalFactsAsIniOrJson() {
+    assertThat(facts("{}", HOST).get("ansible_local"))
+        .isEqualTo(
+            TestValues.yaml(
+                "{app: {main: {role: primary}}, disks: {count: 2}, broken: 'error loading facts as JSON or ini - please check content: /etc/ansible/facts.d/broken.fact'}"));
+  }
+
+  @Test
+  void describesTheUserTheHardwareAndTheResolver() {
+    Map<String, Value> facts = facts("{}", HOST);
+
+    assertThat(facts)
+        .containsAllEntriesOf(
+            ((Value.Entries)
+                    TestValues.yaml(
+                        """
+        ansible_user_dir: /home/deploy
+        ansible_user_shell: /bin/zsh
+        ansible_processor_count: 2
+        ansible_processor_cores: 1
+        ansible_system_vendor: QEMU
+        ansible_product_name: NA
+        ansible_uptime_seconds: 81
+        ansible_distribution_file_variety: Debian
+        ansible_proc_cmdline: {ro: true, console: [tty0, ttyS0]}
+        ansible_dns: {nameservers: [192.0.2.53], search: [a.example, b.example], options: {ndots: '2', rotate: true}}
+        """))
+                .map());
+    assertThat(facts.get("ansible_default_ipv6"))
+        .asString()
+        .contains("address: 2001:db8::2,", "gateway: 2001:db8::1");
+    assertThat(facts.get("ansible_memory_mb"))
+        .asString()
+        .contains("real: {total: 24082, used: 23052, free: 1030}");
+    assertThat(facts.get("ansible_devices"))
+        .asString()
+        .contains(
+            "size: 20.00 GB",
+            "scheduler_mode: mq-deadline",
+            "size: 1.00 GB, start: 2048, uuid: f1d2");
   }
 
   @Test
@@ -164,7 +238,7 @@ class SetupModuleTest {
                 "{address: 192.168.199.110, prefix: '24', netmask: 255.255.255.0,"
                     + " network: 192.168.199.0, broadcast: 192.168.199.255, interface: host0,"
                     + " alias: host0, gateway: 192.168.199.1, macaddress: '52:54:00:12:34:56',"
-                    + " mtu: 1500}"));
+                    + " mtu: 1500, type: ether}"));
   }
 
   @Test
@@ -202,7 +276,11 @@ class SetupModuleTest {
             "ansible_distribution",
             "ansible_distribution_version",
             "ansible_distribution_major_version",
-            "ansible_distribution_release");
+            "ansible_distribution_release",
+            "ansible_distribution_minor_version",
+            "ansible_distribution_file_path",
+            "ansible_distribution_file_parsed",
+            "ansible_distribution_file_variety");
   }
 
   @Test

@@ -443,8 +443,8 @@ class AptModuleTest {
     void splitsNamesAtCommas() {
       assertThat(apt.read("name: etcd, cron=3*").packages())
           .containsExactly(
-              new PackageRequest("etcd", Optional.empty()),
-              new PackageRequest("cron", Optional.of("3*")));
+              new PackageRequest("etcd", Optional.empty(), false),
+              new PackageRequest("cron", Optional.of("3*"), false));
     }
 
     // apt-get removes "tree" for "tree-" and installs another release for "tree/sid".
@@ -468,13 +468,9 @@ class AptModuleTest {
 
     @Test
     void hasNothingToDoForAnEmptyList() {
-      for (String empty : List.of("name: []", "name: ''")) {
+      for (String empty : List.of("name: []", "name: ''", "update_cache: false")) {
         apt.plan(empty, new AptState.Packages(Map.of(), Map.of(), Optional.empty())).isInSync();
       }
-      apt.rejects(
-          "state: present",
-          "Invalid arguments: The module apt must have a \"name\", \"deb\","
-              + " \"upgrade\", \"autoremove: true\", \"autoclean: true\" or \"update_cache: true\".");
     }
 
     @Test

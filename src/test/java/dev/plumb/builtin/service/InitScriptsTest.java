@@ -24,7 +24,7 @@ class InitScriptsTest {
   private Reading<UnitState> read(String printed) {
     return service
         .module()
-        .probe(service.read("{name: cron}"))
+        .probeWithoutResult(service.read("{name: cron}"))
         .read(List.of(Exec.Exited.of(127, "", "no systemctl"), Exec.Exited.of(0, printed, "")));
   }
 

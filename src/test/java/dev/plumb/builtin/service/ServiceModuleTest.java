@@ -406,7 +406,8 @@ class ServiceModuleTest {
     private UnitState compared(String changed, String started) {
       var probe =
           new ServiceModule()
-              .probe(service.read("{name: cron, restart_when_newer: [/etc/a, /etc/b]}"));
+              .probeWithoutResult(
+                  service.read("{name: cron, restart_when_newer: [/etc/a, /etc/b]}"));
       return probe.read(
                   List.of(
                       Exec.Exited.of(0, CRON, ""),

@@ -167,19 +167,19 @@ class CronModuleTest {
 
     @Test
     void parsesCrontabOutput() {
-      assertThat(CronModule.parse(spec, Exec.Exited.of(0, "1 * * * * x\n", "")))
+      assertThat(spec.location().parse(Exec.Exited.of(0, "1 * * * * x\n", "")))
           .isEqualTo(Reading.of(table("1 * * * * x\n")));
-      assertThat(CronModule.parse(spec, Exec.Exited.of(1, "", "no crontab for etcd\n")))
+      assertThat(spec.location().parse(Exec.Exited.of(1, "", "no crontab for etcd\n")))
           .isEqualTo(Reading.of(table("")));
-      assertThat(CronModule.parse(spec, Exec.Exited.of(127, "", "sh: 1: crontab: not found\n")))
+      assertThat(spec.location().parse(Exec.Exited.of(127, "", "sh: 1: crontab: not found\n")))
           .isEqualTo(Reading.of(new CronModule.State.NoCron()));
-      assertThat(CronModule.parse(spec, Exec.Exited.of(1, "", "crontab:  user `etcd' unknown\n")))
+      assertThat(spec.location().parse(Exec.Exited.of(1, "", "crontab:  user `etcd' unknown\n")))
           .isEqualTo(Reading.of(new CronModule.State.NoUser(UserName.of("etcd"))));
     }
 
     @Test
     void treatsCrontabFailureAsUnreadable() {
-      assertThat(CronModule.parse(spec, Exec.Exited.of(1, "", "must be privileged to use -u\n")))
+      assertThat(spec.location().parse(Exec.Exited.of(1, "", "must be privileged to use -u\n")))
           .isInstanceOf(Reading.Unreadable.class);
     }
   }
@@ -202,7 +202,11 @@ class CronModuleTest {
           "Invalid arguments: The module cron needs \"user\" with \"cron_file\": the user"
               + " who runs the job.");
       assertThat(
-              cron.read("{name: a, job: b, cron_file: x, user: me}").file().orElseThrow().value())
+              cron.read("{name: a, job: b, cron_file: x, user: me}")
+                  .location()
+                  .file()
+                  .orElseThrow()
+                  .value())
           .isEqualTo("/etc/cron.d/x");
     }
   }

@@ -1,3 +1,8 @@
+returns:
+  cache_updated: Whether the task had `update_cache` and ran apt-get.
+  stdout, stderr: What apt-get printed; also as `stdout_lines` and `stderr_lines`.
+unsupported:
+  cache_update_time: This key is not returned; `cache_valid_time` makes the comparison.
 examples: |
   - name: install packages
     apt:

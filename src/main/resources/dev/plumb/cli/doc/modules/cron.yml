@@ -1,3 +1,6 @@
+returns:
+  jobs, envs: The names of the jobs and of the variables in the table.
+  backup_file: The copy, with `backup`.
 examples: |
   - name: nightly backup
     cron:

@@ -1,3 +1,9 @@
+returns:
+  name, src, fstype, opts, dump, passno, fstab: The fields of the line, and its file.
+differences:
+  - The task compares the mounted file system too. It replaces one with another source, and remounts one that lacks a flag of `opts`, such as `noexec`.
+  - fstab is written after the mount has succeeded. With `nofail` and a missing device, `mounted` fails; use `present`.
+  - "`boot: false` also adds `noauto` to the option `defaults`."
 examples: |
   - name: mount a disk now and at every boot
     mount:
@@ -5,3 +11,10 @@ examples: |
       src: /dev/vdb1
       fstype: ext4
       state: mounted
+
+  - name: use no swap after the next boot
+    mount:
+      path: "${item}"
+      fstype: swap
+      state: absent
+    loop: [swap, none]

@@ -1,3 +1,11 @@
+returns:
+  results: A line for each change.
+  packages: The packages of the task that have changed.
+  rc, failures: 0 and an empty list; a failure has neither.
+  stdout, stderr: What the package manager printed.
+unsupported:
+  list: Use package_facts.
+  world: apk decides what is installed.
 examples: |
   - name: install packages with the package manager of the host
     package:

@@ -1,3 +1,12 @@
+returns:
+  name, state: The name, and present or absent.
+  uid, group, home, shell, comment: The entry of a user that exists; `group` is the ID of the primary group.
+  groups, append, create_home, move_home, system, force, remove: As the task has them.
+  password: "`NOT_LOGGING_PASSWORD`, if the task has one."
+  ssh_key_file, ssh_public_key, ssh_fingerprint: "With `generate_ssh_key`: the key."
+  stdout, stderr: What useradd and its siblings printed.
+differences:
+  - "`force` does not replace an SSH key. Remove its files to get a new one."
 examples: |
   - name: a user that may use docker
     user:

@@ -1,0 +1,178 @@
+package dev.plumb.builtin.system;
+
+import dev.plumb.builtin.system.CronModule.State;
+import dev.plumb.change.Change;
+import dev.plumb.change.FileText;
+import dev.plumb.change.Plan;
+import dev.plumb.host.files.FileCommands;
+import dev.plumb.host.files.TextFile;
+import dev.plumb.module.Footprint;
+import dev.plumb.module.PathUse;
+import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.CommandBuilder;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.Content;
+import dev.plumb.value.RemotePath;
+import dev.plumb.value.UserName;
+import dev.plumb.value.Value;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Where a crontab is: in the spool of a user, or in a file.
+ *
+ * @param cronFile a name in /etc/cron.d, or a path
+ */
+record CronLocation(Optional<UserName> user, Optional<String> cronFile) {
+
+  /** Prints the path of the copy, which only its owner can read. */
+  private static final String BACKUP =
+      """
+      # back up crontab
+      file=$(mktemp "${TMPDIR:-/tmp}/crontab.XXXXXXXX") && cat >"$file" && printf %s "$file"
+      """;
+
+  CronLocation {
+    if (cronFile.isPresent() && !cronFile.get().matches("/.+|[\\w-][\\w.-]*")) {
+      throw new IllegalArgumentException(
+          "needs a path or a name in /etc/cron.d in \"cron_file\", but was given \"%s\""
+              .formatted(cronFile.get()));
+    }
+  }
+
+  Optional<RemotePath> file() {
+    return cronFile.map(file -> RemotePath.of(file.startsWith("/") ? file : "/etc/cron.d/" + file));
+  }
+
+  Footprint footprint(ResourceUse entry) {
+    return Footprint.NONE
+        .with(entry)
+        .with(
+            user.stream()
+                .map(
+                    name ->
+                        ResourceUse.of(ResourceUse.Access.NEEDS, Resource.of(Resource.USER, name))))
+        .with(PathUse.Access.EDITS, file().stream())
+        .with(Footprint.Reach.OTHER_FILES);
+  }
+
+  Probe<State> probe() {
+    return file().isPresent()
+        ? TextFile.probe(file().get()).map(file -> new State.Table(Crontab.of(file.content())))
+        : Probe.of(crontab("-l"), this::parse);
+  }
+
+  Reading<State> parse(Exec.Exited crontab) {
+    String error = crontab.err().strip();
+    // The second message is BusyBox's.
+    if (crontab.succeeded()
+        || error.startsWith("no crontab for ")
+        || error.matches("crontab: can't open '[^/]*': No such file or directory")) {
+      return Reading.of(new State.Table(Crontab.of(crontab.stdout())));
+    }
+    if (crontab.status() == 127) {
+      return Reading.of(new State.NoCron());
+    }
+    return user.isPresent() && error.endsWith("unknown")
+        ? Reading.of(new State.NoUser(user.get()))
+        : Reading.unreadable("crontab could not list the jobs: " + error);
+  }
+
+  private Command crontab(String action) {
+    return new CommandBuilder("crontab").option("-u", user).add(action).build();
+  }
+
+  /** Returns the plan for the table, or the reason why the host has none. */
+  static Plan<State> plan(State found, Presence state, Function<Crontab, Plan<State>> edit) {
+    return switch (found) {
+      case State.Table(Crontab table) -> edit.apply(table);
+      case State.NoCron _, State.NoUser _ when state == Presence.ABSENT -> Plan.inSync();
+      case State.NoCron _ ->
+          Plan.blocked(
+              "Cron is not installed",
+              "The host has no program crontab. Install it in an earlier task:\n    apt: name=cron");
+      case State.NoUser(UserName name) ->
+          Plan.blocked(
+              "User does not exist",
+              "The host has no user %s to own a crontab. Create the user in an earlier task, with module user."
+                  .formatted(name));
+    };
+  }
+
+  /**
+   * Returns the plan that replaces the table.
+   *
+   * @param line finds the line of the task in a table
+   */
+  Plan<State> replace(
+      Crontab table,
+      Crontab edited,
+      String property,
+      Function<Crontab, Optional<String>> line,
+      boolean backup) {
+    if (edited.equals(table)) {
+      return Plan.inSync();
+    }
+    Function<Crontab, String> shown =
+        line.andThen(
+            found ->
+                found.map(text -> Bytes.ofLines(List.of(text)).utf8().strip()).orElse("absent"));
+    Step[] steps =
+        backup
+            ? new Step[] {
+              new Step.Run(Command.shell(BACKUP).withInput(table.text())), write(edited)
+            }
+            : new Step[] {write(edited)};
+    Change change = Change.of(property, shown.apply(table), shown.apply(edited), steps);
+    return Plan.of(
+        List.of(
+            file()
+                .map(
+                    file ->
+                        change.withFileText(
+                            new FileText(
+                                file,
+                                Optional.of(new Content.Inline(table.text())),
+                                new Content.Inline(edited.text()))))
+                .orElse(change)),
+        new State.Table(edited));
+  }
+
+  private Step write(Crontab table) {
+    if (file().isEmpty()) {
+      return new Step.Run(crontab("-").withInput(table.text()));
+    }
+    return table.lines().stream().allMatch(String::isBlank)
+        ? FileCommands.remove(file().get(), false)
+        : Step.Write.of(file().get(), new Content.Inline(table.text()), Optional.empty());
+  }
+
+  /** Returns the names in the table, and the path of a backup that the first step has printed. */
+  static Map<String, Value> result(State state, boolean backup, List<Exec> ran) {
+    Crontab table = state instanceof State.Table(Crontab found) ? found : new Crontab(List.of());
+    Map<String, Value> result =
+        new LinkedHashMap<>(
+            Value.object(
+                    "jobs",
+                    table.jobNames(),
+                    "envs",
+                    table.variableNames(),
+                    "vars",
+                    table.variableNames())
+                .map());
+    if (backup && !ran.isEmpty() && ran.getFirst() instanceof Exec.Exited copy) {
+      result.put("backup_file", Value.text(copy.out()));
+    }
+    return result;
+  }
+}

@@ -1,0 +1,4 @@
+# title: umount
+
+# include mount-shared.sh
+detach "$1"

@@ -1,0 +1,3 @@
+returns:
+  prev_version, version: The version before and after the task; empty without the extension.
+  queries: The statements that the task ran.

@@ -1,0 +1,2 @@
+returns:
+  queries: The statements that the task ran.

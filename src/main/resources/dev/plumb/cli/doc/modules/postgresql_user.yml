@@ -1,0 +1,5 @@
+returns:
+  user: The name.
+  queries: The statements that the task ran, without passwords.
+differences:
+  - Only a superuser can compare a `password`. For another login user it is a change in every run, unless `no_password_changes` is true.
