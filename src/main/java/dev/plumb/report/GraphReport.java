@@ -76,6 +76,7 @@ public final class GraphReport extends FileReport {
 
   private final Style style;
   private final Predicate<String> connectsHosts;
+  private boolean withoutClusters;
 
   /**
    * Creates a report.
@@ -101,6 +102,7 @@ public final class GraphReport extends FileReport {
             .merge(result.host(), Member.of(result), Member::worse);
       }
     }
+    withoutClusters = graph.clusters().isEmpty();
     String text =
         switch (style) {
           case DOT -> dot(graph);
@@ -108,6 +110,11 @@ public final class GraphReport extends FileReport {
           case SVG -> svg(graph);
         };
     out.write(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns whether the picture is written and shows only hosts. */
+  public boolean isWithoutClusters() {
+    return withoutClusters;
   }
 
   private static Status shown(TaskResult result) {

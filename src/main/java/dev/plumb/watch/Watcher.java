@@ -42,6 +42,9 @@ public final class Watcher {
   private final WatchMetrics metrics;
   private volatile WatchState state = WatchState.INITIAL;
 
+  /** The tasks of the last check whose drift may be repaired. */
+  private Set<WatchedTask> repairable = Set.of();
+
   public Watcher(
       WatchedProject project, Settings settings, InstantSource clock, Consumer<String> log) {
     this.project = project;
@@ -78,24 +81,27 @@ public final class Watcher {
 
   /** Runs one round; returns the exit status if it is the last. */
   public Optional<ExitStatus> round() throws InterruptedException {
-    Set<WatchedTask> drifted = new LinkedHashSet<>();
-    Optional<ExitStatus> end = check(drifted);
-    if (end.isEmpty() && !drifted.isEmpty()) {
-      end = repair(drifted);
+    Set<WatchedTask> attempted = new HashSet<>();
+    Optional<ExitStatus> end = check();
+    // A repair can reveal more drift, such as the files of a directory that it has restored. Drift
+    // that is back already waits for the next round.
+    while (end.isEmpty() && !attempted.containsAll(repairable)) {
+      Set<WatchedTask> tasks = new LinkedHashSet<>(repairable);
+      tasks.removeAll(attempted);
+      attempted.addAll(tasks);
+      end = repair(tasks);
     }
     metrics.rounds.incrementAndGet();
     return end;
   }
 
-  /**
-   * @param toRepair receives the tasks to repair
-   */
-  private Optional<ExitStatus> check(Set<WatchedTask> toRepair) throws InterruptedException {
+  private Optional<ExitStatus> check() throws InterruptedException {
     Execution execution = project.check();
+    repairable = Set.of();
     switch (execution.result()) {
       case Result.Ran(RunSnapshot run) -> {
         if (settings.repair()) {
-          toRepair.addAll(policy.select(run, clock.instant()));
+          repairable = policy.select(run, clock.instant());
         }
         publish(new WatchState(Optional.of(run), Optional.empty(), policy.suspended()), execution);
       }
@@ -143,8 +149,7 @@ public final class Watcher {
     if (execution.result() instanceof Result.Ran(RunSnapshot run)) {
       count(tasks, run);
     }
-    // Drift that is back already waits for the next round.
-    return check(new HashSet<>());
+    return check();
   }
 
   private void count(Set<WatchedTask> tasks, RunSnapshot repair) {

@@ -93,6 +93,16 @@ class CliTest {
   }
 
   @Test
+  void explainsAGraphWithoutClusters() throws IOException {
+    write("site.yml", "- {hosts: localhost, tasks: [{debug: {msg: hi}}]}\n");
+
+    assertThat(plumb("graph", folder + "/site.yml")).isZero();
+
+    assertThat(out()).contains("<svg");
+    assertThat(err()).contains("The picture shows only hosts: no task uses a cluster module.");
+  }
+
+  @Test
   void describesAFunction() {
     assertThat(plumb("doc", "b64decode")).isZero();
     assertThat(out()).startsWith("b64decode(").contains("(function)", "-> \"plumb\"");

@@ -8,7 +8,6 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
-import dev.plumb.watch.ChangeCommand;
 import dev.plumb.watch.WatchServer;
 import dev.plumb.watch.Watcher;
 import java.io.IOException;
@@ -16,7 +15,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -27,8 +25,6 @@ import picocli.CommandLine.ParseResult;
 
 /** {@code plumb watch}: checks playbooks on an interval, as a service. */
 public final class WatchCommand implements Subcommand<WatchCommand.Options> {
-
-  private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(1);
 
   /**
    * The options of the command.
@@ -120,7 +116,7 @@ public final class WatchCommand implements Subcommand<WatchCommand.Options> {
   @Override
   public int run(Options options, ProcessEnvironment environment) {
     try (WatchedPlaybooks project = project(options, environment)) {
-      Watcher watcher = watcher(project, options, environment);
+      Watcher watcher = project.watcher(options);
       if (options.listen().isEmpty()) {
         return watcher.run().number();
       }
@@ -135,28 +131,6 @@ public final class WatchCommand implements Subcommand<WatchCommand.Options> {
 
   WatchedPlaybooks project(Options options, ProcessEnvironment environment) {
     return new WatchedPlaybooks(options.arguments(), parser, environment);
-  }
-
-  static Watcher watcher(
-      WatchedPlaybooks project, Options options, ProcessEnvironment environment) {
-    Optional<ChangeCommand> onChange =
-        options
-            .onChange()
-            .map(
-                line ->
-                    new ChangeCommand(
-                        line,
-                        environment.workingDirectory(),
-                        environment.variables(),
-                        COMMAND_TIMEOUT));
-    return new Watcher(
-        project,
-        new Watcher.Settings(options.interval(), options.repair(), onChange),
-        InstantSource.system(),
-        line -> {
-          environment.err().println(line);
-          environment.err().flush();
-        });
   }
 
   private static WatchServer serve(

@@ -25,13 +25,18 @@ import dev.plumb.report.RunSnapshot;
 import dev.plumb.report.TextStyle;
 import dev.plumb.value.Value;
 import dev.plumb.warm.KeptHosts;
+import dev.plumb.watch.ChangeCommand;
 import dev.plumb.watch.WatchedProject;
+import dev.plumb.watch.WatchedProject.Execution;
 import dev.plumb.watch.WatchedProject.Result;
 import dev.plumb.watch.WatchedTask;
+import dev.plumb.watch.Watcher;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +54,8 @@ import picocli.CommandLine.ParseResult;
  */
 final class WatchedPlaybooks implements WatchedProject, AutoCloseable {
 
+  private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(1);
+
   private final List<String> arguments;
   private final Function<List<String>, ParseResult> parser;
   private final ProcessEnvironment process;
@@ -65,6 +72,24 @@ final class WatchedPlaybooks implements WatchedProject, AutoCloseable {
     this.arguments = arguments;
     this.parser = parser;
     this.process = process;
+  }
+
+  Watcher watcher(WatchCommand.Options options) {
+    Optional<ChangeCommand> onChange =
+        options
+            .onChange()
+            .map(
+                line ->
+                    new ChangeCommand(
+                        line, process.workingDirectory(), process.variables(), COMMAND_TIMEOUT));
+    return new Watcher(
+        this,
+        new Watcher.Settings(options.interval(), options.repair(), onChange),
+        InstantSource.system(),
+        line -> {
+          process.err().println(line);
+          process.err().flush();
+        });
   }
 
   @Override

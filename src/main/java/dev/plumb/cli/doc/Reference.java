@@ -39,6 +39,9 @@ public final class Reference {
   private static final List<Item> VARIABLES =
       List.of(
           new Item(
+              "ANSIBLE_CONFIG",
+              "With --ansible: the file of Ansible's settings. Variables for single settings also apply."),
+          new Item(
               "ANSIBLE_INVENTORY",
               "Inventories, separated by commas, if no option or setting names one."),
           new Item(
@@ -50,7 +53,9 @@ public final class Reference {
               "PLUMB_FLEET_TLS",
               "File with the key and the certificates of this member of a fleet."),
           new Item("PLUMB_LAB", "Name of the lab, if there are several."),
-          new Item("PLUMB_LAB_CLOSED", "yes starts a lab without access to other networks."),
+          new Item(
+              "PLUMB_LAB_CLOSED",
+              "With the value yes, a lab starts without access to other networks."),
           new Item("PLUMB_LAB_DIR", "Directory of the labs (default: /var/lib/plumb-lab)."),
           new Item("PLUMB_LAB_DISK", "Size of a disk in memory for each new lab host, such as 2g."),
           new Item(
@@ -59,7 +64,9 @@ public final class Reference {
                   + MarkdownReport.DEFAULT_LIMIT
                   + ")."),
           new Item("PLUMB_PLAN_KEY", "Key that signs saved plans, instead of .plumb/plan-key."),
-          new Item("PLUMB_WARM", "no runs a command without the process that --warm left."),
+          new Item(
+              "PLUMB_WARM",
+              "With the value no, a command runs without the process that --warm left."),
           new Item(
               "JAVA_HOME",
               "JDK to run on, version 25 or later. Releases with their own runtime ignore it."),
@@ -146,7 +153,7 @@ public final class Reference {
       case BAD_INPUT ->
           "Invalid usage, playbook, inventory or variable. Nothing was sent to any host.";
       case REFUSED ->
-          "A change was refused to protect quorum or data, or a saved plan is outdated.";
+          "A change was refused: it would endanger quorum, data or the login, the host is unsuitable, or a saved plan lacks it or is outdated, used or altered.";
       case LOCKED -> "Another run holds the lock of a host.";
       case INTERRUPTED -> "A signal or the user ended the run.";
     };

@@ -96,7 +96,18 @@ final class RunReports implements EventSink, AutoCloseable {
                     ? environment.err()
                     : style.colors() ? environment.screen() : environment.out());
     RunReports reports = new RunReports(screen, style, options, environment.err());
-    options.files().forEach(file -> reports.sinks.add(report(file, mode, clock, environment)));
+    for (ReportFile file : options.files()) {
+      EventSink report = report(file, mode, clock, environment);
+      reports.add(report);
+      if (report instanceof GraphReport graph) {
+        reports.add(
+            event -> {
+              if (event instanceof Event.RunEnded && graph.isWithoutClusters()) {
+                reports.note("The picture shows only hosts: no task uses a cluster module.");
+              }
+            });
+      }
+    }
     return reports;
   }
 

@@ -9,6 +9,8 @@ import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -29,6 +31,8 @@ record AppliedTask(SortedMap<String, String> declared, SortedMap<String, String>
 
   /** What stands for any version of a package, which is only known afterwards. */
   private static final List<String> ANY_VALUE = List.of(digest("installed"), digest("present"));
+
+  private static final String UNSET = digest(Canonical.text(Optional.empty()));
 
   static AppliedTask of(ModuleCall<?, ?> call, List<Change> changes) {
     SortedMap<String, String> declared = new TreeMap<>();
@@ -75,9 +79,17 @@ record AppliedTask(SortedMap<String, String> declared, SortedMap<String, String>
         .anyMatch(step -> step instanceof Step.Write write && write.replaces().isPresent());
   }
 
+  /** Compares the arguments that set a property, or all if it is not known which of them do. */
   private boolean declaresSame(String property, AppliedTask other) {
-    return declared.containsKey(property)
-        ? declared.get(property).equals(other.declared().get(property))
+    List<String> arguments =
+        property.equals("content") ? List.of("content", "src") : List.of(property);
+    boolean known =
+        declared.containsKey(property)
+            && arguments.stream()
+                .anyMatch(name -> !declared.getOrDefault(name, UNSET).equals(UNSET));
+    return known
+        ? arguments.stream()
+            .allMatch(name -> Objects.equals(declared.get(name), other.declared().get(name)))
         : declared.equals(other.declared());
   }
 

@@ -96,6 +96,54 @@ class WatchCommandTest {
   }
 
   @Test
+  void restoresADirectoryAndItsFilesInOneRound() throws Exception {
+    write(
+        "site.yml",
+        """
+        - hosts: all
+          tasks:
+            - file: {path: "${playbook_dir}/directory", state: directory}
+            - copy: {dest: "${playbook_dir}/directory/file", content: x}
+        """);
+    apply();
+    Files.delete(folder.resolve("directory/file"));
+    Files.delete(folder.resolve("directory"));
+
+    watcher("--repair").round();
+
+    assertThat(folder.resolve("directory/file")).as(output()).hasContent("x");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "copy, from/file, to/file, true",
+    "copy, from/, to/, true",
+    "template, from/file, to/file, true",
+    "copy, from/file, to/file, false",
+    "copy, from/, to/, false",
+    "template, from/file, to/file, false",
+    "assemble, from/, to/file, false"
+  })
+  void leavesAnEditOfASourceFileToAnApply(
+      String module, String src, String dest, boolean applyWritesIt) throws Exception {
+    Files.createDirectory(folder.resolve("from"));
+    Files.createDirectory(folder.resolve("to"));
+    write("from/file", "old\n");
+    write("to/file", applyWritesIt ? "other\n" : "old\n");
+    write(
+        "site.yml",
+        "- {hosts: all, tasks: [{%1$s: {src: '${playbook_dir}/%2$s', dest: '${playbook_dir}/%3$s'%4$s}}]}\n"
+            .formatted(module, src, dest, module.equals("assemble") ? ", remote_src: false" : ""));
+    apply();
+    write("from/file", "new\n");
+
+    watcher("--repair").round();
+
+    assertThat(folder.resolve("to/file")).as(output()).hasContent("old");
+    assertThat(output()).contains("pending)");
+  }
+
+  @Test
   void leavesATaskWhoseHostAndPlaybookHaveChanged() throws Exception {
     apply();
     write("greeting", "edited");
@@ -292,7 +340,7 @@ class WatchCommandTest {
     WatchCommand.Options given = command.options(Cli.parse(words("watch", options)), environment());
     WatchedPlaybooks project = command.project(given, environment());
     open.add(project);
-    return WatchCommand.watcher(project, given, environment());
+    return project.watcher(given);
   }
 
   private ProcessEnvironment environment() {

@@ -19,7 +19,8 @@ class LoadedClassesTest {
    * class of it costs each run a third of a second.
    */
   private static final String RARE =
-      ".* (org[.]bouncycastle|org[.]jline|io[.]nats|dev[.]plumb[.]fleet)[.].*";
+      ".* (org[.]bouncycastle|org[.]jline|io[.]nats|io[.]prometheus|com[.]sun[.]net[.]httpserver"
+          + "|dev[.]plumb[.](fleet|watch))[.].*";
 
   @Test
   void aRunOverSshLoadsNoLibraryThatItDoesNotNeed(@TempDir Path folder) throws Exception {
