@@ -256,8 +256,21 @@ class ArchitectureTest {
               "change",
               "value"),
           row(
+              "engine.trace",
+              "Measures round trips; describes commands without secrets",
+              "engine.prepare",
+              "engine.vars",
+              "engine.event",
+              "playbook",
+              "module",
+              "remote",
+              "value",
+              "diagnostic"),
+          row(
               "engine.session",
               "The session with a host: probes, their cache, steps",
+              "engine.trace",
+              "engine.event",
               "engine.predict",
               "engine.prepare",
               "engine.vars",
@@ -285,6 +298,7 @@ class ArchitectureTest {
           row(
               "engine.login",
               "Protection against changes that lock plumb out",
+              "engine.event",
               "engine.session",
               "engine.prepare",
               "playbook",
@@ -316,6 +330,7 @@ class ArchitectureTest {
           row(
               "engine.lookahead",
               "Adds probes and changes of upcoming tasks to a request",
+              "engine.trace",
               "engine.login",
               "engine.session",
               "engine.predict",
@@ -331,6 +346,7 @@ class ArchitectureTest {
           row(
               "engine.task",
               "One task on its hosts: probe, plan, apply, result",
+              "engine.trace",
               "engine.lookahead",
               "engine.handler",
               "engine.hook",

@@ -25,6 +25,7 @@ import dev.plumb.engine.task.InventoryUpdater;
 import dev.plumb.engine.task.RunHosts;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.TaskMode;
+import dev.plumb.engine.trace.Tracing;
 import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.engine.vars.RunVars;
@@ -189,7 +190,8 @@ public final class Engine implements RunExecutor {
             executor,
             interruption,
             new HostLock.Settings(
-                connection.lock(), EngineRun.runId(began), publisher::publishBusy));
+                connection.lock(), EngineRun.runId(began), publisher::publishBusy),
+            new Tracing(hooks.traces(), redaction));
     RunHosts hosts = new RunHosts();
     FactsGatherer facts = new FactsGatherer(factsModule(), vars, sessions, executor);
     vars.factsSource(facts);

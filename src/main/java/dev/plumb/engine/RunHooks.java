@@ -1,10 +1,12 @@
 package dev.plumb.engine;
 
+import dev.plumb.engine.event.RunTrace;
 import dev.plumb.engine.hook.ActionJournal;
 import dev.plumb.engine.hook.DriftRepair;
 import dev.plumb.engine.hook.InputObserver;
 import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.value.HostName;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -23,7 +25,8 @@ public record RunHooks(
     InputObserver inputs,
     Optional<ActionJournal> journal,
     Optional<Predicate<HostName>> notesAll,
-    Optional<DriftRepair> repair) {
+    Optional<DriftRepair> repair,
+List<RunTrace> traces) {
 
   /** Runs all tasks and follows nothing. */
   public static final RunHooks NONE =
@@ -33,29 +36,33 @@ public record RunHooks(
           InputObserver.NONE,
           Optional.empty(),
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(), List.of());
 
   public RunHooks accepting(Predicate<String> tasks) {
-    return new RunHooks(tasks, guard, inputs, journal, notesAll, repair);
+    return new RunHooks(tasks, guard, inputs, journal, notesAll, repair, traces);
   }
 
   public RunHooks withGuard(PlanGuard other) {
-    return new RunHooks(accepts, other, inputs, journal, notesAll, repair);
+    return new RunHooks(accepts, other, inputs, journal, notesAll, repair, traces);
   }
 
   public RunHooks withInputs(InputObserver other) {
-    return new RunHooks(accepts, guard, other, journal, notesAll, repair);
+    return new RunHooks(accepts, guard, other, journal, notesAll, repair, traces);
   }
 
   public RunHooks withJournal(ActionJournal other) {
-    return new RunHooks(accepts, guard, inputs, Optional.of(other), notesAll, repair);
+    return new RunHooks(accepts, guard, inputs, Optional.of(other), notesAll, repair, traces);
   }
 
   public RunHooks notingAll(Predicate<HostName> hosts) {
-    return new RunHooks(accepts, guard, inputs, journal, Optional.of(hosts), repair);
+    return new RunHooks(accepts, guard, inputs, journal, Optional.of(hosts), repair, traces);
   }
 
   public RunHooks repairing(DriftRepair drift) {
-    return new RunHooks(accepts, guard, inputs, journal, notesAll, Optional.of(drift));
+    return new RunHooks(accepts, guard, inputs, journal, notesAll, Optional.of(drift), traces);
   }
+
+public RunHooks withTraces(List<RunTrace> others) {
+return new RunHooks(accepts, guard, inputs, journal, notesAll, repair, others);
+}
 }

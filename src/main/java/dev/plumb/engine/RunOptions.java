@@ -56,7 +56,7 @@ public record RunOptions(
     APPLY
   }
 
-  /** Returns how much the run reports: 0 or 1. */
+  /** Returns how often {@code -v} is given. */
   public int verbosity() {
     return extraVars.get("ansible_verbosity") instanceof Value.Num(var number, _)
         ? number.intValue()

@@ -395,4 +395,9 @@ public final class Argument {
   private static String snakeCase(String camelCase) {
     return CAPITAL.matcher(camelCase).replaceAll("_$0").toLowerCase(Locale.ROOT);
   }
+
+  /** Returns whether it, or an argument within it, is a secret. */
+  public boolean hasSecret() {
+    return unwrapped() == Secret.class || nested().stream().anyMatch(Argument::hasSecret);
+  }
 }

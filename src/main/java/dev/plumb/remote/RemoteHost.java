@@ -45,6 +45,9 @@ public interface RemoteHost extends AutoCloseable {
    */
   void abort();
 
+  /** Sets the only observer. A host that cannot report anything ignores it. */
+  default void observe(TransportObserver observer) {}
+
   @Override
   void close();
 }

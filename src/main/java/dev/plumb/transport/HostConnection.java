@@ -2,6 +2,7 @@ package dev.plumb.transport;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.remote.Target;
+import dev.plumb.remote.TransportObserver;
 import dev.plumb.remote.UnreachableException;
 import java.io.IOException;
 import java.util.List;
@@ -46,6 +47,9 @@ public interface HostConnection {
 
   /** Returns whether the host answers; if not, the connection is aborted. Any thread may ask. */
   boolean answers();
+
+  /** Sets who is told about the steps of connecting. */
+  default void observe(TransportObserver observer) {}
 
   /** Closes the connection. It may be opened again. */
   void close();

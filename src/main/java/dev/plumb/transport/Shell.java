@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -69,7 +70,11 @@ final class Shell implements AutoCloseable {
    * @param unanswered positions of questions that others kept from being answered, and that may be
    *     asked again
    */
-  record Exchange(Reply reply, List<Integer> unanswered) {}
+  record Exchange(
+      Reply reply,
+      List<Integer> unanswered,
+      List<Duration> stepTimes,
+      List<Duration> questionTimes) {}
 
   /** When to check the size of outputs first; then after twice the time, and so on. */
   private static final Duration FIRST_LOOK = Duration.ofSeconds(2);
@@ -247,6 +252,8 @@ final class Shell implements AutoCloseable {
     Optional<String> broken = Optional.empty();
     boolean connectionLost = false;
     int late = -1;
+    long[] times = new long[script.size()];
+    long lastEnd = System.nanoTime();
     long deadline = deadline(script, 0, limits);
     Duration untilLook = FIRST_LOOK;
     long look = System.nanoTime() + untilLook.toNanos();
@@ -259,6 +266,16 @@ final class Shell implements AutoCloseable {
         switch (pump.next(looksFirst ? look : deadline)) {
           case BackgroundReader.ReadResult.Data(ByteBuffer bytes) -> {
             frame.accept(bytes);
+            if (frame.endedJobs() > inFlight) {
+              long now = System.nanoTime();
+              // Ends that arrive together cannot be told apart.
+              Arrays.fill(
+                  times,
+                  inFlight,
+                  frame.endedJobs(),
+                  (now - lastEnd) / (frame.endedJobs() - inFlight));
+              lastEnd = now;
+            }
             deadline = deadline(script, frame.endedJobs(), limits);
             untilLook = FIRST_LOOK;
             look = System.nanoTime() + untilLook.toNanos();
@@ -297,7 +314,11 @@ final class Shell implements AutoCloseable {
                 frame.endedJobs(),
                 broken.orElse("its output is gone"),
                 connectionLost));
-    return new Exchange(reply, connectionLost ? List.of() : frame.unanswered());
+    return new Exchange(
+        reply,
+        connectionLost ? List.of() : frame.unanswered(),
+        script.timesOfSteps(times),
+        script.timesOfQuestions(times));
   }
 
   /**

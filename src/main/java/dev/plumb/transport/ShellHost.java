@@ -9,6 +9,7 @@ import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.StreamedProcess;
 import dev.plumb.remote.Target;
+import dev.plumb.remote.TransportObserver;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.transport.shell.Script;
 import dev.plumb.transport.shell.ShellLoop;
@@ -45,6 +46,8 @@ public class ShellHost implements RemoteHost {
   private final Set<ShellProcess> streams = ConcurrentHashMap.newKeySet();
   private final AtomicInteger roundTrips = new AtomicInteger();
   private final Set<Release> abandoned = ConcurrentHashMap.newKeySet();
+
+  private volatile TransportObserver observer = TransportObserver.NONE;
 
   /** Ends a shell of an earlier connection. */
   private record Release(RunAs user, Command command) {}
@@ -266,6 +269,7 @@ public class ShellHost implements RemoteHost {
         Shell.Exchange exchange =
             exchange(user, shell, () -> Script.of(request, starter.nonce(), limits));
         replies[place] = exchange.reply();
+        observer.timed(request, exchange.stepTimes(), exchange.questionTimes());
         if (!exchange.unanswered().isEmpty()) {
           shell = askAlone(user, shell, request.questions(), exchange, replies, place);
         }
@@ -341,6 +345,13 @@ public class ShellHost implements RemoteHost {
     } catch (IOException | Shell.StartException _) {
       // The first shell gets more time, and is closed when nothing is received.
     }
+  }
+
+  @Override
+  public void observe(TransportObserver other) {
+    observer = other;
+    link.observe(other);
+    starter.observe(other);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.plumb.transport;
 import dev.plumb.remote.Request;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Target;
+import dev.plumb.remote.TransportObserver;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.transport.shell.BecomeCommand;
 import dev.plumb.transport.shell.Script;
@@ -27,6 +28,7 @@ final class ShellStarter {
   private final Timeouts limits;
   private final BooleanSupplier isLate;
   private final SecureRandom random = new SecureRandom();
+  private volatile TransportObserver observer = TransportObserver.NONE;
 
   /**
    * @param isLate whether other shells have answered questions before
@@ -36,6 +38,10 @@ final class ShellStarter {
     this.link = link;
     this.limits = limits;
     this.isLate = isLate;
+  }
+
+  void observe(TransportObserver other) {
+    observer = other;
   }
 
   /** Returns whether the start of a shell may ask for a password. */
@@ -64,8 +70,17 @@ final class ShellStarter {
                     request.steps().isEmpty() && request.questions().size() <= MAX_EARLY_QUESTIONS)
             .map(request -> Script.of(request, nonce(), limits))
             .filter(ScriptSender::isSmall);
+    RemoteProcess process = link.start(words, script.map(ScriptSender::bytes).orElse(new byte[0]));
+    observer.connecting(
+        as.user().isEmpty()
+            ? "starting a shell as the login user"
+            : "starting a shell as "
+                + as
+                + " with "
+                + target.become().method()
+                + (password.isPresent() ? " and a password" : ", without a password"));
     return new Shell(
-        link.start(words, script.map(ScriptSender::bytes).orElse(new byte[0])),
+        process,
         new Shell.Handshake(greeting, prompt, password),
         script,
         limits.grace(),

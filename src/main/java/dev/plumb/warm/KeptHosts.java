@@ -9,6 +9,7 @@ import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.StreamedProcess;
 import dev.plumb.remote.Target;
+import dev.plumb.remote.TransportObserver;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -124,12 +125,18 @@ public final class KeptHosts implements ConnectionPool {
     }
 
     @Override
+    public void observe(TransportObserver observer) {
+      host.observe(observer);
+    }
+
+    @Override
     public void abort() {
       host.abort();
     }
 
     @Override
     public void close() {
+      host.observe(TransportObserver.NONE);
       if (mayHaveLock || idle.size() >= MAX || idle.putIfAbsent(target, host) != null) {
         host.close();
       }

@@ -94,6 +94,12 @@ public final class Flags {
     return given.hasMatchedOption(name);
   }
 
+  /** Returns how often an option is given. */
+  public static int count(ParseResult given, String name) {
+    return (int)
+        given.matchedOptions().stream().filter(option -> option.longestName().equals(name)).count();
+  }
+
   /** An error about the value of an option. */
   public static BadInputException invalid(String option, String problem) {
     return new BadInputException("Invalid option", "The option " + option + " " + problem + ".");

@@ -12,11 +12,13 @@ import picocli.CommandLine.ParseResult;
 /**
  * How a run is reported.
  *
+ * @param verbosity how often {@code -v} is given
  * @param adHoc the format of results, for a task without a playbook
  */
 public record ReportOptions(
     List<ReportFile> files,
-    boolean verbose,
+    int verbosity,
+    boolean profile,
     Differences differences,
     Optional<AdHocReport.Format> adHoc) {
 
@@ -43,7 +45,11 @@ public record ReportOptions(
   public static void declare(CommandSpec spec) {
     Flags.flag(spec, "Show the changed lines of files.", "-D", "--diff");
     Flags.flag(
-        spec, "Also show tasks that are ok or skipped, and work in progress.", "-v", "--verbose");
+        spec,
+        "Also show tasks that are ok or skipped, and work in progress; -vv adds each command, -vvv the connection.",
+        "-v",
+        "--verbose");
+    Flags.flag(spec, "Show where the time went, and the cause of each round trip.", "--profile");
     Flags.value(spec, "WHEN", "Use colours: auto (default), always or never.", "--color");
     Flags.flag(spec, "The same as --color never.", "--no-color");
     Flags.values(
@@ -68,7 +74,8 @@ public record ReportOptions(
                 Flags.text(given, "--format").map(format -> format + "=-").stream())
             .map(text -> ReportFile.parse(text, environment))
             .toList(),
-        Flags.has(given, "--verbose"),
+        Flags.count(given, "--verbose"),
+        Flags.has(given, "--profile"),
         new Differences(Flags.has(given, "--drift-only"), Flags.all(given, "--ignore")),
         Optional.empty());
   }
@@ -77,12 +84,13 @@ public record ReportOptions(
   public static ReportOptions ofFiles(List<String> files, ProcessEnvironment environment) {
     return new ReportOptions(
         files.stream().map(text -> ReportFile.parse(text, environment)).toList(),
+        0,
         false,
         new Differences(false, List.of()),
         Optional.empty());
   }
 
   public ReportOptions withAdHoc(AdHocReport.Format format) {
-    return new ReportOptions(files, verbose, differences, Optional.of(format));
+    return new ReportOptions(files, verbosity, profile, differences, Optional.of(format));
   }
 }

@@ -16,6 +16,7 @@ public final class RunWords {
           "--report",
           "--format",
           "--verbose",
+          "--profile",
           "--color",
           "--no-color",
           "--diff",

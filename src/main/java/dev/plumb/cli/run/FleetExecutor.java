@@ -133,6 +133,10 @@ final class FleetExecutor implements RunExecutor {
       events.accept(
           new Event.RunStarted(
               id, options.mode() == RunOptions.Mode.CHECK ? "check" : "apply", began));
+      if (!hooks.traces().isEmpty()) {
+        note.accept(
+            "Workers run the tasks, so -vv and --profile see no commands. To see them, add --relay.");
+      }
       Event.RunEnded ended = submission.run(events, note);
       events.accept(ended);
       return ended;

@@ -122,7 +122,10 @@ public record PlaybookRunner(
         Event.RunEnded ended =
             filter.withoutLeftOut(
                 executor.run(
-                    playbooks, inventory, hosts.run(), hooks.accepting(accepts).notingAll(noted)));
+                    playbooks,
+                    inventory,
+                    hosts.run(),
+                    hooks.accepting(accepts).notingAll(noted).withTraces(reports.traces())));
         // A run that is continued is not in the user's directory.
         if (round.isEmpty()
             && reporting.adHoc().isEmpty()

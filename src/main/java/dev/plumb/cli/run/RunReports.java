@@ -8,6 +8,7 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
+import dev.plumb.engine.event.RunTrace;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.playbook.Play;
@@ -26,8 +27,10 @@ import dev.plumb.report.MarkdownReport;
 import dev.plumb.report.PrometheusReport;
 import dev.plumb.report.TextStyle;
 import dev.plumb.report.terminal.AdHocReport;
+import dev.plumb.report.terminal.CommandLog;
 import dev.plumb.report.terminal.LiveScreen;
 import dev.plumb.report.terminal.PlainScreen;
+import dev.plumb.report.terminal.Profile;
 import dev.plumb.report.terminal.Screen;
 import dev.plumb.report.terminal.TerminalReport;
 import dev.plumb.value.Redaction;
@@ -53,6 +56,7 @@ final class RunReports implements EventSink, AutoCloseable {
   private final Runnable flush;
   private final PrintStream err;
   private final List<EventSink> sinks = new ArrayList<>();
+  private final List<RunTrace> traces = new ArrayList<>();
 
   private RunReports(Screen screen, TextStyle style, ReportOptions options, PrintStream err) {
     this.screen = screen;
@@ -61,9 +65,22 @@ final class RunReports implements EventSink, AutoCloseable {
       this.flush = () -> {};
       this.sinks.add(new AdHocReport(screen, style, options.adHoc().get()));
     } else {
-      TerminalReport terminal = new TerminalReport(screen, style, options.verbose());
+      TerminalReport terminal = new TerminalReport(screen, style, options.verbosity() > 0);
       this.flush = terminal::flush;
       this.sinks.add(terminal);
+    }
+    if (options.verbosity() > 1) {
+      traces.add(new CommandLog(screen::print, options.verbosity() > 2));
+    }
+    if (options.profile()) {
+      Profile profile = new Profile();
+      traces.add(profile);
+      sinks.add(
+          event -> {
+            if (event instanceof Event.RunEnded ended) {
+              screen.print(profile.lines(ended.duration()));
+            }
+          });
     }
   }
 
@@ -212,6 +229,11 @@ final class RunReports implements EventSink, AutoCloseable {
     return cause instanceof FileSystemException file && file.getReason() != null
         ? file.getReason()
         : cause == null ? "" : String.valueOf(cause.getMessage());
+  }
+
+  /** Returns the reports that follow what is sent to hosts. */
+  List<RunTrace> traces() {
+    return traces;
   }
 
   void add(EventSink report) {

@@ -3,6 +3,7 @@ package dev.plumb.engine.drift;
 import dev.plumb.change.Change;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Origin;
+import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.session.HostExecutor;
 import dev.plumb.engine.session.HostSession;
@@ -131,7 +132,7 @@ public final class AppliedTasks {
 
   /** Returns the lines noted on a host for each task; empty if they are unreadable. */
   private Optional<Map<String, String>> read(NotesOwner place, Consumer<Diagnostic> warn) {
-    if (!(place.session().query(place.as(), PROBE)
+    if (!(place.session().query(Cause.LAST_APPLIED, place.as(), PROBE)
         instanceof Reading.Observed<String>(String text))) {
       return Optional.empty();
     }
@@ -159,9 +160,10 @@ public final class AppliedTasks {
           try {
             NotesOwner owner = entry.getKey();
             Step step = new Step.Run(append);
-            if (owner.session().executeWithoutLock(owner.as(), step) instanceof Exec.Lost) {
+            if (owner.session().executeWithoutLock(Cause.LAST_APPLIED, owner.as(), step)
+                instanceof Exec.Lost) {
               // The connection may have ended since the last task. A repeated line does no harm.
-              Exec _ = owner.session().executeWithoutLock(owner.as(), step);
+              Exec _ = owner.session().executeWithoutLock(Cause.LAST_APPLIED, owner.as(), step);
             }
           } catch (UnreachableException _) {
             // The changes are made. Without the notes their drift counts as pending.

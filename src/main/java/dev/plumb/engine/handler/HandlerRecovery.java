@@ -1,5 +1,6 @@
 package dev.plumb.engine.handler;
 
+import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -52,7 +53,7 @@ final class HandlerRecovery {
   void restoreNotifications(HandlerHost host) {
     for (RunAs as : markerOwners(host)) {
       // The markers of this run are known anyway.
-      if (host.session().piggybacked(as, HandlerMarkers.probe())
+      if (host.session().piggybacked(Cause.HANDLER_MARKERS, as, HandlerMarkers.probe())
           instanceof Reading.Observed<?>(Set<?> notes)) {
         handlers.stream()
             .filter(handler -> !host.handlers().isHandled(handler))
@@ -92,7 +93,9 @@ final class HandlerRecovery {
     if (!check) {
       done.forEach(
           (as, notes) -> {
-            host.session().executeBookkeeping(as, List.of(HandlerMarkers.remove(notes)));
+            host.session()
+                .executeBookkeeping(
+                    Cause.HANDLER_MARKERS, as, List.of(HandlerMarkers.remove(notes)));
             host.session().discardPiggybacked(as);
           });
     } else {

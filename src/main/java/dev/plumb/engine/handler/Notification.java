@@ -1,6 +1,7 @@
 package dev.plumb.engine.handler;
 
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.remote.Exec;
@@ -51,7 +52,10 @@ public final class Notification {
   public List<Step> markerSteps(boolean elsewhere) {
     if (elsewhere) {
       List<Step> own = markerSteps(false);
-      markersWritten(own.isEmpty() ? List.of() : host.session().executeBookkeeping(as, own));
+      markersWritten(
+          own.isEmpty()
+              ? List.of()
+              : host.session().executeBookkeeping(Cause.HANDLER_MARKERS, as, own));
       return List.of();
     }
     return handlers.isEmpty() || written
@@ -98,7 +102,9 @@ public final class Notification {
     if (judged == Status.CHANGED) {
       handlers.forEach(handler -> host.handlers().notify(handler, as, cause));
     } else if ((judged == Status.OK || !kept) && !newMarkers.isEmpty()) {
-      host.session().executeBookkeeping(as, List.of(HandlerMarkers.remove(newMarkers)));
+      host.session()
+          .executeBookkeeping(
+              Cause.HANDLER_MARKERS, as, List.of(HandlerMarkers.remove(newMarkers)));
     }
   }
 }

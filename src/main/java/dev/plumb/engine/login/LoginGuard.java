@@ -1,6 +1,7 @@
 package dev.plumb.engine.login;
 
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostSession;
@@ -39,7 +40,7 @@ public final class LoginGuard {
     if (disabled || backup.filter(saved -> saved.session().equals(session)).isPresent()) {
       return Optional.empty();
     }
-    return switch (session.query(RunAs.LOGIN, LoginFiles.user())) {
+    return switch (session.query(Cause.LOGIN_GUARD, RunAs.LOGIN, LoginFiles.user())) {
       case Reading.Unreadable<String>(String why) -> unprotected(call, why);
       case Reading.Observed<String>(String user) ->
           user.isEmpty() ? Optional.empty() : copy(session, call, user);
@@ -47,7 +48,7 @@ public final class LoginGuard {
   }
 
   private Optional<Diagnostic> copy(HostSession session, ModuleCall<?, ?> call, String user) {
-    return switch (session.query(call.runAs(), LoginFiles.copy(user))) {
+    return switch (session.query(Cause.LOGIN_GUARD, call.runAs(), LoginFiles.copy(user))) {
       case Reading.Unreadable<Bytes>(String why) -> unprotected(call, why);
       case Reading.Observed<Bytes>(Bytes files) -> {
         if (files.size() > 0) {
@@ -99,13 +100,15 @@ public final class LoginGuard {
     Backup saved = backup.orElseThrow();
     HostSession session = saved.session();
     if (session
-        .query(saved.root(), LoginFiles.copy(saved.user()))
+        .query(Cause.LOGIN_GUARD, saved.root(), LoginFiles.copy(saved.user()))
         .equals(Reading.of(saved.files()))) {
       return Optional.empty();
     }
     List<Exec> ended =
         session.executeBookkeeping(
-            saved.root(), LoginFiles.confirmOrRestore(saved.user(), saved.files()));
+            Cause.LOGIN_GUARD,
+            saved.root(),
+            LoginFiles.confirmOrRestore(saved.user(), saved.files()));
     if (ended.getLast().exitedWithZero()) {
       return Optional.empty();
     }

@@ -86,7 +86,10 @@ public record Lookahead(
             if (calls.size() >= most) {
               return false;
             }
-            // A deferred item may turn out in sync, so the search continues after it.
+            if (item instanceof PreparedTask.Item.Deferred deferred) {
+              // It may turn out in sync, so the search continues after it.
+              session.meter().deferred(next, deferred.reason());
+            }
             if (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)) {
               if ((!throughActions && call.actsWithoutProbing()) || !users.test(call.runAs())) {
                 return false;

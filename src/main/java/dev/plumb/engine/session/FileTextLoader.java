@@ -2,6 +2,7 @@ package dev.plumb.engine.session;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
+import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.remote.Command;
 import dev.plumb.state.Probe;
@@ -37,7 +38,8 @@ public final class FileTextLoader {
             file.path().value());
     // A missing or unreadable file shows as empty; only the diff is affected.
     Probe<Content> text = Probe.of(read, answer -> Reading.of(new Content.Inline(answer.stdout())));
-    return line.query(call.runAs(), text) instanceof Reading.Observed<Content>(Content before)
+    return line.query(Cause.FILE_CONTENTS, call.runAs(), text)
+            instanceof Reading.Observed<Content>(Content before)
         ? new FileText(file.path(), Optional.of(before), file.after())
         : file;
   }

@@ -65,7 +65,7 @@ public final class HostLock {
     runner.connections().begin(remote);
     try {
       if (request.runAs().user().filter(user -> !user.value().equals("root")).isPresent()) {
-        acquire(RunAs.LOGIN);
+        Reply _ = acquire(RunAs.LOGIN);
       }
       return send(request, settings.options().get());
     } finally {
@@ -78,10 +78,10 @@ public final class HostLock {
    *
    * @throws HostLockedException as {@link #run} does
    */
-  void acquire(RunAs as) {
-    if (settings.options().isPresent() && !runner.connections().hasLock(remote, as)) {
-      Reply _ = send(new Request(as, List.of(), List.of()), settings.options().get());
-    }
+  Reply acquire(RunAs as) {
+    return settings.options().isPresent() && !runner.connections().hasLock(remote, as)
+        ? send(new Request(as, List.of(), List.of()), settings.options().get())
+        : new Reply(List.of(), List.of());
   }
 
   private Reply send(Request request, LockOptions options) {

@@ -1,12 +1,14 @@
 package dev.plumb.engine.session;
 
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.trace.MeteredHost;
+import dev.plumb.engine.trace.Purpose;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
-import dev.plumb.remote.RemoteHost;
 import dev.plumb.remote.Reply;
 import dev.plumb.remote.Request;
 import dev.plumb.remote.RunAs;
@@ -16,6 +18,8 @@ import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +36,7 @@ public final class HostSession {
 
   private final HostName host;
   private final PendingChanges pendingChanges;
-  private final RemoteHost remote;
+  private final MeteredHost remote;
   private final boolean local;
 
   private final StepRunner runner;
@@ -50,7 +54,7 @@ public final class HostSession {
    */
   HostSession(
       HostName host,
-      RemoteHost remote,
+      MeteredHost remote,
       boolean local,
       PendingChanges pendingChanges,
       StepRunner runner,
@@ -74,6 +78,11 @@ public final class HostSession {
 
   public int roundTrips() {
     return remote.roundTrips();
+  }
+
+  /** Returns what measures the requests of this session. */
+  public MeteredHost meter() {
+    return remote;
   }
 
   public void close() {
@@ -102,8 +111,8 @@ public final class HostSession {
   }
 
   /** Returns the reading of a piggybacked probe; sends it now if it was not sent yet. */
-  public synchronized Reading<?> piggybacked(RunAs as, Probe<?> probe) {
-    return piggybacked.reading(as).orElseGet(() -> piggybacked.read(as, query(as, probe)));
+  public synchronized Reading<?> piggybacked(Cause cause, RunAs as, Probe<?> probe) {
+    return piggybacked.reading(as).orElseGet(() -> piggybacked.read(as, query(cause, as, probe)));
   }
 
   public synchronized boolean isCached(ModuleCall<?, ?> call) {
@@ -145,6 +154,7 @@ public final class HostSession {
   /** Returns the reading of the call that runs now, if that needs no request. */
   @SuppressWarnings("unchecked") // The key holds an equal call, so the state is of its type.
   public synchronized <S extends Record, T> Optional<Reading<T>> takeKnown(ModuleCall<S, T> call) {
+    remote.enter(call.instance());
     runner.setStreamUser(host, remote, call.runAs());
     if (!call.hasQuestions()) {
       return Optional.of(call.probe().read(List.of()));
@@ -200,7 +210,13 @@ public final class HostSession {
           requests.add(Request.ask(as, questions));
         });
     int asOf = globalStepCount.get();
-    List<Reply> replies = sendWithRetry(requests);
+    Map<RunAs, List<ModuleCall<?, ?>>> owners = new HashMap<>();
+    byUser.forEach((as, asked) -> owners.put(as, asked.callsOfQuestions()));
+    ModuleCall<?, ?> first = calls.getFirst();
+    Purpose purpose =
+        new Purpose(
+            remote.causeOfProbe(first), Optional.of(first), new IdentityHashMap<>(), owners);
+    List<Reply> replies = remote.within(purpose, () -> sendWithRetry(requests));
     int next = 0;
     for (Map.Entry<RunAs, ProbeBatch> entry : byUser.entrySet()) {
       List<Exec> endings = replies.get(next++).answers();
@@ -245,17 +261,30 @@ public final class HostSession {
     // These steps count as run before the probes that follow them; steps of others that end
     // meanwhile do not.
     int asOf = globalStepCount.get() + 1;
-    Reply reply = run(call, new Request(call.runAs(), steps, questions));
+    Purpose purpose = purpose(batch, group, probes);
+    Reply reply =
+        remote.within(purpose, () -> run(call, new Request(call.runAs(), steps, questions)));
     List<Exec> answers =
-        isLost(List.of(reply))
-            ? sendWithRetry(List.of(Request.ask(call.runAs(), questions))).getFirst().answers()
-            : reply.answers();
+        isLost(List.of(reply)) ? ask(purpose, call.runAs(), questions) : reply.answers();
     // Without answers if a step failed.
     if (answers.size() == questions.size()) {
       probes.read(answers, cached, asOf);
     }
     return new StepResults(
         batch.steps(), early.add(group, reply.steps(), ownCount), !group.isEmpty());
+  }
+
+  private static Purpose purpose(Batch batch, List<EarlyChange<?, ?>> group, ProbeBatch probes) {
+    ModuleCall<?, ?> call = batch.call();
+    List<Step> own = batch.steps().own();
+    Cause cause =
+        !own.isEmpty() && own.stream().allMatch(Step.Await.class::isInstance)
+            ? Cause.WAIT
+            : call.hasQuestions() ? Cause.CHANGE : Cause.ACTION;
+    IdentityHashMap<Step, ModuleCall<?, ?>> ofSteps = new IdentityHashMap<>();
+    group.forEach(change -> change.steps().all().forEach(step -> ofSteps.put(step, change.call())));
+    return new Purpose(
+        cause, Optional.of(call), ofSteps, Map.of(call.runAs(), probes.callsOfQuestions()));
   }
 
   /** Runs a request, under the lock if it changes the host. */
@@ -272,18 +301,20 @@ public final class HostSession {
   }
 
   /** Runs steps of plumb's own bookkeeping, which leave the cache valid and depend on no probe. */
-  public synchronized List<Exec> executeBookkeeping(RunAs as, List<Step> steps) {
+  public synchronized List<Exec> executeBookkeeping(Cause cause, RunAs as, List<Step> steps) {
     Request request = new Request(as, steps, List.of());
+    Supplier<Reply> work = () -> locked(() -> lock.run(request));
     try {
-      return locked(() -> lock.run(request)).steps();
+      return remote.within(Purpose.of(cause), work).steps();
     } catch (HostLockedException.OutdatedProbesException _) {
-      return locked(() -> lock.run(request)).steps();
+      return remote.within(Purpose.of(cause), work).steps();
     }
   }
 
   /** Runs a bookkeeping step that other runs may run at the same time, so it needs no lock. */
-  public synchronized Exec executeWithoutLock(RunAs as, Step step) {
-    return runner.run(remote, new Request(as, List.of(step), List.of())).steps().getFirst();
+  public synchronized Exec executeWithoutLock(Cause cause, RunAs as, Step step) {
+    Request request = new Request(as, List.of(step), List.of());
+    return remote.within(Purpose.of(cause), () -> runner.run(remote, request)).steps().getFirst();
   }
 
   /**
@@ -292,11 +323,7 @@ public final class HostSession {
    * @throws HostLockedException as {@link #send} does
    */
   public synchronized void lock(RunAs as) {
-    locked(
-        () -> {
-          lock.acquire(as);
-          return new Reply(List.of(), List.of());
-        });
+    Reply _ = remote.within(Purpose.of(Cause.LOCK), () -> locked(() -> lock.acquire(as)));
   }
 
   /** Discards all probes if another run changed the host after them. */
@@ -311,9 +338,15 @@ public final class HostSession {
   }
 
   /** Probes without caching. */
-  public synchronized <T> Reading<T> query(RunAs as, Probe<T> probe) {
-    return probe.read(
-        sendWithRetry(List.of(Request.ask(as, probe.questions()))).getFirst().answers());
+  public synchronized <T> Reading<T> query(Cause cause, RunAs as, Probe<T> probe) {
+    return probe.read(ask(Purpose.of(cause), as, probe.questions()));
+  }
+
+  private List<Exec> ask(Purpose purpose, RunAs as, List<Command> questions) {
+    return remote
+        .within(purpose, () -> sendWithRetry(List.of(Request.ask(as, questions))))
+        .getFirst()
+        .answers();
   }
 
   /** Probes are safe to repeat: retries once over a new connection. */

@@ -5,6 +5,8 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.trace.MeteredHost;
+import dev.plumb.engine.trace.Tracing;
 import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.RunVars;
@@ -40,6 +42,7 @@ public final class HostSessions {
 
   private final HostLock.Settings lock;
   private final SlowHosts slowHosts;
+  private final Tracing tracing;
   private final AtomicInteger globalStepCount = new AtomicInteger();
   private final Map<HostName, HostSession> forFacts = new ConcurrentHashMap<>();
   private final Map<List<Object>, PendingChanges> pendingByMachine = new ConcurrentHashMap<>();
@@ -53,7 +56,9 @@ public final class HostSessions {
       Connector connector,
       HostExecutor executor,
       Interruption interruption,
-      HostLock.Settings lock) {
+      HostLock.Settings lock,
+      Tracing tracing) {
+    this.tracing = tracing;
     this.vars = vars;
     this.connectionVars = connectionVars;
     this.connector = connector;
@@ -133,7 +138,15 @@ public final class HostSessions {
   private HostSession create(
       HostName host, RemoteHost remote, boolean local, PendingChanges pending) {
     HostSession session =
-        new HostSession(host, remote, local, pending, runner, globalStepCount, lock, slowHosts);
+        new HostSession(
+            host,
+            new MeteredHost(host, remote, tracing),
+            local,
+            pending,
+            runner,
+            globalStepCount,
+            lock,
+            slowHosts);
     opened.add(session);
     return session;
   }

@@ -5,6 +5,7 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** The probes of calls that are sent in one request. */
@@ -38,5 +39,14 @@ final class ProbeBatch {
       used = end;
     }
     return used;
+  }
+
+  /** Returns the call of each of the {@link #questions}. */
+  List<ModuleCall<?, ?>> callsOfQuestions() {
+    List<ModuleCall<?, ?>> calls = new ArrayList<>();
+    for (Entry entry : entries) {
+      calls.addAll(Collections.nCopies(entry.probe().questions().size(), entry.key().call()));
+    }
+    return calls;
   }
 }

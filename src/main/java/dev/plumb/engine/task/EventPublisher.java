@@ -129,13 +129,13 @@ public final class EventPublisher {
 
     void itemEnded(Outcome outcome, Optional<String> item, boolean hidden) {
       publishEnd(
-          result(outcome, hidden ? item.map(_ -> HIDDEN) : item, Excuse.NONE, hidden),
+          result(outcome, hidden ? item.map(_ -> HIDDEN) : item, Excuse.NONE, hidden, false),
           true,
           outcome);
     }
 
     void ended(Outcome outcome, Excuse excuse, boolean hidden) {
-      publishEnd(result(outcome, Optional.empty(), excuse, hidden), false, outcome);
+      publishEnd(result(outcome, Optional.empty(), excuse, hidden, true), false, outcome);
     }
 
     private void publishEnd(TaskResult result, boolean isItem, Outcome outcome) {
@@ -148,7 +148,7 @@ public final class EventPublisher {
     }
 
     private TaskResult result(
-        Outcome outcome, Optional<String> item, Excuse excuse, boolean hidden) {
+        Outcome outcome, Optional<String> item, Excuse excuse, boolean hidden, boolean ended) {
       return new TaskResult(
           redaction.apply(instance.play().name()),
           redaction.apply(task),
@@ -157,7 +157,7 @@ public final class EventPublisher {
           item.map(redaction::apply),
           outcome.status(),
           instance.task().location().place(),
-          Duration.between(began, clock.instant()),
+          duration(ended),
           outcome.status() == Status.OK
               ? List.of()
               : outcome.changes().stream().map(change -> difference(change, hidden)).toList(),
@@ -168,6 +168,14 @@ public final class EventPublisher {
           instance.task().has(ModuleTrait.PRINTS_RESULT) && !hidden
               ? ((Value.Entries) Value.map(outcome.result()).mapTexts(redaction::apply)).map()
               : Map.of());
+    }
+
+    /** A request that serves several tasks is charged to each by the time of its commands. */
+    private Duration duration(boolean ended) {
+      Duration time =
+          Duration.between(began, clock.instant())
+              .plus(host.session().meter().correction(instance, ended));
+      return time.isNegative() ? Duration.ZERO : time;
     }
 
     /** A module's message for people is its result {@code msg}. */

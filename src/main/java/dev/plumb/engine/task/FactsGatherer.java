@@ -2,6 +2,7 @@ package dev.plumb.engine.task;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.prepare.UnrenderedArgs;
 import dev.plumb.engine.session.HostExecutor;
 import dev.plumb.engine.session.HostSession;
@@ -66,7 +67,10 @@ public final class FactsGatherer implements RunVars.FactsSource {
     Reading<String> home =
         sessions
             .session(host.host(), play)
-            .query(RunAs.LOGIN, Probe.of(question, answer -> Reading.of(answer.out().strip())));
+            .query(
+                Cause.PATH,
+                RunAs.LOGIN,
+                Probe.of(question, answer -> Reading.of(answer.out().strip())));
     if (home instanceof Reading.Observed<String>(String path) && path.startsWith("/")) {
       return path;
     }
@@ -88,7 +92,7 @@ public final class FactsGatherer implements RunVars.FactsSource {
                 + ShellScript.of(PlacementFunctions.class, "enter.sh").text()
                 + "visit \"$1\"; printf %s/ \"$work_dir\"",
             directory);
-    return switch (session.query(as, Probe.output(question))) {
+    return switch (session.query(Cause.PATH, as, Probe.output(question))) {
       case Reading.Observed<String>(String path) -> path;
       case Reading.Unreadable<String>(String why) ->
           throw new BadInputException("Directory not found", why);
@@ -113,7 +117,9 @@ public final class FactsGatherer implements RunVars.FactsSource {
   private <S extends Record, T> Map<String, Value> facts(
       TaskModule<S, T> gatherer, HostVars host, Play play) {
     S spec = gatherer.argReader().read(Value.map(Map.of()), Place.NONE, UnrenderedArgs.INSTANCE);
-    return switch (sessions.forFacts(host.host(), play).query(RunAs.LOGIN, gatherer.probe(spec))) {
+    return switch (sessions
+        .forFacts(host.host(), play)
+        .query(Cause.FACTS, RunAs.LOGIN, gatherer.probe(spec))) {
       case Reading.Observed<T>(T state) -> gatherer.facts(spec, state);
       case Reading.Unreadable<T>(String why) ->
           throw new BadInputException(

@@ -152,6 +152,7 @@ public final class HostRun implements HandlerHost {
   }
 
   public void enter(TaskInstance instance) {
+    session.meter().enter(instance);
     blockState.enter(instance.task().location().blocks());
   }
 

@@ -59,7 +59,8 @@ public record Outcome(
   public static Outcome ok(Map<String, Value> result, int verbosity) {
     return result.get("verbosity") instanceof Value.Num(var least, _)
             && least.intValue() > verbosity
-        ? skipped("The task is for a verbose run (-v).")
+        ? skipped(
+            "The task is for a verbose run (-" + "v".repeat(Math.min(least.intValue(), 6)) + ").")
         : ok(result);
   }
 

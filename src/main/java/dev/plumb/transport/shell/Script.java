@@ -136,6 +136,40 @@ public final class Script {
     return jobs.size();
   }
 
+  /**
+   * Returns the time of each question.
+   *
+   * @param ofJobs the time of each process, in nanoseconds
+   */
+  public List<Duration> timesOfQuestions(long[] ofJobs) {
+    Duration[] times = new Duration[questions];
+    for (int job = 0; job < jobs.size(); job++) {
+      List<Integer> positions =
+          switch (jobs.get(job)) {
+            case Job.StepJob _ -> List.of();
+            case Job.QuestionJob question -> question.places();
+            case Job.MergedJob merged -> {
+              List<Integer> all = new ArrayList<>();
+              merged.places().forEach(all::addAll);
+              yield all;
+            }
+          };
+      for (int position : positions) {
+        times[position] = Duration.ofNanos(ofJobs[job] / positions.size());
+      }
+    }
+    return List.of(times);
+  }
+
+  /** As {@link #timesOfQuestions}, for the steps, which are the first processes. */
+  public List<Duration> timesOfSteps(long[] ofJobs) {
+    List<Duration> times = new ArrayList<>();
+    for (int job = 0; job < jobs.size() && jobs.get(job) instanceof Job.StepJob; job++) {
+      times.add(Duration.ofNanos(ofJobs[job]));
+    }
+    return times;
+  }
+
   /** Returns the timeout of a job. */
   public Duration timeout(int job) {
     return jobs.get(job).limit();

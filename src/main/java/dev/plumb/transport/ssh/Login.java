@@ -1,6 +1,7 @@
 package dev.plumb.transport.ssh;
 
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.remote.TransportObserver;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.transport.ssh.internal.EarlyLogin;
 import dev.plumb.transport.ssh.internal.SmallClient;
@@ -42,6 +43,7 @@ final class Login {
   private final UserAuth auth;
   private final SshSettings settings;
   private final Identities identities;
+  private final TransportObserver observer;
   private final List<String> tried = new ArrayList<>();
   private final List<Identity> rsaKeys = new ArrayList<>();
 
@@ -49,7 +51,12 @@ final class Login {
    * @param early null for a host that gets each request after the answer to the previous one
    */
   Login(
-      SmallClient client, @Nullable EarlyLogin early, SshSettings settings, Identities identities) {
+      SmallClient client,
+      @Nullable EarlyLogin early,
+      SshSettings settings,
+      Identities identities,
+      TransportObserver observer) {
+    this.observer = observer;
     this.client = client;
     this.early = early;
     this.auth = early == null ? client.getUserAuth() : early;
@@ -147,6 +154,7 @@ final class Login {
           (Service) client.getConnection(),
           method,
           client.getTransport().getTimeoutMs())) {
+        observer.connecting("logged in as " + settings.user() + " with " + description);
         return true;
       }
     } catch (UserAuthException e) {
@@ -163,6 +171,7 @@ final class Login {
     } catch (SSHRuntimeException e) {
       cause = ": " + e.getMessage();
     }
+    observer.connecting("not accepted for " + settings.user() + ": " + description + cause);
     tried.add(description + cause);
     return false;
   }

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.remote.LoginOptions;
 import dev.plumb.remote.Target;
+import dev.plumb.remote.TransportObserver;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.remote.ssh.SshConfig;
 import dev.plumb.transport.ControlMachine;
@@ -53,6 +54,7 @@ final class SshConnection implements HostConnection {
   private volatile @Nullable SmallClient client;
   private volatile @Nullable Socket socket;
   private volatile boolean connectsOnStart;
+  private volatile TransportObserver observer = TransportObserver.NONE;
 
   /** Whether the current connection has started a process. */
   private volatile boolean hasStarted;
@@ -81,6 +83,11 @@ final class SshConnection implements HostConnection {
     this.config = config;
     this.warnings = warnings;
     this.keyFiles = keyFiles;
+  }
+
+  @Override
+  public void observe(TransportObserver other) {
+    observer = other;
   }
 
   @Override
@@ -179,11 +186,28 @@ final class SshConnection implements HostConnection {
         address = host.networkAddress();
       }
       guard.start(limit);
+      observer.connecting(
+          "connecting to "
+              + address
+              + " port "
+              + host.port()
+              + (proxied.isPresent()
+                  ? " through the ProxyCommand " + proxied.get()
+                  : jump.map(other -> " through the jump host " + other.label()).orElse(""))
+              + (attempt > 1 ? ", attempt " + attempt : ""));
       fresh.connect(address, host.port());
+      observer.connecting(
+          "connected to "
+              + fresh.getTransport().getServerVersion()
+              + (proxied.isEmpty() && jump.isEmpty() && socket != null
+                  ? " at " + socket.getInetAddress().getHostAddress()
+                  : "")
+              + "; its host key "
+              + (host.hostKeys() == LoginOptions.HostKeys.OFF ? "is not checked" : "is accepted"));
       if (!refusesEarly && acceptsEarlyLogin(fresh, host)) {
         early = new EarlyLogin(fresh, first);
       }
-      new Login(fresh, early, host, new Identities(host, keyFiles, session)).run();
+      new Login(fresh, early, host, new Identities(host, keyFiles, session), observer).run();
       // A jump host, which has no first process, only passes on encrypted data.
       fresh.expectLargeData(first != null && host.options().flag("compression", true));
     } catch (KeyFile.LockedException e) {

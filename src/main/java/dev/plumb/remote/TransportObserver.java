@@ -1,0 +1,20 @@
+package dev.plumb.remote;
+
+import java.time.Duration;
+import java.util.List;
+
+/** Follows how a {@link RemoteHost} connects and how long its commands take. Thread-safe. */
+public interface TransportObserver {
+
+  TransportObserver NONE = new TransportObserver() {};
+
+  /** Describes a step towards a shell on the host, such as a login with a key. */
+  default void connecting(String step) {}
+
+  /**
+   * Reports the time of each step and question of a request, before its reply is returned. These
+   * are the times between the host's reports of their ends; questions that share a process share
+   * its time equally. What did not run has the time zero.
+   */
+  default void timed(Request request, List<Duration> steps, List<Duration> questions) {}
+}
