@@ -239,7 +239,7 @@ public final class Engine implements RunExecutor {
     defaults.put(
         "ansible_version",
         Value.object("full", "2.14.0", "string", "2.14.0", "major", 2, "minor", 14, "revision", 0));
-    defaults.put("ansible_verbosity", Value.number(0));
+    defaults.put(RunOptions.VERBOSITY, Value.number(0));
     defaults.put("ansible_playbook_python", Value.text("/usr/bin/python3"));
     inventory
         .folder()

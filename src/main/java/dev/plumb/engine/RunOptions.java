@@ -50,6 +50,9 @@ public record RunOptions(
         VariableRules.DEFAULT);
   }
 
+  /** The variable that holds the number of {@code -v} options. */
+  public static final String VERBOSITY = "ansible_verbosity";
+
   /** Whether a run only plans or also makes the changes. Only the engine knows it. */
   public enum Mode {
     CHECK,
@@ -58,7 +61,7 @@ public record RunOptions(
 
   /** Returns how often {@code -v} is given. */
   public int verbosity() {
-    return extraVars.get("ansible_verbosity") instanceof Value.Num(var number, _)
+    return extraVars.get(VERBOSITY) instanceof Value.Num(var number, _)
         ? number.intValue()
         : 0;
   }

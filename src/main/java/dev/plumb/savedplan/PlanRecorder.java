@@ -21,6 +21,7 @@ import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Sha256;
+import dev.plumb.value.Value;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -79,6 +80,8 @@ final class PlanRecorder implements PlanGuard, InputObserver {
       Optional<String> declaration,
       boolean isSumOfLoop) {}
 
+  private static final String EXTRA_VARS = "the variables of the command line";
+
   private final PlanKey key;
   private final Map<String, Result> results = new LinkedHashMap<>();
   private final UnrecordedValues unrecorded = new UnrecordedValues();
@@ -98,7 +101,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
 
   /** Records what is known before the run. */
   synchronized void inputs(List<Playbook> playbooks, Inventory inventory, RunOptions options) {
-    digests.put("the variables of the command line", digest(options.extraVars()));
+    digests.put(EXTRA_VARS, digest(withoutVerbosity(options.extraVars())));
     digests.put("the options of the command line", digest(selection(options)));
     digests.put("the groups of the inventory", digest(inventory.groups()));
     inventory
@@ -122,6 +125,24 @@ final class PlanRecorder implements PlanGuard, InputObserver {
             (one, other) -> key.digest(one + other));
       }
     }
+  }
+
+  /** A plan may be applied with more or less output than it was made with. */
+  private static Map<String, Value> withoutVerbosity(Map<String, Value> extraVars) {
+    Map<String, Value> others = new HashMap<>(extraVars);
+    others.remove(RunOptions.VERBOSITY);
+    return others;
+  }
+
+  /** Returns the digests of a plan as this version records them: earlier ones included -v. */
+  Map<String, String> comparable(Map<String, String> planned, RunOptions options) {
+    Map<String, Value> verbose = new HashMap<>(options.extraVars());
+    verbose.put(RunOptions.VERBOSITY, Value.number(1));
+    Map<String, String> digests = new HashMap<>(planned);
+    if (List.of(digest(verbose), digest(options.extraVars())).contains(planned.getOrDefault(EXTRA_VARS, ""))) {
+      digests.put(EXTRA_VARS, digest(withoutVerbosity(verbose)));
+    }
+    return digests;
   }
 
   /** The options that select hosts and tasks, and the users that run them. */

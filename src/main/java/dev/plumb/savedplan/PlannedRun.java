@@ -111,7 +111,8 @@ public record PlannedRun(
     PlanRecorder now = new PlanRecorder(key);
     LiveInventory hosts = inventory.get();
     now.inputs(playbooks, hosts.current(), runner.options());
-    compare(plan, now.digests(), now.digests().keySet());
+    Map<String, String> planned = now.comparable(plan.digests(), runner.options());
+compare(planned, now.digests(), now.digests().keySet());
     Event.RunEnded checked = runner.checkSilently(playbooks, hosts, now.recording());
     if (checked.interrupted()) {
       return ExitStatus.INTERRUPTED.number();
@@ -121,12 +122,12 @@ public record PlannedRun(
     if (!plan.version().equals(ProcessEnvironment.version())) {
       names.removeAll(sameButForCommands(plan, now, use.allowUnknown()));
     }
-    compare(plan, now.digests(), names);
+    compare(planned, now.digests(), names);
     // The check may have changed its inventory, and somebody its files.
     LiveInventory unchanged = inventory.get();
     PlanRecorder last = new PlanRecorder(key);
     last.inputs(playbooks, unchanged.current(), runner.options());
-    compare(plan, last.digests(), last.digests().keySet());
+    compare(planned, last.digests(), last.digests().keySet());
     if (runner.options().mode() == Mode.APPLY) {
       claim.on(now.changedHosts());
     }
@@ -184,8 +185,7 @@ public record PlannedRun(
     }
   }
 
-  private static void compare(PlanFile plan, Map<String, String> now, Set<String> names) {
-    Map<String, String> planned = plan.digests();
+  private static void compare(Map<String, String> planned, Map<String, String> now, Set<String> names) {
     List<String> moved =
         names.stream()
             .filter(

@@ -116,7 +116,7 @@ public record HostOptions(
     Map<String, Value> vars =
         ExtraVars.read(Flags.all(given, "--extra-vars"), environment, vault, project.language());
     if (Flags.has(given, "--verbose")) {
-      vars.put("ansible_verbosity", Value.number(Flags.count(given, "--verbose")));
+      vars.put(RunOptions.VERBOSITY, Value.number(Flags.count(given, "--verbose")));
     }
     RunOptions run =
         new RunOptions(

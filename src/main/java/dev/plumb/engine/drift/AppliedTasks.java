@@ -41,8 +41,7 @@ public final class AppliedTasks {
   private static final String FIND_FOLDER = StateFolder.find("");
 
   /** Appends, and drops the oldest lines of a file that has grown large. */
-  private static final String APPEND =
-      FIND_FOLDER
+  private static final String APPEND = "# record the last-applied state\n" + FIND_FOLDER
           + "! grep -qsE '"
           + NotesFile.OTHER_HEADER
           + "' \"$d/applied\" && "
@@ -55,7 +54,7 @@ public final class AppliedTasks {
   private static final Probe<String> PROBE =
       Probe.output(
           Command.shell(
-              FIND_FOLDER + "if [ -e \"$d/applied\" ]; then cat \"$d/applied\" && echo .; fi"));
+              "# read the last-applied state\n" + FIND_FOLDER + "if [ -e \"$d/applied\" ]; then cat \"$d/applied\" && echo .; fi"));
 
   private record NotesOwner(HostSession session, RunAs as) {}
 

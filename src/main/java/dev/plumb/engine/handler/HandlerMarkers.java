@@ -43,7 +43,7 @@ public final class HandlerMarkers {
    * not.
    */
   public static Probe<Set<String>> probe() {
-    Command list = Command.shell(FIND_FOLDER + "ls -A \"$d\"").inEnglish();
+    Command list = Command.shell("# list the pending handlers\n" + FIND_FOLDER + "ls -A \"$d\"").inEnglish();
     return Probe.of(
         list,
         answer ->
@@ -55,15 +55,13 @@ public final class HandlerMarkers {
 
   /** Writes markers, and prints the names of the new ones. Nobody else may write any. */
   public static Step write(Collection<String> notes) {
-    return step(
-        FIND_FOLDER
-            + "umask 022; mkdir -p \"$d\" && cd \"$d\" && chmod go-w . && "
+    return step("# mark as pending:\n" + FIND_FOLDER + "umask 022; mkdir -p \"$d\" && cd \"$d\" && chmod go-w . && "
             + "for n; do [ -e \"$n\" ] || { : >\"$n\" && echo \"$n\"; } || exit 1; done",
         notes);
   }
 
   public static Step remove(Collection<String> notes) {
-    return step(FIND_FOLDER + "cd \"$d\" && rm -f -- \"$@\"", notes);
+    return step("# mark as done:\n" + FIND_FOLDER + "cd \"$d\" && rm -f -- \"$@\"", notes);
   }
 
   private static Step step(String line, Collection<String> notes) {

@@ -33,7 +33,7 @@ public final class FileTextLoader {
   private static FileText load(FileText file, ModuleCall<?, ?> call, HostSession line) {
     Command read =
         Command.shell(
-            "[ ! -f \"$2\" ] || exec head -c \"$1\" -- \"$2\"",
+            "# head -c\n[ ! -f \"$2\" ] || exec head -c \"$1\" -- \"$2\"",
             Integer.toString(MAX_BYTES),
             file.path().value());
     // A missing or unreadable file shows as empty; only the diff is affected.

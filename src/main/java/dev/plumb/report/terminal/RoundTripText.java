@@ -54,9 +54,9 @@ final class RoundTripText {
               case LATER_PROBES ->
                   "The earlier request could not reach this task, which is in an include with a computed name, or in a play with other hosts. To save it, use import_tasks or one play.";
               case ACTION ->
-                  "It runs in every apply. Add creates, removes, unless or onlyif; if it only reads, add changed_when: false and check_mode: false.";
+                  "It has no probe, so it always runs. Unless it is a handler, add creates, removes, unless or onlyif; if it only reads, add changed_when: false and check_mode: false.";
               case FACTS ->
-                  "A task uses a fact. To save it, use a variable of the inventory instead.";
+                  "This task or a later one uses a fact. To save it, use a variable of the inventory instead.";
               case PATH -> "A path has ~ or .., or is relative. To save it, use an absolute path.";
               case FILE_CONTENTS -> "The diff needs the current contents. To save it, omit --diff.";
               case CHANGE, LAST_APPLIED, LOGIN_GUARD, LOCK ->

@@ -113,6 +113,46 @@ class SshRouteTest {
   }
 
   @Test
+  void reportsTheJumpHostAndEachKeyThatItTries() throws Exception {
+    try (OpenSshServer jump = start("jump")) {
+      jump.authorize(Files.readString(folder.resolve("lab.pub")).strip());
+      Path other = OpenSshServer.keygen(folder, "other", "-t", "ed25519", "-N", "");
+      config(
+          """
+          Host gate node
+            HostName 127.0.0.1
+          Host node
+            Port %d
+            IdentityFile %s
+            ProxyJump gate:%d\
+          """
+              .formatted(server.port(), other, jump.port()));
+      StringBuffer steps = new StringBuffer();
+
+      try (ShellHost host = host("")) {
+        host.observe(
+            new TransportObserver() {
+              @Override
+              public void connecting(String step) {
+                steps.append(step).append('\n');
+              }
+            });
+        host.send(Request.ask(RunAs.LOGIN, List.of(Command.of("true"))));
+      }
+
+      assertThat(steps)
+          .containsSubsequence(
+              "connecting to 127.0.0.1 port " + jump.port() + "\n",
+              "logged in as ",
+              "connecting to 127.0.0.1 port " + server.port() + " through the jump host ",
+              "connected to OpenSSH",
+              "not accepted for ", "/other",
+              "logged in as ", "/lab\n",
+              "starting a shell as the login user");
+    }
+  }
+
+  @Test
   void passesTwoJumpHosts() throws Exception {
     try (OpenSshServer first = start("first");
         OpenSshServer second = start("second")) {
