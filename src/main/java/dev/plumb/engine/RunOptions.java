@@ -61,9 +61,7 @@ public record RunOptions(
 
   /** Returns how often {@code -v} is given. */
   public int verbosity() {
-    return extraVars.get(VERBOSITY) instanceof Value.Num(var number, _)
-        ? number.intValue()
-        : 0;
+    return extraVars.get(VERBOSITY) instanceof Value.Num(var number, _) ? number.intValue() : 0;
   }
 
   /** Returns the options of a check with the lines of changed files. */

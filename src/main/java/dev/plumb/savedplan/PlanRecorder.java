@@ -139,7 +139,8 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     Map<String, Value> verbose = new HashMap<>(options.extraVars());
     verbose.put(RunOptions.VERBOSITY, Value.number(1));
     Map<String, String> digests = new HashMap<>(planned);
-    if (List.of(digest(verbose), digest(options.extraVars())).contains(planned.getOrDefault(EXTRA_VARS, ""))) {
+    if (List.of(digest(verbose), digest(options.extraVars()))
+        .contains(planned.getOrDefault(EXTRA_VARS, ""))) {
       digests.put(EXTRA_VARS, digest(withoutVerbosity(verbose)));
     }
     return digests;

@@ -112,7 +112,7 @@ public record PlannedRun(
     LiveInventory hosts = inventory.get();
     now.inputs(playbooks, hosts.current(), runner.options());
     Map<String, String> planned = now.comparable(plan.digests(), runner.options());
-compare(planned, now.digests(), now.digests().keySet());
+    compare(planned, now.digests(), now.digests().keySet());
     Event.RunEnded checked = runner.checkSilently(playbooks, hosts, now.recording());
     if (checked.interrupted()) {
       return ExitStatus.INTERRUPTED.number();
@@ -185,7 +185,8 @@ compare(planned, now.digests(), now.digests().keySet());
     }
   }
 
-  private static void compare(Map<String, String> planned, Map<String, String> now, Set<String> names) {
+  private static void compare(
+      Map<String, String> planned, Map<String, String> now, Set<String> names) {
     List<String> moved =
         names.stream()
             .filter(

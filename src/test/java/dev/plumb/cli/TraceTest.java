@@ -39,14 +39,21 @@ class TraceTest {
   private String plumb(String... words) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-    int status = new Cli(TestEnvironments.of(out, out, false, Map.of(), folder, Optional.empty())).run(words);
-    return bytes.toString(StandardCharsets.UTF_8).replace(folder + "/", "") + "exit " + status + "\n";
+    int status =
+        new Cli(TestEnvironments.of(out, out, false, Map.of(), folder, Optional.empty()))
+            .run(words);
+    return bytes.toString(StandardCharsets.UTF_8).replace(folder + "/", "")
+        + "exit "
+        + status
+        + "\n";
   }
 
   private String run(String command, String tasks, String... options) throws IOException {
     Path playbook = folder.resolve("site.yml");
-    Files.writeString(playbook, "- hosts: all\n  tasks:\n" + tasks.replace("DIR", folder.toString()).indent(4));
-    List<String> words = new ArrayList<>(List.of(command, playbook.toString(), "-i", "here,", "-c", "local"));
+    Files.writeString(
+        playbook, "- hosts: all\n  tasks:\n" + tasks.replace("DIR", folder.toString()).indent(4));
+    List<String> words =
+        new ArrayList<>(List.of(command, playbook.toString(), "-i", "here,", "-c", "local"));
     // Tests of other checkouts may change this machine as well.
     words.addAll(List.of("--lock-timeout", "600"));
     words.addAll(List.of(options));
@@ -76,7 +83,8 @@ class TraceTest {
   @Test
   void printsNoCommandWithOneVAndTheConnectionWithThree() throws IOException {
     assertThat(run("check", TWO_COMMANDS, "-v")).contains("reads").doesNotContain("[here]");
-    assertThat(run("check", TWO_COMMANDS, "-vvv")).contains("[here] starting a shell as the login user");
+    assertThat(run("check", TWO_COMMANDS, "-vvv"))
+        .contains("[here] starting a shell as the login user");
   }
 
   @Test
@@ -113,7 +121,13 @@ class TraceTest {
     String output = run("apply", tasks, "-vvv", "--profile", "-e", "db_password=Plant04secret");
 
     assertThat(output)
-        .contains("probe: (hidden by no_log)", "step: (hidden by no_log)", "out: (12 bytes, not shown)", "step: echo ********", "out: root:********:1", "exit 0")
+        .contains(
+            "probe: (hidden by no_log)",
+            "step: (hidden by no_log)",
+            "out: (12 bytes, not shown)",
+            "step: echo ********",
+            "out: root:********:1",
+            "exit 0")
         .doesNotContainPattern("Plant[0-9]|0Plan")
         .doesNotContain(Bytes.utf8("Plant04secret").sha256().hex());
   }
@@ -134,6 +148,8 @@ class TraceTest {
     String plan = folder.resolve("plan").toString();
     run("plan", "- copy: {dest: DIR/made, content: x}\n", "-o", plan);
 
-    assertThat(plumb("apply", "--plan", plan, "-vv")).contains("step: write made (1 bytes)").endsWith("exit 0\n");
+    assertThat(plumb("apply", "--plan", plan, "-vv"))
+        .contains("step: write made (1 bytes)")
+        .endsWith("exit 0\n");
   }
 }

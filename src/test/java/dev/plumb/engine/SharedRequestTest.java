@@ -39,8 +39,16 @@ class SharedRequestTest {
     public List<Reply> send(List<Request> requests) {
       roundTrips++;
       Request request = requests.getFirst();
-      observer.timed(request, List.of(), request.questions().stream().map(question -> question.equals(get("slow")) ? Duration.ofDays(1) : Duration.ofSeconds(1)).toList());
-      return List.of(new Reply(List.of(), Collections.nCopies(request.questions().size(), is("1"))));
+      observer.timed(
+          request,
+          List.of(),
+          request.questions().stream()
+              .map(
+                  question ->
+                      question.equals(get("slow")) ? Duration.ofDays(1) : Duration.ofSeconds(1))
+              .toList());
+      return List.of(
+          new Reply(List.of(), Collections.nCopies(request.questions().size(), is("1"))));
     }
 
     @Override
@@ -80,8 +88,13 @@ class SharedRequestTest {
 
     assertThat(run.summary("node").roundTrips()).isEqualTo(1);
     assertThat(run.results().get(0).duration()).isLessThanOrEqualTo(Duration.ofSeconds(1));
-    assertThat(run.results().subList(1, 3)).extracting(TaskResult::duration).containsExactly(Duration.ofDays(1), Duration.ofSeconds(1));
+    assertThat(run.results().subList(1, 3))
+        .extracting(TaskResult::duration)
+        .containsExactly(Duration.ofDays(1), Duration.ofSeconds(1));
     assertThat(String.join("\n", profile.lines(Duration.ofDays(2))).replaceAll(" +", " "))
-        .containsSubsequence("86400.000 s 0.000 s \"slow\"", " 1.000 s 0.000 s \"first\"", " 1.000 s 0.000 s \"last\"");
+        .containsSubsequence(
+            "86400.000 s 0.000 s \"slow\"",
+            " 1.000 s 0.000 s \"first\"",
+            " 1.000 s 0.000 s \"last\"");
   }
 }

@@ -41,7 +41,9 @@ public final class AppliedTasks {
   private static final String FIND_FOLDER = StateFolder.find("");
 
   /** Appends, and drops the oldest lines of a file that has grown large. */
-  private static final String APPEND = "# record the last-applied state\n" + FIND_FOLDER
+  private static final String APPEND =
+      "# record the last-applied state\n"
+          + FIND_FOLDER
           + "! grep -qsE '"
           + NotesFile.OTHER_HEADER
           + "' \"$d/applied\" && "
@@ -54,7 +56,9 @@ public final class AppliedTasks {
   private static final Probe<String> PROBE =
       Probe.output(
           Command.shell(
-              "# read the last-applied state\n" + FIND_FOLDER + "if [ -e \"$d/applied\" ]; then cat \"$d/applied\" && echo .; fi"));
+              "# read the last-applied state\n"
+                  + FIND_FOLDER
+                  + "if [ -e \"$d/applied\" ]; then cat \"$d/applied\" && echo .; fi"));
 
   private record NotesOwner(HostSession session, RunAs as) {}
 

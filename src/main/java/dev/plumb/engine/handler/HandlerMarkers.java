@@ -43,7 +43,8 @@ public final class HandlerMarkers {
    * not.
    */
   public static Probe<Set<String>> probe() {
-    Command list = Command.shell("# list the pending handlers\n" + FIND_FOLDER + "ls -A \"$d\"").inEnglish();
+    Command list =
+        Command.shell("# list the pending handlers\n" + FIND_FOLDER + "ls -A \"$d\"").inEnglish();
     return Probe.of(
         list,
         answer ->
@@ -55,7 +56,10 @@ public final class HandlerMarkers {
 
   /** Writes markers, and prints the names of the new ones. Nobody else may write any. */
   public static Step write(Collection<String> notes) {
-    return step("# mark as pending:\n" + FIND_FOLDER + "umask 022; mkdir -p \"$d\" && cd \"$d\" && chmod go-w . && "
+    return step(
+        "# mark as pending:\n"
+            + FIND_FOLDER
+            + "umask 022; mkdir -p \"$d\" && cd \"$d\" && chmod go-w . && "
             + "for n; do [ -e \"$n\" ] || { : >\"$n\" && echo \"$n\"; } || exit 1; done",
         notes);
   }

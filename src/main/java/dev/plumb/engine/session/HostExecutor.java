@@ -65,15 +65,15 @@ public final class HostExecutor {
 
   /** Does the work for each item concurrently, up to the parallelism, and waits for all. */
   public <H> void runConcurrently(List<H> items, Consumer<H> work) {
-    new Batch<>(items, work).run(true);
+    new SharedWork<>(items, work).run(true);
   }
 
   /** Does the work for one item after the other, and concurrently from the first wait on. */
   public <H> void runUntilBlocked(List<H> items, Consumer<H> work) {
-    new Batch<>(items, work).run(false);
+    new SharedWork<>(items, work).run(false);
   }
 
-  private final class Batch<H> {
+  private final class SharedWork<H> {
 
     private final List<H> items;
     private final Consumer<H> work;
@@ -87,7 +87,7 @@ public final class HostExecutor {
      */
     private record Helper(AtomicBoolean claimed, Future<?> work) {}
 
-    Batch(List<H> each, Consumer<H> work) {
+    SharedWork(List<H> each, Consumer<H> work) {
       this.items = each;
       this.work = work;
     }
@@ -106,7 +106,7 @@ public final class HostExecutor {
         drain();
       } finally {
         onBlock.set(outer);
-        started.forEach(Batch::join);
+        started.forEach(SharedWork::join);
       }
     }
 

@@ -120,7 +120,10 @@ record CommandText(Redaction redaction) {
     if (!shown || output.size() > MAX_BYTES) {
       return List.of(stream + ": (" + output.size() + " bytes, not shown)");
     }
-    List<String> all = masked(output.utf8().replaceAll("^\0+", "").replaceAll("\0+", "\n"), masksDigests).lines().toList();
+    List<String> all =
+        masked(output.utf8().replaceAll("^\0+", "").replaceAll("\0+", "\n"), masksDigests)
+            .lines()
+            .toList();
     List<String> lines = new ArrayList<>();
     all.stream().limit(MAX_LINES).forEach(line -> lines.add(stream + ": " + shortened(line)));
     if (all.size() > MAX_LINES) {

@@ -13,6 +13,7 @@ import dev.plumb.remote.Request;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.Target;
+import dev.plumb.remote.TransportObserver;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.remote.ssh.SshArguments;
 import dev.plumb.transport.ControlMachine;
@@ -146,8 +147,10 @@ class SshRouteTest {
               "logged in as ",
               "connecting to 127.0.0.1 port " + server.port() + " through the jump host ",
               "connected to OpenSSH",
-              "not accepted for ", "/other",
-              "logged in as ", "/lab\n",
+              "not accepted for ",
+              "/other",
+              "logged in as ",
+              "/lab\n",
               "starting a shell as the login user");
     }
   }
