@@ -84,7 +84,7 @@ class ArchitectureTest {
               "A request as one shell script, its reply parsed",
               "remote",
               "value"),
-          row("state", "Probes and readings: inspecting a host", "remote"),
+          row("state", "Probes and readings: inspecting a host", "remote", "diagnostic"),
           row("change", "Plans, changes, text diffs", "remote", "value", "diagnostic"),
           row(
               "module",

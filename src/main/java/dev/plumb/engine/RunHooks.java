@@ -26,7 +26,7 @@ public record RunHooks(
     Optional<ActionJournal> journal,
     Optional<Predicate<HostName>> notesAll,
     Optional<DriftRepair> repair,
-List<RunTrace> traces) {
+    List<RunTrace> traces) {
 
   /** Runs all tasks and follows nothing. */
   public static final RunHooks NONE =
@@ -36,7 +36,8 @@ List<RunTrace> traces) {
           InputObserver.NONE,
           Optional.empty(),
           Optional.empty(),
-          Optional.empty(), List.of());
+          Optional.empty(),
+          List.of());
 
   public RunHooks accepting(Predicate<String> tasks) {
     return new RunHooks(tasks, guard, inputs, journal, notesAll, repair, traces);
@@ -62,7 +63,7 @@ List<RunTrace> traces) {
     return new RunHooks(accepts, guard, inputs, journal, notesAll, Optional.of(drift), traces);
   }
 
-public RunHooks withTraces(List<RunTrace> others) {
-return new RunHooks(accepts, guard, inputs, journal, notesAll, repair, others);
-}
+  public RunHooks withTraces(List<RunTrace> others) {
+    return new RunHooks(accepts, guard, inputs, journal, notesAll, repair, others);
+  }
 }

@@ -128,7 +128,7 @@ class SshRouteTest {
             ProxyJump gate:%d\
           """
               .formatted(server.port(), other, jump.port()));
-      StringBuffer steps = new StringBuffer();
+      StringBuilder steps = new StringBuilder();
 
       try (ShellHost host = host("")) {
         host.observe(
