@@ -1,3 +1,4 @@
+# title: gather facts
 # Arguments: the directory of local facts, and a timeout in seconds for what may block.
 # Few processes: the shell reads small files itself, and one grep reads those of the kernel.
 # Markers begin with a byte that none of these files contains.
