@@ -96,6 +96,49 @@ class WatchCommandTest {
   }
 
   @Test
+  void repairsIncludedTasksAndRunsIncludedHandlers() throws Exception {
+    write(
+        "site.yml",
+        """
+        - hosts: all
+          tasks:
+            - stat: {path: "${playbook_dir}/vars.yml"}
+              register: found
+            - set_fact: {file: included}
+            - include_tasks: "${file}.yml"
+              when: found.stat.exists
+          handlers:
+            - {name: reload, include_tasks: reload.yml}
+        """);
+    write(
+        "included.yml",
+        "- {command: {cmd: 'touch ${playbook_dir}/made', creates: '${playbook_dir}/made'}, notify: reload}\n");
+    write("reload.yml", "- shell: echo reload >>${playbook_dir}/handlers\n");
+    apply();
+    Files.delete(folder.resolve("made"));
+
+    watcher("--repair").round();
+
+    assertThat(folder.resolve("made")).as(output()).exists();
+    assertThat(folder.resolve("handlers")).hasContent("reload");
+  }
+
+  @Test
+  void leavesATaskThatTheCheckRejects() throws Exception {
+    write(
+        "site.yml",
+        "- {hosts: all, tasks: [{file: {path: '${playbook_dir}/one', state: directory}}]}\n");
+    apply();
+    Files.delete(folder.resolve("one"));
+    write("one", "data");
+
+    watcher("--repair").round();
+
+    assertThat(folder.resolve("one")).hasContent("data");
+    assertThat(output()).contains("Error: ").doesNotContain("Repairing");
+  }
+
+  @Test
   void restoresADirectoryAndItsFilesInOneRound() throws Exception {
     write(
         "site.yml",
