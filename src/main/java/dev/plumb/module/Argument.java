@@ -393,7 +393,9 @@ public final class Argument {
   }
 
   private static String snakeCase(String camelCase) {
-    return CAPITAL.matcher(camelCase).replaceAll("_$0").toLowerCase(Locale.ROOT);
+    // A keyword of Java ends with an underscore.
+    String name = camelCase.endsWith("_") ? camelCase.substring(0, camelCase.length() - 1) : camelCase;
+    return CAPITAL.matcher(name).replaceAll("_$0").toLowerCase(Locale.ROOT);
   }
 
   /** Returns whether it, or an argument within it, is a secret. */

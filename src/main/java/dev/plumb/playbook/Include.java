@@ -1,5 +1,6 @@
 package dev.plumb.playbook;
 
+import dev.plumb.value.Value;
 import dev.plumb.diagnostic.BadInputException;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,14 @@ public interface Include {
    * The included tasks.
    *
    * @param handlers the handlers of included roles
+   * @param roleDefaults those of the roles whose variables the rest of the play sees
+   * @param roleVars likewise
    */
-  record IncludedTasks(List<Task> tasks, List<Task> handlers) {
+  record IncludedTasks(List<Task> tasks, List<Task> handlers, Value.Entries roleDefaults, Value.Entries roleVars) {
+    public IncludedTasks(List<Task> tasks, List<Task> handlers) {
+      this(tasks, handlers, Value.Entries.EMPTY, Value.Entries.EMPTY);
+    }
+
     public IncludedTasks {
       tasks = List.copyOf(tasks);
       handlers = List.copyOf(handlers);

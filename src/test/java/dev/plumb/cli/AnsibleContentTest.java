@@ -93,7 +93,7 @@ class AnsibleContentTest {
               - module.msg is match('Unknown module')
               - argument.msg is match('Unknown argument')
               - handler.msg is match('Unknown handler')
-              - keyword.msg is match('Template cannot be rendered yet')
+              - keyword.msg is match('Invalid keyword value')
               - first == second == 'rescued'
         """);
   }
@@ -157,7 +157,38 @@ class AnsibleContentTest {
   }
 
   @Test
-  void selectsIncludedTasksByTheirOwnTags() {
+  void rendersKeywordsWithTheVariablesOfAHost() {
+    project.write("roles/web/defaults/main.yml", "dry: false\nweb_tags: [web]\n");
+    project.write("roles/web/tasks/main.yml", """
+        - set_fact: {dry: true}
+        - copy: {dest: %s, content: a, mode: "0644"}
+          check_mode: "{{ dry }}"
+          diff: "{{ unset | default(omit) }}"
+          run_once: "{{ not dry }}"
+          register: copied
+        - {fail: , tags: "{{ web_tags }}"}
+        - assert: {that: [copied is changed, "'web' in role_names"]}
+        """.formatted(project.path("made")));
+
+    applies("- import_role: {name: web}\n", "--skip-tags", "web");
+
+    assertThat(project.file("made")).doesNotExist();
+  }
+
+  @Test
+  void sharesTheVariablesOfRolesWithComputedNamesAsAnsibleDoes() {
+    Stream.of("shared", "imported", "hidden").forEach(role -> project.write("roles/" + role + "/defaults/main.yml", role + ": 1\n"));
+
+    applies("""
+        - set_fact: {names: [shared, imported, hidden]}
+        - {include_role: {name: "{{ item }}", public: true}, loop: "{{ names[:1] }}"}
+        - import_role: {name: "{{ names[1] }}"}
+        - include_role: {name: "{{ names[2] }}"}
+        - assert: {that: [shared + imported == 2, hidden is undefined]}
+        """);
+  }
+
+  @Test void selectsIncludedTasksByTheirOwnTags() {
     project.write("inner.yml", "- {name: tagged, ping: , tags: web}\n- {name: plain, fail: }\n");
     project.write("other.yml", "- {name: behind, fail: , tags: web}\n");
 

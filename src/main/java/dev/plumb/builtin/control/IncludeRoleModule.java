@@ -1,5 +1,6 @@
 package dev.plumb.builtin.control;
 
+import dev.plumb.value.Canonical;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Effect;
 import dev.plumb.module.ModuleInfo;
@@ -27,7 +28,15 @@ public final class IncludeRoleModule implements ControlModule<IncludeRoleModule.
                   "Keywords for the tasks of the role. Those next to the module, except for"
                       + " \"vars\", then apply only to the include itself.",
               example = "{tags: [install]}")
-          Optional<Value.Entries> apply) {}
+          Optional<Value.Entries> apply,
+      @Arg(doc = "Whether the rest of the play sees the variables of the role.", example = "true") @Canonical.Added Optional<Boolean> public_,
+      @Arg(doc = "Accepted for Ansible compatibility; must be true: the role runs each time.", example = "true") @Canonical.Added Optional<Boolean> allowDuplicates) {
+    Spec {
+      if (!allowDuplicates.orElse(true)) {
+        throw new IllegalArgumentException("supports \"allow_duplicates: false\" only without a loop and a computed name");
+      }
+    }
+  }
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -45,6 +54,7 @@ public final class IncludeRoleModule implements ControlModule<IncludeRoleModule.
     spec.defaultsFrom().ifPresent(file -> target.put("defaults_from", file));
     spec.handlersFrom().ifPresent(file -> target.put("handlers_from", file));
     target.put("rolespec_validate", String.valueOf(spec.rolespecValidate()));
-    return List.of(new Effect.ReadInclude(target));
+    spec.public_().ifPresent(shared -> target.put("public", shared.toString()));
+return List.of(new Effect.ReadInclude(target));
   }
 }

@@ -1,5 +1,6 @@
 package dev.plumb.cli.command;
 
+import dev.plumb.engine.vars.VariableRules;
 import dev.plumb.catalog.ReplacedCommands;
 import dev.plumb.cli.option.ExtraVars;
 import dev.plumb.cli.option.Flags;
@@ -56,8 +57,7 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
       List<String> inventory,
       Map<String, Value> extraVars,
       VaultDecryption vault,
-      ProjectOptions project,
-      String format,
+      ProjectOptions project, VariableRules variables, String format,
       SkippedRules skipped,
       boolean strict,
       boolean listTasks) {}
@@ -102,9 +102,7 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
             .toList(),
         HostOptions.inventory(given),
         ExtraVars.read(Flags.all(given, "--extra-vars"), environment, vault, project.language()),
-        vault,
-        project,
-        format,
+        vault, project, project.variableRules(given, false), format,
         new SkippedRules(Set.copyOf(Flags.all(given, "--skip-rule"))),
         Flags.has(given, "--strict"),
         Flags.has(given, "--list-tasks"));
@@ -212,7 +210,7 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
             inventory,
             RunOptions.of(Mode.CHECK)
                 .withExtraVars(options.extraVars())
-                .with(options.project().variableRules(false)),
+                .with(options.variables()),
             known));
     return found;
   }

@@ -140,7 +140,7 @@ public record HostOptions(
                 password(given, "--ask-become-pass", "Sudo password: ", environment),
                 Flags.text(given, "--host-keys").map(HostOptions::hostKeys),
                 Optional.of(new LockOptions(lockTimeout(given), ProcessEnvironment::description))),
-            project.variableRules(true));
+            project.variableRules(given, true));
     return new HostOptions(
         inventory(given),
         vault,

@@ -1,5 +1,7 @@
 package dev.plumb.cli.option;
 
+import java.util.Map;
+import dev.plumb.value.Value;
 import dev.plumb.ansible.AnsibleConfig;
 import dev.plumb.ansible.AnsibleProject;
 import dev.plumb.diagnostic.Language;
@@ -108,11 +110,27 @@ public record ProjectOptions(ProjectLayout layout, Optional<AnsibleProject> ansi
   }
 
   /**
+   * Returns what the project's settings, and for Ansible content the options, say about variables.
+   *
    * @param connects whether the command connects to hosts
    */
-  public VariableRules variableRules(boolean connects) {
-    return ansible.isPresent()
-        ? new VariableRules(ansible.get().variables(connects), layout.mergesMappings())
-        : VariableRules.DEFAULT;
+  public VariableRules variableRules(ParseResult given, boolean connects) {
+    if (ansible.isEmpty()) {
+      return VariableRules.DEFAULT;
+    }
+    Map<String, Value> variables = ansible.get().variables(connects);
+    List<String> sources =
+        Flags.all(given, "--inventory").stream()
+            .map(source -> source.contains(",") ? source : Path.of(source).toAbsolutePath().normalize().toString())
+            .toList();
+    variables.put("ansible_inventory_sources", Value.texts(sources));
+    if (sources.size() == 1 && Files.isRegularFile(Path.of(sources.getFirst()))) {
+      variables.put("inventory_file", Value.text(sources.getFirst()));
+    }
+    variables.put("ansible_diff_mode", Value.bool(Flags.has(given, "--diff")));
+    variables.put("ansible_forks", Value.number(given.matchedOptionValue("--forks", 10)));
+    Flags.text(given, "--limit").ifPresent(limit -> variables.put("ansible_limit", Value.text(limit)));
+    Flags.text(given, "--user").ifPresent(user -> variables.put("ansible_user", Value.text(user)));
+    return new VariableRules(variables, layout.mergesMappings());
   }
 }

@@ -1,5 +1,7 @@
 package dev.plumb.engine.prepare;
 
+import dev.plumb.playbook.Play;
+import dev.plumb.value.Value;
 import dev.plumb.engine.files.LocalFiles;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.inventory.Inventory;
@@ -28,6 +30,14 @@ public final class RunInputs {
   /** Adds names of variables that tasks set. */
   public void addVariableNames(Set<String> names) {
     if (run.addNames(names)) {
+      version.incrementAndGet();
+    }
+  }
+
+  /** Adds the variables of an included role that the rest of its play sees. */
+  void addRoleVariables(Play play, Value.Entries defaults, Value.Entries vars) {
+    if (!defaults.map().isEmpty() || !vars.map().isEmpty()) {
+      run.addRoleVariables(play, defaults, vars);
       version.incrementAndGet();
     }
   }

@@ -144,8 +144,8 @@ public final class TaskInstance {
           Map<String, Value> loopVars = new LinkedHashMap<>(outerVars);
           loopVars.putAll(call.loopVars());
           Include.IncludedTasks found = task.include().orElseThrow().read(what);
-          Included read =
-              new Included(
+          preparer.inputs().addRoleVariables(play, found.roleDefaults(), found.roleVars());
+ Included read = new Included(
                   found.tasks().stream()
                       .filter(preparer::isSelected)
                       .map(

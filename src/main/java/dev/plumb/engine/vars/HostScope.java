@@ -152,11 +152,11 @@ public final class HostScope implements Scope {
   private Value mergedWithWeaker(String name, Value.Entries strongest) {
     Optional<Role> role = task.flatMap(each -> each.location().role());
     return Stream.of(
-            pick(play.roleDefaults().map(), name),
+            pick(run.roleDefaults(play).map(), name),
             role.flatMap(r -> r.find(Role::defaults, name)),
             inventory(name),
             pick(play.vars().map(), name),
-            pick(play.roleVars().map(), name),
+            pick(run.roleVars(play).map(), name),
             role.flatMap(r -> r.find(Role::vars, name)),
             task.flatMap(t -> pick(t.inherited().vars().map(), name)),
             pick(host.set(), name),
@@ -203,15 +203,16 @@ public final class HostScope implements Scope {
         .or(() -> pick(host.set(), name))
         .or(() -> task.flatMap(t -> pick(t.inherited().vars().map(), name)))
         .or(() -> role.flatMap(r -> r.find(Role::vars, name)))
-        .or(() -> pick(play.roleVars().map(), name))
+        .or(() -> pick(run.roleVars(play).map(), name))
         .or(() -> pick(play.vars().map(), name))
         .or(() -> fact(name))
         .or(() -> inventory(name))
         .or(() -> role.flatMap(r -> r.find(Role::defaults, name)))
         .or(() -> task.flatMap(t -> pick(t.inherited().connection().map(), name)))
-        .or(() -> pick(play.roleDefaults().map(), name))
+        .or(() -> pick(run.roleDefaults(play).map(), name))
         .or(() -> pick(run.defaults(), name))
         .or(() -> addedFact(name))
+.or(() -> task.filter(Task::isAnsible).flatMap(t -> RoleNames.variable(name, play, t)))
         .or(() -> name.equals("ansible_host") ? Optional.of(address()) : Optional.empty());
   }
 
@@ -385,7 +386,7 @@ public final class HostScope implements Scope {
               names.addAll(role.vars().map().keySet());
               names.addAll(role.defaults().map().keySet());
             });
-    List.of(play.vars(), play.roleVars(), play.roleDefaults())
+    List.of(play.vars(), run.roleVars(play), run.roleDefaults(play))
         .forEach(vars -> names.addAll(vars.map().keySet()));
     names.addAll(host.facts().keySet());
     if (play.gatherFacts()) {

@@ -60,6 +60,11 @@ public final class RunVars {
   private final Map<HostName, HostVars> hosts = new LinkedHashMap<>();
   private final Set<String> setByTasks = ConcurrentHashMap.newKeySet();
 
+  /** With those of included roles, by the place of the play. */
+  private final Map<Place, Value.Entries> roleDefaults = new ConcurrentHashMap<>();
+
+  private final Map<Place, Value.Entries> roleVars = new ConcurrentHashMap<>();
+
   private volatile Inventory inventory;
   private volatile Value groups;
   private volatile Index index;
@@ -172,6 +177,20 @@ public final class RunVars {
   /** Adds names of variables that tasks set; returns whether one is new. */
   public boolean addNames(Set<String> names) {
     return setByTasks.addAll(names);
+  }
+
+  /** Adds the variables of an included role that the rest of its play sees. */
+  public synchronized void addRoleVariables(Play play, Value.Entries defaults, Value.Entries vars) {
+    roleDefaults.put(play.place(), roleDefaults(play).overriddenBy(defaults));
+    roleVars.put(play.place(), roleVars(play).overriddenBy(vars));
+  }
+
+  Value.Entries roleDefaults(Play play) {
+    return roleDefaults.isEmpty() ? play.roleDefaults() : roleDefaults.getOrDefault(play.place(), play.roleDefaults());
+  }
+
+  Value.Entries roleVars(Play play) {
+    return roleVars.isEmpty() ? play.roleVars() : roleVars.getOrDefault(play.place(), play.roleVars());
   }
 
   /** Returns the number of hosts in the inventory. */

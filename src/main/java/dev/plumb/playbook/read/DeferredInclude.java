@@ -1,5 +1,7 @@
 package dev.plumb.playbook.read;
 
+import dev.plumb.diagnostic.Language;
+import java.util.function.Supplier;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.ModuleTrait;
@@ -16,13 +18,10 @@ import java.util.Optional;
 final class DeferredInclude implements Include {
 
   private final Kind kind;
-  private final ModuleRegistry modules;
-  private final ProjectLayout layout;
-  private final Decryption decryption;
-  private final EarlyTemplates templates;
+  private final Supplier<LoadContext> contexts;
   private final Path playbookFolder;
   private final InheritedKeywords inherited;
-  private final RoleReader.Variables variables;
+  private final Value.Entries params;
   private final Place requestedAt;
 
   /** The kind of file. */
@@ -54,19 +53,16 @@ final class DeferredInclude implements Include {
       Value.Entries params,
       Place requestedAt) {
     this.kind = kind;
-    this.modules = context.modules();
-    this.layout = context.layout();
-    this.decryption = context.decryption();
-    this.templates = context.templates();
+    this.contexts = context.later();
     this.playbookFolder = playbookFolder;
     this.inherited = inherited;
-    this.variables = new RoleReader.Variables(Value.Entries.EMPTY, params, false);
+    this.params = params;
     this.requestedAt = requestedAt;
   }
 
   @Override
   public IncludedTasks read(Map<String, String> args) {
-    LoadContext context = new LoadContext(modules, layout, decryption, templates);
+    LoadContext context = contexts.get();
     TaskListReader lists = new TaskListReader(context, playbookFolder);
     Handlers handlers = new Handlers();
     String name = args.getOrDefault(kind == Kind.ROLE ? "name" : "file", "");
@@ -77,10 +73,12 @@ final class DeferredInclude implements Include {
               lists
                   .roles()
                   .read(
-                      name, RoleEntryPoints.of(args), variables, requestedAt, inherited, handlers);
+                      name, RoleEntryPoints.of(args), new RoleReader.Variables(Value.Entries.EMPTY, params, IncludeArgs.isSet(args, "public", false)), requestedAt, inherited, handlers);
           case VARS -> lists.imports().vars(args, Map.of(), inherited, requestedAt);
         };
     context.problems().throwIfErrors();
-    return new IncludedTasks(tasks, handlers.all());
+    return requestedAt.language() == Language.JINJA2 || args.containsKey("public")
+        ? new IncludedTasks(tasks, handlers.all(), lists.roles().sharedDefaults(), lists.roles().sharedVars())
+        : new IncludedTasks(tasks, handlers.all());
   }
 }

@@ -214,7 +214,10 @@ final class ImportReader {
     String include = loading.modules().require(trait).name();
     Map<String, Value> keys = new LinkedHashMap<>(entries.map());
     Map<String, Place> places = new LinkedHashMap<>(entries.keyPlaces());
-    keys.put(include, Objects.requireNonNull(keys.remove(key)));
+    Value args = Objects.requireNonNull(keys.remove(key));
+    // The rest of the play sees the variables of an imported role.
+    boolean shares = role && entries.place().language() == Language.JINJA2;
+    keys.put(include, shares && args instanceof Value.Entries given ? Value.object("public", true).overriddenBy(given) : args);
     places.put(include, entries.keyPlace(key));
     Value.Entries renamed = new Value.Entries(keys, places, false, entries.place());
     if (entries.place().language() != Language.JINJA2) {

@@ -30,9 +30,7 @@ record IncludedVars(LoadContext loading, TaskReader tasks, Map<String, String> a
             : new VarsDirectory.Found(loading.varsFile(path, asked), List.of(path));
     String under = args.get("name");
     Value.Entries vars = under == null ? found.vars() : Value.map(Map.of(under, found.vars()));
-    boolean merges =
-        args.getOrDefault("hash_behaviour", loading.layout().mergesMappings() ? "merge" : "")
-            .equals("merge");
+    boolean merges = "merge".equals(args.get("hash_behaviour")) || loading.layout().mergesMappings();
     Map<String, Value> task = new LinkedHashMap<>(others);
     if (merges) {
       Value own = others.getOrDefault("vars", Value.Entries.EMPTY);

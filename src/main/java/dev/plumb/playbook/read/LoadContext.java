@@ -1,5 +1,7 @@
 package dev.plumb.playbook.read;
 
+import dev.plumb.diagnostic.Language;
+import dev.plumb.playbook.Role;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
@@ -50,6 +52,25 @@ final class LoadContext {
     this.decryption = decryption;
     this.modules = modules;
     this.layout = layout;
+  }
+
+  /** Returns a source of contexts like this one, for what is read during the run. */
+  Supplier<LoadContext> later() {
+    EarlyTemplates known = templates();
+    return () -> new LoadContext(modules, layout, decryption, known);
+  }
+
+  /** Reads a part of a role, whose variables the keywords of Ansible content may use. */
+  <T> T inRole(Role role, Supplier<T> read) {
+    Map<String, Value> outer = playVars;
+    if (layout.language(Path.of(role.folder())) == Language.JINJA2) {
+      playVars = role.defaults().overriddenBy(Value.map(outer)).overriddenBy(role.vars()).overriddenBy(role.params()).map();
+    }
+    try {
+      return read.get();
+    } finally {
+      playVars = outer;
+    }
   }
 
   ModuleRegistry modules() {

@@ -101,7 +101,8 @@ final class RoleReader {
       } else {
         role = withVariablesOf(() -> tasks.addAll(dependencies(meta, inner, true, handlers)), role);
       }
-      tasks.addAll(readRole(role, parts, asked, around, handlers));
+      Role complete = role;
+ tasks.addAll(loading.inRole(role, () -> readRole(complete, parts, asked, around, handlers)));
       if (variables.shared()) {
         sharedDefaults = loading.combine(sharedDefaults, role.defaults());
         // As in Ansible, the rest of the play prefers the values of the role's files.

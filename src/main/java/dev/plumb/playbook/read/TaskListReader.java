@@ -25,9 +25,11 @@ final class TaskListReader {
   private final TaskReader tasks;
   private final RoleReader roles;
   private final ImportReader imports;
+ private final Path playbookFolder;
 
   TaskListReader(LoadContext loading, Path playbookFolder) {
     this.loading = loading;
+ this.playbookFolder = playbookFolder;
     this.tasks = new TaskReader(loading);
     this.roles = new RoleReader(loading, this, playbookFolder);
     this.imports = new ImportReader(loading, this, tasks, playbookFolder);
@@ -98,6 +100,9 @@ final class TaskListReader {
               item.place(),
               "A task must be a mapping with a module, but was " + item.kind() + ".");
       return List.of();
+    }
+    if (LateKeywords.areIn(written)) {
+      return LateKeywords.defer(written, around, loading, playbookFolder).stream().toList();
     }
     Value.Entries usual = withoutConnection(AnsibleForms.rewrite(written));
     Optional<Value.Entries> task = ActionKeyword.replacedIn(usual, loading);
