@@ -229,7 +229,22 @@ class AnsibleContentTest {
   }
 
   @Test
-  void followsAnsibleCfg() {
+  void needsAVaultPasswordOrAVariablesFileOnlyWhereItIsUsed() {
+    project.write("secrets.yml", "token: !vault |\n  $ANSIBLE_VAULT;1.1;AES256\n  6162\n");
+
+    int status = play(PLAY + """
+          vars_files: [secrets.yml]
+          tasks:
+            - {debug: {msg: "{{ token | default('') }}"}, register: used, ignore_errors: true}
+            - assert: {that: used.msg is search('Vault password missing')}
+        - {hosts: "all:!localhost", vars_files: [missing.yml]}
+        """, "--ansible", "-i", "localhost,");
+
+    assertThat(status).as(project::output).isZero();
+    assertThat(play(PLAY + "  vars_files: [missing.yml]\n", "--ansible", "-i", "localhost,")).isEqualTo(3);
+  }
+
+  @Test void followsAnsibleCfg() {
     project.write(
         "ansible.cfg",
         """

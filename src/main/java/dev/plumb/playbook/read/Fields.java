@@ -322,15 +322,6 @@ final class Fields {
     return text.strip().matches("[0-9]{1,9}");
   }
 
-  /** Returns whether all templates in a value can be rendered before the run. */
-  boolean isKnownEarly(Value value) {
-    return switch (value) {
-      case Value.Text text -> !text.template() || templates.render(text, Map.of()).isPresent();
-      case Value.Items items -> items.list().stream().allMatch(this::isKnownEarly);
-      default -> true;
-    };
-  }
-
   private Optional<Value> literal(String key, Value value) {
     if (!(value instanceof Value.Text text) || !text.template()) {
       return Optional.of(value);

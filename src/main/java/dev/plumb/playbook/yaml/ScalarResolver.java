@@ -62,7 +62,7 @@ final class ScalarResolver {
     }
     return switch (tag) {
       case "!", TAG + "str" -> text(text, place);
-      case "!vault", "!vault-encrypted" -> decryption.decryptValue(text, place, problems);
+      case "!vault", "!vault-encrypted" -> decrypt(text, place);
       case "!unsafe" -> new Value.Text(text, false, place);
       case TAG + "int", TAG + "float" ->
           number(text, place).orElseGet(() -> reportTagMismatch(tag, place));
@@ -73,6 +73,19 @@ final class ScalarResolver {
         yield new Value.Null(place);
       }
     };
+  }
+
+  /** As in Ansible, a value of its content that cannot be decrypted fails only what uses it. */
+  private Value decrypt(String encrypted, Place place) {
+    if (place.language() != Language.JINJA2) {
+      return decryption.decryptValue(encrypted, place, problems);
+    }
+    Diagnostics failures = new Diagnostics();
+    Value plain = decryption.decryptValue(encrypted, place, failures);
+    return failures.all().stream().filter(Diagnostic::isError).findFirst()
+        .map(failure -> (failure.summary() + ". " + failure.detail()).replaceAll("[\\\\']", "\\\\$0"))
+        .<Value>map(why -> Value.written("{{ undef() | mandatory('" + why + "') }}", place))
+        .orElse(plain);
   }
 
   /** Keys are always text; only unknown tags are errors. */
