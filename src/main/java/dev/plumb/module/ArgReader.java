@@ -42,6 +42,14 @@ public final class ArgReader<S extends Record> {
       }
     }
 
+    /** A {@link Language} without an {@link Arg}: that of the task's file. */
+    record OfTask() implements Part {
+      @Override
+      public List<Argument> args() {
+        return List.of();
+      }
+    }
+
     /** A record without an {@link Arg}: its arguments are among all others. */
     record Group(ArgReader<?> reader) implements Part {
       @Override
@@ -98,6 +106,9 @@ public final class ArgReader<S extends Record> {
   }
 
   private static Part part(RecordComponent component, String owner) {
+    if (component.getType() == Language.class) {
+      return new Part.OfTask();
+    }
     return !component.isAnnotationPresent(Arg.class) && isGroup(component.getType())
         ? new Part.Group(new ArgReader<>(component.getType().asSubclass(Record.class), owner))
         : new Part.One(Argument.of(component));
@@ -263,7 +274,8 @@ public final class ArgReader<S extends Record> {
                   ? convert(arg, value.get(), onHost, files, problems)
                   : arg.absentValue(context);
             }
-            case Part.Group(ArgReader<?> reader) -> reader.make(entries, place, context, problems);
+            case Part.OfTask _ -> place.language();
+case Part.Group(ArgReader<?> reader) -> reader.make(entries, place, context, problems);
           };
     }
     if (problems.hasErrors()) {

@@ -285,7 +285,7 @@ public final class Argument {
           isA(List.class) && whole instanceof Value.Items list ? list.list() : List.of(whole);
       return asDeclared(each(items, one -> ArgReader.group(c, one, context)));
     }
-    Value value = withoutFoldedEnd(context.render(raw));
+    Value value = withPythonsBooleans(withoutFoldedEnd(context.render(raw)), raw.place());
     if (unwrapped() == Secret.class && value instanceof Value.Text text) {
       context.registerSecret(Secret.of(text.text()));
     }
@@ -332,6 +332,18 @@ public final class Argument {
       }
       throw e;
     }
+  }
+
+  /** Where a string is expected, a boolean of Ansible content is {@code True} or {@code False}. */
+  private Value withPythonsBooleans(Value value, Place written) {
+    if (written.language() != Language.JINJA2 || (unwrapped() != String.class && unwrapped() != Content.class)) {
+      return value;
+    }
+    return switch (value) {
+      case Value.Bool(boolean truth, Place place) -> new Value.Text(truth ? "True" : "False", false, place);
+      case Value.Items items when isA(List.class) -> new Value.Items(items.list().stream().map(item -> withPythonsBooleans(item, written)).toList(), items.place());
+      default -> value;
+    };
   }
 
   /** Removes the line end that YAML adds to a folded text of one line. */

@@ -130,6 +130,10 @@ class AnsibleContentTest {
         - include_role: {name: store}
         - set_fact: {word: "true", place: "a\\/b", time: 1:30, raw: !unsafe ["{{ x }}"], shell: "${HOME}"}
         - getent: {database: passwd, key: root}
+        - {command: no-such-program, register: missing, failed_when: missing.rc != 2}
+        - {shell: no-such-program, register: missing, failed_when: missing.rc != 127}
+        - {command: {argv: [printenv, A]}, environment: {A: yes}, register: word_a, failed_when: word_a.stdout != 'True'}
+        - {command: {argv: [echo, no]}, register: word_b, failed_when: word_b.stdout != 'False'}
         - {debug: , with_items: single, register: one}
         - {debug: , with_random_choice: [only], register: looked_up}
         - assert:

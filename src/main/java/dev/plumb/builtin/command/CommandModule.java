@@ -1,5 +1,10 @@
 package dev.plumb.builtin.command;
 
+import dev.plumb.value.Canonical;
+import dev.plumb.remote.Exec;
+import dev.plumb.diagnostic.Language;
+import java.util.Map;
+import java.util.regex.Pattern;
 import dev.plumb.host.text.QuotedWords;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
@@ -15,6 +20,10 @@ import java.util.Optional;
  */
 public final class CommandModule implements InvocationModule<CommandModule.Spec> {
 
+ private static final int NOT_FOUND = 127;
+ private static final int ENOENT = 2;
+
+
   record Spec(
       @Arg(
               doc =
@@ -27,7 +36,7 @@ public final class CommandModule implements InvocationModule<CommandModule.Spec>
               doc = "The program and its arguments as a list, without quoting.",
               example = "[/srv/db/upgrade, --all]")
           List<String> argv,
-      CommandOptions options) {
+      CommandOptions options, @Canonical.Added Language language) {
 
     Spec {
       if (cmd.isPresent() != argv.isEmpty()) {
@@ -50,5 +59,19 @@ public final class CommandModule implements InvocationModule<CommandModule.Spec>
   public CommandInvocation invocation(Spec spec) {
     List<String> words = spec.cmd().map(QuotedWords::split).orElse(spec.argv());
     return new CommandInvocation(WordVariables.expand(words), spec.options(), Value.texts(words));
+  }
+
+  /** Ansible starts the program without a shell, and reports the error number of a missing one. */
+  @Override
+  public Map<String, Value> result(Spec spec, CommandState state, List<Exec> ran) {
+    Map<String, Value> result = InvocationModule.super.result(spec, state, ran);
+    String program = spec.cmd().map(QuotedWords::split).orElse(spec.argv()).getFirst();
+    if (spec.language() == Language.JINJA2
+        && Value.number(NOT_FOUND).equals(result.get("rc"))
+        && String.valueOf(result.get("stderr")).matches("(.*[ '\u2018])?" + Pattern.quote(program) + "['\u2019]?: (.*not found|No such file or directory)")) {
+      result.put("rc", Value.number(ENOENT));
+      result.put("msg", Value.text("Error executing command."));
+    }
+    return result;
   }
 }
