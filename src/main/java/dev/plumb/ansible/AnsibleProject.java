@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.inventory.InventoryRules;
+import dev.plumb.jinja.library.JinjaPlugins;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.playbook.read.ProjectLayout;
 import dev.plumb.value.Value;
@@ -37,6 +38,7 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
   private final AnsibleConfig config;
   private final Locations locations;
   private final ModuleFinder modules;
+  private final JinjaPlugins plugins;
 
   /**
    * @param path the value of {@code PATH}
@@ -46,10 +48,16 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
     this.config = config;
     this.locations = new Locations(config, choice.content(), InstalledAnsible.find(path));
     this.modules = new ModuleFinder(locations);
+    this.plugins = new PythonPlugins(locations, choice.plugins());
   }
 
   public Choice choice() {
     return choice;
+  }
+
+  /** Returns the filters and tests that plumb does not have itself. */
+  public JinjaPlugins jinjaPlugins() {
+    return plugins;
   }
 
   public AnsibleConfig config() {

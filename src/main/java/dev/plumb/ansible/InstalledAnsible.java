@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -46,6 +48,15 @@ record InstalledAnsible(Path programs, Path packages) {
           .filter(folder -> Files.isRegularFile(folder.resolve("ansible/release.py")))
           .findFirst();
     }
+  }
+
+  /** Returns the Python that runs it, and so has the libraries that its plugins import. */
+  String python() {
+    Matcher line =
+        Pattern.compile("#!\\s*(/\\S*python\\S*)")
+            .matcher(SourceFiles.text(programs.resolve(PROGRAM)));
+    Path own = programs.resolve("python3");
+    return line.lookingAt() ? line.group(1) : Files.exists(own) ? own.toString() : "python3";
   }
 
   /** Returns the directory of the package {@code ansible}. */

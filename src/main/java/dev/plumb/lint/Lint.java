@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.SourceText;
 import dev.plumb.module.Arg;
 import dev.plumb.module.KeyValueArgs;
 import dev.plumb.module.ModuleRegistry;
@@ -42,6 +43,7 @@ public final class Lint {
   private final ModuleRegistry modules;
   private final Function<String, Optional<String>> replacement;
   private final Predicate<String> wasEncrypted;
+  private final Function<SourceText, List<Diagnostic>> syntax;
   private final Set<Diagnostic> found = new LinkedHashSet<>();
 
   /**
@@ -49,11 +51,14 @@ public final class Lint {
    *
    * @param replacement returns the module that does what a command line does
    * @param wasEncrypted whether a value was encrypted
+   * @param syntax returns the problems of a template file
    */
   public Lint(
       ModuleRegistry modules,
       Function<String, Optional<String>> replacement,
-      Predicate<String> wasEncrypted) {
+      Predicate<String> wasEncrypted,
+      Function<SourceText, List<Diagnostic>> syntax) {
+    this.syntax = syntax;
     this.modules = modules;
     this.replacement = replacement;
     this.wasEncrypted = wasEncrypted;
@@ -64,6 +69,9 @@ public final class Lint {
     found.addAll(SkippedRules.unknownNames(playbooks));
     VariableUsage usage = new VariableUsage(this::templateNames);
     playbooks.forEach(usage::read);
+    usage
+        .jinjaFiles()
+        .forEach(file -> syntax.apply(file).forEach(problem -> found.add(problem.asWarning())));
     usage.nondeterministic().forEach(this::warnNondeterministic);
     usage
         .crlf()

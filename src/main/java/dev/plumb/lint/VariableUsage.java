@@ -23,6 +23,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +56,7 @@ final class VariableUsage {
   private final Set<String> words = new HashSet<>();
   private final Set<Path> files = new HashSet<>();
   private final Set<Path> taskFolders = new HashSet<>();
+  private final Set<Path> jinjaFiles = new LinkedHashSet<>();
   private final List<Place> nondeterministic = new ArrayList<>();
   private final Map<Place, JinjaExpression> jinja = new LinkedHashMap<>();
 
@@ -71,6 +73,17 @@ final class VariableUsage {
   /** Returns the templates with CRLF line ends, by the places of their names. */
   Map<Place, Path> crlf() {
     return crlf;
+  }
+
+  /** Returns the template files that Ansible content names, if they have the usual delimiters. */
+  List<SourceText> jinjaFiles() {
+    return jinjaFiles.stream()
+        .flatMap(
+            file ->
+                text(file)
+                    .map(text -> new SourceText(file.toString(), text).in(Language.JINJA2))
+                    .stream())
+        .toList();
   }
 
   boolean uses(String name) {
@@ -125,6 +138,15 @@ final class VariableUsage {
     if (task.include().isPresent()) {
       // It is unknown which files are included: each of them may use a variable.
       included(Path.of(task.location().folder()));
+    }
+    if (task.isAnsible() && !task.args().toString().matches("(?s).*_(start|end)_string\\b.*")) {
+      templateNames.apply(task).stream()
+          .flatMap(
+              name ->
+                  paths(name.toString(), task, playbook).stream()
+                      .filter(Files::isRegularFile)
+                      .limit(1))
+          .forEach(jinjaFiles::add);
     }
     if (task.args() instanceof Value.Entries args && !task.isAnsible()) {
       args.get("src").ifPresent(src -> file(src.toString(), task, playbook));

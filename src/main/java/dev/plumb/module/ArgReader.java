@@ -275,7 +275,7 @@ public final class ArgReader<S extends Record> {
                   : arg.absentValue(context);
             }
             case Part.OfTask _ -> place.language();
-case Part.Group(ArgReader<?> reader) -> reader.make(entries, place, context, problems);
+            case Part.Group(ArgReader<?> reader) -> reader.make(entries, place, context, problems);
           };
     }
     if (problems.hasErrors()) {

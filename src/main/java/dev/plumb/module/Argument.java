@@ -336,12 +336,17 @@ public final class Argument {
 
   /** Where a string is expected, a boolean of Ansible content is {@code True} or {@code False}. */
   private Value withPythonsBooleans(Value value, Place written) {
-    if (written.language() != Language.JINJA2 || (unwrapped() != String.class && unwrapped() != Content.class)) {
+    if (written.language() != Language.JINJA2
+        || (unwrapped() != String.class && unwrapped() != Content.class)) {
       return value;
     }
     return switch (value) {
-      case Value.Bool(boolean truth, Place place) -> new Value.Text(truth ? "True" : "False", false, place);
-      case Value.Items items when isA(List.class) -> new Value.Items(items.list().stream().map(item -> withPythonsBooleans(item, written)).toList(), items.place());
+      case Value.Bool(boolean truth, Place place) ->
+          new Value.Text(truth ? "True" : "False", false, place);
+      case Value.Items items when isA(List.class) ->
+          new Value.Items(
+              items.list().stream().map(item -> withPythonsBooleans(item, written)).toList(),
+              items.place());
       default -> value;
     };
   }
@@ -406,7 +411,8 @@ public final class Argument {
 
   private static String snakeCase(String camelCase) {
     // A keyword of Java ends with an underscore.
-    String name = camelCase.endsWith("_") ? camelCase.substring(0, camelCase.length() - 1) : camelCase;
+    String name =
+        camelCase.endsWith("_") ? camelCase.substring(0, camelCase.length() - 1) : camelCase;
     return CAPITAL.matcher(name).replaceAll("_$0").toLowerCase(Locale.ROOT);
   }
 

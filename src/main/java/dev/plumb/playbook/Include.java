@@ -1,7 +1,7 @@
 package dev.plumb.playbook;
 
-import dev.plumb.value.Value;
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
 
@@ -18,7 +18,8 @@ public interface Include {
    * @param roleDefaults those of the roles whose variables the rest of the play sees
    * @param roleVars likewise
    */
-  record IncludedTasks(List<Task> tasks, List<Task> handlers, Value.Entries roleDefaults, Value.Entries roleVars) {
+  record IncludedTasks(
+      List<Task> tasks, List<Task> handlers, Value.Entries roleDefaults, Value.Entries roleVars) {
     public IncludedTasks(List<Task> tasks, List<Task> handlers) {
       this(tasks, handlers, Value.Entries.EMPTY, Value.Entries.EMPTY);
     }

@@ -82,7 +82,7 @@ class AnsibleContentTest {
         """
         - {no_such_module: , register: module, ignore_errors: true}
         - {ping: {no_such_argument: 1}, register: argument, ignore_errors: true}
-        - {debug: , changed_when: true, notify: nobody, register: handler, ignore_errors: true}
+        - {ping: , changed_when: true, notify: nobody, register: handler, ignore_errors: true}
         - {ping: , run_once: "{{ unset }}", register: keyword, ignore_errors: true}
         - block: [include_tasks: broken.yml]
           rescue: [set_fact: {first: rescued}]
@@ -163,7 +163,9 @@ class AnsibleContentTest {
   @Test
   void rendersKeywordsWithTheVariablesOfAHost() {
     project.write("roles/web/defaults/main.yml", "dry: false\nweb_tags: [web]\n");
-    project.write("roles/web/tasks/main.yml", """
+    project.write(
+        "roles/web/tasks/main.yml",
+        """
         - set_fact: {dry: true}
         - copy: {dest: %s, content: a, mode: "0644"}
           check_mode: "{{ dry }}"
@@ -172,7 +174,8 @@ class AnsibleContentTest {
           register: copied
         - {fail: , tags: "{{ web_tags }}"}
         - assert: {that: [copied is changed, "'web' in role_names"]}
-        """.formatted(project.path("made")));
+        """
+            .formatted(project.path("made")));
 
     applies("- import_role: {name: web}\n", "--skip-tags", "web");
 
@@ -181,9 +184,11 @@ class AnsibleContentTest {
 
   @Test
   void sharesTheVariablesOfRolesWithComputedNamesAsAnsibleDoes() {
-    Stream.of("shared", "imported", "hidden").forEach(role -> project.write("roles/" + role + "/defaults/main.yml", role + ": 1\n"));
+    Stream.of("shared", "imported", "hidden")
+        .forEach(role -> project.write("roles/" + role + "/defaults/main.yml", role + ": 1\n"));
 
-    applies("""
+    applies(
+        """
         - set_fact: {names: [shared, imported, hidden]}
         - {include_role: {name: "{{ item }}", public: true}, loop: "{{ names[:1] }}"}
         - import_role: {name: "{{ names[1] }}"}
@@ -192,7 +197,8 @@ class AnsibleContentTest {
         """);
   }
 
-  @Test void selectsIncludedTasksByTheirOwnTags() {
+  @Test
+  void selectsIncludedTasksByTheirOwnTags() {
     project.write("inner.yml", "- {name: tagged, ping: , tags: web}\n- {name: plain, fail: }\n");
     project.write("other.yml", "- {name: behind, fail: , tags: web}\n");
 
@@ -236,19 +242,27 @@ class AnsibleContentTest {
   void needsAVaultPasswordOrAVariablesFileOnlyWhereItIsUsed() {
     project.write("secrets.yml", "token: !vault |\n  $ANSIBLE_VAULT;1.1;AES256\n  6162\n");
 
-    int status = play(PLAY + """
+    int status =
+        play(
+            PLAY
+                + """
           vars_files: [secrets.yml]
           tasks:
             - {debug: {msg: "{{ token | default('') }}"}, register: used, ignore_errors: true}
             - assert: {that: used.msg is search('Vault password missing')}
         - {hosts: "all:!localhost", vars_files: [missing.yml]}
-        """, "--ansible", "-i", "localhost,");
+        """,
+            "--ansible",
+            "-i",
+            "localhost,");
 
     assertThat(status).as(project::output).isZero();
-    assertThat(play(PLAY + "  vars_files: [missing.yml]\n", "--ansible", "-i", "localhost,")).isEqualTo(3);
+    assertThat(play(PLAY + "  vars_files: [missing.yml]\n", "--ansible", "-i", "localhost,"))
+        .isEqualTo(3);
   }
 
-  @Test void followsAnsibleCfg() {
+  @Test
+  void followsAnsibleCfg() {
     project.write(
         "ansible.cfg",
         """
@@ -343,7 +357,8 @@ class AnsibleContentTest {
     project.write("plumb.yml", "ansible: [vendor]\nroles_path: [shared]\n");
     project.write("shared/own/vars/main.yml", "own: ${1 + 1}\n");
     project.write("vendor/acme.web/defaults/main.yml", "url: \"{{ host | upper }}:${port}\"\n");
-    project.write("vendor/acme.web/tasks/main.yml", "- assert: {that: url is match('A2:.{7}$')}\n");
+    project.write(
+        "vendor/acme.web/tasks/main.yml", "- assert: {that: url is match('A2:..port.$')}\n");
 
     int status =
         play(

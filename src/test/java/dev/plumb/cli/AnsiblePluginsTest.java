@@ -150,6 +150,40 @@ class AnsiblePluginsTest {
   }
 
   @Test
+  void callsFiltersAndTestsOfTheProjectItsRolesAndCollections() {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")), "needs Python");
+    project.write(
+        "filter_plugins/text.py",
+        """
+        class FilterModule:
+            def filters(self):
+                return {"shout": lambda text, end="!": print(text) or text.upper() + end, "crash": lambda x: 1 / x}
+        """);
+    project.write("filter_plugins/other.py", "import no_such_library\n");
+    project.write(
+        "roles/a/test_plugins/size.py",
+        "class TestModule:\n    def tests(self):\n        return {'big': lambda n: n > 9}\n");
+    project.write(
+        "collections/ansible_collections/acme/tools/plugins/filter/all.py",
+        "class FilterModule:\n    def filters(self):\n        return {'keys': dict.keys}\n");
+    String tasks =
+        """
+        - import_role: {name: a}
+        - {debug: {msg: "{{ 0 | crash }}"}, register: crashed, ignore_errors: true}
+        - assert:
+            that:
+              - ("hi" | shout(end="?")) == "HI?"
+              - ([1, 10] | select("big") | list) == [10]
+              - (dict(a=1) | acme.tools.keys) == ["a"]
+              - crashed.msg is search("ZeroDivisionError")
+        """;
+
+    succeeds("check", tasks);
+    assertThat(project.run("check", tasks, "--ansible")).isNotZero();
+    assertThat(project.output()).contains("filter_plugins/text.py", "--ansible-plugins");
+  }
+
+  @Test
   void readsAnInventoryPluginThatBuildsOnAnotherSource() {
     requireAnsible();
     project.write("inventory/1-hosts.ini", "a kind=web again='{{ kind }}'\n");

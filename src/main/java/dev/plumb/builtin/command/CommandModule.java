@@ -1,17 +1,17 @@
 package dev.plumb.builtin.command;
 
-import dev.plumb.value.Canonical;
-import dev.plumb.remote.Exec;
 import dev.plumb.diagnostic.Language;
-import java.util.Map;
-import java.util.regex.Pattern;
 import dev.plumb.host.text.QuotedWords;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.remote.Exec;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Runs a program without a shell. The guards ({@code creates}, {@code removes}, {@code unless},
@@ -20,9 +20,8 @@ import java.util.Optional;
  */
 public final class CommandModule implements InvocationModule<CommandModule.Spec> {
 
- private static final int NOT_FOUND = 127;
- private static final int ENOENT = 2;
-
+  private static final int NOT_FOUND = 127;
+  private static final int ENOENT = 2;
 
   record Spec(
       @Arg(
@@ -36,7 +35,8 @@ public final class CommandModule implements InvocationModule<CommandModule.Spec>
               doc = "The program and its arguments as a list, without quoting.",
               example = "[/srv/db/upgrade, --all]")
           List<String> argv,
-      CommandOptions options, @Canonical.Added Language language) {
+      CommandOptions options,
+      @Canonical.Added Language language) {
 
     Spec {
       if (cmd.isPresent() != argv.isEmpty()) {
@@ -68,7 +68,11 @@ public final class CommandModule implements InvocationModule<CommandModule.Spec>
     String program = spec.cmd().map(QuotedWords::split).orElse(spec.argv()).getFirst();
     if (spec.language() == Language.JINJA2
         && Value.number(NOT_FOUND).equals(result.get("rc"))
-        && String.valueOf(result.get("stderr")).matches("(.*[ '\u2018])?" + Pattern.quote(program) + "['\u2019]?: (.*not found|No such file or directory)")) {
+        && String.valueOf(result.get("stderr"))
+            .matches(
+                "(.*[ '\u2018])?"
+                    + Pattern.quote(program)
+                    + "['\u2019]?: (.*not found|No such file or directory)")) {
       result.put("rc", Value.number(ENOENT));
       result.put("msg", Value.text("Error executing command."));
     }

@@ -1,10 +1,10 @@
 package dev.plumb.builtin.control;
 
-import dev.plumb.value.Canonical;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Effect;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,11 +29,18 @@ public final class IncludeRoleModule implements ControlModule<IncludeRoleModule.
                       + " \"vars\", then apply only to the include itself.",
               example = "{tags: [install]}")
           Optional<Value.Entries> apply,
-      @Arg(doc = "Whether the rest of the play sees the variables of the role.", example = "true") @Canonical.Added Optional<Boolean> public_,
-      @Arg(doc = "Accepted for Ansible compatibility; must be true: the role runs each time.", example = "true") @Canonical.Added Optional<Boolean> allowDuplicates) {
+      @Arg(doc = "Whether the rest of the play sees the variables of the role.", example = "true")
+          @Canonical.Added
+          Optional<Boolean> public_,
+      @Arg(
+              doc = "Accepted for Ansible compatibility; must be true: the role runs each time.",
+              example = "true")
+          @Canonical.Added
+          Optional<Boolean> allowDuplicates) {
     Spec {
       if (!allowDuplicates.orElse(true)) {
-        throw new IllegalArgumentException("supports \"allow_duplicates: false\" only without a loop and a computed name");
+        throw new IllegalArgumentException(
+            "supports \"allow_duplicates: false\" only without a loop and a computed name");
       }
     }
   }
@@ -55,6 +62,6 @@ public final class IncludeRoleModule implements ControlModule<IncludeRoleModule.
     spec.handlersFrom().ifPresent(file -> target.put("handlers_from", file));
     target.put("rolespec_validate", String.valueOf(spec.rolespecValidate()));
     spec.public_().ifPresent(shared -> target.put("public", shared.toString()));
-return List.of(new Effect.ReadInclude(target));
+    return List.of(new Effect.ReadInclude(target));
   }
 }

@@ -29,7 +29,9 @@ public final class SetFactModule implements ControlModule<SetFactModule.Spec> {
       if (facts.map().isEmpty() && ansibleIncludedVarFiles.isEmpty()) {
         throw new IllegalArgumentException("must have at least one variable to set");
       }
-      Names.checkVariables(facts.map().keySet());
+      if (ansibleIncludedVarFiles.isEmpty() || !isAnsible(facts)) {
+        Names.checkVariables(facts.map().keySet());
+      }
       if (ansibleIncludedVarFiles.isEmpty() && !isAnsible(facts)) {
         // As in Ansible before 2.19. A template with conditions yields a text, and any text would
         // count as

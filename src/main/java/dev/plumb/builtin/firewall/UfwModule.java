@@ -107,7 +107,8 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
             "must have a \"state\", \"default\", \"rule\" or \"logging\"");
       }
       // YAML reads on and off as truth values.
-      logging = logging.map(level -> level.replaceAll("[Tt]rue", "on").replaceAll("[Ff]alse", "off"));
+      logging =
+          logging.map(level -> level.replaceAll("[Tt]rue", "on").replaceAll("[Ff]alse", "off"));
       if (!logging.orElse("on").matches("off|on|low|medium|high|full")) {
         throw new IllegalArgumentException(
             "must have off, on, low, medium, high or full as \"logging\"");

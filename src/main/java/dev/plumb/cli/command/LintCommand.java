@@ -1,6 +1,5 @@
 package dev.plumb.cli.command;
 
-import dev.plumb.engine.vars.VariableRules;
 import dev.plumb.catalog.ReplacedCommands;
 import dev.plumb.cli.option.ExtraVars;
 import dev.plumb.cli.option.Flags;
@@ -19,6 +18,7 @@ import dev.plumb.engine.Engine;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.engine.vars.ConnectionRules;
+import dev.plumb.engine.vars.VariableRules;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.lint.Lint;
@@ -31,6 +31,7 @@ import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.report.AnnotationReport;
 import dev.plumb.report.DiagnosticPrinter;
 import dev.plumb.report.TextStyle;
+import dev.plumb.template.function.ControllerAccess;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Value;
 import java.nio.file.Path;
@@ -57,7 +58,9 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
       List<String> inventory,
       Map<String, Value> extraVars,
       VaultDecryption vault,
-      ProjectOptions project, VariableRules variables, String format,
+      ProjectOptions project,
+      VariableRules variables,
+      String format,
       SkippedRules skipped,
       boolean strict,
       boolean listTasks) {}
@@ -102,7 +105,10 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
             .toList(),
         HostOptions.inventory(given),
         ExtraVars.read(Flags.all(given, "--extra-vars"), environment, vault, project.language()),
-        vault, project, project.variableRules(given, false), format,
+        vault,
+        project,
+        project.variableRules(given, false),
+        format,
         new SkippedRules(Set.copyOf(Flags.all(given, "--skip-rule"))),
         Flags.has(given, "--strict"),
         Flags.has(given, "--list-tasks"));
@@ -141,7 +147,12 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
         collectProblems(() -> engine.staticProblems(playbooks), List.of(), found);
     found.addAll(known);
     Redaction redaction = environment.redaction();
-    Lint lint = new Lint(modules, ReplacedCommands::module, redaction::hasSecret);
+    Lint lint =
+        new Lint(
+            modules,
+            ReplacedCommands::module,
+            redaction::hasSecret,
+            Wiring.templates(ControllerAccess.NONE, options.project())::checkFile);
     found.addAll(lint.check(playbooks));
     found.addAll(lint.checkVariables(options.extraVars().values()));
     if (!options.inventory().isEmpty()) {
@@ -208,9 +219,7 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
         engine.problems(
             VarsPrompts.unanswered(playbooks),
             inventory,
-            RunOptions.of(Mode.CHECK)
-                .withExtraVars(options.extraVars())
-                .with(options.variables()),
+            RunOptions.of(Mode.CHECK).withExtraVars(options.extraVars()).with(options.variables()),
             known));
     return found;
   }

@@ -1,7 +1,5 @@
 package dev.plumb.cli.option;
 
-import java.util.Map;
-import dev.plumb.value.Value;
 import dev.plumb.ansible.AnsibleConfig;
 import dev.plumb.ansible.AnsibleProject;
 import dev.plumb.diagnostic.Language;
@@ -10,10 +8,12 @@ import dev.plumb.inventory.InventoryRules;
 import dev.plumb.playbook.read.ProjectLayout;
 import dev.plumb.process.PrivateFiles;
 import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
@@ -121,7 +121,11 @@ public record ProjectOptions(ProjectLayout layout, Optional<AnsibleProject> ansi
     Map<String, Value> variables = ansible.get().variables(connects);
     List<String> sources =
         Flags.all(given, "--inventory").stream()
-            .map(source -> source.contains(",") ? source : Path.of(source).toAbsolutePath().normalize().toString())
+            .map(
+                source ->
+                    source.contains(",")
+                        ? source
+                        : Path.of(source).toAbsolutePath().normalize().toString())
             .toList();
     variables.put("ansible_inventory_sources", Value.texts(sources));
     if (sources.size() == 1 && Files.isRegularFile(Path.of(sources.getFirst()))) {
@@ -129,7 +133,8 @@ public record ProjectOptions(ProjectLayout layout, Optional<AnsibleProject> ansi
     }
     variables.put("ansible_diff_mode", Value.bool(Flags.has(given, "--diff")));
     variables.put("ansible_forks", Value.number(given.matchedOptionValue("--forks", 10)));
-    Flags.text(given, "--limit").ifPresent(limit -> variables.put("ansible_limit", Value.text(limit)));
+    Flags.text(given, "--limit")
+        .ifPresent(limit -> variables.put("ansible_limit", Value.text(limit)));
     Flags.text(given, "--user").ifPresent(user -> variables.put("ansible_user", Value.text(user)));
     return new VariableRules(variables, layout.mergesMappings());
   }

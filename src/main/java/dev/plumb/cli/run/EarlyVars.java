@@ -4,24 +4,24 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.playbook.read.EarlyTemplates;
 import dev.plumb.template.Scope;
 import dev.plumb.template.Templates;
-import dev.plumb.template.function.ControllerAccess;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** The variables that are known before those of hosts. */
 record EarlyVars(Map<String, Value> vars) implements Scope {
 
   /** Returns a renderer that knows the extra variables and those of a play. */
-  static EarlyTemplates templates(Map<String, Value> extraVars, ControllerAccess outside) {
+  static EarlyTemplates templates(Map<String, Value> extraVars, Supplier<Templates> templates) {
     return (template, playVars) -> {
       Map<String, Value> known = new HashMap<>(playVars);
       known.putAll(extraVars);
       try {
-        return Optional.of(new Templates(outside).render(template, new EarlyVars(known)));
+        return Optional.of(templates.get().render(template, new EarlyVars(known)));
       } catch (BadInputException | UnknownValueException _) {
         return Optional.empty();
       }

@@ -63,6 +63,7 @@ public final class Wiring {
         events,
         environment,
         decryption,
+        project,
         new LocalControllerAccess(environment, decryption),
         connector(environment, project));
   }
@@ -72,17 +73,25 @@ public final class Wiring {
       EventSink events,
       ProcessEnvironment environment,
       Decryption decryption,
+      ProjectOptions project,
       ControllerAccess access,
       Connector connector) {
     return new Engine(
         modules,
         SetupModule::isFact,
-        new Templates(access, Converter::condition),
+        templates(access, project),
         connector,
         events,
         steadyClock(),
         environment.redaction(),
         (text, place) -> decrypt(text, place, decryption));
+  }
+
+  public static Templates templates(ControllerAccess access, ProjectOptions project) {
+    Templates templates = new Templates(access, Converter::condition);
+    return project.ansible().isPresent()
+        ? templates.with(project.ansible().get().jinjaPlugins())
+        : templates;
   }
 
   /** Returns an engine whose SSH connections the workers of a fleet make. */
@@ -107,6 +116,7 @@ public final class Wiring {
         events,
         environment,
         decryption,
+        project,
         new LocalControllerAccess(environment, decryption),
         connector);
   }
@@ -137,6 +147,7 @@ public final class Wiring {
         events,
         environment,
         decryption,
+        project,
         new ProjectAccess(new LocalControllerAccess(environment, decryption), folder),
         target -> connector.to(ProjectAccess.requireRemote(target)));
   }
@@ -268,11 +279,14 @@ public final class Wiring {
       ControllerAccess outside) {
     files.forEach(file -> requireFile(file));
     return new PlaybookLoader(
-            modules, project.layout(), decryption, EarlyVars.templates(extraVars, outside))
+            modules,
+            project.layout(),
+            decryption,
+            EarlyVars.templates(extraVars, () -> templates(outside, project)))
         .load(
             files,
             readable ->
-                new StaticChecks(modules, new Templates(outside, Converter::condition), false)
+                new StaticChecks(modules, templates(outside, project), false)
                     .checkReadable(readable));
   }
 

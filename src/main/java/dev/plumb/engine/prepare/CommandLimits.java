@@ -35,7 +35,15 @@ record CommandLimits(Task task, Templates templates, Redaction redaction, HostSc
             "\"environment\" must be a mapping, but was " + rendered.kind() + ".");
       }
       redaction.registerByName(entries.map());
-      entries.map().forEach((name, value) -> all.put(name, task.isAnsible() && value instanceof Value.Bool(boolean truth, _) ? (truth ? "True" : "False") : value.toString()));
+      entries
+          .map()
+          .forEach(
+              (name, value) ->
+                  all.put(
+                      name,
+                      task.isAnsible() && value instanceof Value.Bool(boolean truth, _)
+                          ? (truth ? "True" : "False")
+                          : value.toString()));
     }
     return all;
   }

@@ -25,17 +25,32 @@ final class LoopLookup {
     this.scope = scope;
   }
 
-  static boolean isLookup(Loop loop) {
-    return switch (loop.form()) {
-      case FILEGLOB, FIRST_FOUND, INVENTORY_HOSTNAMES -> true;
-      default -> false;
-    };
+  static boolean isLookup(Loop loop, Task task) {
+    return isOfAnsible(loop, task)
+        || switch (loop.form()) {
+          case FILEGLOB, FIRST_FOUND, INVENTORY_HOSTNAMES -> true;
+          default -> false;
+        };
+  }
+
+  /** In Ansible content, {@code with_NAME} is Jinja2's lookup of that name. */
+  private static boolean isOfAnsible(Loop loop, Task task) {
+    return task.isAnsible()
+        && loop.form() != Loop.Form.LOOP
+        && loop.form() != Loop.Form.INVENTORY_HOSTNAMES;
   }
 
   /**
    * @throws BadInputException when there is no such file or host
    */
   List<Value> items(Loop loop, Task task) {
+    if (isOfAnsible(loop, task)) {
+      List<Value> items =
+          templates.lookup(
+              loop.form().keyword().substring("with_".length()), loop.over(), kind(task), scope);
+      Loops.requireFew(loop, items.size());
+      return items;
+    }
     Value over = templates.render(loop.over(), scope);
     return switch (loop.form()) {
       case FILEGLOB -> call(loop, "fileglob", List.of(over));

@@ -195,7 +195,7 @@ public final class Preparer {
       HostScope scope = scope(Map.of());
       try {
         List<Value> all =
-            LoopLookup.isLookup(loop)
+            LoopLookup.isLookup(loop, task)
                 ? new LoopLookup(run, templates, scope).items(loop, task)
                 : Loops.items(loop, templates.render(loop.over(), scope));
         for (int i = 0; i < all.size(); i++) {

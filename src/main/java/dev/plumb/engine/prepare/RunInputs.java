@@ -1,10 +1,10 @@
 package dev.plumb.engine.prepare;
 
-import dev.plumb.playbook.Play;
-import dev.plumb.value.Value;
 import dev.plumb.engine.files.LocalFiles;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.inventory.Inventory;
+import dev.plumb.playbook.Play;
+import dev.plumb.value.Value;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 

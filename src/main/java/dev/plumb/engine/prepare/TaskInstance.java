@@ -145,7 +145,8 @@ public final class TaskInstance {
           loopVars.putAll(call.loopVars());
           Include.IncludedTasks found = task.include().orElseThrow().read(what);
           preparer.inputs().addRoleVariables(play, found.roleDefaults(), found.roleVars());
- Included read = new Included(
+          Included read =
+              new Included(
                   found.tasks().stream()
                       .filter(preparer::isSelected)
                       .map(

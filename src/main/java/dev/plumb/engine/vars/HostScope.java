@@ -212,7 +212,7 @@ public final class HostScope implements Scope {
         .or(() -> pick(run.roleDefaults(play).map(), name))
         .or(() -> pick(run.defaults(), name))
         .or(() -> addedFact(name))
-.or(() -> task.filter(Task::isAnsible).flatMap(t -> RoleNames.variable(name, play, t)))
+        .or(() -> task.filter(Task::isAnsible).flatMap(t -> RoleNames.variable(name, play, t)))
         .or(() -> name.equals("ansible_host") ? Optional.of(address()) : Optional.empty());
   }
 

@@ -1,32 +1,44 @@
 package dev.plumb.engine.vars;
 
-import java.util.regex.Matcher;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 import dev.plumb.playbook.Play;
-import java.util.function.Predicate;
 import dev.plumb.playbook.Role;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.Value;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /** The variables about roles that only Ansible content has. */
 final class RoleNames {
 
-  private static final Pattern COLLECTION = Pattern.compile(".*/ansible_collections/(\\w+)/(\\w+)/roles/.*");
+  private static final Pattern COLLECTION =
+      Pattern.compile(".*/ansible_collections/(\\w+)/(\\w+)/roles/.*");
 
   private RoleNames() {}
 
   static Optional<Value> variable(String name, Play play, Task task) {
     Optional<Role> role = task.location().role();
     return switch (name) {
-      case "role_names", "ansible_play_role_names" -> Optional.of(names(play, each -> each.parent().isEmpty()));
-      case "ansible_dependent_role_names" -> Optional.of(names(play, each -> each.parent().isPresent()));
+      case "role_names", "ansible_play_role_names" ->
+          Optional.of(names(play, each -> each.parent().isEmpty()));
+      case "ansible_dependent_role_names" ->
+          Optional.of(names(play, each -> each.parent().isPresent()));
       case "ansible_role_names" -> Optional.of(names(play, _ -> true));
       case "ansible_parent_role_paths" ->
           role.flatMap(Role::parent)
-              .map(parent -> Value.texts(parent.withParents().map(each -> Path.of(each.folder()).toAbsolutePath().toString()).toList()));
+              .map(
+                  parent ->
+                      Value.texts(
+                          parent
+                              .withParents()
+                              .map(each -> Path.of(each.folder()).toAbsolutePath().toString())
+                              .toList()));
       case "ansible_collection_name" ->
-          role.map(each -> COLLECTION.matcher(each.folder())).filter(Matcher::matches).map(found -> Value.text(found.group(1) + "." + found.group(2)));
+          role.map(each -> COLLECTION.matcher(each.folder()))
+              .filter(Matcher::matches)
+              .map(found -> Value.text(found.group(1) + "." + found.group(2)));
       default -> Optional.empty();
     };
   }

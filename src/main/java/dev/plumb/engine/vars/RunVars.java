@@ -186,11 +186,15 @@ public final class RunVars {
   }
 
   Value.Entries roleDefaults(Play play) {
-    return roleDefaults.isEmpty() ? play.roleDefaults() : roleDefaults.getOrDefault(play.place(), play.roleDefaults());
+    return roleDefaults.isEmpty()
+        ? play.roleDefaults()
+        : roleDefaults.getOrDefault(play.place(), play.roleDefaults());
   }
 
   Value.Entries roleVars(Play play) {
-    return roleVars.isEmpty() ? play.roleVars() : roleVars.getOrDefault(play.place(), play.roleVars());
+    return roleVars.isEmpty()
+        ? play.roleVars()
+        : roleVars.getOrDefault(play.place(), play.roleVars());
   }
 
   /** Returns the number of hosts in the inventory. */

@@ -2,12 +2,11 @@ package dev.plumb.playbook.read;
 
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
-import dev.plumb.playbook.Loop;
+import dev.plumb.playbook.PlaybookKeywords;
 import dev.plumb.value.Value;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Rewrites forms of a task that only Ansible content may have into forms that plumb has. */
 final class AnsibleForms {
@@ -23,21 +22,13 @@ final class AnsibleForms {
     Value.Entries rewritten = task;
     for (Map.Entry<String, Value> entry : task.map().entrySet()) {
       String key = entry.getKey();
-      if (key.startsWith("with_") && !isPlainLoop(key, entry.getValue())) {
+      if (key.startsWith("with_") && !PlaybookKeywords.TASK.contains(key)) {
         rewritten = withLookup(rewritten, key, entry.getValue());
       } else if (TaskReader.shortName(key).equals("include")) {
         rewritten = withoutBareInclude(rewritten, key);
       }
     }
     return rewritten;
-  }
-
-  private static boolean isPlainLoop(String key, Value over) {
-    return Stream.of(Loop.Form.values())
-        .anyMatch(
-            form ->
-                form.keyword().equals(key)
-                    && (over instanceof Value.Null || TaskReader.fits(form, over)));
   }
 
   /** {@code with_NAME} loops over the results of the lookup NAME. */

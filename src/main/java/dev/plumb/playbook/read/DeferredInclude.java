@@ -1,18 +1,16 @@
 package dev.plumb.playbook.read;
 
 import dev.plumb.diagnostic.Language;
-import java.util.function.Supplier;
 import dev.plumb.diagnostic.Place;
-import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Include;
 import dev.plumb.playbook.Task;
-import dev.plumb.playbook.yaml.Decryption;
 import dev.plumb.value.Value;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Reads an include when its arguments are known. */
 final class DeferredInclude implements Include {
@@ -73,12 +71,19 @@ final class DeferredInclude implements Include {
               lists
                   .roles()
                   .read(
-                      name, RoleEntryPoints.of(args), new RoleReader.Variables(Value.Entries.EMPTY, params, IncludeArgs.isSet(args, "public", false)), requestedAt, inherited, handlers);
+                      name,
+                      RoleEntryPoints.of(args),
+                      new RoleReader.Variables(
+                          Value.Entries.EMPTY, params, IncludeArgs.isSet(args, "public", false)),
+                      requestedAt,
+                      inherited,
+                      handlers);
           case VARS -> lists.imports().vars(args, Map.of(), inherited, requestedAt);
         };
     context.problems().throwIfErrors();
     return requestedAt.language() == Language.JINJA2 || args.containsKey("public")
-        ? new IncludedTasks(tasks, handlers.all(), lists.roles().sharedDefaults(), lists.roles().sharedVars())
+        ? new IncludedTasks(
+            tasks, handlers.all(), lists.roles().sharedDefaults(), lists.roles().sharedVars())
         : new IncludedTasks(tasks, handlers.all());
   }
 }

@@ -217,7 +217,11 @@ final class ImportReader {
     Value args = Objects.requireNonNull(keys.remove(key));
     // The rest of the play sees the variables of an imported role.
     boolean shares = role && entries.place().language() == Language.JINJA2;
-    keys.put(include, shares && args instanceof Value.Entries given ? Value.object("public", true).overriddenBy(given) : args);
+    keys.put(
+        include,
+        shares && args instanceof Value.Entries given
+            ? Value.object("public", true).overriddenBy(given)
+            : args);
     places.put(include, entries.keyPlace(key));
     Value.Entries renamed = new Value.Entries(keys, places, false, entries.place());
     if (entries.place().language() != Language.JINJA2) {

@@ -1,5 +1,6 @@
 package dev.plumb.playbook.read;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Task;
@@ -30,7 +31,8 @@ record IncludedVars(LoadContext loading, TaskReader tasks, Map<String, String> a
             : new VarsDirectory.Found(loading.varsFile(path, asked), List.of(path));
     String under = args.get("name");
     Value.Entries vars = under == null ? found.vars() : Value.map(Map.of(under, found.vars()));
-    boolean merges = "merge".equals(args.get("hash_behaviour")) || loading.layout().mergesMappings();
+    boolean merges =
+        "merge".equals(args.get("hash_behaviour")) || loading.layout().mergesMappings();
     Map<String, Value> task = new LinkedHashMap<>(others);
     if (merges) {
       Value own = others.getOrDefault("vars", Value.Entries.EMPTY);
@@ -38,8 +40,8 @@ record IncludedVars(LoadContext loading, TaskReader tasks, Map<String, String> a
           "vars", taskVars(vars, own instanceof Value.Entries set ? set : Value.Entries.EMPTY));
     }
     Map<String, Value> all = new LinkedHashMap<>((merges ? merging(vars) : vars).map());
-    // With the files, the task also accepts no variables, and keeps their types.
-    if (others.containsKey("register") || all.isEmpty()) {
+    // With the files, the task also accepts no variables, and keeps their names and types.
+    if (others.containsKey("register") || all.isEmpty() || asked.language() == Language.JINJA2) {
       all.put(
           "ansible_included_var_files",
           Value.texts(

@@ -1,18 +1,19 @@
 package dev.plumb.playbook.read;
 
-import java.util.stream.Collectors;
-import dev.plumb.playbook.Include;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.playbook.Include;
+import dev.plumb.playbook.Task;
+import dev.plumb.value.Value;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.plumb.module.ModuleTrait;
 import java.util.Optional;
-import java.nio.file.Path;
 import java.util.Set;
 import java.util.function.Supplier;
-import dev.plumb.playbook.Task;
-import dev.plumb.value.Value;
+import java.util.stream.Collectors;
+
 /**
  * An entry of Ansible content with templates in keywords that plumb needs before it runs a task,
  * such as {@code run_once}. It becomes an include, whose argument renders them for a host; the
@@ -21,7 +22,13 @@ import dev.plumb.value.Value;
 final class LateKeywords implements Include {
 
   private static final List<String> KEYWORDS =
-      List.of("any_errors_fatal", "check_mode", "delegate_facts", "diff", "ignore_unreachable", "run_once");
+      List.of(
+          "any_errors_fatal",
+          "check_mode",
+          "delegate_facts",
+          "diff",
+          "ignore_unreachable",
+          "run_once");
   private static final String SEPARATOR = ",";
 
   private final Supplier<LoadContext> contexts;
@@ -29,7 +36,11 @@ final class LateKeywords implements Include {
   private final Value.Entries entry;
   private final InheritedKeywords around;
 
-  private LateKeywords(Supplier<LoadContext> contexts, Path playbookFolder, Value.Entries entry, InheritedKeywords around) {
+  private LateKeywords(
+      Supplier<LoadContext> contexts,
+      Path playbookFolder,
+      Value.Entries entry,
+      InheritedKeywords around) {
     this.contexts = contexts;
     this.playbookFolder = playbookFolder;
     this.entry = entry;
@@ -41,39 +52,56 @@ final class LateKeywords implements Include {
   }
 
   private static List<String> late(Value.Entries entry) {
-    return KEYWORDS.stream().filter(key -> entry.get(key).orElse(null) instanceof Value.Text text && text.template()).toList();
+    return KEYWORDS.stream()
+        .filter(key -> entry.get(key).orElse(null) instanceof Value.Text text && text.template())
+        .toList();
   }
 
   /** Returns the task that includes the entry. */
-  static Optional<Task> defer(Value.Entries entry, InheritedKeywords around, LoadContext loading, Path playbookFolder) {
+  static Optional<Task> defer(
+      Value.Entries entry, InheritedKeywords around, LoadContext loading, Path playbookFolder) {
     List<Value> templates = late(entry).stream().flatMap(key -> entry.get(key).stream()).toList();
     Map<String, Value> keys = new LinkedHashMap<>(entry.map());
     keys.keySet().retainAll(Set.of("name", "listen", "vars"));
     keys.put(
         loading.modules().require(ModuleTrait.INCLUDES_TASKS).name(),
-        new Value.Text(templates.stream().map(LateKeywords::lenient).collect(Collectors.joining(SEPARATOR)), true, templates.getFirst().place()));
+        new Value.Text(
+            templates.stream().map(LateKeywords::lenient).collect(Collectors.joining(SEPARATOR)),
+            true,
+            templates.getFirst().place()));
     return new TaskReader(loading)
         .read(new Value.Entries(keys, entry.keyPlaces(), false, entry.place()), around)
-        .map(task -> task.selectedAlways().withInclude(new LateKeywords(loading.later(), playbookFolder, entry, around)));
+        .map(
+            task ->
+                task.selectedAlways()
+                    .withInclude(new LateKeywords(loading.later(), playbookFolder, entry, around)));
   }
 
   /** An undefined variable matters only if the conditions of the entry hold. */
   private static String lenient(Value template) {
-    return template.toString().strip().replaceFirst("(?s)^\\{\\{((?:(?!}}).)*)}}$", "{{ ($1) | default('undefined') }}");
+    return template
+        .toString()
+        .strip()
+        .replaceFirst("(?s)^\\{\\{((?:(?!}}).)*)}}$", "{{ ($1) | default('undefined') }}");
   }
 
-  @Override public IncludedTasks read(Map<String, String> args) {
+  @Override
+  public IncludedTasks read(Map<String, String> args) {
     List<String> late = late(entry);
     String[] values = String.join("", args.values()).split(SEPARATOR, late.size());
     Map<String, Value> keys = new LinkedHashMap<>(entry.map());
     for (int i = 0; i < late.size(); i++) {
       String value = values[i].strip();
-      keys.compute(late.get(i), (key, _) -> value.isEmpty() ? null : new Value.Text(value, false, entry.keyPlace(key)));
+      keys.compute(
+          late.get(i),
+          (key, _) -> value.isEmpty() ? null : new Value.Text(value, false, entry.keyPlace(key)));
     }
     LoadContext context = contexts.get();
     Handlers handlers = new Handlers();
-    Value known = Value.list(List.of(new Value.Entries(keys, entry.keyPlaces(), false, entry.place())));
-    List<Task> tasks = new TaskListReader(context, playbookFolder).read(known, "tasks", around, handlers);
+    Value known =
+        Value.list(List.of(new Value.Entries(keys, entry.keyPlaces(), false, entry.place())));
+    List<Task> tasks =
+        new TaskListReader(context, playbookFolder).read(known, "tasks", around, handlers);
     context.problems().throwIfErrors();
     return new IncludedTasks(tasks, handlers.all());
   }

@@ -1,12 +1,12 @@
 package dev.plumb.playbook.read;
 
-import dev.plumb.diagnostic.Language;
-import dev.plumb.playbook.Role;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.module.ModuleRegistry;
+import dev.plumb.playbook.Role;
 import dev.plumb.playbook.yaml.Decryption;
 import dev.plumb.playbook.yaml.YamlReader;
 import dev.plumb.value.Value;
@@ -64,7 +64,12 @@ final class LoadContext {
   <T> T inRole(Role role, Supplier<T> read) {
     Map<String, Value> outer = playVars;
     if (layout.language(Path.of(role.folder())) == Language.JINJA2) {
-      playVars = role.defaults().overriddenBy(Value.map(outer)).overriddenBy(role.vars()).overriddenBy(role.params()).map();
+      playVars =
+          role.defaults()
+              .overriddenBy(Value.map(outer))
+              .overriddenBy(role.vars())
+              .overriddenBy(role.params())
+              .map();
     }
     try {
       return read.get();

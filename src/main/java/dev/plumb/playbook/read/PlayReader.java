@@ -193,14 +193,15 @@ final class PlayReader {
    * list, the first file that exists counts.
    *
    * @param known the variables that names may use; those of each file are added
-   * @param late receives tasks that read the files of Ansible content that cannot be read before the run, and those after them
+   * @param late receives tasks that read the files of Ansible content that cannot be read before
+   *     the run, and those after them
    */
   private Value.Entries varsFiles(
       Fields fields, String context, Map<String, Value> known, List<Value> late) {
     Value.Entries vars = Value.Entries.EMPTY;
     for (Value entry : fields.asList("vars_files")) {
       loading.playVars(known);
-      
+
       LoadContext.Tried<Value.Entries> read = loading.attempt(() -> varsFiles(entry, context));
       if (fields.isAnsible() && !(late.isEmpty() && read.errors().isEmpty())) {
         late.add(includeOf(entry));
@@ -217,11 +218,14 @@ final class PlayReader {
   private Value.Entries varsFiles(Value entry, String context) {
     Value.Entries vars = Value.Entries.EMPTY;
     Path folder = Path.of(SearchPath.parentFolder(file));
-    List<String> names = loading.fields(Value.map(Map.of("vars_files", entry)), context).names("vars_files");
-    for (List<String> choice : entry instanceof Value.Items ? List.of(names) : names.stream().map(List::of).toList()) {
+    List<String> names =
+        loading.fields(Value.map(Map.of("vars_files", entry)), context).names("vars_files");
+    for (List<String> choice :
+        entry instanceof Value.Items ? List.of(names) : names.stream().map(List::of).toList()) {
       List<Path> paths =
           choice.stream()
-              .flatMap(name -> Stream.of(folder.resolve(name), folder.resolve("vars").resolve(name)))
+              .flatMap(
+                  name -> Stream.of(folder.resolve(name), folder.resolve("vars").resolve(name)))
               .map(Path::normalize)
               .toList();
       if (!paths.isEmpty()) {
@@ -234,7 +238,15 @@ final class PlayReader {
 
   private static Value includeOf(Value names) {
     Value.Entries task =
-        Value.object("name", "vars_files", "tags", "always").overriddenBy(names instanceof Value.Items ? Value.object("include_vars", Value.written("{{ item }}", names.place()), "with_first_found", names) : Value.object("include_vars", names));
+        Value.object("name", "vars_files", "tags", "always")
+            .overriddenBy(
+                names instanceof Value.Items
+                    ? Value.object(
+                        "include_vars",
+                        Value.written("{{ item }}", names.place()),
+                        "with_first_found",
+                        names)
+                    : Value.object("include_vars", names));
     return new Value.Entries(task.map(), Map.of(), false, names.place());
   }
 

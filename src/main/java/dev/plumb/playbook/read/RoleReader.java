@@ -102,7 +102,7 @@ final class RoleReader {
         role = withVariablesOf(() -> tasks.addAll(dependencies(meta, inner, true, handlers)), role);
       }
       Role complete = role;
- tasks.addAll(loading.inRole(role, () -> readRole(complete, parts, asked, around, handlers)));
+      tasks.addAll(loading.inRole(role, () -> readRole(complete, parts, asked, around, handlers)));
       if (variables.shared()) {
         sharedDefaults = loading.combine(sharedDefaults, role.defaults());
         // As in Ansible, the rest of the play prefers the values of the role's files.

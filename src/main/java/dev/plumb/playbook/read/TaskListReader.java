@@ -25,11 +25,11 @@ final class TaskListReader {
   private final TaskReader tasks;
   private final RoleReader roles;
   private final ImportReader imports;
- private final Path playbookFolder;
+  private final Path playbookFolder;
 
   TaskListReader(LoadContext loading, Path playbookFolder) {
     this.loading = loading;
- this.playbookFolder = playbookFolder;
+    this.playbookFolder = playbookFolder;
     this.tasks = new TaskReader(loading);
     this.roles = new RoleReader(loading, this, playbookFolder);
     this.imports = new ImportReader(loading, this, tasks, playbookFolder);

@@ -369,7 +369,7 @@ final class TaskReader {
         .value(key)
         .filter(
             value -> {
-              if (!fits(form, value)) {
+              if (!fits(form, value) && !(fields.isAnsible() && form != Loop.Form.LOOP)) {
                 fields.reportError(
                     "Invalid keyword value",
                     value.place(),
@@ -392,7 +392,7 @@ final class TaskReader {
   }
 
   /** Returns whether a form of loop accepts a value, or may accept what it yields. */
-  static boolean fits(Loop.Form form, Value value) {
+  private static boolean fits(Loop.Form form, Value value) {
     return (value instanceof Value.Text text && text.template())
         || switch (form) {
           case DICT -> value instanceof Value.Entries;

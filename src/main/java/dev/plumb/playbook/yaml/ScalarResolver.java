@@ -82,8 +82,12 @@ final class ScalarResolver {
     }
     Diagnostics failures = new Diagnostics();
     Value plain = decryption.decryptValue(encrypted, place, failures);
-    return failures.all().stream().filter(Diagnostic::isError).findFirst()
-        .map(failure -> (failure.summary() + ". " + failure.detail()).replaceAll("[\\\\']", "\\\\$0"))
+    return failures.all().stream()
+        .filter(Diagnostic::isError)
+        .findFirst()
+        .map(
+            failure ->
+                (failure.summary() + ". " + failure.detail()).replaceAll("[\\\\']", "\\\\$0"))
         .<Value>map(why -> Value.written("{{ undef() | mandatory('" + why + "') }}", place))
         .orElse(plain);
   }

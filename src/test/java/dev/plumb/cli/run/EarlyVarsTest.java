@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.diagnostic.Place;
 import dev.plumb.process.TestEnvironments;
+import dev.plumb.template.Templates;
 import dev.plumb.value.Value;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -23,7 +24,7 @@ class EarlyVarsTest {
                 out, out, false, Map.of("ORDER", "free"), Path.of("."), Optional.empty()));
 
     assertThat(
-            EarlyVars.templates(Map.of(), outside)
+            EarlyVars.templates(Map.of(), () -> new Templates(outside))
                 .render(new Value.Text("${env('ORDER', 'linear')}", true, Place.NONE), Map.of()))
         .map(Value::toString)
         .contains("free");
