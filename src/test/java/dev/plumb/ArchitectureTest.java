@@ -92,6 +92,7 @@ class ArchitectureTest {
               "change",
               "state",
               "remote",
+              "json",
               "value",
               "diagnostic"),
           row(
@@ -595,7 +596,7 @@ class ArchitectureTest {
   static final ArchRule onlyClassesThatFewRunsLoadNameBouncyCastle =
       noClasses()
           .that()
-          .haveNameNotMatching(".*\\.(Sntrup|KeyWrap|Bcrypt)")
+          .haveNameNotMatching(".*\\.(CertificateFields|PublicKeyInfo|Sntrup|KeyWrap|Bcrypt)")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.bouncycastle..");

@@ -33,7 +33,9 @@ import dev.plumb.builtin.control.ValidateArgumentSpecModule;
 import dev.plumb.builtin.crypto.HtpasswdModule;
 import dev.plumb.builtin.crypto.OpensshKeypairModule;
 import dev.plumb.builtin.crypto.OpensslCsrModule;
+import dev.plumb.builtin.crypto.OpensslPrivatekeyInfoModule;
 import dev.plumb.builtin.crypto.OpensslPrivatekeyModule;
+import dev.plumb.builtin.crypto.X509CertificateInfoModule;
 import dev.plumb.builtin.crypto.X509CertificateModule;
 import dev.plumb.builtin.database.MysqlDbModule;
 import dev.plumb.builtin.database.MysqlReplicationModule;
@@ -222,6 +224,7 @@ public final class Modules {
         new OpensshKeypairModule(),
         new LabelledModule<>(new OpensslCsrModule()),
         new LabelledModule<>(new OpensslPrivatekeyModule()),
+        new OpensslPrivatekeyInfoModule(),
         new PackageModule(),
         new PackageFactsModule(),
         new PamLimitsModule(),
@@ -261,13 +264,14 @@ public final class Modules {
         new TimezoneModule(),
         new UfwModule(),
         new UnarchiveModule(),
-        new UriModule(),
+        new LabelledModule<>(new UriModule()),
         new UserModule(),
         new ValidateArgumentSpecModule(),
         new WaitForModule(),
         new WaitForConnectionModule(),
         new WeaveModule(),
         new LabelledModule<>(new X509CertificateModule()),
+        new X509CertificateInfoModule(),
         new LabelledModule<>(new XmlModule()),
         new LabelledModule<>(new YumRepositoryModule()),
         new ZookeeperModule());

@@ -26,7 +26,7 @@ final class YamlTranslator {
 
   /** Keys whose values are expressions without braces. */
   private static final Set<String> EXPRESSIONS =
-      Set.of("when", "changed_when", "failed_when", "until", "that", "var");
+      Set.of("when", "changed_when", "failed_when", "until", "break_when", "that", "var");
 
   private static final String NO_LABELS = "the host does not use SELinux";
 

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a value as JSON, keys in the order of the mapping. */
@@ -68,6 +69,27 @@ public final class JsonWriter {
     return value instanceof Value.Items || value instanceof Value.Entries
         ? readable(value)
         : value.toString();
+  }
+
+  /** Returns one line as Python's {@code json.dumps} writes it: in ASCII, with spaces. */
+  public static String likePython(Value value) {
+    return switch (value) {
+      case Value.Items items ->
+          items.list().stream()
+              .map(JsonWriter::likePython)
+              .collect(Collectors.joining(", ", "[", "]"));
+      case Value.Entries entries ->
+          entries.map().entrySet().stream()
+              .map(
+                  entry ->
+                      likePython(Value.text(entry.getKey())) + ": " + likePython(entry.getValue()))
+              .collect(Collectors.joining(", ", "{", "}"));
+      default ->
+          write(value)
+              .chars()
+              .mapToObj(c -> c < 128 ? Character.toString(c) : "\\u%04x".formatted(c))
+              .collect(Collectors.joining());
+    };
   }
 
   private static String write(Value value, @Nullable PrettyPrinter printer, boolean partly) {

@@ -125,6 +125,7 @@ final class VariableUsage {
             task.inherited().when().stream().map(WhenCondition::expression),
             task.changedWhen().stream().flatMap(List::stream),
             task.failedWhen().stream().flatMap(List::stream),
+            task.loop().stream().flatMap(loop -> loop.breakWhen().stream()),
             task.inherited().ignoreErrors().stream(),
             task.inherited().noLog().stream(),
             task.inherited().become().become().stream(),

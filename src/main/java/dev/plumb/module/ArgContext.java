@@ -2,6 +2,7 @@ package dev.plumb.module;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.FileSource;
@@ -13,6 +14,7 @@ import dev.plumb.value.Secret;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -88,6 +90,33 @@ public interface ArgContext {
     return found instanceof Value.Items items
         ? items.list().stream().findFirst()
         : Optional.empty();
+  }
+
+  /**
+   * An argument of any value, with the files of this machine that it names: the {@code filename} of
+   * each mapping in a mapping, as in the parts of a form.
+   *
+   * @param files those that exist, by name. Only the module can tell whether a name means a file.
+   */
+  @Canonical.StoredAs("")
+  record WithFiles(Value value, @Canonical.Added Map<String, Content> files) {
+
+    static WithFiles read(Value value, Place place, ArgContext context) {
+      Map<String, Content> files = new HashMap<>();
+      for (Value part :
+          value instanceof Value.Entries parts ? parts.map().values() : List.<Value>of()) {
+        if (part instanceof Value.Entries entries
+            && entries.get("content").isEmpty()
+            && entries.get("filename").orElse(null) instanceof Value.Text name) {
+          try {
+            files.put(name.text(), context.file(name.text(), place));
+          } catch (BadInputException _) {
+            // The module reports a file that it needs.
+          }
+        }
+      }
+      return new WithFiles(value, files);
+    }
   }
 
   /**

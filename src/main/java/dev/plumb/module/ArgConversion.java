@@ -3,6 +3,7 @@ package dev.plumb.module;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.json.JsonWriter;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.ModeChange;
@@ -62,7 +63,11 @@ final class ArgConversion {
       case Class<?> c when c == Value.Entries.class -> throw mustBe(type, value);
       case Class<?> c when c == String.class -> text(value);
       case Class<?> c when c == Secret.class -> Secret.of(text(value));
-      case Class<?> c when c == Content.class -> Content.utf8(text(value));
+      case Class<?> c when c == Content.class ->
+          Content.utf8(
+              value instanceof Value.Entries || value instanceof Value.Items
+                  ? JsonWriter.likePython(value)
+                  : text(value));
       case Class<?> c when c == boolean.class || c == Boolean.class -> bool(value);
       case Class<?> c when c == int.class || c == Integer.class ->
           Math.toIntExact(wholeNumber(value));
@@ -211,7 +216,7 @@ final class ArgConversion {
       case Class<?> c when c == Duration.class -> "a time in seconds";
       case Class<?> c when c == Value.Entries.class || c == ArgContext.ByVariable.class ->
           "a mapping";
-      case Class<?> c when c == Value.class -> "any value";
+      case Class<?> c when c == Value.class || c == ArgContext.WithFiles.class -> "any value";
       case Class<?> c when c == Condition.class || c == Expression.class -> "an expression";
       case Class<?> c when c.isEnum() ->
           Stream.of(c.getEnumConstants())

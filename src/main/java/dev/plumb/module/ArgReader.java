@@ -337,7 +337,8 @@ public final class ArgReader<S extends Record> {
           value.isPresent()
               ? convert(arg, value.get(), false, context, new Diagnostics())
               : arg.absentValue(context);
-      if (Boolean.valueOf(!name.startsWith("!")).equals(actual)) {
+      if (Boolean.valueOf(!name.startsWith("!"))
+          .equals(actual instanceof Optional<?> given ? given.orElse(null) : actual)) {
         return true;
       }
     }

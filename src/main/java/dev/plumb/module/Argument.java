@@ -34,8 +34,9 @@ import org.jspecify.annotations.Nullable;
  * enums (their names in lower case, with {@code -} or {@code _}), {@link Value}, {@link
  * Value.Entries}, {@link Content}, {@link FileSource}, {@link FileTree}, {@link LocalDestination},
  * {@link Condition}, {@link Expression}, {@link Secret}, {@link FileMode}, {@link ModeChange},
- * {@link ArgContext.ByVariable}, every class with a public static {@code of(String)}, records whose
- * components are arguments again, and Optional, List and Map&lt;String, X&gt; of these.
+ * {@link ArgContext.ByVariable}, {@link ArgContext.WithFiles}, every class with a public static
+ * {@code of(String)}, records whose components are arguments again, and Optional, List and
+ * Map&lt;String, X&gt; of these.
  */
 public final class Argument {
 
@@ -285,6 +286,10 @@ public final class Argument {
           isA(List.class) && whole instanceof Value.Items list ? list.list() : List.of(whole);
       return asDeclared(each(items, one -> ArgReader.group(c, one, context)));
     }
+    if (unwrapped() == ArgContext.WithFiles.class) {
+      return asDeclared(
+          List.of(ArgContext.WithFiles.read(context.render(raw), raw.place(), context)));
+    }
     Value value = withPythonsBooleans(withoutFoldedEnd(context.render(raw)), raw.place());
     if (unwrapped() == Secret.class && value instanceof Value.Text text) {
       context.registerSecret(Secret.of(text.text()));
@@ -366,7 +371,11 @@ public final class Argument {
 
   /** As {@link #read}, for a {@link FileSource} on the host itself. */
   Object readOnHost(Value raw, ArgContext context) {
-    String path = text(HostPaths.absolute(context.render(raw), raw, context));
+    Value value = withoutFoldedEnd(context.render(raw));
+    if (text(value).matches("[A-Za-z][A-Za-z0-9+.-]*://.*")) {
+      return asDeclared(List.of(new FileSource.Url(text(value))));
+    }
+    String path = text(HostPaths.absolute(value, raw, context));
     return asDeclared(List.of(new FileSource.OnHost(RemotePath.of(path), path.endsWith("/"))));
   }
 

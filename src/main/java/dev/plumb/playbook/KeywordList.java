@@ -82,7 +82,7 @@ final class KeywordList {
       delay | The seconds between retries (default: 5). | 1
       listen | For a handler: additional names that notify it. | certificates changed
       loop | A list; the task runs for each item. | [a, b]
-      loop_control | Options of the loop: label, loop_var, index_var, extended, pause. | {label: '${item.name}'}
+      loop_control | Options of the loop: label, loop_var, index_var, extended, pause, break_when. | {label: '${item.name}'}
       with_list | Same as loop. | [a, b]
       with_items | Same as loop, but nested lists are flattened by one level. | [a, [b, c]]
       with_flattened | Same as loop, but nested lists are flattened completely. | [a, [b, [c]]]
@@ -102,6 +102,7 @@ final class KeywordList {
       index_var | The name of the index variable; the index starts at 0. | i
       extended | Whether the variable ansible_loop has index, first, last, length, previtem, nextitem and allitems. | true
       pause | The seconds between items. | 2
+      break_when | Conditions that end the loop after an item if all of them are true. | answer.rc == 0
       [statement]
       block | A group of tasks. |
       rescue | Tasks to run if a task of the block fails, instead of the remaining ones. |

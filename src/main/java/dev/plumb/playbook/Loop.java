@@ -1,6 +1,7 @@
 package dev.plumb.playbook;
 
 import dev.plumb.value.Value;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param label the text to show for an item; default: the item
  * @param pause the seconds between items
  * @param extended whether {@code ansible_loop} describes the position of the item
+ * @param breakWhen conditions that end the loop after an item if all of them hold
  */
 public record Loop(
     Form form,
@@ -21,7 +23,8 @@ public record Loop(
     Optional<String> indexVar,
     Optional<Value> label,
     Optional<Value> pause,
-    boolean extended) {
+    boolean extended,
+    List<Value> breakWhen) {
 
   /** The forms of a loop, by Ansible's keyword. */
   public enum Form {

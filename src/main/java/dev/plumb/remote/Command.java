@@ -37,6 +37,12 @@ public record Command(
   /** A line for scripts that start a user's program, which gets {@code PATH=$task_path}. */
   public static final String EXTEND_PATH = "task_path=$PATH PATH=$PATH:" + SYSTEM_PATH + "\n";
 
+  /**
+   * The environment of a user's program: plumb's own commands have {@code LC_ALL=C}. The empty
+   * value stands for the value of the task or else of the login, which may have none.
+   */
+  public static final Map<String, String> LOCALE_OF_THE_LOGIN = Map.of("LC_ALL", "");
+
   /** The variable that marks a command as {@link #uninterrupted}. */
   private static final String UNINTERRUPTED = "PLUMB_UNINTERRUPTED";
 

@@ -1,13 +1,18 @@
 package dev.plumb.transport;
 
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.remote.BecomeOptions;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Target;
+import dev.plumb.transport.shell.BecomeCommand;
 import java.io.IOException;
 import java.util.stream.Stream;
 
 /** Explains why no shell could be started on a reachable host. */
 final class ConnectErrors {
+
+  /** What sudo prints under the setting requiretty. */
+  static final String NEEDS_TERMINAL = "must have a tty";
 
   private ConnectErrors() {}
 
@@ -44,11 +49,14 @@ final class ConnectErrors {
     String host = target.host().toString();
     String program = target.become().method().toString();
     if (wrongPassword || said.contains("Authentication failure")) {
-      return program
+      boolean bySu =
+          target.become().method() == BecomeOptions.Method.SU
+              && !BecomeCommand.startsWithSudo(target.become());
+      return (BecomeCommand.startsWithSudo(target.become()) ? "sudo" : program)
           + " on "
           + host
           + " rejected the password of "
-          + login
+          + (bySu ? user : login)
           + ". plumb tries it once."
           + " Check ansible_become_password for this host, or run with -K and enter it.";
     }
@@ -57,6 +65,10 @@ final class ConnectErrors {
         "a password is required",
         "interactive authentication is required",
         "Interaction is required")) {
+      if (target.become().password().isPresent()) {
+        return "The program that lets %s become %s on %s does not read the password from plumb. Use the become_method sudo or su, or allow it without a password."
+            .formatted(login, user, host);
+      }
       return login
           + " may become "
           + user
@@ -74,12 +86,12 @@ final class ConnectErrors {
           + host
           + ": the sudoers policy denies it.";
     }
-    if (said.contains("must have a tty")) {
+    if (said.contains(NEEDS_TERMINAL)) {
       return "The sudoers policy on "
           + host
-          + " requires a terminal, which plumb does not use. Add \"Defaults:"
+          + " requires a terminal, which plumb creates with the program script of util-linux. Install it, or add \"Defaults:"
           + login
-          + " !requiretty\" to it.";
+          + " !requiretty\" to the policy.";
     }
     if (said.contains("plumb: cannot start programs")) {
       return login

@@ -62,6 +62,10 @@ public class ShellHost implements RemoteHost {
 
   @Override
   public List<Reply> send(List<Request> requests) {
+    return starter.withTerminalIfRequired(() -> sendOnce(requests));
+  }
+
+  private List<Reply> sendOnce(List<Request> requests) {
     Map<RunAs, List<Integer>> byUser = new LinkedHashMap<>();
     Reply[] replies = new Reply[requests.size()];
     for (int i = 0; i < replies.length; i++) {
@@ -137,6 +141,10 @@ public class ShellHost implements RemoteHost {
 
   @Override
   public StreamedProcess stream(RunAs as, Command command) {
+    return starter.withTerminalIfRequired(() -> streamOnce(as, command));
+  }
+
+  private StreamedProcess streamOnce(RunAs as, Command command) {
     RunAs user = userOf(as);
     discardShellsIf(link.discardLost());
     Shell shell;

@@ -16,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Starts the shells of a host. */
 final class ShellStarter {
@@ -29,6 +30,7 @@ final class ShellStarter {
   private final BooleanSupplier isLate;
   private final SecureRandom random = new SecureRandom();
   private volatile TransportObserver observer = TransportObserver.NONE;
+  private volatile boolean needsTerminal;
 
   /**
    * @param isLate whether other shells have answered questions before
@@ -63,6 +65,9 @@ final class ShellStarter {
         as.user().isEmpty()
             ? ShellLoop.loginCommand(greeting)
             : BecomeCommand.of(target.become(), as.toString(), greeting, prompt);
+    if (needsTerminal && as.user().isPresent()) {
+      words = BecomeCommand.inTerminal(words);
+    }
     Optional<Script> script =
         first
             .filter(
@@ -104,7 +109,26 @@ final class ShellStarter {
     }
   }
 
+  /**
+   * Runs work that starts shells, and runs it again if sudo turns out to require a terminal. A
+   * shell that does not start has run nothing.
+   */
+  <T> T withTerminalIfRequired(Supplier<T> work) {
+    boolean hadTerminal = needsTerminal;
+    try {
+      return work.get();
+    } catch (UnreachableException e) {
+      if (hadTerminal || !needsTerminal) {
+        throw e;
+      }
+      return work.get();
+    }
+  }
+
   UnreachableException failed(RunAs user, Shell.StartException e) {
+    if (e.output().contains(ConnectErrors.NEEDS_TERMINAL)) {
+      needsTerminal = true;
+    }
     return new UnreachableException(
         ConnectErrors.shellFailed(target, link.loginUser(), user, e), user.user().isPresent());
   }

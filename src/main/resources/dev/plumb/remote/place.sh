@@ -103,7 +103,38 @@ inherit() {
   if [ "$stage_dir" ]; then case $old_mode in ????) old_mode=${old_mode#?} ;; esac; fi
   place_mode=${place_mode:-$old_mode}
   if [ -n "$place_owner$place_group" ] || [ "$1:$2" != "$5:$6" ]; then place_owner=${place_owner:-$5} place_group=${place_group:-$6}; fi
+  old_permissions="$5 $6 $7"
 }
+
+# Gives the staged file the access control list, the extended attributes and the SELinux label of the old one.
+# The owner is set by then, and the mode is set afterwards: nobody must get access in between.
+carry_over() (
+  if [ "$stage_dir" ]; then
+    # Somebody else may have put the old file there, so it counts only if it has the owner of the new one.
+    if [ -z "$old_digest" ]; then
+      # opened exits if it fails, so it is tried first.
+      ( cd .. && opened ) 2>/dev/null || exit 0
+      exec 9<.
+      cd .. && opened && cd -P /proc/self/fd/9 || exit 1
+    fi
+    [ "$(stat -L -c %u /proc/self/fd/3 3<&3)" = "$(stat -c %u -- "$staged_file")" ] || exit 0
+  elif [ -z "$old_digest" ]; then
+    [ -r "$old_file" ] || exit 0
+    exec 3<"$old_file"
+  fi
+  set -- /proc/self/fd/3 "$staged_file"
+  [ ! -e /sys/fs/selinux/enforce ] || chcon --reference="$1" -- "$2" 3<&3 2>/dev/null
+  # BusyBox's cp lacks these options, and some file systems lack extended attributes.
+  if [ "$(stat -c '%u %g' -- "$2") ${place_mode#0}" = "$old_permissions" ]; then
+    cp -L --attributes-only --preserve=mode,xattr -- "$@" 3<&3 2>/dev/null && exit 0
+  else
+    cp -L --attributes-only --preserve=xattr -- "$@" 3<&3 2>/dev/null
+  fi
+  case $(ls -ldL -- "$1" 3<&3) in ??????????+*) ;; *) exit 0 ;; esac
+  access_list=$(getfacl -cnpE -- "$1" 3<&3) &&
+    printf '%s\n' "$access_list" | sed 's/^mask::.*/mask::-/; s/^other::.*/other::-/' | setfacl --set-file=- -- "$2" ||
+    no "$entry_path was not replaced: its access control list could not be kept; install the package acl"
+)
 
 # Whether the working directory and all above it are "mine".
 # shellcheck disable=SC2164
@@ -131,7 +162,7 @@ keep() {
 
 # place PATH MODE USER GROUP BACKUP FOLLOW ID [WORD...]
 place() {
-  place_mode=$2 place_owner=$3 place_group=$4 place_backup=$5 place_follow=$6 place_id=$7 staged_file= stage_dir=
+  place_mode=$2 place_owner=$3 place_group=$4 place_backup=$5 place_follow=$6 place_id=$7 staged_file= stage_dir= old_permissions=
   at_exit tidy
   enter "$1" "$place_follow"
   shift 7
@@ -159,6 +190,7 @@ place() {
   if [ "$old_digest" ]; then inherit $(stat -L -c '%u %g %a %f' -- "$staged_file" /proc/self/fd/3 3<&3)
   elif [ ! -L "$old_file" ] && [ -e "$old_file" ]; then inherit $(stat -c '%u %g %a %f' -- "$staged_file" "$old_file"); fi
   if [ -n "$place_owner$place_group" ]; then chown -h -- "$place_owner${place_group:+:$place_group}" "$staged_file" || exit 1; fi
+  [ -z "$old_permissions" ] || carry_over || exit 1
   chmod -- "${place_mode:-+r}" "$staged_file" || exit 1
   sync -- "$staged_file" 2>/dev/null
   approve "$@"

@@ -20,7 +20,9 @@ class ReleasedSurfaceTest {
 
     assertThat(
             Files.readAllLines(Path.of("src/test/resources/released/surface.txt")).stream()
-                .filter(line -> !today.contains(line)))
+                .filter(line -> !today.contains(line))
+                // An argument that takes any string today still takes its choices.
+                .filter(line -> !today.contains(line.replaceFirst("^(choice .*) \\S+$", "$1 *"))))
         .as("Missing today. For a line \"digested\", see Canonical.Added and Canonical.StoredAs")
         .isEmpty();
   }

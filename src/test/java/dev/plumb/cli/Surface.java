@@ -110,6 +110,9 @@ final class Surface {
           lines.add("choice " + prefix + argument.name() + " " + choice);
         }
       }
+      if (argument.typeDescription().equals("a string")) {
+        lines.add("choice " + prefix + argument.name() + " *");
+      }
       arguments(prefix + argument.name() + ".", argument.nested());
     }
   }
@@ -134,7 +137,9 @@ final class Surface {
       if (Arrays.stream(component.getAnnotations()).noneMatch(mark -> is(mark, "Added"))) {
         String inner = shape(component.getGenericType(), path);
         boolean isInline = component.getType().isRecord() && name(component.getType()).isEmpty();
-        parts.add(isInline ? inner : component.getName() + (inner.isEmpty() ? "" : ":" + inner));
+        // A record without a name around a single value has the text of that value.
+        boolean isPlain = inner.matches("\\w*");
+        parts.add(isInline ? inner : component.getName() + (isPlain ? "" : ":" + inner));
       }
     }
     String name = name(record);

@@ -79,7 +79,11 @@ public final class LocalModuleRunner {
           case Plan.Waiting<T> _, Plan.Blocked<T> _, Plan.Refused<T> _ ->
               fail("cannot be applied: %s", ModuleHarness.Planned.show(plan));
         };
-    assertWithin(module.module().footprint(spec), before);
+    // A footprint is about the host, and a saved file is on the control machine.
+    if (!(plan instanceof Plan.Needed<T> needed
+        && needed.changes().getFirst().steps().stream().anyMatch(Step.Save.class::isInstance))) {
+      assertWithin(module.module().footprint(spec), before);
+    }
     T found = probe(module, spec);
     if (mustSettle) {
       assertThat(ModuleHarness.Planned.show(module.module().plan(spec, found)))

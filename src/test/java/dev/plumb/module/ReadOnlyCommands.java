@@ -120,6 +120,7 @@ final class ReadOnlyCommands {
           Map.entry("iptables", args -> args.contains("-C")),
           Map.entry("iptables-save", without("-M", "--modprobe")),
           Map.entry("ip6tables-save", without("-M", "--modprobe")),
+          Map.entry("wget", args -> String.join(" ", args).contains("-O - ")),
           Map.entry("curl", ReadOnlyCommands::onlyGets),
           Map.entry("calicoctl", first("get")),
           Map.entry("cmp", ANY_ARGUMENTS),
@@ -228,7 +229,7 @@ final class ReadOnlyCommands {
       }
     }
     return Stream.of(
-            plain.replaceAll("[0-9]?>&[0-9-]", "").split("\\$\\(|`|;|\\n|\\|\\||&&|\\||&|\\)"))
+            plain.replaceAll("[0-9]?[<>]&[0-9-]", "").split("\\$\\(|`|;|\\n|\\|\\||&&|\\||&|\\)"))
         .map(part -> Stream.of(part.strip().split("\\s+")).filter(word -> !word.isEmpty()))
         .map(
             part ->

@@ -358,7 +358,7 @@ class EveryShellTest {
       delimiter = '|',
       textBlock =
           """
-          sudo: sorry, you must have a tty to run sudo | Add "Defaults:me !requiretty" to it.
+          sudo: sorry, you must have a tty to run sudo | add "Defaults:me !requiretty" to the policy.
           plumb: cannot start programs | (NOEXEC). Allow it with the tag EXEC.
           """)
   void explainsWhatSudoersForbids(String output, String explanation) {

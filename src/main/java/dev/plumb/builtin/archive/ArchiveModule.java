@@ -21,6 +21,7 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
@@ -63,12 +64,21 @@ public final class ArchiveModule
       @Arg(doc = "Whether to pack a single file into an archive instead of only compressing it.")
           boolean forceArchive,
       @Arg(doc = "Whether to remove the files after they are packed.") boolean remove,
+      @Canonical.Added
+          @Arg(
+              doc = "Patterns for paths within the archive to omit; * also matches slashes.",
+              example = "['*.log']")
+          List<String> exclusionPatterns,
       Permissions access,
       WriteOptions write,
       FileLabels labels)
       implements LabelledModule.Labelled {
 
     Spec {
+      if (remove && !exclusionPatterns.isEmpty()) {
+        throw new IllegalArgumentException(
+            "must not have \"remove\" with \"exclusion_patterns\": it would delete files that are not packed");
+      }
       if (path.isEmpty()) {
         throw new IllegalArgumentException("must have a file in \"path\"");
       }
@@ -91,6 +101,8 @@ public final class ArchiveModule
                   lines(path),
                   "PLUMB_EXCLUDED",
                   lines(excludePath),
+                  "PLUMB_PATTERNS",
+                  String.join("\n", exclusionPatterns),
                   "PLUMB_FORMAT",
                   format.name().toLowerCase(Locale.ROOT),
                   "PLUMB_FORCE",
@@ -131,8 +143,21 @@ public final class ArchiveModule
    * What the host has.
    *
    * @param obstacle the path that prevents packing; empty without one
+   * @param paths the records of archive-paths.sh, for the result
    */
-  record Found(FileEntry archive, Comparison content, String obstacle) {}
+  record Found(FileEntry archive, Comparison content, String obstacle, List<String> paths) {
+
+    Found(FileEntry archive, Comparison content, String obstacle) {
+      this(archive, content, obstacle, List.of());
+    }
+
+    private List<String> paths(String key) {
+      return paths.stream()
+          .filter(line -> line.startsWith(key + " "))
+          .map(line -> line.substring(key.length() + 1))
+          .toList();
+    }
+  }
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -159,6 +184,19 @@ public final class ArchiveModule
 
   @Override
   public Probe<Found> probe(Spec spec) {
+    return probeWithoutResult(spec)
+        .and(
+            Probe.output(spec.with(ArchiveScripts.PATHS.command())),
+            (found, paths) ->
+                new Found(
+                    found.archive(),
+                    found.content(),
+                    found.obstacle(),
+                    List.of(paths.split("\0"))));
+  }
+
+  @Override
+  public Probe<Found> probeWithoutResult(Spec spec) {
     return Probe.combine(
         FileEntry.probeFollowingLinks(spec.dest().value()),
         Probe.of(
@@ -254,6 +292,27 @@ public final class ArchiveModule
 
   @Override
   public Map<String, Value> result(Spec spec, Found found, List<Exec> ran) {
-    return found.archive().result(spec.dest());
+    return result(spec, found, found, ran);
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, Found before, Found found, List<Exec> ran) {
+    Map<String, Value> result = found.archive().result(spec.dest());
+    for (String key : List.of("archived", "missing", "expanded_paths", "expanded_exclude_paths")) {
+      result.put(key, Value.texts(before.paths(key)));
+    }
+    result.put("arcroot", Value.text(String.join("", before.paths("arcroot"))));
+    boolean compressed =
+        !before.paths("single").isEmpty()
+            && spec.format() != Format.TAR
+            && spec.format() != Format.ZIP;
+    boolean incomplete = !before.paths("missing").isEmpty() && !before.paths("archived").isEmpty();
+    result.put(
+        "dest_state",
+        Value.text(
+            found.archive() instanceof FileEntry.Missing
+                ? "absent"
+                : compressed ? "compress" : incomplete ? "incomplete" : "archive"));
+    return result;
   }
 }

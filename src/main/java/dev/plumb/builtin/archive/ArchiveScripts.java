@@ -7,6 +7,8 @@ final class ArchiveScripts {
 
   static final ShellScript QUERY = ShellScript.of(ArchiveScripts.class, "archive-query.sh");
 
+  static final ShellScript PATHS = ShellScript.of(ArchiveScripts.class, "archive-paths.sh");
+
   static final ShellScript HOOKS = ShellScript.of(ArchiveScripts.class, "archive-hooks.sh");
 
   static final ShellScript REMOVE = ShellScript.of(ArchiveScripts.class, "archive-remove.sh");

@@ -2,7 +2,10 @@ package dev.plumb.builtin.archive;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.host.files.FileEntry;
+import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileProblems;
+import dev.plumb.host.net.Download;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -15,6 +18,7 @@ import dev.plumb.remote.Step;
 import dev.plumb.remote.StreamSource;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.FileSource;
 import dev.plumb.value.FileTree;
 import dev.plumb.value.RemotePath;
@@ -22,7 +26,6 @@ import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,10 +38,11 @@ public final class UnarchiveModule
       @Arg(
               doc =
                   "The archive: tar with any compression, or zip. A file next to the playbook; with"
-                      + " remote_src a path on the host.",
+                      + " remote_src a path on the host, or a URL that the host downloads.",
               example = "app.tar.gz",
               from = Arg.Source.FILE,
-              onHostWhen = "remote_src !copy")
+              onHostWhen = "remote_src !copy",
+              asStoredWhen = "!decrypt")
           FileSource src,
       @Arg(doc = "The directory to unpack into. It must exist.", example = "/opt") RemotePath dest,
       @Arg(doc = "Whether src is a path on the host.") boolean remoteSrc,
@@ -57,29 +61,62 @@ public final class UnarchiveModule
               example = "u=rwX,go=rX")
           Optional<String> mode,
       @Arg(doc = "The owner of all files.", example = "app") Optional<UserName> owner,
-      @Arg(doc = "The group of all files.", example = "app") Optional<UserName> group) {
+      @Arg(doc = "The group of all files.", example = "app") Optional<UserName> group,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "Whether the server of a URL must have a certificate that the host trusts. Default: true.",
+              example = "false")
+          Optional<Boolean> validateCerts,
+      @Canonical.Added
+          @Arg(
+              doc = "Whether an archive that is encrypted by a vault is decrypted. Default: true.",
+              example = "false")
+          Optional<Boolean> decrypt,
+      @Canonical.Added @Arg(doc = "Accepted for Ansible compatibility; ignored.", example = "65536")
+          Optional<Integer> ioBufferSize,
+      @Canonical.Added @Arg(doc = "Accepted for Ansible compatibility; ignored.")
+          boolean unsafeWrites,
+      @Canonical.Added FileLabels labels) {
 
     Spec {
       if (src instanceof FileSource.Folder folder) {
         throw new IllegalArgumentException(
             "needs an archive in \"src\", but \"%s\" is a directory".formatted(folder.name()));
       }
-      String previous = "";
       for (String option : extraOpts) {
-        boolean isValue = previous.matches("--(strip-components|exclude|transform|xform)");
-        previous = option;
-        if ((!option.startsWith("-") && !isValue)
-            || option.matches("-[kbnuf]|--(keep-(old|new)|skip|backup).*")) {
+        if (option.matches("-[kbnuf]|--(keep-(old|new)|skip|backup).*")) {
           throw new IllegalArgumentException(
-              "must have options in \"extra_opts\" that begin with a dash and do not depend on the"
-                  + " files in \"dest\", but was given \"%s\"".formatted(option));
+              "must have options in \"extra_opts\" that do not depend on the files in \"dest\", but was given \"%s\""
+                  .formatted(option));
         }
       }
+      if (labels.attributes().isPresent()) {
+        throw new IllegalArgumentException(
+            "does not support \"attributes\"; set them with the module file");
+      }
+    }
+
+    /** Returns the command with what the scripts read from the environment and standard input. */
+    Command applyTo(Command script) {
+      Command command =
+          script.withEnvironment(
+              Map.of(
+                  "PLUMB_CREATES", creates.map(RemotePath::value).orElse(""),
+                  "PLUMB_LABEL", String.join("\n", labels.options()),
+                  "PLUMB_ATTRIBUTES",
+                      (mode.isPresent() ? "%a " : "")
+                          + (owner.isPresent() ? "%u " : "")
+                          + (group.isPresent() ? "%g" : "")));
+      return src instanceof FileSource.Url(String url)
+          ? Download.of(url, validateCerts.orElse(true)).applyTo(command)
+          : command;
     }
 
     /** All that decides about the files, for comparison with the last run. */
     String options() {
-      return (keepNewer ? "keep newer\t" : "")
+      return String.join("", labels.options())
+          + (keepNewer ? "keep newer\t" : "")
           + String.join(
               "\t",
               List.of(
@@ -107,7 +144,12 @@ public final class UnarchiveModule
    *
    * @param files the paths in the archive, if they were asked for
    */
-  record Found(Comparison directory, List<String> files) {}
+  record Found(Comparison directory, List<String> files, FileEntry dest) {
+
+    Found(Comparison directory, List<String> files) {
+      this(directory, files, new FileEntry.Missing());
+    }
+  }
 
   private static final ShellScript QUERY =
       ShellScript.of(UnarchiveModule.class, "unarchive-query.sh");
@@ -140,18 +182,22 @@ public final class UnarchiveModule
         switch (spec.src()) {
           case FileSource.Upload(String _, var content, var _) -> content.sha256().hex();
           case FileSource.OnHost(RemotePath path, boolean _) -> path.value();
+          case FileSource.Url _ -> "url";
           case FileSource.Folder folder -> throw new IllegalStateException(folder.name());
         };
     return Probe.of(
-        QUERY
-            .command(
-                spec.dest().value(),
-                spec.creates().map(RemotePath::value).orElse(""),
-                archive,
-                spec.options(),
-                spec.listFiles() ? "yes" : "")
-            .withTimeout(Duration.ofMinutes(10)),
-        UnarchiveModule::parse);
+            spec.applyTo(
+                    QUERY.command(
+                        spec.dest().value(),
+                        spec.creates().map(RemotePath::value).orElse(""),
+                        archive,
+                        spec.options(),
+                        spec.listFiles() ? "yes" : ""))
+                .withTimeout(Duration.ofMinutes(10)),
+            UnarchiveModule::parse)
+        .and(
+            FileEntry.probeFollowingLinks(spec.dest().value()),
+            (found, dest) -> new Found(found.directory(), found.files(), dest));
   }
 
   private static Reading<Found> parse(Exec.Exited answer) {
@@ -192,7 +238,9 @@ public final class UnarchiveModule
     List<String> words = new ArrayList<>();
     words.add(spec.dest().value());
     words.add(
-        spec.src() instanceof FileSource.OnHost(RemotePath path, boolean _) ? path.value() : "");
+        spec.src() instanceof FileSource.OnHost(RemotePath path, boolean _)
+            ? path.value()
+            : sent ? "" : "url");
     words.add(spec.options());
     words.add(spec.mode().orElse(""));
     words.add(owner);
@@ -201,10 +249,7 @@ public final class UnarchiveModule
     words.add(spec.keepNewer() ? "yes" : "");
     words.addAll(spec.extraOpts());
     Command unpack =
-        UNPACK
-            .command(words.toArray(String[]::new))
-            .withEnvironment(
-                Map.of("PLUMB_CREATES", spec.creates().map(RemotePath::value).orElse("")))
+        spec.applyTo(UNPACK.command(words.toArray(String[]::new)))
             .withTimeout(Duration.ofMinutes(30));
     return sent
         ? new Step.Pipe(
@@ -224,8 +269,7 @@ public final class UnarchiveModule
         spec.src() instanceof FileSource.OnHost(RemotePath path, boolean _)
             ? path.value()
             : spec.src().name();
-    Map<String, Value> result = new LinkedHashMap<>();
-    result.put("dest", Value.text(spec.dest().value()));
+    Map<String, Value> result = found.dest().result(spec.dest());
     result.put("src", Value.text(src));
     if (spec.listFiles()) {
       result.put("files", Value.texts(found.files()));

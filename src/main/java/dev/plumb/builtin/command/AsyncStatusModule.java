@@ -57,7 +57,7 @@ public final class AsyncStatusModule
   private static final String STATUS =
       FOLDER
           + """
-          if [ "$1" = 0 ]; then echo 0
+          if [ "$1" = 0 ] || [ "$1" = 1 ]; then echo 0
           elif [ -e "$d/$1/status" ]; then cat -- "$d/$1/status"
           elif [ -d "$d/$1" ]; then echo running
           else echo none; fi
@@ -93,7 +93,7 @@ public final class AsyncStatusModule
   @Override
   public Plan<JobState> plan(Spec spec, JobState job) {
     if (spec.mode() == Mode.CLEANUP) {
-      return job.status().equals("none") || spec.jid().equals("0")
+      return job.status().equals("none") || spec.jid().length() == 1
           ? Plan.inSync()
           : Plan.of(
               List.of(
@@ -102,7 +102,14 @@ public final class AsyncStatusModule
               new JobState("none", "", ""));
     }
     return switch (job.status()) {
-      case "running", "0" -> Plan.inSync();
+      case "running" -> Plan.inSync();
+      // The ID 0 stands for a task without changes; a job exists only for steps.
+      case "0" ->
+          spec.jid().equals("0")
+              ? Plan.inSync()
+              : new Plan.Action<>(
+                  List.of(Change.of("job", "started", "finished", Step.run("true"))),
+                  Plan.CheckVerdict.CHANGES);
       case "none" ->
           Plan.failed(
               "No such job",
@@ -123,6 +130,9 @@ public final class AsyncStatusModule
   public Map<String, Value> result(Spec spec, JobState job, List<Exec> ran) {
     Map<String, Value> result = new LinkedHashMap<>();
     result.put("ansible_job_id", Value.text(spec.jid()));
+    if (spec.mode() == Mode.CLEANUP) {
+      result.put("erased", Value.text(spec.jid()));
+    }
     result.put("started", Value.bool(true));
     result.put("finished", Value.bool(job.finished()));
     result.put("stdout", Value.text(job.stdout()));

@@ -85,6 +85,7 @@ record CommandInvocation(Command command, CommandOptions options, Value shown) {
     String out = options.stripEmptyEnds() ? withoutTrailingNewlines(stdout) : stdout;
     String err = options.stripEmptyEnds() ? withoutTrailingNewlines(stderr) : stderr;
     result.put("rc", Value.number(status));
+    result.put("msg", Value.text(status == 0 ? "" : "non-zero return code"));
     result.put("stdout", Value.text(out));
     result.put("stderr", Value.text(err));
     result.put("stdout_lines", Value.lines(out));

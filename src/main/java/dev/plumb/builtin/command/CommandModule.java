@@ -5,6 +5,7 @@ import dev.plumb.host.text.QuotedWords;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
@@ -35,6 +36,16 @@ public final class CommandModule implements InvocationModule<CommandModule.Spec>
               doc = "The program and its arguments as a list, without quoting.",
               example = "[/srv/db/upgrade, --all]")
           List<String> argv,
+      @Canonical.Added
+          @Arg(
+              doc = "Whether environment variables and ~ are replaced in the words. Default: true.",
+              example = "false")
+          Optional<Boolean> expandArgumentVars,
+      @Canonical.Added
+          @Arg(
+              doc = "Accepted for Ansible compatibility; ignored: no shell runs the program.",
+              example = "/bin/bash")
+          Optional<String> executable,
       CommandOptions options,
       @Canonical.Added Language language) {
 
@@ -58,7 +69,9 @@ public final class CommandModule implements InvocationModule<CommandModule.Spec>
   @Override
   public CommandInvocation invocation(Spec spec) {
     List<String> words = spec.cmd().map(QuotedWords::split).orElse(spec.argv());
-    return new CommandInvocation(WordVariables.expand(words), spec.options(), Value.texts(words));
+    Command command =
+        spec.expandArgumentVars().orElse(true) ? WordVariables.expand(words) : Command.of(words);
+    return new CommandInvocation(command, spec.options(), Value.texts(words));
   }
 
   /** Ansible starts the program without a shell, and reports the error number of a missing one. */

@@ -12,7 +12,6 @@ import dev.plumb.value.Content;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -78,9 +77,6 @@ record CommandOptions(
           + Command.EXTEND_PATH
           + FileErrors.EXISTS
           + "exists \"$1\" && [ -d \"$1\" ]\n";
-
-  /** plumb's own commands have LC_ALL=C, with which databases and programs write no UTF-8. */
-  private static final Map<String, String> LOCALE_OF_THE_LOGIN = Map.of("LC_ALL", "");
 
   private static final Pattern INLINE = Pattern.compile("(?:^|\\s)(creates|removes|chdir)=");
 
@@ -169,7 +165,7 @@ record CommandOptions(
   }
 
   private Command inDirectory(Command command) {
-    Command local = command.withEnvironment(LOCALE_OF_THE_LOGIN);
+    Command local = command.withEnvironment(Command.LOCALE_OF_THE_LOGIN);
     return chdir.map(local::inFolder).orElse(local);
   }
 }

@@ -6,10 +6,11 @@ import dev.plumb.host.text.QuotedWords;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
-import dev.plumb.remote.Cleanup;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.StreamSource;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.FileSource;
 import dev.plumb.value.FileTree;
 import dev.plumb.value.Value;
@@ -31,6 +32,11 @@ public final class ScriptModule implements InvocationModule<ScriptModule.Spec> {
           FileSource cmd,
       @Arg(doc = "The program that runs the script.", example = "/usr/bin/python3")
           Optional<String> executable,
+      @Canonical.Added
+          @Arg(
+              doc = "Accepted for Ansible compatibility; an encrypted script is always decrypted.",
+              example = "true")
+          Optional<Boolean> decrypt,
       CommandOptions options) {
 
     Spec {
@@ -50,18 +56,8 @@ public final class ScriptModule implements InvocationModule<ScriptModule.Spec> {
 
   private static final String NAME = "script";
 
-  // tar detects a stream that ends too early.
-  private static final String RUN =
-      "# script\n"
-          + Command.EXTEND_PATH
-          + Cleanup.FUNCTIONS
-          + """
-      temporary || exit
-      tar -xf - -C "$_tmp" || exit
-      e=$1
-      shift
-      PATH=$task_path $e "$_tmp/script" "$@" </dev/null
-      """;
+  private static final ShellScript RUN =
+      ShellScript.of(ScriptModule.class, "script-run.sh").with("SYSTEM_PATH", Command.SYSTEM_PATH);
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -73,7 +69,7 @@ public final class ScriptModule implements InvocationModule<ScriptModule.Spec> {
   @Override
   public CommandInvocation invocation(Spec spec) {
     return new CommandInvocation(
-        Command.shell(RUN, spec.words().toArray(String[]::new)),
+        RUN.command(spec.words().toArray(String[]::new)),
         spec.options(),
         Value.text(spec.cmd().name()));
   }

@@ -4,6 +4,7 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.remote.Command;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 
@@ -16,8 +17,12 @@ public final class ShellModule implements InvocationModule<ShellModule.Spec> {
               example = "zcat /srv/dump.gz | psql app",
               freeForm = true)
           String cmd,
-      @Arg(doc = "The shell that runs the line.", example = "/bin/bash", defaultValue = "/bin/sh")
-          RemotePath executable,
+      @Arg(
+              doc = "The shell that runs the line: an absolute path, or a name to find in PATH.",
+              from = Arg.Source.HOST_PATH,
+              example = "/bin/bash",
+              defaultValue = "/bin/sh")
+          Program executable,
       CommandOptions options) {
 
     Spec {
@@ -25,6 +30,24 @@ public final class ShellModule implements InvocationModule<ShellModule.Spec> {
         throw new IllegalArgumentException("must have a line to run");
       }
       CommandOptions.rejectInlineArguments(cmd);
+    }
+  }
+
+  /**
+   * A program.
+   *
+   * @param isSearched whether only the name of the path counts, and is searched for in PATH
+   */
+  @Canonical.StoredAs("")
+  record Program(RemotePath executable, @Canonical.Added boolean isSearched) {
+    public static Program of(String text) {
+      return text.contains("/")
+          ? new Program(RemotePath.of(text), false)
+          : new Program(RemotePath.of("/" + (text.isEmpty() ? "sh" : text)), true);
+    }
+
+    String word() {
+      return isSearched ? executable.name() : executable.value();
     }
   }
 
@@ -38,7 +61,7 @@ public final class ShellModule implements InvocationModule<ShellModule.Spec> {
   @Override
   public CommandInvocation invocation(Spec spec) {
     return new CommandInvocation(
-        Command.of(spec.executable().value(), "-c", spec.cmd()),
+        Command.of(spec.executable().word(), "-c", spec.cmd()),
         spec.options(),
         Value.text(spec.cmd()));
   }

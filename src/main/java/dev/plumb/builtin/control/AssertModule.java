@@ -1,6 +1,7 @@
 package dev.plumb.builtin.control;
 
 import dev.plumb.change.Plan;
+import dev.plumb.json.JsonWriter;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Condition;
 import dev.plumb.module.ModuleInfo;
@@ -22,9 +23,9 @@ public final class AssertModule implements ControlModule<AssertModule.Spec> {
               doc = "The message if one of them does not hold.",
               example = "Ports below 1024 need root",
               aliases = "msg")
-          Optional<String> failMsg,
+          Optional<Value> failMsg,
       @Arg(doc = "The message if all of them hold.", example = "The port is valid")
-          Optional<String> successMsg,
+          Optional<Value> successMsg,
       @Arg(doc = "Whether to print nothing if all of them hold.") boolean quiet) {
 
     Spec {
@@ -50,11 +51,19 @@ public final class AssertModule implements ControlModule<AssertModule.Spec> {
         ? Plan.inSync()
         : Plan.failed(
             "Assertion failed",
-            spec.failMsg().map(text -> text + "\n").orElse("")
+            spec.failMsg().map(AssertModule::lines).orElse("")
                 + "These expressions do not hold:"
                 + spec.failed().stream()
                     .map(condition -> "\n    " + condition.text())
                     .collect(Collectors.joining()));
+  }
+
+  /** A message can be a list of lines. */
+  private static String lines(Value message) {
+    List<Value> lines = message instanceof Value.Items items ? items.list() : List.of(message);
+    return lines.stream()
+        .map(line -> JsonWriter.text(line).stripTrailing() + "\n")
+        .collect(Collectors.joining());
   }
 
   @Override
@@ -63,10 +72,11 @@ public final class AssertModule implements ControlModule<AssertModule.Spec> {
     if (holds && spec.quiet()) {
       return Map.of();
     }
-    String message =
-        holds
-            ? spec.successMsg().orElse("All assertions passed")
-            : spec.failMsg().orElse("Assertion failed");
-    return Map.of("msg", Value.text(message));
+    return holds
+        ? Map.of("msg", spec.successMsg().orElse(Value.text("All assertions passed")))
+        : Map.of(
+            "msg", spec.failMsg().orElse(Value.text("Assertion failed")),
+            "assertion", Value.text(spec.failed().getFirst().text()),
+            "evaluated_to", Value.bool(false));
   }
 }

@@ -16,6 +16,7 @@ import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -32,6 +33,12 @@ public final class AclModule implements TaskModule<AclModule.Spec, AclModule.Fou
     GROUP,
     MASK,
     OTHER
+  }
+
+  enum Mask {
+    DEFAULT,
+    MASK,
+    NO_MASK
   }
 
   enum State {
@@ -58,10 +65,25 @@ public final class AclModule implements TaskModule<AclModule.Spec, AclModule.Fou
               doc = "Whether the entry is the default for new files in the directory.",
               aliases = "default")
           boolean isDefault,
-      @Arg(doc = "Whether it applies to all files below the directory, too.") boolean recursive,
-      @Arg(doc = "Whether symbolic links are followed.", defaultValue = "true") boolean follow) {
+      @Arg(doc = "Whether it applies to all files below the directory, too.", aliases = "recurse")
+          boolean recursive,
+      @Arg(doc = "Whether symbolic links are followed.", defaultValue = "true") boolean follow,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "Whether the mask is calculated again: default does so unless the entry is the mask.",
+              example = "no_mask",
+              defaultValue = "default")
+          Mask recalculateMask,
+      @Canonical.Added
+          @Arg(doc = "Must be false: the module manages POSIX lists.", example = "false")
+          boolean useNfsv4Acls) {
 
     Spec {
+      if (useNfsv4Acls) {
+        throw new IllegalArgumentException(
+            "does not support \"use_nfsv4_acls\"; run nfs4_setfacl with command");
+      }
       if (state == State.QUERY && recursive) {
         throw new IllegalArgumentException("must not have \"recursive\" with the state query");
       }
@@ -91,10 +113,19 @@ public final class AclModule implements TaskModule<AclModule.Spec, AclModule.Fou
       return state == State.ABSENT ? "--remove" : "--modify";
     }
 
+    private Optional<String> maskOption() {
+      return switch (recalculateMask) {
+        case DEFAULT -> Optional.empty();
+        case MASK -> Optional.of("--mask");
+        case NO_MASK -> Optional.of("--no-mask");
+      };
+    }
+
     Command test() {
       return new CommandBuilder("setfacl", "--test")
           .addIf(recursive, "--recursive")
           .addIf(!follow, "--physical")
+          .add(maskOption().stream().toArray(String[]::new))
           .add(action(), text(), "--", path.value())
           .build();
     }
@@ -102,7 +133,13 @@ public final class AclModule implements TaskModule<AclModule.Spec, AclModule.Fou
     Command setfacl() {
       return SET.command(action(), text(), path.value())
           .withEnvironment(
-              Map.of("PLUMB_FOLLOW", follow ? "yes" : "", "PLUMB_RECURSE", recursive ? "yes" : ""));
+              Map.of(
+                  "PLUMB_MASK",
+                  maskOption().orElse(""),
+                  "PLUMB_FOLLOW",
+                  follow ? "yes" : "",
+                  "PLUMB_RECURSE",
+                  recursive ? "yes" : ""));
     }
   }
 

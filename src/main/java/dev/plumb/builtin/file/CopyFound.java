@@ -6,7 +6,9 @@ import dev.plumb.host.files.TargetFile;
 import dev.plumb.state.Probe;
 import dev.plumb.value.FileSource;
 import dev.plumb.value.RemotePath;
+import dev.plumb.value.Value;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -18,7 +20,7 @@ import java.util.stream.Stream;
  * @param inside what is below it under the source's name, should it be a directory
  * @param source what is at the source, when that is on the host
  * @param below what is at the path of each entry of a directory in src
- * @param checksum the SHA-1 digest of the file, for the result
+ * @param digests of the file, by their keys in the result
  * @param difference the first one between a directory on the host and its copy
  */
 record CopyFound(
@@ -27,16 +29,16 @@ record CopyFound(
     Optional<TargetFile> inside,
     Optional<TargetFile> source,
     List<TargetFile> below,
-    Optional<String> checksum,
+    Map<String, Value> digests,
     Optional<String> difference) {
 
   CopyFound(
       TargetFile at, boolean isFolder, Optional<TargetFile> inside, Optional<TargetFile> source) {
-    this(at, isFolder, inside, source, List.of(), Optional.empty(), Optional.empty());
+    this(at, isFolder, inside, source, List.of(), Map.of(), Optional.empty());
   }
 
   CopyFound with(List<TargetFile> copied) {
-    return new CopyFound(at, isFolder, inside, source, copied, checksum, difference);
+    return new CopyFound(at, isFolder, inside, source, copied, digests, difference);
   }
 
   /**
@@ -69,11 +71,11 @@ record CopyFound(
     if (spec.src().orElse(null) instanceof FileSource.Folder folder) {
       return one.and(new CopyTree(spec, folder).probe(), CopyFound::with);
     }
-    Probe<List<Optional<String>>> checksums =
+    Probe<List<Map<String, Value>>> checksums =
         Probe.all(
             Stream.concat(Stream.of(dest), spec.src().map(src -> dest.child(src.name())).stream())
                 .filter(_ -> forResult)
-                .map(path -> DigestAlgorithm.SHA1.probeIfReadable(path, size))
+                .map(path -> DigestAlgorithm.probeForResult(path, size))
                 .toList());
     Probe<Optional<String>> difference =
         spec.src().orElse(null) instanceof FileSource.OnHost onHost
@@ -90,9 +92,7 @@ record CopyFound(
                 found.inside,
                 found.source,
                 List.of(),
-                sums.isEmpty()
-                    ? Optional.empty()
-                    : found.isFolder ? sums.getLast() : sums.getFirst(),
+                sums.isEmpty() ? Map.of() : found.isFolder ? sums.getLast() : sums.getFirst(),
                 first));
   }
 }

@@ -49,6 +49,7 @@ public final class CopyModule implements TaskModule<CopySpec, CopyFound>, Change
       case FileSource.Folder folder ->
           access.footprint(
               PathUse.of(use, folder.contents() ? dest : dest.child(folder.name())).withTree(true));
+      case FileSource.Url url -> throw new IllegalStateException(url.name());
       case FileSource.OnHost source ->
           access.footprint(PathUse.of(use, dest).withTree(true)).readsTree(source.path());
     };
@@ -114,7 +115,7 @@ public final class CopyModule implements TaskModule<CopySpec, CopyFound>, Change
                         : inside),
         found.source(),
         found.below(),
-        found.checksum(),
+        found.digests(),
         found.difference());
   }
 
@@ -133,7 +134,11 @@ public final class CopyModule implements TaskModule<CopySpec, CopyFound>, Change
     }
     RemotePath path = path(spec, found);
     FilePlacement placing =
-        new FilePlacement(spec.options(path, sourceMode(spec, found)), supply.get(), spec.force());
+        new FilePlacement(
+            spec.options(path, sourceMode(spec, found)),
+            supply.get(),
+            spec.force(),
+            spec.newParents());
     return path.equals(spec.dest().path())
         ? placing
             .plan(found.at())
@@ -205,7 +210,16 @@ public final class CopyModule implements TaskModule<CopySpec, CopyFound>, Change
     TargetFile spot =
         path.equals(spec.dest().path()) ? found.at() : found.inside().orElse(found.at());
     Map<String, Value> result = spot.entry().result(path);
-    found.checksum().ifPresent(digits -> result.put("checksum", Value.text(digits)));
+    result.putAll(found.digests());
+    spec.src()
+        .ifPresent(
+            src ->
+                result.put(
+                    "src",
+                    Value.text(
+                        src instanceof FileSource.OnHost onHost
+                            ? onHost.path().value()
+                            : src.name())));
     return result;
   }
 }

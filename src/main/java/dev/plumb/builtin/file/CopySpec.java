@@ -5,14 +5,19 @@ import dev.plumb.host.files.Destination;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.LabelledModule;
+import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.ValidationCommand;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
+import dev.plumb.remote.Command;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.FileSource;
 import dev.plumb.value.ModeChange;
 import dev.plumb.value.RemotePath;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** What module {@code copy} is asked for. */
@@ -32,13 +37,17 @@ record CopySpec(
         Optional<FileSource> src,
     @Arg(doc = "Whether files that are encrypted by a vault are decrypted.", defaultValue = "true")
         boolean decrypt,
-    @Arg(doc = "The content of the file, instead of src.", example = "'ok'")
+    @Arg(
+            doc =
+                "The content of the file, instead of src. A mapping or a list is written as JSON.",
+            example = "'ok'")
         Optional<Content> content,
     @Arg(doc = "Whether src is a path on the host, and not one next to the playbook.")
         boolean remoteSrc,
     CopiedPermissions access,
     @Arg(
-            doc = "For a directory in src: the permissions of the directories in it.",
+            doc =
+                "The mode of directories that the task creates. Existing ones keep their mode and owner.",
             example = "'0755'")
         Optional<ModeChange> directoryMode,
     @Arg(
@@ -54,12 +63,26 @@ record CopySpec(
                 "Whether a symbolic link at the destination is followed. By default the file"
                     + " replaces it.")
         boolean follow,
+    @Canonical.Added
+        @Arg(
+            doc = "The SHA-1 digest that the new file must have.",
+            example = "6fcf9dfbd479ed82697fee719b9f8c610a11ff2a")
+        Optional<String> checksum,
     WriteOptions write,
     ValidationCommand.Option validation,
     FileLabels labels)
     implements LabelledModule.Labelled {
 
+  // Arguments: the file, its digest, a further validation.
+  private static final String HAS_CHECKSUM =
+      """
+      [ "$(sha1sum <"$1")" = "$2  -" ] || { echo "The content does not have the checksum $2." >&2; exit 1; }
+      shift 2
+      "$@"
+      """;
+
   CopySpec {
+    src.ifPresent(FileSource::rejectUrl);
     if (src.isPresent() == content.isPresent()) {
       throw new IllegalArgumentException("needs either \"src\" or \"content\"");
     }
@@ -89,6 +112,20 @@ record CopySpec(
    */
   FileOptions options(RemotePath path, FileMode source) {
     return new FileOptions(
-        path, access.ofSource(source), write, validation.validate(), dest.folder(), follow);
+        path, access.ofSource(source), write, validator(), dest.folder(), follow);
+  }
+
+  /** Returns the permissions of directories that are created for a file. */
+  Permissions newParents() {
+    return new Permissions(directoryMode, access.owner(), access.group());
+  }
+
+  private Optional<ValidationCommand> validator() {
+    if (checksum.isEmpty()) {
+      return validation.validate();
+    }
+    List<String> words = new ArrayList<>(Command.shell(HAS_CHECKSUM, "%s", checksum.get()).words());
+    validation.validate().ifPresent(next -> words.addAll(next.command().words()));
+    return Optional.of(new ValidationCommand(Command.of(words)));
   }
 }

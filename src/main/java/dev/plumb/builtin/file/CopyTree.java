@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * Copies a directory of the control machine with everything in it.
  *
- * @param existingOnly whether to leave out what the host does not have
+ * @param existingOnly whether to adjust what the host has, directories too, and to create nothing
  */
 record CopyTree(CopySpec spec, FileSource.Folder source, boolean existingOnly) {
 
@@ -127,6 +127,10 @@ record CopyTree(CopySpec spec, FileSource.Folder source, boolean existingOnly) {
 
   private Plan<TargetFile> plan(FileTree.Entry entry, TargetFile now) {
     return switch (entry) {
+      // It may be /etc or /tmp, whose owner and mode the task does not mean.
+      case FileTree.Entry.Folder _
+          when now.entry() instanceof FileEntry.Directory && !existingOnly ->
+          Plan.inSync();
       case FileTree.Entry.Folder folder ->
           place(
               path(folder), FileSpec.State.DIRECTORY, spec.directoryMode(), Optional.empty(), now);
@@ -154,6 +158,8 @@ record CopyTree(CopySpec spec, FileSource.Folder source, boolean existingOnly) {
             false,
             target.isPresent(),
             true,
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             false,

@@ -17,20 +17,22 @@ import java.util.Optional;
  * @param source the target that a link must have
  * @param below everything in the directory, when that was asked for
  * @param isOccupied whether a directory with files is in the place of a forced link
+ * @param unsetTimes the desired times that the entry does not have
  */
 record FileFound(
     FileEntry entry,
     List<FileEntry> above,
     Optional<FileEntry> source,
     List<TreeEntry> below,
-    boolean isOccupied) {
+    boolean isOccupied,
+    List<FileTime.Fixed> unsetTimes) {
 
   private static final String IS_OCCUPIED =
       "# has files\n[ -d \"$1\" ] && [ ! -L \"$1\" ] && files=$(ls -A -- \"$1\") && [ \"$files\" ]";
 
   FileFound(
       FileEntry entry, List<FileEntry> above, Optional<FileEntry> source, List<TreeEntry> below) {
-    this(entry, above, source, below, false);
+    this(entry, above, source, below, false, List.of());
   }
 
   FileFound {
@@ -63,7 +65,23 @@ record FileFound(
         spec.force() && spec.src().isPresent()
             ? Probe.holds(Command.shell(IS_OCCUPIED, path))
             : Probe.constant(false);
-    return Probe.combine(entry, Probe.all(above), source, below, occupied, FileFound::new);
+    return Probe.combine(
+            entry,
+            Probe.all(above),
+            source,
+            below,
+            occupied,
+            (at, parents, target, tree, full) ->
+                new FileFound(at, parents, target, tree, full, List.of()))
+        .and(
+            Probe.all(spec.fixedTimes().stream().map(FileTime.Fixed::probeSeconds).toList()),
+            (found, seconds) -> found.withTimes(spec.fixedTimes(), seconds));
+  }
+
+  private FileFound withTimes(List<FileTime.Fixed> times, List<Long> seconds) {
+    List<FileTime.Fixed> unset = new ArrayList<>(times);
+    unset.removeIf(time -> time.isSet(entry, seconds.get(times.indexOf(time))));
+    return new FileFound(entry, above, source, below, isOccupied, unset);
   }
 
   /** The folders above a path, outermost first, without the root. */

@@ -29,6 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Manages a file, directory or link, with its mode and owner. */
 public final class FileModule implements TaskModule<FileSpec, FileFound>, ChangesFiles<FileSpec> {
@@ -129,11 +131,35 @@ public final class FileModule implements TaskModule<FileSpec, FileFound>, Change
                         ? file
                         : target),
         found.below(),
-        found.isOccupied());
+        found.isOccupied(),
+        found.unsetTimes());
   }
 
   @Override
   public Plan<FileFound> plan(FileSpec spec, FileFound found) {
+    Plan<FileFound> plan = planState(spec, found);
+    if (found.unsetTimes().isEmpty() || spec.state().equals(Optional.of(FileSpec.State.ABSENT))) {
+      return plan;
+    }
+    boolean follow = spec.follow() && spec.src().isEmpty();
+    // Touching the other time, or creating the entry, comes first.
+    Function<List<Change>, List<Change>> timed =
+        first ->
+            Stream.concat(
+                    first.stream(),
+                    found.unsetTimes().stream().map(time -> time.change(spec.path(), follow)))
+                .toList();
+    return switch (plan) {
+      case Plan.InSync<FileFound> _ -> Plan.of(timed.apply(List.of()), found.with(found.entry()));
+      case Plan.Needed<FileFound>(var changes, FileFound expected) ->
+          Plan.of(timed.apply(changes), expected);
+      case Plan.Action<FileFound>(var changes, var verdict) ->
+          new Plan.Action<>(timed.apply(changes), verdict);
+      default -> plan;
+    };
+  }
+
+  private static Plan<FileFound> planState(FileSpec spec, FileFound found) {
     if (spec.state().isEmpty()) {
       return withTimes(spec, planExisting(spec, found, found.entry() instanceof FileEntry.Present));
     }
@@ -268,7 +294,9 @@ public final class FileModule implements TaskModule<FileSpec, FileFound>, Change
 
   @Override
   public Map<String, Value> result(FileSpec spec, FileFound found, List<Exec> ran) {
-    return found.entry().result(spec.path());
+    Map<String, Value> result = found.entry().result(spec.path());
+    spec.src().ifPresent(target -> result.put("src", Value.text(target)));
+    return result;
   }
 
   /** The message about a link that cannot be created. */

@@ -4,10 +4,13 @@ import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.LabelledModule;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.module.Arg;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.ModeChange;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.UserName;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What module {@code file} is asked for. */
 record FileSpec(
@@ -51,16 +54,18 @@ record FileSpec(
         boolean follow,
     @Arg(
             doc =
-                "Set the time of the last modification, or leave it. Default: now for state touch,"
-                    + " else preserve.",
+                "The time of the last modification: now, preserve, or a time in the time zone of the host. Default: now for state touch, else preserve.",
             example = "preserve")
-        Optional<Time> modificationTime,
-    @Arg(
-            doc =
-                "Set the time of the last access, or leave it. Default: now for state touch, else"
-                    + " preserve.",
-            example = "preserve")
-        Optional<Time> accessTime,
+        Optional<FileTime> modificationTime,
+    @Arg(doc = "The time of the last access, like modification_time.", example = "preserve")
+        Optional<FileTime> accessTime,
+    @Canonical.Added
+        @Arg(
+            doc = "The format of modification_time, as strptime reads it. Default: %Y%m%d%H%M.%S.",
+            example = "'%Y-%m-%d'")
+        Optional<String> modificationTimeFormat,
+    @Canonical.Added @Arg(doc = "The format of access_time.", example = "'%Y-%m-%d'")
+        Optional<String> accessTimeFormat,
     @Arg(doc = "Accepted for Ansible compatibility; ignored: the module writes no content.")
         boolean unsafeWrites,
     FileLabels labels)
@@ -74,12 +79,6 @@ record FileSpec(
     HARD,
     TOUCH,
     ABSENT
-  }
-
-  /** What touch does to a time. */
-  enum Time {
-    NOW,
-    PRESERVE
   }
 
   FileSpec {
@@ -100,6 +99,12 @@ record FileSpec(
     if (state.filter(s -> s == State.ABSENT).isPresent()) {
       labels = FileLabels.NONE;
     }
+    if (modificationTime.isPresent()) {
+      var _ = modificationTime.get().parse(modificationTimeFormat);
+    }
+    if (accessTime.isPresent()) {
+      var _ = accessTime.get().parse(accessTimeFormat);
+    }
     if (recurse && state.isEmpty()) {
       state = Optional.of(State.DIRECTORY);
     }
@@ -118,8 +123,20 @@ record FileSpec(
     return sets(accessTime);
   }
 
-  private boolean sets(Optional<Time> time) {
-    return time.map(Time.NOW::equals).orElse(state.equals(Optional.of(State.TOUCH)));
+  private boolean sets(Optional<FileTime> time) {
+    return time.map(FileTime.NOW::equals).orElse(state.equals(Optional.of(State.TOUCH)));
+  }
+
+  List<FileTime.Fixed> fixedTimes() {
+    return Stream.of(
+            modificationTime
+                .flatMap(time -> time.parse(modificationTimeFormat))
+                .map(time -> new FileTime.Fixed(true, time)),
+            accessTime
+                .flatMap(time -> time.parse(accessTimeFormat))
+                .map(time -> new FileTime.Fixed(false, time)))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   Permissions access() {

@@ -104,7 +104,7 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
             source.contents() ? found.inside() : Optional.of(then),
             found.source(),
             found.below(),
-            found.checksum(),
+            found.digests(),
             Optional.empty()));
   }
 }

@@ -1,31 +1,21 @@
 package dev.plumb.builtin.file;
 
+import dev.plumb.host.files.DigestAlgorithm;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Value;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 
-/** The results of {@code stat} that cost a further program, and that a task must ask for. */
+/** The results of {@code stat} that need further programs. */
 final class StatDetails {
 
-  // Without -L, file describes a link; it opens neither pipes nor devices.
-  private static final String MIME =
-      """
-      # file
-      if command -v file >/dev/null; then file -b --mime $2 -- "$1"; fi
-      """;
-
-  // Links, special files and many file systems have no attributes; fewer have versions.
-  private static final String ATTRIBUTES =
-      """
-      # lsattr
-      [ -f "$1" ] || [ -d "$1" ] || exit 0
-      [ "$2" ] && [ -L "$1" ] && set -- "$(readlink -f -- "$1")"
-      out=$(lsattr -vd -- "$1" 2>&1) || out=$(lsattr -d -- "$1" 2>&1) && { echo "$out"; exit; }
-      echo "$out" | grep -Eq 'not supported|Inappropriate ioctl' || { echo "$out" >&2; exit 1; }
-      """;
+  private static final ShellScript QUERY = ShellScript.of(StatDetails.class, "stat-details.sh");
 
   /** Ansible's names of the letters of lsattr. */
   private static final Map<Character, String> NAMES =
@@ -51,22 +41,56 @@ final class StatDetails {
   private StatDetails() {}
 
   static Probe<Map<String, Value>> probe(StatSpec spec) {
-    return Probe.combine(
-        spec.getMime()
-            ? ask(MIME, spec).map(StatDetails::mime)
-            : Probe.constant(Map.<String, Value>of()),
-        spec.getAttributes()
-            ? ask(ATTRIBUTES, spec).map(StatDetails::attributes)
-            : Probe.constant(Map.<String, Value>of()),
-        (mime, attributes) -> {
-          Map<String, Value> both = new LinkedHashMap<>(mime);
-          both.putAll(attributes);
-          return both;
-        });
+    String wanted =
+        (spec.follow() ? "L" : "")
+            + (spec.getMime() ? "m" : "")
+            + (spec.getAttributes() ? "a" : "")
+            + (spec.getSelinuxContext() ? "c" : "");
+    String path = spec.path().value();
+    return Probe.output(Command.ofMergeable(QUERY.command(wanted).words(), path))
+        .map(out -> parse(spec, out.substring(0, out.length() - path.length() - 1)))
+        .and(
+            spec.getMd5()
+                ? DigestAlgorithm.MD5.probeIfReadable(spec.path())
+                : Probe.constant(Optional.<String>empty()),
+            (details, md5) -> {
+              Map<String, Value> all = new TreeMap<>(details);
+              md5.ifPresent(digits -> all.put("md5", Value.text(digits)));
+              return all;
+            });
   }
 
-  private static Probe<String> ask(String script, StatSpec spec) {
-    return Probe.output(Command.shell(script, spec.path().value(), spec.follow() ? "-L" : ""));
+  private static Map<String, Value> parse(StatSpec spec, String printed) {
+    Map<String, String> lines = new HashMap<>();
+    printed
+        .lines()
+        .map(line -> line.split(" ", 2))
+        .forEach(line -> lines.put(line[0], line[line.length - 1]));
+    Map<String, Value> details = new TreeMap<>();
+    if (lines.containsKey("blocks")) {
+      details.putAll(blocks(lines.get("blocks").split(" ")));
+    }
+    if (spec.getMime()) {
+      details.putAll(mime(lines.getOrDefault("mime", "")));
+    }
+    if (spec.getAttributes()) {
+      details.putAll(attributes(lines.getOrDefault("attributes", "")));
+    }
+    if (lines.containsKey("context")) {
+      details.put("selinux_context", Value.texts(List.of(lines.get("context").split(":", 4))));
+    }
+    return details;
+  }
+
+  /** Reads the number and the size of blocks, and the major and minor number of a device. */
+  private static Map<String, Value> blocks(String[] numbers) {
+    long minor = Long.parseLong(numbers[3], 16);
+    return Map.of(
+        "blocks", Value.number(Long.parseLong(numbers[0])),
+        "block_size", Value.number(Long.parseLong(numbers[1])),
+        "device_type",
+            Value.number(
+                (Long.parseLong(numbers[2], 16) << 8) | (minor & 0xff) | ((minor >> 8) << 20)));
   }
 
   /** Reads {@code text/plain; charset=us-ascii}. */

@@ -2,10 +2,8 @@ package dev.plumb.builtin.file;
 
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileEntry;
-import dev.plumb.value.FileMode;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -51,7 +49,7 @@ record StatFound(
     result.put("atime", Value.number(found.accessed()));
     result.put("mtime", Value.number(found.modified()));
     result.put("ctime", Value.number(found.changed()));
-    permissions(result, found.mode());
+    result.putAll(FileAttributes.modeBits(found.mode()));
     String[] lines = access.split("\n", 2);
     result.put("readable", Value.bool(lines[0].contains("r")));
     result.put("writeable", Value.bool(lines[0].contains("w")));
@@ -65,15 +63,5 @@ record StatFound(
     }
     result.putAll(details);
     return result;
-  }
-
-  private static void permissions(Map<String, Value> result, FileMode mode) {
-    List<String> names =
-        List.of("rusr", "wusr", "xusr", "rgrp", "wgrp", "xgrp", "roth", "woth", "xoth");
-    for (int i = 0; i < names.size(); i++) {
-      result.put(names.get(i), Value.bool((mode.bits() & (0400 >> i)) != 0));
-    }
-    result.put("isuid", Value.bool((mode.bits() & 04000) != 0));
-    result.put("isgid", Value.bool((mode.bits() & 02000) != 0));
   }
 }

@@ -2,6 +2,7 @@ package dev.plumb.builtin.file;
 
 import dev.plumb.host.files.DigestAlgorithm;
 import dev.plumb.module.Arg;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 
 /** What module {@code stat} is asked for. */
@@ -23,9 +24,16 @@ record StatSpec(
     @Arg(
             doc =
                 "Whether to return mimetype and charset. They are \"unknown\" without the program file.",
+            defaultValue = "true",
             aliases = {"mime", "mime_type", "mime-type"})
         boolean getMime,
     @Arg(
             doc = "Whether to return attr_flags, attributes and version, as lsattr prints them.",
+            defaultValue = "true",
             aliases = {"attr", "attributes"})
-        boolean getAttributes) {}
+        boolean getAttributes,
+    @Canonical.Added
+        @Arg(doc = "Whether to return selinux_context, as a list of user, role, type and level.")
+        boolean getSelinuxContext,
+    @Canonical.Added @Arg(doc = "Whether to return md5, as Ansible did before 2.16.")
+        boolean getMd5) {}

@@ -117,6 +117,7 @@ public final class SynchronizeModule
           Optional.of(copyLinks),
           true,
           false,
+          Optional.empty(),
           new WriteOptions(false, false),
           new ValidationCommand.Option(Optional.empty()),
           FileLabels.NONE);

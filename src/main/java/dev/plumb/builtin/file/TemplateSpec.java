@@ -106,8 +106,7 @@ record TemplateSpec(
         switch (src) {
           case FileSource.Upload(String name, var content, var mode) ->
               FileSource.upload(ENDING.matcher(name).replaceFirst(""), content, mode);
-          case FileSource.OnHost onHost -> onHost;
-          case FileSource.Folder folder -> folder;
+          case FileSource.OnHost _, FileSource.Folder _, FileSource.Url _ -> src;
         };
     return new CopySpec(
         dest,
@@ -120,6 +119,7 @@ record TemplateSpec(
         Optional.empty(),
         force,
         follow,
+        Optional.empty(),
         write,
         validation,
         labels);

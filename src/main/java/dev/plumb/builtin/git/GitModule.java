@@ -3,6 +3,10 @@ package dev.plumb.builtin.git;
 import dev.plumb.builtin.git.GitState.Wanted;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.host.files.FileOptions;
+import dev.plumb.host.files.Permissions;
+import dev.plumb.host.files.PlacementScript;
+import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
@@ -17,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Keeps a checkout of a Git repository at a branch, tag or commit. */
 public final class GitModule implements TaskModule<GitSpec, GitState> {
@@ -25,6 +30,11 @@ public final class GitModule implements TaskModule<GitSpec, GitState> {
 
   private static final ShellScript CHECKOUT =
       ShellScript.of(GitModule.class, "git-checkout.sh").with("NOTE", GitRecovery.NOTE);
+
+  private static final ShellScript BARE_FETCH =
+      ShellScript.of(GitModule.class, "git-bare-fetch.sh");
+  private static final ShellScript ARCHIVE =
+      ShellScript.of(GitModule.class, "git-archive-hooks.sh");
 
   @Override
   public ModuleInfo<GitSpec> info() {
@@ -36,6 +46,7 @@ public final class GitModule implements TaskModule<GitSpec, GitState> {
   public Footprint footprint(GitSpec spec) {
     return Footprint.NONE
         .writesTree(spec.dest())
+        .with(PathUse.Access.WRITES, spec.archive().stream())
         .with(PathUse.Access.NEEDS, spec.keyFile().stream())
         .with(Footprint.Reach.OTHER_FILES);
   }
@@ -60,8 +71,8 @@ public final class GitModule implements TaskModule<GitSpec, GitState> {
                   .formatted(spec.dest()));
       case GitState.Missing _ when !spec.cloneMissing() -> Plan.inSync();
       case GitState.Missing(Optional<Wanted> wanted) ->
-          update(spec, "absent", "", false, wanted.orElse(new Wanted("", Optional.empty())));
-      case GitState.Checkout found when found.wanted().isEmpty() -> Plan.inSync();
+          update(spec, "absent", "", List.of(), wanted.orElse(new Wanted("", Optional.empty())));
+      case GitState.Checkout found when found.wanted().isEmpty() -> planArchive(spec, found);
       case GitState.Checkout found
           when !spec.force() && (found.modified() || found.unpublished()) ->
           Plan.failed(
@@ -75,13 +86,17 @@ public final class GitModule implements TaskModule<GitSpec, GitState> {
               spec,
               found.commit().isEmpty() ? "incomplete" : shorten(found.commit()),
               found.url(),
-              found.modified(),
+              Stream.concat(
+                      Stream.of(Change.of("changed files", "yes", "discarded"))
+                          .filter(_ -> found.modified()),
+                      found.differences().stream())
+                  .toList(),
               found.wanted().orElseThrow());
     };
   }
 
   private static Plan<GitState> update(
-      GitSpec spec, String before, String url, boolean modified, Wanted wanted) {
+      GitSpec spec, String before, String url, List<Change> others, Wanted wanted) {
     if (wanted.commit().isEmpty()) {
       return Plan.failed(
           "No such version",
@@ -91,9 +106,7 @@ public final class GitModule implements TaskModule<GitSpec, GitState> {
     if (!shorten(wanted.commit()).equals(before)) {
       changes.add(Change.of("commit", before, shorten(wanted.commit())));
     }
-    if (modified) {
-      changes.add(Change.of("changed files", "yes", "discarded"));
-    }
+    changes.addAll(others);
     if (!url.isEmpty()) {
       Change.addDifference(changes, "remote", url, spec.url());
     }
@@ -101,13 +114,65 @@ public final class GitModule implements TaskModule<GitSpec, GitState> {
       return Plan.inSync();
     }
     return Plan.of(
-        Change.withSteps(changes, List.of(checkout(spec, wanted))),
-        new GitState.Checkout(wanted.commit(), spec.url(), false, false, Optional.of(wanted)));
+        Change.withSteps(
+            changes,
+            Stream.concat(Stream.of(checkout(spec, wanted)), archive(spec).stream()).toList()),
+        new GitState.Checkout(
+            wanted.commit(), spec.url(), false, false, Optional.of(wanted), "", List.of()));
+  }
+
+  /** A checkout that is not updated still gets its archive. */
+  private static Plan<GitState> planArchive(GitSpec spec, GitState.Checkout found) {
+    List<Change> changes =
+        found.differences().stream().filter(change -> change.property().equals("archive")).toList();
+    return changes.isEmpty()
+        ? Plan.inSync()
+        : Plan.of(
+            Change.withSteps(changes, archive(spec).stream().toList()),
+            new GitState.Checkout(
+                found.commit(),
+                found.url(),
+                false,
+                false,
+                Optional.empty(),
+                found.gitDirectory(),
+                List.of()));
+  }
+
+  private static Optional<Step> archive(GitSpec spec) {
+    return spec.archive()
+        .map(
+            path ->
+                new FileOptions(
+                    path,
+                    Permissions.NONE,
+                    new WriteOptions(false, false),
+                    Optional.empty(),
+                    false,
+                    false))
+        .map(
+            options ->
+                new Step.Run(
+                    PlacementScript.withHooks(
+                            "git archive",
+                            ARCHIVE.text(),
+                            spec.dest().value(),
+                            options,
+                            Optional.empty())
+                        .withEnvironment(
+                            Map.of(
+                                "PLUMB_GIT",
+                                spec.executable(),
+                                "PLUMB_ARCHIVE",
+                                options.path().value(),
+                                "PLUMB_PREFIX",
+                                spec.archivePrefix().orElse("")))
+                        .withTimeout(LIMIT)));
   }
 
   private static Step checkout(GitSpec spec, Wanted wanted) {
     return new Step.Run(
-        CHECKOUT
+        (spec.bare() ? BARE_FETCH : CHECKOUT)
             .command(
                 spec.executable(),
                 spec.dest().value(),
@@ -136,6 +201,9 @@ public final class GitModule implements TaskModule<GitSpec, GitState> {
 
   @Override
   public Map<String, Value> result(GitSpec spec, GitState before, GitState state, List<Exec> ran) {
+    if (state instanceof GitState.Missing(Optional<Wanted> wanted) && wanted.isPresent()) {
+      return Map.of("before", Value.nothing(), "after", Value.text(wanted.get().commit()));
+    }
     if (!(state instanceof GitState.Checkout found)) {
       return Map.of();
     }
@@ -146,6 +214,10 @@ public final class GitModule implements TaskModule<GitSpec, GitState> {
         old.<Value>map(checkout -> Value.text(checkout.commit())).orElse(Value.nothing()),
         "after",
         Value.text(found.commit()),
+        "git_dir_before",
+        old.<Value>map(checkout -> Value.text(checkout.gitDirectory())).orElse(Value.nothing()),
+        "git_dir_now",
+        Value.text(found.gitDirectory()),
         "remote_url",
         Value.text(found.url()),
         "remote_url_changed",

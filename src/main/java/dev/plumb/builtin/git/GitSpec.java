@@ -1,6 +1,8 @@
 package dev.plumb.builtin.git;
 
 import dev.plumb.module.Arg;
+import dev.plumb.value.Canonical;
+import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
 import java.net.URI;
 import java.util.ArrayList;
@@ -51,11 +53,57 @@ record GitSpec(
     @Arg(doc = "Further options for ssh.", example = "-o ConnectTimeout=10")
         Optional<String> sshOpts,
     @Arg(doc = "The git program.", example = "/opt/git/bin/git", defaultValue = "git")
-        String executable) {
+        String executable,
+    @Canonical.Added @Arg(doc = "The umask for the files of the checkout.", example = "'027'")
+        Optional<FileMode> umask,
+    @Canonical.Added
+        @Arg(
+            doc = "A repository on the host whose objects a new checkout borrows.",
+            example = "/var/cache/app.git")
+        Optional<RemotePath> reference,
+    @Canonical.Added
+        @Arg(
+            doc = "Where the directory .git is kept instead of in dest. An existing one is moved.",
+            example = "/srv/app.git")
+        Optional<RemotePath> separateGitDir,
+    @Canonical.Added
+        @Arg(doc = "Whether dest is a repository without files, with all branches and tags.")
+        boolean bare,
+    @Canonical.Added
+        @Arg(doc = "Whether submodules follow their branches instead of the recorded commits.")
+        boolean trackSubmodules,
+    @Canonical.Added
+        @Arg(
+            doc = "Whether the commit or tag must have a valid signature before it is checked out.")
+        boolean verifyCommit,
+    @Canonical.Added
+        @Arg(
+            doc = "With verify_commit: the fingerprints of the accepted keys.",
+            example = "[0123456789ABCDEF0123456789ABCDEF01234567]",
+            aliases = "gpg_whitelist")
+        List<String> gpgAllowlist,
+    @Canonical.Added
+        @Arg(
+            doc = "A file to keep as an archive of the checkout: .zip, .tar, .tar.gz or .tgz.",
+            example = "/tmp/app.tar.gz")
+        Optional<RemotePath> archive,
+    @Canonical.Added @Arg(doc = "The prefix of the paths in the archive.", example = "app/")
+        Optional<String> archivePrefix) {
 
   private static final Pattern CREDENTIALS = Pattern.compile("(https?://)([^/@:]*):([^/@]*)@(.*)");
 
   GitSpec {
+    if (archive.filter(file -> !file.name().matches(".*\\.(zip|tar|tar\\.gz|tgz)")).isPresent()) {
+      throw new IllegalArgumentException(
+          "must have an \"archive\" that ends with .zip, .tar, .tar.gz or .tgz");
+    }
+    if (bare && (separateGitDir.isPresent() || archive.isPresent() || verifyCommit)) {
+      throw new IllegalArgumentException(
+          "takes \"separate_git_dir\", \"archive\" and \"verify_commit\" only without \"bare\"");
+    }
+    version = version.isEmpty() ? "HEAD" : version;
+    refspec = refspec.filter(text -> !text.isEmpty());
+    depth = depth.filter(commits -> commits > 0);
     for (String word : List.of(repo, version, remote, refspec.orElse("x"))) {
       if (word.isBlank() || word.startsWith("-")) {
         throw new IllegalArgumentException(
@@ -74,7 +122,7 @@ record GitSpec(
     return version.matches("[0-9a-f]{7,64}");
   }
 
-  /** What git and ssh need to log in. Only the same user can read it, unlike arguments. */
+  /** The login and the options of the scripts. Only the same user can read it, unlike arguments. */
   Map<String, String> environment() {
     Map<String, String> environment =
         new TreeMap<>(Map.of("GIT_TERMINAL_PROMPT", "0", "GIT_OPTIONAL_LOCKS", "0"));
@@ -82,6 +130,21 @@ record GitSpec(
     if (found.matches()) {
       environment.put("PLUMB_USER", decoded(found.group(2)));
       environment.put("PLUMB_PASSWORD", decoded(found.group(3)));
+    }
+    umask.ifPresent(mask -> environment.put("PLUMB_UMASK", mask.toString()));
+    reference.ifPresent(path -> environment.put("PLUMB_REFERENCE", path.value()));
+    separateGitDir.ifPresent(path -> environment.put("PLUMB_GIT_DIR", path.value()));
+    archive.ifPresent(path -> environment.put("PLUMB_ARCHIVE", path.value()));
+    archivePrefix.ifPresent(prefix -> environment.put("PLUMB_PREFIX", prefix));
+    if (trackSubmodules) {
+      environment.put("PLUMB_TRACK", "yes");
+    }
+    if (!recursive) {
+      environment.put("PLUMB_NO_SUBMODULES", "yes");
+    }
+    if (verifyCommit) {
+      environment.put(
+          "PLUMB_SIGNERS", gpgAllowlist.isEmpty() ? "any" : String.join("\n", gpgAllowlist));
     }
     List<String> ssh = new ArrayList<>(List.of("ssh -o BatchMode=yes"));
     keyFile.ifPresent(

@@ -1,11 +1,13 @@
 package dev.plumb.builtin.git;
 
+import dev.plumb.change.Change;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +32,16 @@ sealed interface GitState {
    * @param modified whether files that git tracks were changed
    * @param unpublished whether there are commits that the remote did not have
    * @param wanted empty if the task does not update
+   * @param differences what else an update changes, such as the branch
    */
   record Checkout(
-      String commit, String url, boolean modified, boolean unpublished, Optional<Wanted> wanted)
+      String commit,
+      String url,
+      boolean modified,
+      boolean unpublished,
+      Optional<Wanted> wanted,
+      String gitDirectory,
+      List<Change> differences)
       implements GitState {}
 
   /**
@@ -46,9 +55,11 @@ sealed interface GitState {
   ShellScript QUERY =
       ShellScript.of(GitState.class, "git-state-query.sh").with("NOTE", GitRecovery.NOTE);
 
+  ShellScript BARE_QUERY = ShellScript.of(GitState.class, "git-bare-query.sh");
+
   static Probe<GitState> probe(GitSpec spec) {
     Command question =
-        QUERY
+        (spec.bare() ? BARE_QUERY : QUERY)
             .command(
                 spec.executable(),
                 spec.dest().value(),
@@ -81,8 +92,7 @@ sealed interface GitState {
     if (local.containsKey("no-git") || local.containsKey("occupied")) {
       return Reading.of(local.containsKey("no-git") ? new NoGit() : new Occupied());
     }
-    Optional<Wanted> wanted =
-        refs.isEmpty() ? Optional.empty() : wanted(spec, refs, local.getOrDefault("on", ""));
+    Optional<Wanted> wanted = refs.isEmpty() ? Optional.empty() : wanted(spec, refs);
     return Reading.of(
         local.containsKey("commit")
             ? new Checkout(
@@ -90,16 +100,38 @@ sealed interface GitState {
                 local.getOrDefault("url", ""),
                 local.containsKey("modified"),
                 local.containsKey("unpublished"),
-                wanted)
+                wanted,
+                local.getOrDefault("directory", ""),
+                differences(spec, local, wanted))
             : new Missing(wanted));
   }
 
-  /**
-   * @param current the branch of the checkout, if any
-   */
-  private static Optional<Wanted> wanted(GitSpec spec, Map<String, String> refs, String current) {
-    boolean isOnRemote = refs.containsKey("refs/heads/" + current);
-    String name = spec.version().equals("HEAD") && isOnRemote ? current : spec.version();
+  private static List<Change> differences(
+      GitSpec spec, Map<String, String> local, Optional<Wanted> wanted) {
+    List<Change> changes = new ArrayList<>();
+    if (local.containsKey("on") && !local.getOrDefault("commit", "").isEmpty()) {
+      String current = local.get("on").isEmpty() ? "none" : local.get("on");
+      wanted
+          .flatMap(Wanted::branch)
+          .ifPresent(branch -> Change.addDifference(changes, "branch", current, branch));
+    }
+    if (local.containsKey("other-directory")) {
+      changes.add(
+          Change.of(
+              "git directory",
+              local.getOrDefault("directory", ""),
+              spec.separateGitDir().orElseThrow()));
+    }
+    for (String part : List.of("submodules", "references", "archive")) {
+      if (local.containsKey("old-" + part)) {
+        changes.add(Change.of(part, "missing or outdated", "current"));
+      }
+    }
+    return changes;
+  }
+
+  private static Optional<Wanted> wanted(GitSpec spec, Map<String, String> refs) {
+    String name = spec.bare() ? "HEAD" : spec.version();
     if (name.equals("HEAD")) {
       return Optional.ofNullable(refs.get("HEAD"))
           .map(

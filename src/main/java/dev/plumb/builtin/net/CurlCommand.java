@@ -1,18 +1,28 @@
 package dev.plumb.builtin.net;
 
 import dev.plumb.builtin.net.UriModule.Spec.Format;
-import dev.plumb.builtin.net.UriModule.Spec.Method;
-import dev.plumb.builtin.net.UriModule.Spec.Redirects;
+import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.host.files.Permissions;
+import dev.plumb.host.files.PlacementScript;
+import dev.plumb.host.net.CurlConfig;
+import dev.plumb.host.net.Download;
 import dev.plumb.json.JsonWriter;
+import dev.plumb.module.ArgContext;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
+import dev.plumb.remote.Step;
+import dev.plumb.remote.StreamSource;
 import dev.plumb.value.Bytes;
-import dev.plumb.value.RemotePath;
+import dev.plumb.value.Content;
+import dev.plumb.value.FileMode;
+import dev.plumb.value.FileSource;
+import dev.plumb.value.FileTree;
 import dev.plumb.value.Value;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,104 +33,196 @@ import java.util.stream.Stream;
  */
 final class CurlCommand {
 
-  private static final ShellScript CHECKED =
-      ShellScript.of(CurlCommand.class, "curl-command-checked.sh");
+  private static final ShellScript REQUEST = ShellScript.of(CurlCommand.class, "uri-request.sh");
+  private static final ShellScript STORE = ShellScript.of(CurlCommand.class, "uri-store-hooks.sh");
+  private static final ShellScript QUESTION = ShellScript.of(CurlCommand.class, "uri-question.sh");
 
-  private CurlCommand() {}
+  private static final FileMode PRIVATE = new FileMode(0600);
+
+  private final UriModule.Spec spec;
+  private final CurlConfig config = new CurlConfig();
+
+  /** The files of the control machine that the configuration names. */
+  private final List<FileTree.Entry> files = new ArrayList<>();
+
+  private CurlCommand(UriModule.Spec spec) {
+    this.spec = spec;
+    addConnection();
+    addBody();
+  }
 
   /** Exits with status 0 for every response. */
   static Command question(UriModule.Spec spec) {
-    return command(spec, words(spec));
-  }
-
-  /** Exits with status 0 only for a response with an accepted status. */
-  static Command step(UriModule.Spec spec) {
-    String fine = spec.statusCode().stream().map(String::valueOf).collect(Collectors.joining(" "));
-    List<String> words =
-        new ArrayList<>(
-            List.of("/bin/sh", "-c", CHECKED.text(), spec.method() + " " + spec.url(), fine));
-    words.addAll(words(spec));
-    return command(spec, words);
-  }
-
-  private static Command command(UriModule.Spec spec, List<String> words) {
-    return Command.of(words)
-        .withInput(Bytes.utf8(config(spec)))
+    // With "head", curl prints the headers anyway.
+    CurlConfig config =
+        new CurlCommand(spec)
+            .config
+            .option("write-out", UriState.TRAILER)
+            .option("dump-header", Optional.of("-").filter(_ -> !isHead(spec)));
+    return named(QUESTION, spec)
+        .withInput(Bytes.utf8(config.toString()))
         .withTimeout(spec.timeout().plusSeconds(5));
   }
 
-  private static List<String> words(UriModule.Spec spec) {
-    // -q comes first: the user's curl configuration on the host must not interfere.
-    List<String> words = new ArrayList<>(List.of("curl", "-q", "-g", "-sS", "-K", "-"));
-    words.addAll(List.of("-w", UriState.TRAILER));
-    words.addAll(List.of("--max-time", String.valueOf(Math.max(1, spec.timeout().toSeconds()))));
-    // With --head curl prints the headers anyway.
-    words.addAll(spec.method() == Method.HEAD ? List.of("--head") : List.of("-D", "-"));
-    // With -X, curl would repeat a POST without its body where a redirect asks for a GET.
-    if (spec.method() != Method.HEAD && spec.method() != Method.POST) {
-      words.addAll(List.of("-X", spec.method().name()));
+  /** Succeeds only for a response with an accepted status. */
+  static Step step(UriModule.Spec spec) {
+    CurlCommand request = new CurlCommand(spec);
+    Command command =
+        spec.dest()
+            .map(
+                dest ->
+                    PlacementScript.withHooks(
+                        "store the response",
+                        STORE.text(),
+                        "in",
+                        spec.options(dest),
+                        spec.access().modeFor(Permissions.NEW_FILE, false)))
+            .orElseGet(() -> named(REQUEST, spec))
+            .withEnvironment(
+                Map.of(
+                    "PLUMB_ACCEPTED",
+                        spec.statusCode().stream()
+                            .map(String::valueOf)
+                            .collect(Collectors.joining(" ")),
+                    "PLUMB_ARCHIVE", request.files.isEmpty() ? "" : "yes",
+                    "PLUMB_CONTENT", spec.returnContent() ? "yes" : "",
+                    "PLUMB_DECOMPRESS", spec.http().decompresses() ? "yes" : "",
+                    "PLUMB_NAME", fileName(spec)))
+            .withTimeout(spec.isQuestion() ? spec.timeout().plusSeconds(5) : Duration.ofHours(1));
+    if (request.files.isEmpty()) {
+      return new Step.Run(command.withInput(Bytes.utf8(request.config.toString())));
     }
-    if (spec.followRedirects() == Redirects.ALL
-        || (spec.followRedirects() == Redirects.SAFE && spec.method().isSafe())) {
+    request.files.add(
+        new FileTree.Entry.File("config", Content.utf8(request.config.toString()), PRIVATE));
+    return new Step.Pipe(command, new StreamSource.Archive(new FileTree("request", request.files)));
+  }
+
+  /** Returns the name of a response in a directory, unless the server gives one. */
+  static String fileName(UriModule.Spec spec) {
+    return Download.fileName(spec.url());
+  }
+
+  private static Command named(ShellScript script, UriModule.Spec spec) {
+    return Command.of("/bin/sh", "-c", script.text(), spec.method() + " " + spec.url());
+  }
+
+  private static boolean isHead(UriModule.Spec spec) {
+    return spec.method().method().equals("HEAD");
+  }
+
+  private boolean hasHeader(String name) {
+    return spec.headers().keySet().stream().anyMatch(name::equalsIgnoreCase);
+  }
+
+  private void addConnection() {
+    String seconds = String.valueOf(Math.max(1, spec.timeout().toSeconds()));
+    String method = spec.method().method();
+    config
+        .option("url", spec.url())
+        .flag("globoff", true)
+        .flag("silent", true)
+        .flag("show-error", true)
+        .flag("head", isHead(spec))
+        // With "request", curl would repeat a POST without its body where a redirect asks for a
+        // GET.
+        .option("request", Optional.of(method).filter(_ -> !isHead(spec) && !method.equals("POST")))
+        .flag("insecure", !spec.validateCerts())
+        .option("cacert", spec.caPath())
+        .option("cert", spec.clientCert())
+        .option("key", spec.clientKey())
+        .option("unix-socket", spec.unixSocket())
+        .request(spec.headers(), spec.urlUsername(), spec.urlPassword(), spec.http())
+        .flag("anyauth", spec.urlUsername().isPresent() && !spec.forceBasicAuth())
+        // Only then: curl would fail on encodings that it does not know.
+        .flag("compressed", hasHeader("accept-encoding") && spec.http().decompresses())
+        // curl would wait for "100 Continue", which small servers do not send.
+        .option("header", "Expect:");
+    if (spec.force()) {
+      config.option("header", "Cache-Control: no-cache");
+    }
+    if (spec.isQuestion()) {
+      config.option("max-time", seconds);
+    } else {
+      // A file takes as long as it takes.
+      config
+          .option("connect-timeout", seconds)
+          .option("speed-limit", "1")
+          .option("speed-time", seconds);
+    }
+    if (spec.followRedirects().follow(spec.method())) {
       // Any file of cookies makes curl keep those of the redirect.
-      words.addAll(List.of("-L", "-b", "/dev/null"));
+      config.flag("location", true).option("cookie", "/dev/null");
     }
-    if (!spec.validateCerts()) {
-      words.add("-k");
-    }
-    add(words, "--cacert", spec.caPath());
-    add(words, "--cert", spec.clientCert());
-    add(words, "--key", spec.clientKey());
-    add(words, "--unix-socket", spec.unixSocket());
-    return words;
   }
 
-  private static void add(List<String> words, String option, Optional<RemotePath> path) {
-    path.ifPresent(
-        p -> {
-          words.add(option);
-          words.add(p.value());
-        });
+  private void addBody() {
+    if (spec.bodyFormat() == Format.FORM_MULTIPART) {
+      ArgContext.WithFiles form = spec.body().orElseThrow();
+      ((Value.Entries) form.value()).map().forEach((name, part) -> addPart(name, part, form));
+      return;
+    }
+    if ((spec.body().isPresent() || spec.src().isPresent()) && !hasHeader("content-type")) {
+      config.option("header", "Content-Type: " + contentType(spec.bodyFormat()));
+    }
+    if (spec.src().isPresent()) {
+      config.option(
+          "data-binary",
+          "@"
+              + (spec.src().get() instanceof FileSource.Upload file
+                  ? send(file.content())
+                  : ((FileSource.OnHost) spec.src().get()).path()));
+    } else if (spec.body().isPresent()) {
+      config.option("data-raw", text(spec.bodyFormat(), spec.body().get().value()));
+    } else if (spec.method().method().equals("POST")) {
+      config.option("data-raw", "");
+    }
   }
 
-  private static String config(UriModule.Spec spec) {
-    StringBuilder config = new StringBuilder();
-    option(config, "url", spec.url());
-    boolean typed =
-        spec.headers().keySet().stream().anyMatch(name -> name.equalsIgnoreCase("content-type"));
-    spec.headers().forEach((name, value) -> option(config, "header", name + ": " + value));
-    // curl would wait for "100 Continue", which small servers do not send.
-    option(config, "header", "Expect:");
-    spec.urlUsername()
-        .ifPresent(
-            user ->
-                option(
-                    config,
-                    "user",
-                    user + ":" + spec.urlPassword().map(secret -> secret.reveal()).orElse("")));
-    spec.body()
-        .ifPresent(
-            body -> {
-              if (!typed) {
-                option(config, "header", "Content-Type: " + contentType(spec.bodyFormat()));
-              }
-              option(config, "data-raw", text(spec.bodyFormat(), body));
-            });
-    if (spec.method() == Method.POST && spec.body().isEmpty()) {
-      option(config, "data-raw", "");
+  private void addPart(String name, Value part, ArgContext.WithFiles form) {
+    if (!(part instanceof Value.Entries details)) {
+      config.option("form-string", name + "=" + JsonWriter.text(part));
+      return;
     }
-    // Only then: curl would fail on encodings that it does not know.
-    if (spec.headers().keySet().stream().anyMatch("accept-encoding"::equalsIgnoreCase)) {
-      config.append("compressed\n");
-    }
-    return config.toString();
+    Optional<String> filename = details.get("filename").map(Value::toString);
+    String source =
+        details
+            .get("content")
+            .map(content -> send(Content.utf8(JsonWriter.text(content))))
+            .or(() -> filename.filter(_ -> spec.remoteSrc()))
+            .or(() -> filename.map(form.files()::get).map(this::send))
+            .orElseThrow(
+                () ->
+                    new BadInputException(
+                        "File not found",
+                        "The part \"%s\" of the form must have a \"content\", or the \"filename\" of a file that exists."
+                            .formatted(name)));
+    config.option(
+        "form",
+        name
+            + (filename.isPresent() ? "=@" : "=<")
+            + quoted(source)
+            + details.get("mime_type").map(type -> ";type=" + type).orElse("")
+            + filename
+                .map(path -> ";filename=" + quoted(path.substring(path.lastIndexOf('/') + 1)))
+                .orElse(""));
+  }
+
+  private static String quoted(String word) {
+    return '"' + word.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+  }
+
+  /** Adds content to the archive, and returns its name there. */
+  private String send(Content content) {
+    String name = "part" + files.size();
+    files.add(new FileTree.Entry.File(name, content, PRIVATE));
+    return name;
   }
 
   private static String contentType(Format format) {
     return switch (format) {
       case JSON -> "application/json";
       // Ansible and curl use it for a text, too.
-      case RAW, FORM_URLENCODED -> "application/x-www-form-urlencoded";
+      case RAW, FORM_URLENCODED, FORM_MULTIPART -> "application/x-www-form-urlencoded";
     };
   }
 
@@ -141,7 +243,7 @@ final class CurlCommand {
                     .collect(Collectors.joining("&"));
             default -> body.toString();
           };
-      case RAW ->
+      case RAW, FORM_MULTIPART ->
           body instanceof Value.Entries || body instanceof Value.Items
               ? JsonWriter.write(body)
               : body.toString();
@@ -166,20 +268,5 @@ final class CurlCommand {
       }
     }
     return encoded.toString();
-  }
-
-  private static void option(StringBuilder config, String name, String value) {
-    config.append(name.toLowerCase(Locale.ROOT)).append(" = \"");
-    for (int i = 0; i < value.length(); i++) {
-      char c = value.charAt(i);
-      switch (c) {
-        case '\\', '"' -> config.append('\\').append(c);
-        case '\n' -> config.append("\\n");
-        case '\r' -> config.append("\\r");
-        case '\t' -> config.append("\\t");
-        default -> config.append(c);
-      }
-    }
-    config.append("\"\n");
   }
 }

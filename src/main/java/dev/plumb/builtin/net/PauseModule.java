@@ -99,8 +99,10 @@ public final class PauseModule implements TaskModule<PauseModule.Spec, PauseModu
 
   @Override
   public Map<String, Value> result(Spec spec, None state, List<Exec> ran) {
-    return spec.time().isEmpty() && !ran.isEmpty() && ran.getFirst() instanceof Exec.Exited answer
-        ? Map.of("user_input", Value.text(answer.out()))
-        : Map.of();
+    String answer =
+        spec.time().isEmpty() && !ran.isEmpty() && ran.getFirst() instanceof Exec.Exited typed
+            ? typed.out()
+            : "";
+    return Map.of("user_input", Value.text(answer), "echo", Value.bool(spec.echo()));
   }
 }

@@ -1,10 +1,12 @@
 package dev.plumb.builtin.net;
 
+import dev.plumb.host.net.Gzip;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -17,13 +19,23 @@ sealed interface UriState {
   /** Not sent, since it may change something on the server. */
   record NotSent() implements UriState {}
 
+  /** Not sent, because of {@code creates} or {@code removes}. */
+  record NotDue(String why) implements UriState {}
+
   /**
    * The server responded.
    *
    * @param headers of the last response, if redirects were followed; names in lower case
+   * @param cookies of all responses
    */
-  record Response(int status, String url, Map<String, String> headers, String body)
-      implements UriState {}
+  record Response(
+      int status, String url, Map<String, String> headers, String body, Map<String, String> cookies)
+      implements UriState {
+
+    Response(int status, String url, Map<String, String> headers, String body) {
+      this(status, url, headers, body, Map.of());
+    }
+  }
 
   /**
    * There is no response.
@@ -40,7 +52,13 @@ sealed interface UriState {
 
   Pattern CHARSET = Pattern.compile("(?i)charset=\"?([^\\s;\"]+)");
 
+  Pattern COOKIE = Pattern.compile("(?im)^set-cookie: *([^=;\\s]+) *= *([^;\\r\\n]*)");
+
   static Reading<UriState> parse(Exec.Exited ended) {
+    return parse(ended, true);
+  }
+
+  static Reading<UriState> parse(Exec.Exited ended, boolean decompress) {
     if (ended.status() == 127) {
       return Reading.of(new NoCurl());
     }
@@ -66,9 +84,20 @@ sealed interface UriState {
       return Reading.of(new NoResponse(reason(ended)));
     }
     int headerEnd = Math.min(Integer.parseInt(trailer[1]), lastLine);
-    Map<String, String> headers = headers(Bytes.of(out, 0, headerEnd).utf8());
-    String body = new String(out, headerEnd, lastLine - headerEnd, charset(headers));
-    return Reading.of(new Response(status, trailer[2], headers, body));
+    String blocks = Bytes.of(out, 0, headerEnd).utf8();
+    Map<String, String> headers = headers(blocks);
+    Map<String, String> cookies = new LinkedHashMap<>();
+    COOKIE
+        .matcher(blocks)
+        .results()
+        .forEach(cookie -> cookies.put(cookie.group(1), cookie.group(2)));
+    byte[] body = Arrays.copyOfRange(out, headerEnd, lastLine);
+    if (decompress && headers.getOrDefault("content-encoding", "").contains("gzip")) {
+      // curl has decompressed it already if the task sent Accept-Encoding.
+      body = Gzip.decompress(body).orElse(body);
+    }
+    return Reading.of(
+        new Response(status, trailer[2], headers, new String(body, charset(headers)), cookies));
   }
 
   private static Charset charset(Map<String, String> headers) {

@@ -14,15 +14,24 @@ import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.BoundedRegex;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.PythonPattern;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Waits until a port accepts connections or a path exists. Changes nothing; when the first probe
@@ -80,7 +89,18 @@ public final class WaitForModule implements TaskModule<WaitForModule.Spec, WaitF
               defaultValue = "5")
           Duration connectTimeout,
       @Arg(doc = "The message after a timeout.", example = "etcd did not start")
-          Optional<String> msg) {
+          Optional<String> msg,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "For drained: the states in which a connection counts as open. Default: those from established to time_wait.",
+              example = "[ESTABLISHED]")
+          List<ConnectionState> activeConnectionStates,
+      @Canonical.Added
+          @Arg(
+              doc = "For drained: hosts whose IPv4 connections do not count.",
+              example = "[192.0.2.5]")
+          List<String> excludeHosts) {
 
     Spec {
       if (port.isPresent() && path.isPresent()) {
@@ -145,12 +165,41 @@ public final class WaitForModule implements TaskModule<WaitForModule.Spec, WaitF
     }
   }
 
-  /** What a probe of the condition finds. */
-  enum State {
+  /** The states of TCP connections, in the order of their numbers in /proc/net/tcp. */
+  enum ConnectionState {
+    ESTABLISHED,
+    SYN_SENT,
+    SYN_RECV,
+    FIN_WAIT1,
+    FIN_WAIT2,
+    TIME_WAIT,
+    CLOSE,
+    CLOSE_WAIT,
+    LAST_ACK;
+
+    @SuppressWarnings("EnumOrdinal") // the order is that of the kernel
+    String number() {
+      return String.valueOf(ordinal() + 1);
+    }
+  }
+
+  /** Whether the condition holds. */
+  enum Verdict {
     MET,
     NOT_MET,
     /** The host has no program that can open a connection. */
     NO_PROGRAM
+  }
+
+  /**
+   * What a probe of the condition finds.
+   *
+   * @param match the first text that search_regex matches
+   */
+  record State(Verdict verdict, String match) {
+    static final State MET = new State(Verdict.MET, "");
+    static final State NOT_MET = new State(Verdict.NOT_MET, "");
+    static final State NO_PROGRAM = new State(Verdict.NO_PROGRAM, "");
   }
 
   /** The status of a probe on a host without a program to connect with. */
@@ -180,16 +229,12 @@ public final class WaitForModule implements TaskModule<WaitForModule.Spec, WaitF
       if command -v timeout >/dev/null 2>&1; then limit="timeout $3"; else limit=; fi
       $limit bash -c '
         exec 3<>"/dev/tcp/$0/$1" || exit 1
-        echo x | grep -Pq . && exec grep -Pq -e "$2" <&3
-        exec grep -Eq -e "$3" <&3' "$1" "$2" "$4" "$5" 2>/dev/null || exit 1
+        echo x | grep -Pq . && exec grep -Pa -m 1 -e "$2" <&3
+        exec grep -Ea -m 1 -e "$3" <&3' "$1" "$2" "$4" "$5" 2>/dev/null || exit 1
       """;
 
-  // $1 an expression for addresses, ports and states: established, closing and others
-  private static final String DRAINED =
-      """
-      # connections like
-      ! cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | grep -Eq -e "$1"
-      """;
+  private static final ShellScript DRAINED =
+      ShellScript.of(WaitForModule.class, "wait-for-drained.sh");
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -215,7 +260,8 @@ public final class WaitForModule implements TaskModule<WaitForModule.Spec, WaitF
         question(spec),
         answer ->
             switch (answer.status()) {
-              case 0 -> Reading.of(State.MET);
+              case 0 ->
+                  Reading.of(new State(Verdict.MET, answer.out().replaceFirst("(?s)\0.*", "")));
               case NO_PROGRAM -> Reading.of(State.NO_PROGRAM);
               default ->
                   answer.status() == 1 && answer.err().isBlank()
@@ -238,9 +284,17 @@ public final class WaitForModule implements TaskModule<WaitForModule.Spec, WaitF
     }
     int port = spec.port().orElseThrow();
     if (spec.state() == Awaited.DRAINED) {
-      return Command.shell(
-          DRAINED,
-          "^ *[0-9]+: %s:%04X [0-9A-F]+:[0-9A-F]{4} 0[1-6] ".formatted(address(spec.host()), port));
+      String states =
+          spec.activeConnectionStates().isEmpty()
+              ? "1-6"
+              : spec.activeConnectionStates().stream()
+                  .map(ConnectionState::number)
+                  .collect(Collectors.joining());
+      String lines =
+          "^ *[0-9]+: %s:%04X [0-9A-F]+:[0-9A-F]{4} 0[%s] "
+              .formatted(address(spec.host()), port, states);
+      return DRAINED.command(
+          Stream.concat(Stream.of(lines), spec.excludeHosts().stream()).toArray(String[]::new));
     }
     String limit = String.valueOf(Math.max(1, spec.connectTimeout().toSeconds()));
     if (spec.searchRegex().isPresent() && spec.wantsPresent()) {
@@ -274,7 +328,7 @@ public final class WaitForModule implements TaskModule<WaitForModule.Spec, WaitF
 
   @Override
   public Plan<State> plan(Spec spec, State state) {
-    return switch (state) {
+    return switch (state.verdict()) {
       case MET -> spec.delay().isPositive() || spec.isPause() ? await(spec, true) : Plan.inSync();
       case NOT_MET -> await(spec, false);
       case NO_PROGRAM ->
@@ -300,8 +354,33 @@ public final class WaitForModule implements TaskModule<WaitForModule.Spec, WaitF
     Map<String, Value> result = new LinkedHashMap<>();
     result.put("elapsed", Value.number(0)); // a wait replaces it
     spec.searchRegex().ifPresent(regex -> result.put("search_regex", Value.text(regex)));
+    result.put("state", Value.text(spec.state().name().toLowerCase(Locale.ROOT)));
+    List<Value> groups = new ArrayList<>();
+    Map<String, Value> named = new TreeMap<>();
+    spec.searchRegex().ifPresent(regex -> addGroups(regex, state.match(), groups, named));
+    result.put("match_groups", Value.list(groups));
+    result.put("match_groupdict", Value.map(named));
     spec.port().ifPresent(port -> result.put("port", Value.number(port)));
     spec.path().ifPresent(path -> result.put("path", Value.text(path.value())));
     return result;
+  }
+
+  private static void addGroups(
+      String regex, String text, List<Value> groups, Map<String, Value> named) {
+    Matcher found = BoundedRegex.matcher(PythonPattern.compile("(?m)" + regex), text);
+    if (!found.find()) {
+      return;
+    }
+    for (int i = 1; i <= found.groupCount(); i++) {
+      groups.add(found.group(i) == null ? Value.nothing() : Value.text(found.group(i)));
+    }
+    Pattern.compile("\\(\\?P<(\\w+)>")
+        .matcher(regex)
+        .results()
+        .forEach(
+            name ->
+                named.put(
+                    name.group(1),
+                    Value.text(PythonPattern.expand("\\g<" + name.group(1) + ">", found))));
   }
 }

@@ -108,6 +108,7 @@ public final class ChangeGroup {
         && other.changedWhen().isEmpty()
         && other.retry().isEmpty()
         && other.loop().flatMap(Loop::pause).isEmpty()
+        && other.loop().stream().allMatch(loop -> loop.breakWhen().isEmpty())
         && rules.appliesDirectly(instance);
   }
 

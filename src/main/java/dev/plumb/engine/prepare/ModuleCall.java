@@ -109,6 +109,10 @@ public record ModuleCall<S extends Record, T>(
   private Command withEnvironment(Command command) {
     // The module's own environment overrides the task's.
     Command with = command.withEnvironment(environment).withEnvironment(command.environment());
+    if ("".equals(command.environment().get("LC_ALL")) && environment.containsKey("LC_ALL")) {
+      // See Command.LOCALE_OF_THE_LOGIN.
+      with = with.withEnvironment(Map.of("LC_ALL", environment.get("LC_ALL")));
+    }
     String path = environment.get("PATH");
     // A user's command line gets the PATH as given; the scripts around it extend it themselves.
     if (path != null

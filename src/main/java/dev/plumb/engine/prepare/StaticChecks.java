@@ -197,6 +197,7 @@ public final class StaticChecks {
             task.inherited().when().stream().map(WhenCondition::expression),
             task.changedWhen().stream().flatMap(List::stream),
             task.failedWhen().stream().flatMap(List::stream),
+            task.loop().stream().flatMap(loop -> loop.breakWhen().stream()),
             task.retry().map(Retry::until).stream().flatMap(List::stream),
             task.inherited().ignoreErrors().stream(),
             task.inherited().noLog().stream(),

@@ -1,5 +1,6 @@
 package dev.plumb.engine.task;
 
+import dev.plumb.engine.event.Status;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -20,6 +21,9 @@ final class BackgroundJob {
 
   /** The ID of a job that ended with its task. */
   private static final String FINISHED = "0";
+
+  /** The ID of a job that ended with its task, and changed the host. */
+  private static final String CHANGED = "1";
 
   private static final String ID = "ansible_job_id";
   private static final Duration DEFAULT_LIMIT = Duration.ofHours(1);
@@ -73,7 +77,7 @@ final class BackgroundJob {
     return outcome.result().containsKey(ID)
         ? outcome
         : outcome
-            .with(ID, Value.text(FINISHED))
+            .with(ID, Value.text(outcome.status() == Status.CHANGED ? CHANGED : FINISHED))
             .with("started", Value.bool(true))
             .with("finished", Value.bool(true));
   }

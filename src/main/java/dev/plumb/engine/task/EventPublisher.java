@@ -26,6 +26,7 @@ import dev.plumb.value.Value;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -245,5 +246,10 @@ public final class EventPublisher {
       }
       return masked.reversed();
     }
+  }
+
+  /** Returns the time of the control machine. */
+  LocalDateTime now() {
+    return LocalDateTime.now(clock);
   }
 }

@@ -171,4 +171,9 @@ public final class HostTask {
       handlers.notifyPossibly(instance, host);
     }
   }
+
+  /** Returns whether {@code break_when} ends the loop after a call. */
+  boolean breaksLoop(ModuleCall<?, ?> call, Outcome outcome) {
+    return conditions.breaksLoop(call, outcome);
+  }
 }

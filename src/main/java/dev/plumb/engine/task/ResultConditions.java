@@ -6,7 +6,9 @@ import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskExpressions;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.vars.HostVars;
+import dev.plumb.playbook.Loop;
 import dev.plumb.playbook.Task;
+import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,6 +86,16 @@ final class ResultConditions {
     boolean changes =
         !task.neverChanges() && conditions.stream().allMatch(c -> holds(c, call, outcome));
     return outcome.with(changes ? Status.CHANGED : Status.OK);
+  }
+
+  /** Returns whether {@code break_when} ends the loop. A check that cannot know goes on. */
+  boolean breaksLoop(ModuleCall<?, ?> call, Outcome outcome) {
+    List<Value> conditions = task.loop().map(Loop::breakWhen).orElse(List.of());
+    try {
+      return !conditions.isEmpty() && conditions.stream().allMatch(c -> holds(c, call, outcome));
+    } catch (UnknownValueException _) {
+      return false;
+    }
   }
 
   /** Returns whether {@code ignore_errors} applies. */

@@ -10,6 +10,7 @@ import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
 import dev.plumb.value.Value;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,7 +43,9 @@ public final class TaskRun {
           context.preparer().prepareItem(task.instance(), task.host().vars(), prepared, i);
       Outcome outcome = item(item, items.subList(i + 1, items.size()));
       task.outcomes().itemEnded(prepared, item, outcome);
-      if (endsLoop(outcome)) {
+      if (endsLoop(outcome)
+          || (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
+              && task.breaksLoop(call, outcome))) {
         break;
       }
     }
@@ -110,8 +113,11 @@ public final class TaskRun {
       case TaskModule<S, T> module -> {
         Notification notification = task.start(call);
         HostCall<S, T> onHost = new HostCall<>(call, module, task, rest);
+        LocalDateTime start = context.events().now();
         Outcome outcome = checkOrApply(onHost, notification);
-        Outcome evaluated = task.evaluate(call, outcome, notification);
+        Outcome timed =
+            ResultTimes.add(outcome, call.instance().task(), start, context.events().now());
+        Outcome evaluated = task.evaluate(call, timed, notification);
         if (evaluated.status() == Status.OK || evaluated.status() == Status.CHANGED) {
           task.addEffects(call);
         }

@@ -6,8 +6,10 @@ import dev.plumb.remote.PlacementFunctions;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.RemotePath;
+import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** A kind of digest that coreutils can take of a file. */
@@ -105,6 +107,32 @@ public enum DigestAlgorithm {
                     && FileErrors.failedWith(sum, "Permission denied")
                 ? Reading.of(Optional.empty())
                 : parse(sum));
+  }
+
+  /** Returns what tasks register of a file's content; nothing if the user may not read it. */
+  public static Probe<Map<String, Value>> probeForResult(RemotePath path, long size) {
+    // Hosts in FIPS mode have no MD5, and a large file is not worth reading again for it.
+    Probe<Optional<String>> md5 =
+        size < PlacementFunctions.LARGE
+            ? Probe.of(
+                MD5.question(path, size),
+                sum ->
+                    sum.err().startsWith("md5sum: ")
+                        ? Reading.of(Optional.empty())
+                        : MD5.parse(sum))
+            : Probe.constant(Optional.empty());
+    return SHA1.probeIfReadable(path, size)
+        .and(
+            md5,
+            (sha1, md5sum) ->
+                sha1.map(
+                        digits ->
+                            Map.of(
+                                "checksum",
+                                Value.text(digits),
+                                "md5sum",
+                                md5sum.<Value>map(Value::text).orElse(Value.nothing())))
+                    .orElse(Map.of()));
   }
 
   private Command question(RemotePath path, long size) {

@@ -2,6 +2,10 @@ package dev.plumb.host.files;
 
 import dev.plumb.value.FileMode;
 import dev.plumb.value.UserName;
+import dev.plumb.value.Value;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
  * The output of stat for the entry at a path. Times are seconds since 1970, sizes bytes.
@@ -26,6 +30,19 @@ public record FileAttributes(
   /** Of something that is about to be made: what was not asked for is anyone's guess. */
   public static FileAttributes ofNewFile(FileMode mode) {
     return new FileAttributes(mode, 0, 0, "root", "root", 1, 0, 0, 0, 0, 0, 0);
+  }
+
+  /** Returns the bits of a mode as the modules stat and find report them. */
+  public static Map<String, Value> modeBits(FileMode mode) {
+    Map<String, Value> bits = new LinkedHashMap<>();
+    List<String> names =
+        List.of("rusr", "wusr", "xusr", "rgrp", "wgrp", "xgrp", "roth", "woth", "xoth");
+    for (int i = 0; i < names.size(); i++) {
+      bits.put(names.get(i), Value.bool((mode.bits() & (0400 >> i)) != 0));
+    }
+    bits.put("isuid", Value.bool((mode.bits() & 04000) != 0));
+    bits.put("isgid", Value.bool((mode.bits() & 02000) != 0));
+    return bits;
   }
 
   boolean ownedBy(UserName user) {

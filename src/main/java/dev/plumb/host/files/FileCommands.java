@@ -181,7 +181,8 @@ public final class FileCommands {
   /**
    * Sets the times of a path to now.
    *
-   * @param options of touch: {@code -a}, {@code -m} or none
+   * @param options of touch: {@code -a}, {@code -m} or none, and {@code -t} with digits for another
+   *     time
    */
   public static Step touch(RemotePath path, boolean follow, String options) {
     return new Step.Run(

@@ -75,7 +75,7 @@ public record FileLabels(
   }
 
   /** The options of chcon. */
-  List<String> options() {
+  public List<String> options() {
     List<String> options = new ArrayList<>();
     seuser.ifPresent(user -> options.addAll(List.of("-u", user)));
     serole.ifPresent(role -> options.addAll(List.of("-r", role)));

@@ -16,8 +16,14 @@ import java.util.Optional;
  * How a file gets its content, mode and owner: what copy, template and lineinfile have in common.
  *
  * @param overwrite whether a file that holds something else is changed
+ * @param newParents the permissions of directories that are created for the file
  */
-public record FilePlacement(FileOptions options, ContentSource source, boolean overwrite) {
+public record FilePlacement(
+    FileOptions options, ContentSource source, boolean overwrite, Permissions newParents) {
+
+  public FilePlacement(FileOptions options, ContentSource source, boolean overwrite) {
+    this(options, source, overwrite, Permissions.NONE);
+  }
 
   private static final String COPY =
       """
@@ -86,7 +92,7 @@ public record FilePlacement(FileOptions options, ContentSource source, boolean o
     List<Change> changes = new ArrayList<>();
     FileEntry folder = spot.folder();
     if (!(folder instanceof FileEntry.Present)) {
-      changes.add(makeParent(path()));
+      changes.add(makeParent(path(), newParents));
       folder = new FileEntry.Directory(FileAttributes.ofNewFile(Permissions.NEW_FOLDER));
     }
     changes.add(content("absent", access().modeFor(Permissions.NEW_FILE, false)));
@@ -97,11 +103,16 @@ public record FilePlacement(FileOptions options, ContentSource source, boolean o
 
   /** Returns the change that creates the missing directory of a file. */
   public static Change makeParent(RemotePath path) {
+    return makeParent(path, Permissions.NONE);
+  }
+
+  private static Change makeParent(RemotePath path, Permissions permissions) {
     return Change.of(
         "parent",
         "absent",
         "directory",
-        FileCommands.makeFolder(path.parent(), Permissions.NONE, Optional.empty()));
+        FileCommands.makeFolder(
+            path.parent(), permissions, permissions.modeFor(Permissions.NEW_FOLDER, true)));
   }
 
   private Plan<TargetFile> replace(TargetFile spot, FileEntry.Regular found, Sha256 now) {

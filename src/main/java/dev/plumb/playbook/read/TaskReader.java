@@ -360,7 +360,8 @@ final class TaskReader {
         control.variable("index_var"),
         control.text("label"),
         control.has("pause") ? Optional.of(control.number("pause", 0)) : Optional.empty(),
-        control.flag("extended").orElse(false));
+        control.flag("extended").orElse(false),
+        conditions(control, "break_when").orElse(List.of()));
   }
 
   private static Optional<Value> loopValue(Fields fields, Loop.Form form) {

@@ -2,6 +2,7 @@ package dev.plumb.transport.shell;
 
 import dev.plumb.remote.BecomeOptions;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -14,10 +15,29 @@ import java.util.regex.Pattern;
  */
 public final class BecomeCommand {
 
-  private static final String SHELL = " -- /bin/sh -c \"$3\" sh \"$4\" \"$SSH_CONNECTION\" 2>&1; ";
+  private static final String ARGUMENTS = "sh \"$4\" \"=$_locale\" \"$SSH_CONNECTION\" 2>&1; ";
 
-  private static final String SU =
-      "exec su %s -s /bin/sh -c \"$3\" -- \"$2\" sh \"$4\" \"$SSH_CONNECTION\" 2>&1; ";
+  private static final String SHELL = " -- /bin/sh -c \"$3\" " + ARGUMENTS;
+
+  private static final String SU = "exec su %s -s /bin/sh -c \"$3\" -- \"$2\" " + ARGUMENTS;
+
+  /*
+   * Runs the line "$6" with a controlling terminal, which the program script creates. Input and output
+   * bypass the terminal, which would alter bytes.
+   */
+  private static final String IN_TERMINAL =
+      """
+      command -v script >/dev/null || { echo "plumb: must have a tty, but script is missing"; exit 1; };
+      export _1="$1" _2="$2" _3="$3" _4="$4" _5="$5" _shell="$SHELL" SHELL=/bin/sh;
+      exec script -qc "$6" /dev/null 3<&0 4>&1 </dev/null >/dev/null"""
+          .replace("\n", " ");
+
+  private static final String BYPASS_TERMINAL =
+      """
+      set -- "$_1" "$_2" "$_3" "$_4" "$_5"; SHELL=$_shell; unset _1 _2 _3 _4 _5 _shell;
+      exec <&3 >&4 2>&1 3<&- 4>&-;
+      """
+          .replace("\n", " ");
 
   /** The prompt of su in the C locale. */
   private static final String SU_PROMPT = "Password: ";
@@ -53,18 +73,35 @@ public final class BecomeCommand {
           case RUN0 -> "--no-ask-password %s --user=\"$2\"".formatted(flags) + SHELL;
         };
     String line =
-        "if command -v %s >/dev/null 2>&1; then LC_ALL=C; export LC_ALL; %s fi; "
+        "if command -v %s >/dev/null 2>&1; then _locale=$LC_ALL LC_ALL=C; export LC_ALL; %s fi; "
                 .formatted(
                     program.split(" ", 2)[0],
                     start.isEmpty()
-                        ? SU.formatted(flags).replace("exec su", "exec " + program)
+                        ? SU.formatted(flags)
+                            .replace("exec su", "exec " + suProgram(program, become))
                         : "exec " + program + " " + start)
             + (become.method() == BecomeOptions.Method.SUDO
-                ? "if [ \"$(id -u)\" = 0 ]; then " + SU.formatted("") + "fi; "
+                ? "if [ \"$(id -u)\" = 0 ]; then _locale=$LC_ALL; " + SU.formatted("") + "fi; "
                 : "")
             + "echo \"%s: command not found\"; exit 1".formatted(name);
     return List.of(
         "/bin/sh", "-c", line, "sh", forSudo(user), user, loop(become), greeting, prompt);
+  }
+
+  /** Returns a command of {@link #of} for a host whose sudo requires a terminal. */
+  public static List<String> inTerminal(List<String> command) {
+    List<String> words = new ArrayList<>(command);
+    words.add(BYPASS_TERMINAL + words.set(2, IN_TERMINAL));
+    return words;
+  }
+
+  /** Returns whether su is started by sudo, which then asks for the password of the login. */
+  public static boolean startsWithSudo(BecomeOptions become) {
+    return become.program().filter(program -> program.matches("(\\S*/)?sudo .*")).isPresent();
+  }
+
+  private static String suProgram(String program, BecomeOptions become) {
+    return startsWithSudo(become) ? program.replaceFirst(" ", " -S -p \"\\$5\" ") : program;
   }
 
   /**

@@ -53,7 +53,9 @@ final class Subshell {
         .environment()
         .forEach(
             (name, value) -> {
-              if (isIdentifier(name)) {
+              if (value.equals(Command.LOCALE_OF_THE_LOGIN.get(name))) {
+                text.append("unset LC_ALL; [ -z \"$_locale\" ] || export LC_ALL=\"$_locale\"; ");
+              } else if (isIdentifier(name)) {
                 text.append("export ").append(name).append('=').append(ShellQuote.word(value));
                 text.append("; ");
               } else {

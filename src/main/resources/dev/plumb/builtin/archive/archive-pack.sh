@@ -62,6 +62,8 @@ pack() {
   for pattern in $PLUMB_EXCLUDED; do
     if agree "$pattern" "${root%/}" && [ "$rest" ]; then set -- "$@" "--exclude=${rest#/}"; fi
   done
+  [ -z "$PLUMB_PATTERNS" ] || set -- "$@" --wildcards-match-slash
+  for pattern in $PLUMB_PATTERNS; do set -- "$@" "--exclude=$pattern"; done
   for path in $files; do
     for other in $files; do case $path in "$other"/*) continue 2 ;; esac; done
     printf '%s\n' "${path#"$root"}"

@@ -1,7 +1,8 @@
 # title: unpacked archive
-# Arguments: destination, "creates", digest of the archive or its path, options, whether to list.
+# Arguments: destination, "creates", digest of the archive or its path or "url", options, whether to list.
 
 # include unarchive-functions.sh
+# include host/net/download.sh
 unfinished "$1" "$2" "$4" || exit 2
 if [ "$2" ] && [ ! -e "$moving" ] && exists "$2"; then echo CREATED; exit 0; fi
 exists "$1" && [ -d "$1" ] || { echo NO_DIRECTORY; exit 0; }
@@ -10,6 +11,11 @@ case $digest in /*)
   is_file "$digest" || { echo NO_ARCHIVE; exit 0; }
   digest=$(sha256sum -- "$3") || exit 2
   digest=${digest%% *} ;;
+url)
+  # A URL that was never unpacked here need not be downloaded to compare it.
+  list "$1" "$PLUMB_URL" "$4" || exit 2
+  [ -e "$listing.url" ] || { echo DIFFERENT; exit 0; }
+  digest=$(fetch_digest) || exit 2 ;;
 esac
 list "$1" "$digest" "$4" || exit 2
 format=1 sealed=
@@ -27,11 +33,12 @@ intact() {
     while IFS= read -r name; do [ -d "./$name" ] || [ -h "./$name" ] || return; done <"$listing.names"
   fi
   [ ! -s "$listing" ] || sha256sum -c --status -- "$listing" || return
+  [ ! -e "$listing.attributes" ] || [ "$(attributes)" = "$(cat -- "$listing.attributes")" ] || return
   [ ! -s "$listing.others" ] || xargs -0 stat -c %i -- <"$listing.others"
 } >/dev/null 2>&1
 if [ ! -e "$moving" ] && exists "$listing" && cd -- "$1" && intact && { [ -z "$5" ] || exists "$listing.names"; }; then
   echo SAME
   [ -z "$5" ] || cat -- "$listing.names"
-elif [ "$digest" = "$3" ] || tar -tf "$3" >/dev/null 2>&1 || unzip -Z1 "$3" >/dev/null 2>&1; then
+elif [ "${3#/}" = "$3" ] || is_tar "$3" || unzip -Z1 "$3" >/dev/null 2>&1; then
   echo DIFFERENT
 else echo UNKNOWN_FORMAT; fi

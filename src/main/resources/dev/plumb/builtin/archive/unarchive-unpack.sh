@@ -1,5 +1,5 @@
 # title: unpack
-# Arguments: destination, path of the archive if on the host, options, mode, owner and group, excluded and
+# Arguments: destination, path of the archive if on the host or "url", options, mode, owner and group, excluded and
 # included patterns, whether newer files are kept, then the options of the program.
 #
 # The archive is unpacked where nobody else can interfere, and its files are then moved: a file that
@@ -24,7 +24,15 @@ for option; do [ "$option" != --no-overwrite-dir ] || dirs=; done
 visit "$dest"
 exec 6<.
 scratch
-if [ -z "$archive" ]; then tar -xf - || exit; archive=../archive; fi
+if [ -z "$archive" ]; then
+  tar -xf - || exit
+  archive=../archive
+elif [ "$archive" = url ]; then
+  # include host/net/download.sh
+  fetch >archive || no "nothing was downloaded from $PLUMB_URL"
+  archive=../archive
+  if is_gzip; then gzip -dc <archive >decoded && mv -f decoded archive || exit; fi
+fi
 mkdir files && cd files || exit
 digest=$(sha256sum -- "$archive") || exit
 unfinished "$dest" "$PLUMB_CREATES" "$options" || exit
@@ -33,7 +41,7 @@ set -f
 space=$IFS
 IFS='
 '
-if tar -tf "$archive" >../names 2>../error; then
+if tar -tf "$archive" >../names 2>../error && [ -s ../names ]; then
   for pattern in $exclude; do set -- "$@" "--exclude=$pattern"; done
   # BusyBox prints the names that it writes; GNU tar must be asked to.
   show_names=--show-transformed-names
@@ -48,7 +56,7 @@ elif unzip -Z1 "$archive" >../names 2>>../error; then
   unzip -o -q "$@" || exit
 else
   cat ../error >&2
-  exit 1
+  no "the file is no tar or zip archive, or it is empty"
 fi
 cat ../names >../members || exit
 # A directory on the way to an included entry need not be an entry.
@@ -62,6 +70,10 @@ if grep -qxF ./ ../names; then top=0; fi
 find . -type f -exec sha256sum -- {} + >../list && find . -mindepth 1 ! -type f -print0 >../others || exit
 [ -z "$owner" ] || find . -mindepth $top -exec chown -h -- "$owner" {} + || exit
 [ -z "$mode" ] || find . -mindepth $top -depth ! -type l -exec chmod -- "$mode" {} + || exit
+# shellcheck disable=SC2086 # split on purpose
+[ -z "$PLUMB_LABEL" ] || [ ! -e /sys/fs/selinux/enforce ] || chcon -hR $PLUMB_LABEL -- . || exit
+# Without a mode or an owner, later tasks are free to set those.
+if [ "$PLUMB_ATTRIBUTES" ]; then find . -mindepth 1 -print0; else find . -type l -print0; fi >../entries || exit
 # Only root can move a directory that is not writable. It gets its mode back after the move.
 if [ "$(id -u)" != 0 ]; then
   find . -type d ! -perm -700 ! -path "*$IFS*" -exec stat -c '%a %n' {} ';' -exec chmod u+rwx {} ';' || exit
@@ -82,5 +94,7 @@ done || exit
 umask 077
 cat </proc/self/fd/4/../others >"$listing.others" || exit
 cat </proc/self/fd/4/../members >"$listing.names" && cat </proc/self/fd/4/../list >"$listing.new" && mv -f -- "$listing.new" "$listing" || exit
+cat </proc/self/fd/4/../entries >"$listing.entries" && attributes >"$listing.attributes" || exit
 seal >"$listing.format" || exit
+[ -z "$PLUMB_URL" ] || { list "$dest" "$PLUMB_URL" "$options" && true >"$listing.url"; } || exit
 rm -f -- "$moving"

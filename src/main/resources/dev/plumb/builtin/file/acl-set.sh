@@ -12,7 +12,7 @@ tree() {
   done
 }
 enter "$3" "$PLUMB_FOLLOW"
-set -- "$1" "$2"
+set -- ${PLUMB_MASK:+"$PLUMB_MASK"} "$1" "$2"
 if [ -L "./$entry_name" ]; then no "$entry_path is a symbolic link, and the task does not follow it"
 elif [ -d "./$entry_name" ] && [ "$PLUMB_RECURSE" ]; then
   into "$entry_name"

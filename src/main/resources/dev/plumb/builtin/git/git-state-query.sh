@@ -2,7 +2,21 @@
 
 # include host/files/exists.sh
 # include git-state-credentials.sh
+# include git-archive.sh
 git=$1 dest=$2 url=$3 version=$4 remote=$5 clone=$6 update=$7
+# Prints a line if a submodule is missing, or behind the branch that it follows.
+old_submodules() {
+  "$git" -C "$dest" config -f .gitmodules --get-regexp '^submodule[.].*[.]path$' | while read -r key path; do
+    key=${key%.path}
+    [ "$("$git" -C "$dest" ls-files -s -- "$path")" ] || continue
+    [ "$("$git" -C "$dest" config -f .gitmodules "$key.update")" != none ] || continue
+    [ -e "$dest/$path/.git" ] || { echo old-submodules; continue; }
+    [ "$PLUMB_TRACK" ] || continue
+    followed=$("$git" -C "$dest" config -f .gitmodules "$key.branch")
+    newest=$(run -C "$dest/$path" ls-remote origin "${followed:-HEAD}" </dev/null) || exit
+    case $newest in *"$("$git" -C "$dest/$path" rev-parse HEAD)"*) ;; *) echo old-submodules ;; esac
+  done
+}
 command -v "$git" >/dev/null || { echo no-git; exit 0; }
 note=$dest/.git/NOTE
 [ ! -f "$dest/.git" ] || note=$("$git" -C "$dest" rev-parse --absolute-git-dir)/NOTE || exit 2
@@ -17,25 +31,28 @@ elif exists "$dest/.git"; then
   if [ -e "$note" ]; then begun=yes && own=$(cat -- "$note") || exit 2; fi
   if [ "$begun" ]; then echo commit; else echo "commit $commit"; fi
   echo "url $("$git" -C "$dest" config --get "remote.$remote.url")"
-  # As in Ansible, a checkout without a wanted version stays on its branch.
-  if [ "$version" = HEAD ] && [ "$commit" ] && branch=$("$git" -C "$dest" symbolic-ref -q --short HEAD); then
-    echo "on $branch"
-    version=$branch
-  fi
+  branch=$("$git" -C "$dest" symbolic-ref -q HEAD)
+  echo "on ${branch#refs/heads/}"
+  echo "directory $("$git" -C "$dest" rev-parse --absolute-git-dir)"
+  [ -z "$PLUMB_GIT_DIR" ] || [ "$PLUMB_GIT_DIR" -ef "$("$git" -C "$dest" rev-parse --absolute-git-dir)" ] || echo other-directory
   if [ "$commit" ]; then
-    changed_files=$("$git" -C "$dest" status --porcelain --untracked-files=no) || exit 2
+    changed_files=$("$git" -C "$dest" status --porcelain --untracked-files=no ${PLUMB_TRACK:+--ignore-submodules}) || exit 2
     # Only the step can distinguish the files that it wrote from the work of others.
     [ -z "$changed_files" ] || [ "$own" ] || echo modified
     # shellcheck disable=SC2086 # split on purpose
     unpublished=$("$git" -C "$dest" rev-list -n 1 HEAD --not --remotes --tags --glob=refs/plumb/ $own) || exit 2
     [ -z "$unpublished" ] || echo unpublished
+    [ -z "$PLUMB_ARCHIVE" ] || pack | cmp -s - "$PLUMB_ARCHIVE" || echo old-archive
+    if [ -z "$PLUMB_NO_SUBMODULES" ] && [ "$update" = true ] && [ -e "$dest/.gitmodules" ]; then old_submodules || exit 2; fi
   fi
   [ "$update" = true ] || [ -z "$commit" ] || [ "$begun" ] || exit 0
 elif exists "$dest"; then
   entries=$(ls -A -- "$dest") || exit 2
   [ -d "$dest" ] && [ -z "$entries" ] || { echo occupied; exit 0; }
-  [ "$clone" = true ] || exit 0
-else
-  [ "$clone" = true ] || exit 0
+fi
+# Without a checkout to create, the version of the remote only goes into the result.
+if [ "$clone" != true ] && [ ! -e "$dest/.git" ]; then
+  run ls-remote --symref -- "$url" HEAD "$version" "$version^{}" 2>/dev/null
+  exit 0
 fi
 run ls-remote --symref -- "$url" HEAD "refs/heads/$version" "refs/tags/$version" "refs/tags/$version^{}" "$version" "$version^{}" "refs/heads/${version#"$remote"/}" || exit 2

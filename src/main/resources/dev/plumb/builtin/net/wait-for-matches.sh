@@ -12,7 +12,11 @@ if exists "$1" && [ -e "$1" ]; then
     status=$?
   fi
   case $status in
-    0) found=there ;;
+    0)
+      found=there
+      # For the groups in the result.
+      grep -Pzo -e "(?m)$3" -- "$1" 2>/dev/null | head -c 65536
+      ;;
     1) ;;
     *) exit 2 ;;
   esac

@@ -1,5 +1,5 @@
 # The program on a host; ShellLoop describes its protocol.
-# Arguments: the greeting, and SSH_CONNECTION, which sudo removes.
+# Arguments: the greeting; after sudo also "=" with the LC_ALL of the login, and SSH_CONNECTION, which sudo removes.
 #
 # It is sent as one line through the login shell of a user, which may be any shell. So each command ends with a
 # semicolon, and the code has no single quote or exclamation mark.
@@ -14,10 +14,12 @@ exec 2>/dev/null; set +aCefuvx; umask o-w;
 # Each variable begins with an underscore and is unset first: one that the host exports would otherwise stay
 # exported, with the value that it has here.
 unset CDPATH ENV _before _block _blocks _boot _code _deadline _dir _end _flags _found _held _holder _init;
-unset _journal _late _left _lock _mine _name _nonce _outputs _own _pid _place _places _run _script _seen _size;
+unset _journal _late _left _locale _lock _mine _name _nonce _outputs _own _pid _place _places _run _script _seen _size;
 unset _untidy _word;
+# For the programs of users: see Command.LOCALE_OF_THE_LOGIN. sudo itself was started with LC_ALL=C.
+_locale=$LC_ALL; if [ "$2" ] && [ "$LC_ALL" = C ]; then _locale=${2#=}; fi;
 LC_ALL=C; export LC_ALL;
-if [ "$2" ]; then SSH_CONNECTION=$2; export SSH_CONNECTION; fi;
+if [ "$3" ]; then SSH_CONNECTION=$3; export SSH_CONNECTION; fi;
 PATH=${PATH:-/usr/bin:/bin}:/usr/local/sbin:/usr/sbin:/sbin; export PATH;
 case $1 in *here*) ;; *) cd || cd /; esac;
 

@@ -3,6 +3,7 @@ package dev.plumb.builtin.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.builtin.command.AsyncStatusModule.JobState;
+import dev.plumb.change.Plan;
 import dev.plumb.module.LocalModuleRunner;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.value.Value;
@@ -17,7 +18,10 @@ class AsyncStatusModuleTest {
   @Test
   void reportsHowAJobEnded() {
     status.plan("jid: a1", new JobState("running", "x", "")).isInSync();
-    status.plan("jid: a1", new JobState("0", "x", "")).isInSync();
+    status.plan("jid: '0'", new JobState("0", "", "")).isInSync();
+    status
+        .plan("jid: a1", new JobState("0", "x", ""))
+        .acts(Plan.CheckVerdict.CHANGES, "job: started -> finished\n  run true\n");
     status
         .plan("jid: a1", new JobState("124", "", "a\nb\n"))
         .isBlocked("Command failed")

@@ -68,12 +68,13 @@ class StatModuleTest {
   }
 
   @Test
-  void reportsTheTypeOfTheContentIfAsked(@TempDir Path folder) throws IOException {
+  void reportsTheTypeOfTheContent(@TempDir Path folder) throws IOException {
     assumeTrue(Files.exists(Path.of("/usr/bin/file")), "needs the program file");
     Path file = Files.writeString(folder.resolve("-f"), "text\n");
     Path link = Files.createSymbolicLink(folder.resolve("link"), file);
 
-    assertThat(look(file, "")).doesNotContainKeys("mimetype", "attr_flags");
+    assertThat(look(file, ", get_mime: false, get_attributes: false"))
+        .doesNotContainKeys("mimetype", "attr_flags");
     assertThat(look(link, ", get_mime: true, follow: true"))
         .containsEntry("mimetype", Value.text("text/plain"))
         .containsEntry("charset", Value.text("us-ascii"));
@@ -84,9 +85,11 @@ class StatModuleTest {
 
   @Test
   void readsAttributes() {
-    var probe = StatDetails.probe(stat.read("{path: /a, get_attributes: true}"));
+    var probe = StatDetails.probe(stat.read("{path: /a, get_mime: false}"));
 
-    assertThat(probe.read(List.of(Exec.Exited.of(0, "  1234 ----i---------e------- /a\n", ""))))
+    assertThat(
+            probe.read(
+                List.of(Exec.Exited.of(0, "attributes   1234 ----i---------e-------\n/a\0", ""))))
         .isEqualTo(
             Reading.of(
                 Map.of(

@@ -87,16 +87,12 @@ class GitModuleTest {
   }
 
   @Test
-  void staysOnItsBranchWithoutAVersion() throws IOException, InterruptedException {
+  void returnsToTheDefaultBranchWithoutAVersion() {
     apply(", version: next");
 
     apply("");
 
-    assertThat(file()).hasContent("two");
-    repo("checkout", "-q", "next");
-    commit("newer");
-    apply("");
-    assertThat(file()).hasContent("newer");
+    assertThat(file()).hasContent("three");
   }
 
   @Test
@@ -122,7 +118,7 @@ class GitModuleTest {
     Files.writeString(file(), "mine");
     git("-C", folder.resolve("a/b").toString(), "commit", "-q", "-a", "-m", "mine");
     assertBlocked("commits that the remote lacks");
-    apply(", force: true");
+    apply(", version: next, force: true");
     assertThat(file()).hasContent("two");
   }
 

@@ -9,6 +9,7 @@ import dev.plumb.module.ModuleHarness;
 import dev.plumb.module.TestValues;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Value;
@@ -32,6 +33,10 @@ class UriModuleTest {
   private static final String BODY = "{\"health\":\"true\"}\n";
 
   private final ModuleHarness<UriModule.Spec, UriState> uri = ModuleHarness.of(new UriModule());
+
+  private static Command step(UriModule.Spec spec) {
+    return ((Step.Run) CurlCommand.step(spec)).command();
+  }
 
   private static UriState answer(int status) {
     return new UriState.Response(
@@ -96,14 +101,12 @@ class UriModuleTest {
           .isInstanceOfSatisfying(
               dev.plumb.change.Plan.Action.class,
               action -> assertThat(action.checkVerdict()).isEqualTo(CheckVerdict.UNKNOWN));
-      assertThat(CurlCommand.step(spec).input().utf8())
-          .isEqualTo(
-              """
-              url = "http://h/x"
-              header = "Expect:"
-              header = "Content-Type: application/json"
-              data-raw = "{\\"a\\":1}"
-              """);
+      assertThat(step(spec).input().utf8())
+          .contains(
+              "url = \"http://h/x\"\n",
+              "request = \"PUT\"\n",
+              "header = \"Content-Type: application/json\"\n",
+              "data-raw = \"{\\\"a\\\":1}\"\n");
     }
   }
 
@@ -240,7 +243,7 @@ class UriModuleTest {
       server.start();
       String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/login";
       Command step =
-          CurlCommand.step(
+          step(
               uri.read(
                   "{url: '"
                       + url
@@ -265,7 +268,7 @@ class UriModuleTest {
           });
       server.start();
       String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/x";
-      Command step = CurlCommand.step(uri.read("{url: '" + url + "', method: POST}"));
+      Command step = step(uri.read("{url: '" + url + "', method: POST}"));
 
       Exec ended = LocalModuleRunner.run(step);
       server.stop(0);

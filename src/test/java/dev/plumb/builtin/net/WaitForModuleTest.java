@@ -142,8 +142,8 @@ class WaitForModuleTest {
     Path file = Files.writeString(folder.resolve("f"), "a [x\nlisten {\n  port 80\n}\n");
     WaitForModule.Spec spec = waitFor.read("{path: '" + file + "', search_regex: '" + regex + "'}");
 
-    assertThat(LocalModuleRunner.probe(waitFor, spec))
-        .isEqualTo(found ? WaitForModule.State.MET : WaitForModule.State.NOT_MET);
+    assertThat(LocalModuleRunner.probe(waitFor, spec).verdict())
+        .isEqualTo(found ? WaitForModule.Verdict.MET : WaitForModule.Verdict.NOT_MET);
   }
 
   @ParameterizedTest
@@ -154,7 +154,8 @@ class WaitForModuleTest {
 
     assertThat(LocalModuleRunner.probe(waitFor, spec)).isEqualTo(WaitForModule.State.NOT_MET);
     Files.writeString(folder.resolve("target"), "a");
-    assertThat(LocalModuleRunner.probe(waitFor, spec)).isEqualTo(WaitForModule.State.MET);
+    assertThat(LocalModuleRunner.probe(waitFor, spec).verdict())
+        .isEqualTo(WaitForModule.Verdict.MET);
   }
 
   @Test
@@ -165,8 +166,9 @@ class WaitForModuleTest {
 
       assertThat(
               LocalModuleRunner.probe(
-                  waitFor, waitFor.read("{%s, search_regex: ^SSH-\\d}".formatted(port))))
-          .isEqualTo(WaitForModule.State.MET);
+                      waitFor, waitFor.read("{%s, search_regex: ^SSH-\\d}".formatted(port)))
+                  .match())
+          .startsWith("SSH-2.0-x");
       assertThat(
               LocalModuleRunner.probe(
                   waitFor,

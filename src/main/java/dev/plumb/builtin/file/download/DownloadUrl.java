@@ -1,5 +1,7 @@
 package dev.plumb.builtin.file.download;
 
+import dev.plumb.host.net.Download;
+
 /** Where a file is downloaded from. */
 record DownloadUrl(String text) {
 
@@ -13,14 +15,7 @@ record DownloadUrl(String text) {
 
   /** What a download into a folder is called. */
   String fileName() {
-    String path = text.replaceFirst("[?#].*$", "").replaceFirst("^[^:]+://[^/]*", "");
-    String name = path.substring(path.lastIndexOf('/') + 1);
-    return name.isEmpty() || name.equals(".") || name.equals("..") ? "index.html" : name;
-  }
-
-  /** The URL without credentials and without its query, which may contain a token. */
-  String withoutSecrets() {
-    return text.replaceFirst("[?#].*$", "").replaceFirst("//[^/]*@", "//");
+    return Download.fileName(text);
   }
 
   @Override

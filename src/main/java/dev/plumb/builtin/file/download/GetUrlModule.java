@@ -25,6 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Keeps a file that the host downloads. */
 public final class GetUrlModule
@@ -33,15 +35,27 @@ public final class GetUrlModule
   /**
    * What is found: at the destination, and below it should that be a directory.
    *
-   * @param offered the SHA-256 of what the URL holds, if {@code force} needs it
+   * @param digests of the destination and of the file below it, for the result
    */
   record Found(
-      DownloadTarget at, DownloadTarget inside, Downloader downloader, Optional<String> offered) {}
+      DownloadTarget at,
+      DownloadTarget inside,
+      Downloader downloader,
+      ServerAnswers server,
+      List<Map<String, Value>> digests) {
+
+    Found(DownloadTarget at, DownloadTarget inside, Downloader downloader) {
+      this(at, inside, downloader, ServerAnswers.NONE, List.of());
+    }
+  }
 
   /**
    * @param digest of the kind that the checksum is of, when there is one
    */
   record DownloadTarget(FileEntry entry, FileEntry folder, Optional<String> digest) {}
+
+  /** What the step prints of the response. */
+  private static final Pattern STATUS = Pattern.compile("(?m)^HTTP status (\\d{3})$");
 
   @Override
   public ModuleInfo<GetUrlSpec> info() {
@@ -69,23 +83,29 @@ public final class GetUrlModule
 
   @Override
   public Probe<Found> probe(GetUrlSpec spec) {
+    return probe(spec, List.of(spec.dest().path(), inside(spec)));
+  }
+
+  @Override
+  public Probe<Found> probeWithoutResult(GetUrlSpec spec) {
+    return probe(spec, List.of());
+  }
+
+  private static Probe<Found> probe(GetUrlSpec spec, List<RemotePath> reported) {
     return Probe.combine(
         probeTarget(spec, spec.dest().path()),
         probeTarget(spec, inside(spec)),
         Downloader.probe(),
-        spec.comparesContent()
-            ? Downloader.probeDigest(spec, spec.dest().path(), inside(spec))
-            : Probe.constant(Optional.<String>empty()),
+        ServerAnswers.probe(spec),
+        Probe.all(reported.stream().map(path -> DigestAlgorithm.probeForResult(path, 0)).toList()),
         Found::new);
   }
 
   private static Probe<DownloadTarget> probeTarget(GetUrlSpec spec, RemotePath path) {
     Probe<Optional<String>> digest =
-        spec.checksum().isPresent()
-            ? spec.checksum().get().kind().probe(path)
-            : spec.comparesContent()
-                ? DigestAlgorithm.SHA256.probe(path)
-                : Probe.constant(Optional.empty());
+        spec.digestAlgorithm()
+            .map(kind -> kind.probe(path))
+            .orElse(Probe.constant(Optional.empty()));
     return FileEntry.probeFollowingLinks(path.value())
         .and(
             FileEntry.probeFollowingLinks(path.parent().value()),
@@ -110,16 +130,47 @@ public final class GetUrlModule
             entry, found.at.folder.orProvidedDirectory(dest.parent(), earlier), found.at.digest),
         into ? new DownloadTarget(found.inside.entry, entry, found.inside.digest) : found.inside,
         found.downloader,
-        found.offered);
+        found.server,
+        found.digests);
   }
 
   @Override
   public Plan<Found> plan(GetUrlSpec spec, Found found) {
+    ServerAnswers server = found.server;
+    if (found.downloader != Downloader.NONE
+        && server.checksum(spec).isEmpty()
+        && server.checksums().isPresent()) {
+      return missingChecksum(spec, server.checksums().get());
+    }
+    if (server.named().isPresent()) {
+      return plan(spec, path(spec, found), server.named().get().target(), found)
+          .map(
+              named ->
+                  new Found(
+                      found.at, found.inside, found.downloader, server.with(named), found.digests));
+    }
     return goesIntoFolder(spec, found)
         ? plan(spec, inside(spec), found.inside, found)
-            .map(inside -> new Found(found.at, inside, found.downloader, found.offered))
+            .map(inside -> new Found(found.at, inside, found.downloader, server, found.digests))
         : plan(spec, spec.dest().path(), found.at, found)
-            .map(at -> new Found(at, found.inside, found.downloader, found.offered));
+            .map(at -> new Found(at, found.inside, found.downloader, server, found.digests));
+  }
+
+  private static Plan<Found> missingChecksum(GetUrlSpec spec, Exec.Exited list) {
+    String url = spec.download().of(spec.checksum().orElseThrow().digits()).withoutSecrets();
+    return Plan.blocked(
+        "Checksum not found",
+        list.succeeded()
+            ? "%s has no digest of this kind for %s.".formatted(url, spec.url().fileName())
+            : "%s could not be downloaded:\n    %s".formatted(url, list.err().strip()));
+  }
+
+  private static RemotePath path(GetUrlSpec spec, Found found) {
+    return found
+        .server
+        .named()
+        .map(named -> spec.dest().path().child(named.name()))
+        .orElse(goesIntoFolder(spec, found) ? inside(spec) : spec.dest().path());
   }
 
   private static boolean goesIntoFolder(GetUrlSpec spec, Found found) {
@@ -139,9 +190,11 @@ public final class GetUrlModule
       case FileEntry.Missing _ -> download(spec, path, place, host);
       case FileEntry.Regular found -> {
         boolean right =
-            spec.checksum().isPresent()
-                ? place.digest.equals(spec.checksum().map(Checksum::digits))
-                : !spec.force() || (host.offered.isPresent() && host.offered.equals(place.digest));
+            host.server.checksum(spec).isPresent()
+                ? place.digest.equals(host.server.checksum(spec).map(Checksum::digits))
+                : !spec.force()
+                    || (host.server.digest().isPresent()
+                        && host.server.digest().equals(place.digest));
         yield right
             ? Plan.of(
                 spec.access().changes(path, found),
@@ -175,8 +228,11 @@ public final class GetUrlModule
         Change.of(
             "content",
             missing ? "absent" : before(spec, place),
-            spec.checksum().map(Checksum::toString).orElse("what " + spec.url() + " holds"),
-            new Step.Run(host.downloader.download(spec, path, mode))));
+            host.server
+                .checksum(spec)
+                .map(Checksum::toString)
+                .orElse("what " + spec.url() + " holds"),
+            new Step.Run(host.downloader.download(spec, host.server.checksum(spec), path, mode))));
     // The download brings mode and owner too; they are reported, but need no separate steps.
     (missing
             ? spec.access().changesOnCreation(Permissions.NEW_FILE, false)
@@ -189,14 +245,16 @@ public final class GetUrlModule
       // The URL may hold something else at the next request.
       return new Plan.Action<>(
           changes,
-          missing || host.offered.isPresent()
+          missing || host.server.digest().isPresent()
               ? Plan.CheckVerdict.CHANGES
               : Plan.CheckVerdict.UNKNOWN);
     }
     return new Plan.Needed<>(
         changes,
         new DownloadTarget(
-            spec.access().appliedTo(old), place.folder, spec.checksum().map(Checksum::digits)));
+            spec.access().appliedTo(old),
+            place.folder,
+            host.server.checksum(spec).map(Checksum::digits)));
   }
 
   private static String before(GetUrlSpec spec, DownloadTarget place) {
@@ -207,11 +265,38 @@ public final class GetUrlModule
 
   @Override
   public Map<String, Value> result(GetUrlSpec spec, Found found, List<Exec> ran) {
-    Map<String, Value> result =
-        goesIntoFolder(spec, found)
-            ? found.inside.entry.result(inside(spec))
-            : found.at.entry.result(spec.dest().path());
+    boolean inFolder = goesIntoFolder(spec, found);
+    DownloadTarget target =
+        found
+            .server
+            .named()
+            .map(ServerAnswers.Named::target)
+            .orElse(inFolder ? found.inside : found.at);
+    Map<String, Value> result = target.entry.result(path(spec, found));
     result.put("url", Value.text(spec.url().text()));
+    result.put("elapsed", Value.number(0)); // the engine measures it
+    Map<String, Value> digests =
+        found.digests.isEmpty() ? Map.of() : found.digests.get(inFolder ? 1 : 0);
+    result.put("checksum_src", digests.getOrDefault("checksum", Value.nothing()));
+    result.put("checksum_dest", digests.getOrDefault("checksum", Value.nothing()));
+    result.put("md5sum", digests.getOrDefault("md5sum", Value.nothing()));
+    if (!ran.isEmpty() && ran.getFirst() instanceof Exec.Exited step) {
+      Matcher status = STATUS.matcher(step.err());
+      result.put(
+          "status_code",
+          Value.number(
+              status.find() ? Integer.parseInt(status.group(1)) : step.succeeded() ? 200 : -1));
+      if (step.succeeded()) {
+        result.put(
+            "msg",
+            Value.text(
+                "OK (%s bytes)".formatted(result.getOrDefault("size", Value.text("unknown")))));
+      }
+    } else if (target.entry instanceof FileEntry.Regular) {
+      // Ansible asks the server, which answers so.
+      result.put("status_code", Value.number(304));
+      result.put("msg", Value.text("file already exists"));
+    }
     return result;
   }
 }

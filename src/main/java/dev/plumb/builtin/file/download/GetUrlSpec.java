@@ -1,12 +1,16 @@
 package dev.plumb.builtin.file.download;
 
 import dev.plumb.host.files.Destination;
+import dev.plumb.host.files.DigestAlgorithm;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.LabelledModule;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.WriteOptions;
+import dev.plumb.host.net.Download;
+import dev.plumb.host.net.HttpOptions;
 import dev.plumb.module.Arg;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
 import java.time.Duration;
@@ -21,15 +25,13 @@ record GetUrlSpec(
         DownloadUrl url,
     @Arg(
             doc =
-                "Where the file goes. When it ends with a slash or is a directory, the file goes"
-                    + " into it under the name that ends the URL. Other users of the host can see"
-                    + " this name.",
+                "Where the file goes. When it ends with a slash or is a directory, the file goes into it, under the name that the server gives or else the name that ends the URL. Other users of the host can see this name.",
             example = "/opt/etcd.tar.gz")
         Destination dest,
     @Arg(
             doc =
                 "The digest that the file must have: md5, sha1, sha224, sha256, sha384 or sha512, a"
-                    + " colon, and the digits. With it, a file that differs is downloaded again;"
+                    + " colon, and the digits or the URL of a list of digests. With it, a file that differs is downloaded again;"
                     + " without it, a file that is there is taken to be the right one.",
             example = "sha1:6fcf9dfbd479ed82697fee719b9f8c610a11ff2a")
         Optional<Checksum> checksum,
@@ -40,7 +42,7 @@ record GetUrlSpec(
     @Arg(
             doc =
                 "Without a checksum: whether each run downloads and replaces the file if the"
-                    + " content differs. Without curl on the host, the file is always replaced.")
+                    + " content differs.")
         boolean force,
     Permissions access,
     @Arg(
@@ -69,6 +71,23 @@ record GetUrlSpec(
                 "Accepted for Ansible compatibility; ignored: the first request always contains"
                     + " the user.")
         boolean forceBasicAuth,
+    @Canonical.Added
+        @Arg(
+            doc = "A file on the host with the client certificate.",
+            example = "/etc/ssl/client.pem")
+        Optional<RemotePath> clientCert,
+    @Canonical.Added
+        @Arg(
+            doc = "A file on the host with the key of the client certificate.",
+            example = "/etc/ssl/private/client.key")
+        Optional<RemotePath> clientKey,
+    @Canonical.Added
+        @Arg(
+            doc =
+                "Accepted for Ansible compatibility; ignored: the download is staged next to dest.",
+            example = "/var/tmp")
+        Optional<String> tmpDest,
+    @Canonical.Added HttpOptions http,
     WriteOptions write,
     FileLabels labels)
     implements LabelledModule.Labelled {
@@ -84,9 +103,31 @@ record GetUrlSpec(
             throw new IllegalArgumentException("takes headers of one line, unlike " + name);
           }
         });
-    if (urlPassword.isPresent() && urlUsername.isEmpty()) {
+    http.checkRedirects(headers);
+    // Roles pass empty strings for "no login".
+    urlUsername = urlUsername.filter(name -> !name.isEmpty());
+    if (urlPassword.filter(secret -> !secret.reveal().isEmpty()).isPresent()
+        && urlUsername.isEmpty()) {
       throw new IllegalArgumentException("needs \"url_username\" with \"url_password\"");
     }
+  }
+
+  Download download() {
+    return new Download(
+        url.text(),
+        timeout,
+        validateCerts,
+        headers,
+        urlUsername,
+        urlPassword,
+        clientCert,
+        clientKey,
+        http);
+  }
+
+  /** Returns the kind of digest by which an existing file is compared, if any. */
+  Optional<DigestAlgorithm> digestAlgorithm() {
+    return comparesContent() ? Optional.of(DigestAlgorithm.SHA256) : checksum.map(Checksum::kind);
   }
 
   FileOptions options(RemotePath path) {

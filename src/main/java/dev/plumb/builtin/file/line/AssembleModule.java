@@ -26,6 +26,7 @@ import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileSource;
 import dev.plumb.value.FileTree;
@@ -50,7 +51,8 @@ public final class AssembleModule
                       + " the playbook.",
               example = "/etc/app/conf.d",
               from = Arg.Source.FILE,
-              onHostWhen = "remote_src")
+              onHostWhen = "remote_src",
+              asStoredWhen = "!decrypt")
           FileSource src,
       @Arg(doc = "Whether src is a path on the host.", defaultValue = "true") boolean remoteSrc,
       @Arg(doc = "The file to keep.", example = "/etc/app/app.conf") RemotePath dest,
@@ -59,6 +61,11 @@ public final class AssembleModule
       @Arg(doc = "An expression; only files whose names it finds are used.", example = "'\\.conf$'")
           Optional<LinePattern> regexp,
       @Arg(doc = "Whether to omit files whose names begin with a dot.") boolean ignoreHidden,
+      @Canonical.Added
+          @Arg(
+              doc = "Whether fragments that are encrypted by a vault are decrypted. Default: true.",
+              example = "false")
+          Optional<Boolean> decrypt,
       Permissions access,
       WriteOptions write,
       ValidationCommand.Option validation,
@@ -66,6 +73,7 @@ public final class AssembleModule
       implements LabelledModule.Labelled {
 
     Spec {
+      src.rejectUrl();
       if (src instanceof FileSource.Upload file) {
         throw new IllegalArgumentException(
             "needs a directory in \"src\", but \"%s\" is a file".formatted(file.name()));
@@ -131,7 +139,7 @@ public final class AssembleModule
       case FileSource.OnHost(RemotePath path, boolean _) ->
           Probe.of(FRAGMENTS.command(path.value()), AssembleModule::parse);
       case FileSource.Folder folder -> Probe.constant(Optional.of(fragments(folder.tree())));
-      case FileSource.Upload file -> throw new IllegalStateException(file.name());
+      case FileSource.Upload _, FileSource.Url _ -> throw new IllegalStateException(source.name());
     };
   }
 

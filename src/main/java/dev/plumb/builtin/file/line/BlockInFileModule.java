@@ -8,9 +8,11 @@ import dev.plumb.host.files.TextFile;
 import dev.plumb.host.files.TextFileModule;
 import dev.plumb.host.files.ValidationCommand;
 import dev.plumb.host.files.WriteOptions;
+import dev.plumb.host.text.TextEncoding;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +60,18 @@ public final class BlockInFileModule implements TextFileModule<BlockInFileModule
               example = "BOF")
           Optional<LinePattern> insertbefore,
       @Arg(doc = "Whether to create a missing file and its directory.") boolean create,
+      @Canonical.Added
+          @Arg(doc = "Whether an empty line precedes the block, unless it begins the file.")
+          boolean prependNewline,
+      @Canonical.Added
+          @Arg(doc = "Whether an empty line follows the block, unless it ends the file.")
+          boolean appendNewline,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "The encoding of the file. Default: utf-8, or UTF-16 after its byte order mark.",
+              example = "iso-8859-1")
+          Optional<TextEncoding> encoding,
       Permissions access,
       WriteOptions write,
       ValidationCommand.Option validation,
@@ -65,10 +79,8 @@ public final class BlockInFileModule implements TextFileModule<BlockInFileModule
       implements LabelledModule.Labelled {
 
     Spec {
-      if (!marker.contains("{mark}") || marker.contains("\n") || markerBegin.equals(markerEnd)) {
-        throw new IllegalArgumentException(
-            "must have a \"marker\" of one line with {mark} in it, and different strings for both"
-                + " marks: the block could not be found again");
+      if (marker.contains("\n")) {
+        throw new IllegalArgumentException("must have a \"marker\" of one line");
       }
       if (insertafter.isPresent() && insertbefore.isPresent()) {
         throw new IllegalArgumentException(
@@ -95,6 +107,11 @@ public final class BlockInFileModule implements TextFileModule<BlockInFileModule
   }
 
   @Override
+  public Optional<TextEncoding> encoding(Spec spec) {
+    return spec.encoding();
+  }
+
+  @Override
   public boolean acceptsMissingFile(Spec spec) {
     return spec.state() == Presence.ABSENT;
   }
@@ -105,8 +122,13 @@ public final class BlockInFileModule implements TextFileModule<BlockInFileModule
     String end = lines.isEmpty() || !lines.getFirst().endsWith("\r\n") ? "\n" : "\r\n";
     String begin = spec.marker().replace("{mark}", spec.markerBegin());
     String close = spec.marker().replace("{mark}", spec.markerEnd());
-    int first = last(lines, begin::equals);
-    int last = last(lines, close::equals);
+    String block = spec.block().orElse("");
+    List<String> whole = new ArrayList<>(List.of(begin));
+    whole.addAll(LineEdit.split(block));
+    whole.add(close);
+    // Equal markers identify nothing, so only the unchanged block is found again.
+    int first = begin.equals(close) ? LineEdit.indexOf(lines, whole) : last(lines, begin::equals);
+    int last = begin.equals(close) ? first + whole.size() - 1 : last(lines, close::equals);
     int at;
     if (first < 0 || last < 0) {
       at = place(spec, text, lines);
@@ -115,18 +137,20 @@ public final class BlockInFileModule implements TextFileModule<BlockInFileModule
       at = Math.min(first, last);
       lines.subList(at, Math.max(first, last) + 1).clear();
     }
-    String block = spec.block().orElse("");
     if (spec.state() == Presence.PRESENT && !block.isEmpty()) {
       if (at > 0 && LineEdit.ending(lines.get(at - 1)).isEmpty()) {
         lines.set(at - 1, lines.get(at - 1) + end);
       }
-      List<String> added = new ArrayList<>(List.of(begin));
-      added.addAll(LineEdit.split(block));
-      added.add(close);
+      if (spec.prependNewline() && at > 0 && !lines.get(at - 1).equals(end)) {
+        whole.addFirst("");
+      }
+      if (spec.appendNewline() && at < lines.size() && !lines.get(at).equals(end)) {
+        whole.add("");
+      }
       // A line of the block that ends in \r\n keeps this end.
       lines.addAll(
           at,
-          added.stream()
+          whole.stream()
               .map(line -> line.endsWith("\r\n") ? line : LineEdit.withoutEnding(line) + end)
               .toList());
     }

@@ -3,13 +3,15 @@ package dev.plumb.builtin.file.line;
 import dev.plumb.module.Presence;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What module {@code ini_file} makes of a text; follows Ansible's module of that name. */
 record IniEdit(IniFileModule.Spec spec) {
 
-  private static final Pattern SECTION = Pattern.compile("\\s*\\[(.*)\\]\\s*(?:[#;].*)?");
+  private static final Pattern SECTION = Pattern.compile("\\s*\\[(.*?)\\]\\s*(?:[#;].*)?");
 
   /** A comment sign, the option, and its value with the equals sign. */
   private static final Pattern OPTION =
@@ -28,14 +30,16 @@ record IniEdit(IniFileModule.Spec spec) {
       if (spec.state() == Presence.PRESENT) {
         endLastLine(lines);
         lines.add("[" + spec.section().orElseThrow() + "]\n");
+        for (IniFileModule.SectionValue own : spec.sectionHasValues()) {
+          if (!spec.option().equals(Optional.of(own.option()))) {
+            own.accepted().forEach(value -> lines.add(assignment(own.option(), value)));
+          }
+        }
         spec.option().ifPresent(_ -> lines.addAll(wantedLines()));
       }
       return String.join("", lines);
     }
-    int to = from;
-    while (to < lines.size() && !SECTION.matcher(line(lines, to)).matches()) {
-      to++;
-    }
+    int to = nextSection(lines, from);
     if (spec.option().isPresent()) {
       if (to == lines.size()) {
         endLastLine(lines);
@@ -64,15 +68,19 @@ record IniEdit(IniFileModule.Spec spec) {
       }
     }
     if (spec.state() == Presence.ABSENT) {
+      if (!spec.exclusive() && !spec.wanted().isEmpty()) {
+        others.removeIf(
+            i -> !assigns(line(section, i), spec.option().orElseThrow(), spec.wanted()));
+      }
       remove(section, others);
       return;
     }
-    // Without "exclusive", other lines with several values of the option stay.
-    boolean replacesOthers = spec.exclusive() || spec.values().isEmpty();
+    if (!spec.exclusive() && !spec.wanted().isEmpty()) {
+      // Lines with other values stay; those with a desired value get the desired spaces.
+      others.removeIf(i -> !assigns(line(section, i), spec.option().orElseThrow(), spec.wanted()));
+    }
     for (List<Integer> places :
-        List.of(
-            replacesOthers ? others : List.<Integer>of(),
-            spec.modifyInactiveOption() ? inactive : List.<Integer>of())) {
+        List.of(others, spec.modifyInactiveOption() ? inactive : List.<Integer>of())) {
       while (!missing.isEmpty() && !places.isEmpty()) {
         section.set(places.removeFirst(), missing.removeFirst());
       }
@@ -96,7 +104,7 @@ record IniEdit(IniFileModule.Spec spec) {
             line ->
                 spec.ignoreSpaces()
                     ? line.replaceAll("\\s", "").equals(old.replaceAll("\\s", ""))
-                    : line.equals(old))
+                    : line.equals(old) || line.equals(old.replace("= \n", "=\n")))
         .findFirst()
         .orElse(old);
   }
@@ -106,12 +114,52 @@ record IniEdit(IniFileModule.Spec spec) {
       return List.of();
     }
     String option = spec.option().orElseThrow();
-    String sign = spec.noExtraSpaces() ? "=" : " = ";
+
     return spec.wanted().isEmpty()
         ? List.of(option + "\n")
-        : spec.wanted().stream()
-            .map(value -> (option + sign + value).stripTrailing() + "\n")
-            .toList();
+        : spec.wanted().stream().map(value -> assignment(option, value)).toList();
+  }
+
+  private String assignment(String option, String value) {
+    return (option + (spec.noExtraSpaces() ? "=" : " = ") + value).stripTrailing() + "\n";
+  }
+
+  /** Returns whether a line sets an option to one of the values, or to any if there are none. */
+  private static boolean assigns(String line, String option, List<String> values) {
+    Matcher found = OPTION.matcher(line);
+    return found.matches()
+        && found.group(2).equals(option)
+        && (values.isEmpty() || values.contains(Objects.requireNonNullElse(found.group(3), "")));
+  }
+
+  private static int nextSection(List<String> lines, int from) {
+    int to = from;
+    while (to < lines.size() && !SECTION.matcher(line(lines, to)).matches()) {
+      to++;
+    }
+    return to;
+  }
+
+  private boolean hasSectionValues(List<String> section) {
+    return spec.sectionHasValues().stream()
+        .allMatch(
+            own ->
+                section.stream()
+                    .anyMatch(
+                        line ->
+                            assigns(LineEdit.withoutEnding(line), own.option(), own.accepted())));
+  }
+
+  /** Returns the message for a change, in the words of Ansible. */
+  String describe(String before, String after) {
+    List<String> lines = LineEdit.split(before);
+    if (spec.state() == Presence.ABSENT) {
+      return spec.option().isPresent() ? "option changed" : "section removed";
+    }
+    if (start(lines) < 0) {
+      return spec.option().isPresent() ? "section and option added" : "only section added";
+    }
+    return LineEdit.split(after).size() > lines.size() ? "option added" : "option changed";
   }
 
   /** The first line below the section's head; -1 when there is no such section. */
@@ -121,7 +169,9 @@ record IniEdit(IniFileModule.Spec spec) {
     }
     for (int i = 0; i < lines.size(); i++) {
       Matcher head = SECTION.matcher(line(lines, i));
-      if (head.matches() && head.group(1).equals(spec.section().get())) {
+      if (head.matches()
+          && head.group(1).strip().equals(spec.section().get())
+          && hasSectionValues(lines.subList(i + 1, nextSection(lines, i + 1)))) {
         return i + 1;
       }
     }

@@ -4,11 +4,13 @@ import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.LabelledModule;
 import dev.plumb.host.files.Permissions;
+import dev.plumb.host.files.TextFile;
 import dev.plumb.host.files.TextFileModule;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.List;
 import java.util.Optional;
@@ -27,10 +29,7 @@ public final class IniFileModule implements TextFileModule<IniFileModule.Spec> {
               doc = "The name of the option. Without it the task is about the section itself.",
               example = "max_connections")
           Optional<String> option,
-      @Arg(
-              doc = "The value of the option. Only the first of several lines with it is changed.",
-              example = "200")
-          Optional<String> value,
+      @Arg(doc = "The value of the option.", example = "200") Optional<String> value,
       @Arg(
               doc =
                   "Several values of the option, one on each line; exclusive decides about other"
@@ -56,13 +55,22 @@ public final class IniFileModule implements TextFileModule<IniFileModule.Spec> {
           boolean modifyInactiveOption,
       @Arg(doc = "Whether to create a missing file and its directory.", defaultValue = "true")
           boolean create,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "Selects among sections of the same name the first with these options. A new section gets them.",
+              example = "[{option: PublicKey, value: abc}]")
+          List<SectionValue> sectionHasValues,
+      @Canonical.Added
+          @Arg(doc = "Accepted for Ansible compatibility; a symbolic link is always followed.")
+          boolean follow,
       Permissions access,
       WriteOptions write,
       FileLabels labels)
       implements LabelledModule.Labelled {
 
     Spec {
-      section = section.filter(name -> !name.isEmpty());
+      section = section.map(String::strip).filter(name -> !name.isEmpty());
       if (value.isPresent() && !values.isEmpty()) {
         throw new IllegalArgumentException("takes only one of \"value\" and \"values\"");
       }
@@ -84,6 +92,17 @@ public final class IniFileModule implements TextFileModule<IniFileModule.Spec> {
 
     /** The values; none for an option without a value. */
     List<String> wanted() {
+      return value.map(List::of).orElse(values).stream().distinct().toList();
+    }
+  }
+
+  /** An option that identifies a section. */
+  record SectionValue(
+      @Arg(doc = "The name of the option.", example = "PublicKey") String option,
+      @Arg(doc = "Its value. Default: any.", example = "abc") Optional<String> value,
+      @Arg(doc = "Values, one of which it has.", example = "[abc, def]") List<String> values) {
+
+    List<String> accepted() {
       return value.map(List::of).orElse(values);
     }
   }
@@ -107,5 +126,12 @@ public final class IniFileModule implements TextFileModule<IniFileModule.Spec> {
   @Override
   public String edit(Spec spec, String text) {
     return new IniEdit(spec).apply(text);
+  }
+
+  @Override
+  public String message(Spec spec, TextFile before, TextFile after) {
+    return before.content().equals(after.content())
+        ? "OK"
+        : new IniEdit(spec).describe(text(spec, before), text(spec, after));
   }
 }

@@ -2,6 +2,7 @@ package dev.plumb.builtin.file.line;
 
 import dev.plumb.module.Presence;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -27,6 +28,10 @@ record LineEdit(LineInFileSpec spec) {
 
   private List<String> present(List<String> lines) {
     String wanted = spec.line().orElseThrow();
+    // An expression would find one of several lines again, and repeat the others.
+    if (wanted.contains("\n") && indexOf(lines, split(wanted)) >= 0) {
+      return lines;
+    }
     int found = index(lines, line -> spec.matches(searched(line)));
     if (found >= 0) {
       String old = lines.get(found);
@@ -62,6 +67,9 @@ record LineEdit(LineInFileSpec spec) {
     }
     if (spec.insertafter().isPresent()) {
       LinePattern after = spec.insertafter().get();
+      if (after.text().equals("BOF")) {
+        return 0;
+      }
       int found =
           after.text().equals("EOF") ? -1 : index(lines, line -> after.matches(searched(line)));
       return found < 0 ? lines.size() : found + 1;
@@ -81,6 +89,13 @@ record LineEdit(LineInFileSpec spec) {
       }
     }
     return found;
+  }
+
+  /** Returns where consecutive lines begin, whatever their line endings; -1 if they are missing. */
+  static int indexOf(List<String> lines, List<String> part) {
+    return Collections.indexOfSubList(
+        lines.stream().map(LineEdit::withoutEnding).toList(),
+        part.stream().map(LineEdit::withoutEnding).toList());
   }
 
   private static List<String> with(List<String> lines, int index, String line) {

@@ -3,12 +3,14 @@ package dev.plumb.builtin.file.line;
 import dev.plumb.host.files.EditedFile;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.TextFileModule;
+import dev.plumb.host.text.TextEncoding;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.remote.Exec;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Manages a line in a text file. */
 public final class LineInFileModule implements TextFileModule<LineInFileSpec> {
@@ -27,6 +29,11 @@ public final class LineInFileModule implements TextFileModule<LineInFileSpec> {
         spec.validation().validate(),
         spec.create(),
         true);
+  }
+
+  @Override
+  public Optional<TextEncoding> encoding(LineInFileSpec spec) {
+    return spec.encoding();
   }
 
   @Override
@@ -54,7 +61,7 @@ public final class LineInFileModule implements TextFileModule<LineInFileSpec> {
     int added = found.text().content().lines().size() - before.text().content().lines().size();
     if (spec.state() == Presence.ABSENT) {
       result.put("found", Value.number(-added));
-      result.put("msg", Value.text(-added + " line(s) removed"));
+      result.put("msg", Value.text(added == 0 ? "" : -added + " line(s) removed"));
     } else if (!found.text().equals(before.text())) {
       result.put("msg", Value.text(added > 0 ? "line added" : "line replaced"));
     }

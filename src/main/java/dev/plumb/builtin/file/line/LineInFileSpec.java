@@ -5,8 +5,10 @@ import dev.plumb.host.files.LabelledModule;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.ValidationCommand;
 import dev.plumb.host.files.WriteOptions;
+import dev.plumb.host.text.TextEncoding;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.Optional;
 
@@ -53,6 +55,11 @@ record LineInFileSpec(
         boolean backrefs,
     @Arg(doc = "Whether the first line found counts, and not the last.") boolean firstmatch,
     @Arg(doc = "Whether to create a missing file and its directory.") boolean create,
+    @Canonical.Added
+        @Arg(
+            doc = "The encoding of the file. Default: utf-8, or UTF-16 after its byte order mark.",
+            example = "iso-8859-1")
+        Optional<TextEncoding> encoding,
     Permissions access,
     WriteOptions write,
     ValidationCommand.Option validation,
@@ -75,9 +82,7 @@ record LineInFileSpec(
     if (backrefs && regexp.isEmpty()) {
       throw new IllegalArgumentException("needs \"regexp\" when backrefs is true");
     }
-    if (line.filter(text -> text.contains("\n")).isPresent()) {
-      throw new IllegalArgumentException("takes one line in \"line\", but was given several");
-    }
+    line = line.map(LineEdit::withoutEnding);
   }
 
   boolean matches(String text) {

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.file.line;
 
+import dev.plumb.host.files.EditedFile;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.LabelledModule;
@@ -8,10 +9,16 @@ import dev.plumb.host.files.TextFile;
 import dev.plumb.host.files.TextFileModule;
 import dev.plumb.host.files.ValidationCommand;
 import dev.plumb.host.files.WriteOptions;
+import dev.plumb.host.text.TextEncoding;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.remote.Exec;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.PythonPattern;
 import dev.plumb.value.RemotePath;
+import dev.plumb.value.Value;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 
@@ -47,6 +54,12 @@ public final class ReplaceModule implements TextFileModule<ReplaceModule.Spec> {
                       + " one that follows \"after\".",
               example = "'^\\['")
           Optional<LinePattern> before,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "The encoding of the file. Default: utf-8, or UTF-16 after its byte order mark.",
+              example = "iso-8859-1")
+          Optional<TextEncoding> encoding,
       Permissions access,
       WriteOptions write,
       ValidationCommand.Option validation,
@@ -63,6 +76,28 @@ public final class ReplaceModule implements TextFileModule<ReplaceModule.Spec> {
   public FileOptions options(Spec spec) {
     return new FileOptions(
         spec.path(), spec.access(), spec.write(), spec.validation().validate(), false, true);
+  }
+
+  @Override
+  public boolean editsByteOrderMark(Spec spec) {
+    return spec.regexp().text().matches("(?is).*(\uFEFF|\\\\ufeff).*");
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, EditedFile before, EditedFile found, List<Exec> ran) {
+    Map<String, Value> result = TextFileModule.super.result(spec, before, found, ran);
+    result.put("rc", Value.number(0));
+    return result;
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, EditedFile found, List<Exec> ran) {
+    return result(spec, found, found, ran);
+  }
+
+  @Override
+  public Optional<TextEncoding> encoding(Spec spec) {
+    return spec.encoding();
   }
 
   @Override
@@ -93,13 +128,13 @@ public final class ReplaceModule implements TextFileModule<ReplaceModule.Spec> {
     return PythonPattern.search(() -> summary(spec, before, after));
   }
 
-  private static String summary(Spec spec, TextFile before, TextFile after) {
-    Optional<Section> part = section(spec, before.text());
+  private String summary(Spec spec, TextFile before, TextFile after) {
+    Optional<Section> part = section(spec, text(spec, before));
     return part.isEmpty()
         ? "Pattern for before/after params did not match the given file: " + spec.path()
         : before.content().equals(after.content())
             ? ""
-            : part.get().in(before.text()).results().count() + " replacements made";
+            : part.get().in(text(spec, before)).results().count() + " replacements made";
   }
 
   /** The part of a text that is changed. */

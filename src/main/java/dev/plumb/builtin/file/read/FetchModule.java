@@ -62,9 +62,9 @@ public final class FetchModule implements TaskModule<FetchModule.Spec, FetchModu
    * The file on the host.
    *
    * @param digest if it can be read
-   * @param sha1 for the result
+   * @param digests for the result
    */
-  record Source(FileEntry entry, Optional<Sha256> digest, Optional<String> sha1) {}
+  record Source(FileEntry entry, Optional<Sha256> digest, Map<String, Value> digests) {}
 
   /** The file and its copy. */
   record Found(Source source, LocalDestination.Copy copy) {}
@@ -82,19 +82,19 @@ public final class FetchModule implements TaskModule<FetchModule.Spec, FetchModu
 
   @Override
   public Probe<Found> probe(Spec spec) {
-    return probe(spec, DigestAlgorithm.SHA1.probeIfReadable(spec.src()));
+    return probe(spec, DigestAlgorithm.probeForResult(spec.src(), 0));
   }
 
   @Override
   public Probe<Found> probeWithoutResult(Spec spec) {
-    return probe(spec, Probe.constant(Optional.empty()));
+    return probe(spec, Probe.constant(Map.of()));
   }
 
-  private static Probe<Found> probe(Spec spec, Probe<Optional<String>> sha1) {
+  private static Probe<Found> probe(Spec spec, Probe<Map<String, Value>> digests) {
     return Probe.combine(
             FileEntry.probeFollowingLinks(spec.src().value()),
             DigestAlgorithm.SHA256.probeIfReadable(spec.src()).map(sum -> sum.map(Sha256::new)),
-            sha1,
+            digests,
             Source::new)
         .flatMap(
             source -> {
@@ -163,7 +163,15 @@ public final class FetchModule implements TaskModule<FetchModule.Spec, FetchModu
     Map<String, Value> result = new LinkedHashMap<>();
     result.put("src", Value.text(spec.src().value()));
     result.put("dest", Value.text(spec.copy()));
-    found.source().sha1().ifPresent(sum -> result.put("checksum", Value.text(sum)));
+    result.put("file", Value.text(spec.src().value()));
+    found
+        .source()
+        .digests()
+        .forEach(
+            (key, sum) -> {
+              result.put(key, sum);
+              result.put("remote_" + key, sum);
+            });
     return result;
   }
 }

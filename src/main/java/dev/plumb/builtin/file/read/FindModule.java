@@ -40,6 +40,7 @@ public final class FindModule implements ReadOnlyModule<FindSpec, FoundFiles> {
     List<Value> files =
         found.files().stream()
             .filter(found::accepts)
+            .limit(spec.limit().orElse(Integer.MAX_VALUE))
             .map(file -> file.toValue(found.digests()))
             .toList();
     return Map.of(
@@ -48,6 +49,13 @@ public final class FindModule implements ReadOnlyModule<FindSpec, FoundFiles> {
         "matched",
         Value.number(files.size()),
         "examined",
-        Value.number(found.files().size()));
+        Value.number(found.files().size()),
+        "skipped_paths",
+        Value.map(found.skipped()),
+        "msg",
+        Value.text(
+            found.skipped().isEmpty()
+                ? "All paths examined"
+                : "Not all paths examined; see skipped_paths"));
   }
 }

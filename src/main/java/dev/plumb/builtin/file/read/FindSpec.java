@@ -1,12 +1,18 @@
 package dev.plumb.builtin.file.read;
 
+import dev.plumb.host.files.DigestAlgorithm;
+import dev.plumb.host.text.TextEncoding;
 import dev.plumb.module.Arg;
 import dev.plumb.value.BoundedRegex;
+import dev.plumb.value.Canonical;
+import dev.plumb.value.FileMode;
+import dev.plumb.value.ModeChange;
 import dev.plumb.value.PythonPattern;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Wildcards;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -60,8 +66,32 @@ record FindSpec(
         Optional<String> contains,
     @Arg(doc = "Whether \"contains\" may match anywhere in the file, across lines.")
         boolean readWholeFile,
-    @Arg(doc = "Whether to report the SHA-1 digest of each file, as its \"checksum\".")
-        boolean getChecksum) {
+    @Arg(doc = "Whether to report the digest of each file, as its \"checksum\".")
+        boolean getChecksum,
+    @Canonical.Added
+        @Arg(
+            doc = "The kind of digest. Default: sha1.",
+            example = "sha256",
+            aliases = {"checksum", "checksum_algo"})
+        Optional<DigestAlgorithm> checksumAlgorithm,
+    @Canonical.Added
+        @Arg(
+            doc = "The encoding of the files that contains searches. The host needs iconv.",
+            example = "utf-16")
+        Optional<TextEncoding> encoding,
+    @Canonical.Added
+        @Arg(
+            doc = "The mode of the entries, in octal digits or in words of chmod.",
+            example = "'0644'")
+        Optional<ModeChange> mode,
+    @Canonical.Added
+        @Arg(
+            doc =
+                "Whether the mode must be equal; otherwise one common bit is enough. Default: true.",
+            example = "false")
+        Optional<Boolean> exactMode,
+    @Canonical.Added @Arg(doc = "The maximum number of entries to list.", example = "1")
+        Optional<Integer> limit) {
 
   /** The kind of entries to list. */
   enum FileType {
@@ -84,24 +114,33 @@ record FindSpec(
   private static final Map<String, Long> BYTES =
       Map.of("", 1L, "b", 1L, "k", 1L << 10, "m", 1L << 20, "g", 1L << 30, "t", 1L << 40);
 
-  private static final Pattern QUANTITY = Pattern.compile("(-?)(\\d{1,9})([a-z]?)");
+  private static final Pattern QUANTITY = Pattern.compile("(-?)(\\d{1,15})([a-z]?)");
 
   FindSpec {
     if (paths.isEmpty()) {
       throw new IllegalArgumentException("must have a directory in \"paths\"");
     }
+    if (limit.filter(most -> most < 1).isPresent()) {
+      throw new IllegalArgumentException("must have a \"limit\" of at least 1");
+    }
     if (useRegex) {
       patterns.forEach(FindSpec::regex);
       excludes.forEach(FindSpec::regex);
     }
-    age.ifPresent(limit -> isWithin(limit, SECONDS, 0));
-    size.ifPresent(limit -> isWithin(limit, BYTES, 0));
+    age.ifPresent(text -> isWithin(text, SECONDS, 0));
+    size.ifPresent(text -> isWithin(text, BYTES, 0));
   }
 
   boolean acceptsName(String name) {
     return (hidden || !name.startsWith("."))
         && (patterns.isEmpty() || matches(patterns, name))
         && !matches(excludes, name);
+  }
+
+  boolean acceptsMode(FileMode actual) {
+    return mode.map(change -> change.applyTo(new FileMode(0), false).bits())
+        .map(bits -> exactMode.orElse(true) ? actual.bits() == bits : (actual.bits() & bits) != 0)
+        .orElse(true);
   }
 
   boolean acceptsAge(long seconds) {
@@ -146,7 +185,7 @@ record FindSpec(
   }
 
   private static boolean isWithin(String limit, Map<String, Long> units, long amount) {
-    Matcher found = QUANTITY.matcher(limit);
+    Matcher found = QUANTITY.matcher(limit.toLowerCase(Locale.ROOT));
     if (!found.matches() || !units.containsKey(found.group(3))) {
       throw new IllegalArgumentException(
           "must have a limit such as \"10%s\", but was given \"%s\""

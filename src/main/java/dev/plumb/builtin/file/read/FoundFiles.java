@@ -1,7 +1,10 @@
 package dev.plumb.builtin.file.read;
 
 import dev.plumb.builtin.file.read.FindSpec.FileType;
+import dev.plumb.host.files.DigestAlgorithm;
+import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileErrors;
+import dev.plumb.host.text.TextEncoding;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
@@ -14,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,13 +28,15 @@ import java.util.stream.Stream;
  * @param now the time of the host, in seconds since 1970
  * @param containing the paths of files that have the wanted text; empty if the task names none
  * @param digests by path, if the task asks for them
+ * @param skipped the reason for each path that could not be searched
  */
 record FoundFiles(
     FindSpec spec,
     long now,
     List<Entry> files,
     Optional<Set<String>> containing,
-    Map<String, String> digests) {
+    Map<String, String> digests,
+    Map<String, Value> skipped) {
 
   private static final String FIND =
       """
@@ -41,17 +48,32 @@ record FoundFiles(
   private static final String GREP =
       """
       # files with a text
-      options=$1 pattern=$2
-      shift 2
-      find "$@" -exec grep "$options" -e "$pattern" -- {} +
+      options=$1 pattern=$2 encoding=$3
+      shift 3
+      [ "$encoding" ] || { find "$@" -exec grep "-lZ$options" -e "$pattern" -- {} +; exit 0; }
+      find "$@" -exec sh -c '
+        options=$1 pattern=$2 encoding=$3
+        shift 3
+        for file; do
+          if iconv -cs -f "$encoding" -t UTF-8 -- "$file" 2>/dev/null | grep "-q$options" -e "$pattern"; then printf "%s\\0" "$file"; fi
+        done' sh "$options" "$pattern" "$encoding" {} +
       true
       """;
 
   private static final String DIGESTS =
       """
       # digests of files
-      exec find "$@" -exec sha1sum -z -- {} +
+      program=$1
+      shift
+      exec find "$@" -exec "$program" -z -- {} +
       """;
+
+  private static final String DENIED = "Permission denied";
+
+  /** What find and the programs that it starts print about a path. */
+  private static final Pattern SKIPPED = Pattern.compile("(?m)^\\w+: '?(/.*?)'?: ([^:\\n]+)$");
+
+  private static final Pattern LOOP = Pattern.compile("(?m)^find: File system loop detected.*\n");
 
   private static final String FORMAT = "%y:%m:%s:%A@:%C@:%T@:%U:%G:%i:%n:%D:%u:%g:%f/%p\\0";
 
@@ -77,16 +99,23 @@ record FoundFiles(
           0,
           spec.readWholeFile()
               // For Python, $ also matches before a line end at the end of the file.
-              ? List.of("-lZPz", pattern.replaceFirst("(?<!\\\\)\\$$", "(?=\\\\n?\\\\z)"))
-              : List.of("-lZP", "^(?:" + pattern + ")"));
+              ? List.of("Pz", pattern.replaceFirst("(?<!\\\\)\\$$", "(?=\\\\n?\\\\z)"))
+              : List.of("P", "^(?:" + pattern + ")"));
+      contents.add(2, spec.encoding().map(TextEncoding::name).orElse(""));
       probe =
           probe.and(
               Probe.of(shell(GREP, contents), FoundFiles::records),
               (found, files) ->
                   new FoundFiles(
-                      spec, found.now(), found.files(), Optional.of(Set.copyOf(files)), Map.of()));
-      contents.subList(0, 2).clear();
+                      spec,
+                      found.now(),
+                      found.files(),
+                      Optional.of(Set.copyOf(files)),
+                      Map.of(),
+                      found.skipped()));
+      contents.subList(0, 3).clear();
     }
+    contents.addFirst(spec.checksumAlgorithm().orElse(DigestAlgorithm.SHA1).program());
     return spec.getChecksum()
         ? probe.and(
             Probe.of(shell(DIGESTS, contents), FoundFiles::records),
@@ -98,12 +127,15 @@ record FoundFiles(
                     found.containing(),
                     sums.stream()
                         .map(line -> line.split("  ", 2))
-                        .collect(Collectors.toMap(part -> part[1], part -> part[0]))))
+                        .collect(
+                            Collectors.toMap(
+                                part -> part[1], part -> part[0], (first, _) -> first)),
+                    found.skipped()))
         : probe;
   }
 
   private static Command shell(String script, List<String> words) {
-    return Command.shell(script, words.toArray(String[]::new));
+    return Command.shell(script, words.toArray(String[]::new)).inEnglish();
   }
 
   private static Reading<List<String>> records(Exec.Exited answer) {
@@ -112,9 +144,15 @@ record FoundFiles(
         : Reading.unreadable("Not all files could be read:\n" + answer.err().strip());
   }
 
-  /** A missing directory has no entries, nor has one that vanished meanwhile. */
+  /** As in Ansible, what is missing or closed to the user is skipped; the result names it. */
   private static boolean isComplete(Exec.Exited answer) {
-    return FileErrors.reportsOnly(answer, FileErrors.NO_ENTRY);
+    return answer.err().lines().allMatch(line -> line.matches("(find|grep|\\w+sum): .*"))
+        && FileErrors.reportsOnly(
+            Exec.Exited.of(answer.status(), "", LOOP.matcher(answer.err()).replaceAll("")),
+            FileErrors.NO_ENTRY,
+            FileErrors.NO_DIRECTORY,
+            DENIED,
+            "Too many levels of symbolic links");
   }
 
   static Reading<FoundFiles> parse(FindSpec spec, Exec.Exited find) {
@@ -127,9 +165,14 @@ record FoundFiles(
       files.add(new Entry(List.of(records[i].split(":", 14))));
     }
     files.sort((a, b) -> a.path().compareTo(b.path()));
+    Map<String, Value> skipped = new TreeMap<>();
+    SKIPPED
+        .matcher(find.err())
+        .results()
+        .forEach(line -> skipped.put(line.group(1), Value.text(line.group(2))));
     return Reading.of(
         new FoundFiles(
-            spec, Long.parseLong(records[0].strip()), files, Optional.empty(), Map.of()));
+            spec, Long.parseLong(records[0].strip()), files, Optional.empty(), Map.of(), skipped));
   }
 
   boolean accepts(Entry file) {
@@ -142,6 +185,7 @@ record FoundFiles(
         };
     return (type == FileType.ANY || file.kind().equals(letter(type)))
         && spec.acceptsName(file.name())
+        && spec.acceptsMode(file.mode())
         && spec.acceptsAge(now - file.seconds(stamp))
         && (!file.kind().equals("f") || spec.acceptsSize(file.number(2)))
         && (type != FileType.FILE
@@ -172,6 +216,10 @@ record FoundFiles(
       return fields.getLast().substring(fields.getLast().indexOf('/') + 1);
     }
 
+    FileMode mode() {
+      return new FileMode(Integer.parseInt(fields.get(1), 8));
+    }
+
     long number(int field) {
       return Long.parseLong(fields.get(field));
     }
@@ -184,10 +232,15 @@ record FoundFiles(
     Value toValue(Map<String, String> digests) {
       Map<String, Value> found = new LinkedHashMap<>();
       found.put("path", Value.text(path()));
-      found.put("mode", Value.text(new FileMode(Integer.parseInt(fields.get(1), 8)).toString()));
+      found.put("mode", Value.text(mode().toString()));
+      found.putAll(FileAttributes.modeBits(mode()));
       found.put("isreg", Value.bool(kind().equals("f")));
       found.put("isdir", Value.bool(kind().equals("d")));
       found.put("islnk", Value.bool(kind().equals("l")));
+      found.put("isblk", Value.bool(kind().equals("b")));
+      found.put("ischr", Value.bool(kind().equals("c")));
+      found.put("isfifo", Value.bool(kind().equals("p")));
+      found.put("issock", Value.bool(kind().equals("s")));
       found.put("size", Value.number(number(2)));
       found.put("atime", Value.number(seconds(3)));
       found.put("ctime", Value.number(seconds(4)));

@@ -1,19 +1,29 @@
-# FETCH stands for the commands of curl or wget. They set "$failed", and report the reason themselves.
-
 # runs after host/files/placement-functions.sh
+# include host/net/download.sh
+has_checksum() {
+  sum=$("$PLUMB_SUM" <"$staged_file")
+  [ "${sum%% *}" = "$PLUMB_DIGEST" ]
+}
 fill() {
-  failed=0
-  FETCH
+  if [ "$PLUMB_DOWNLOADER" = WGET ]; then
+    temporary && wget_config=$_tmp/config && settings_of wget >"$wget_config" || exit
+  fi
+  fetch
+  failed=$?
+  # The result takes the status from this line.
+  printf '%s\n' "$headers" | sed -n 's|^ *HTTP/[0-9.]* \([0-9]*\).*|HTTP status \1|p' | tail -n 1 >&2
   if [ "$failed" -ne 0 ]; then
     echo "Nothing was downloaded from $PLUMB_URL; $dest is as it was." >&2
     exit "$failed"
   fi
+  # Some servers declare a .tar.gz to be an encoded .tar: the checksum then shows which is meant.
+  if is_gzip && ! { [ "$PLUMB_DIGEST" ] && has_checksum; }; then
+    { [ "$_tmp" ] || temporary /var/tmp; } && gzip -dc <"$staged_file" >"$_tmp/content" && cat "$_tmp/content" >|"$staged_file" || exit
+  fi
 }
 received() {
-  [ "$PLUMB_DIGEST" ] || return 0
-  sum=$("$PLUMB_SUM" <"$staged_file")
-  if [ "${sum%% *}" != "$PLUMB_DIGEST" ]; then
+  [ -z "$PLUMB_DIGEST" ] || has_checksum || {
     echo "The downloaded file has the $PLUMB_SUM ${sum%% *}, not $PLUMB_DIGEST; $dest is as it was." >&2
     exit 1
-  fi
+  }
 }

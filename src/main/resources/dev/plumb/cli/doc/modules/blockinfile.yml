@@ -1,3 +1,12 @@
+returns:
+  path, dest: The path of the file.
+  state: "Its kind: file, directory, link or absent."
+  mode, owner, group, uid, gid, size: Its permissions, and its size in bytes.
+  msg: What was done, such as "Block inserted".
+  backup_file: With backup, the path of the old content.
+differences:
+  - A byte order mark stays at the beginning of the file, and is no part of the first line.
+  - With a `marker` without `{mark}`, the block is added once, not in every run; a changed block is added next to the old one.
 examples: |
   - name: hosts of the cluster
     blockinfile:

@@ -1,3 +1,14 @@
+returns:
+  path, dest: The path of the file.
+  state: "Its kind: file, directory, link or absent."
+  mode, owner, group, uid, gid, size: Its permissions, and its size in bytes.
+  checksum, md5sum: The SHA-1 and MD5 digests of the content.
+  backup_file: With backup, the path of the old content.
+  src: The name of the source, or its path on the host.
+differences:
+  - A replaced file keeps its access control list, extended attributes and SELinux label. In a directory that other users can write to, it keeps them only if its owner stays the same.
+  - SELinux contexts and attributes can be set for single files only.
+  - "`md5sum` is null for a file of 64 MiB or more."
 examples: |
   - name: copy a file from the directory files
     copy:
@@ -11,3 +22,8 @@ examples: |
       dest: /etc/sudoers.d/deploy
       mode: "0440"
       validate: visudo -cf %s
+
+  - name: settings as JSON
+    copy:
+      content: {log-driver: journald, live-restore: true}
+      dest: /etc/docker/daemon.json

@@ -1,3 +1,5 @@
+returns:
+  msg: The message. With var, the expression is a key too.
 examples: |
   - name: show a value
     debug:

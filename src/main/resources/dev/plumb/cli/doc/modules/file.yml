@@ -1,3 +1,13 @@
+returns:
+  path, dest: The path of the file.
+  state: "Its kind: file, directory, link or absent."
+  mode, owner, group, uid, gid, size: Its permissions, and its size in bytes.
+  src: What a link leads to.
+differences:
+  - "`owner` and `group` of a link apply to the link itself, `mode` to its target."
+  - A link needs `src`, even if it exists.
+  - "`state: absent` refuses directories that the system needs, such as `/etc`, and leaves other file systems below the path alone."
+  - "`attributes` cannot be combined with `recurse`, and the SELinux context `_default` is not supported: run `restorecon`."
 examples: |
   - name: a directory for uploads
     file:

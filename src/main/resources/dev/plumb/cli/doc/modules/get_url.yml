@@ -1,3 +1,19 @@
+returns:
+  path, dest: The path of the file.
+  state: "Its kind: file, directory, link or absent."
+  mode, owner, group, uid, gid, size: Its permissions, and its size in bytes.
+  backup_file: With backup, the path of the old content.
+  url: The URL.
+  status_code: "The status of the response: -1 without one, 304 if the file was kept."
+  checksum_src, checksum_dest, md5sum: The SHA-1 and MD5 digests of the file after the task.
+  elapsed: The seconds that the task took.
+  msg: What was done.
+differences:
+  - An existing file is kept without a request, unless `force` or `checksum` is set. Ansible asks whether the server has a newer one.
+  - In a directory, the file gets the name in Content-Disposition, or else the name in the URL. The name that a redirect leads to counts only if the name in the URL has no extension. A server cannot choose a hidden name.
+  - A list of checksums on another server gets neither the login nor the headers.
+  - "`unredirected_headers` can name only Authorization and Cookie."
+  - The result has no `src` and no `secontext`.
 examples: |
   - name: download a program and verify it
     get_url:
@@ -5,3 +21,9 @@ examples: |
       dest: /usr/local/bin/tool
       checksum: sha256:e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
       mode: "0755"
+
+  - name: verify a download by the list of its publisher
+    get_url:
+      url: https://example.com/1.4.2/tool.tar.gz
+      dest: /var/cache/tool.tar.gz
+      checksum: sha256:https://example.com/1.4.2/SHA256SUMS

@@ -1,3 +1,13 @@
+returns:
+  path, dest: The path of the file.
+  state: "Its kind: file, directory, link or absent."
+  mode, owner, group, uid, gid, size: Its permissions, and its size in bytes.
+  msg: What was done, such as "option added".
+  backup_file: With backup, the path of the old content.
+differences:
+  - The file keeps its byte order mark and its line endings.
+  - A symbolic link at `path` is always followed.
+  - A value must be one line.
 examples: |
   - name: a setting of PHP
     ini_file:
@@ -5,3 +15,12 @@ examples: |
       section: PHP
       option: memory_limit
       value: 256M
+
+  - name: one of several sections with the same name
+    ini_file:
+      path: /etc/wireguard/wg0.conf
+      section: Peer
+      section_has_values:
+        - {option: PublicKey, value: "${peer_key}"}
+      option: AllowedIPs
+      value: 10.0.0.2/32

@@ -1,3 +1,14 @@
+returns:
+  path, dest: The path of the file.
+  state: "Its kind: file, directory, link or absent."
+  mode, owner, group, uid, gid, size: Its permissions, and its size in bytes.
+  msg: What was done, such as "line added".
+  found: With state absent, the number of removed lines.
+  backup, backup_file: With backup, the path of the old content.
+differences:
+  - A byte order mark stays at the beginning of the file, and is no part of the first line.
+  - A new line gets the line ending of the file.
+  - A `line` of several lines is added once, not in every run.
 examples: |
   - name: forbid logins with passwords
     lineinfile:
@@ -5,3 +16,9 @@ examples: |
       regexp: ^#?PasswordAuthentication
       line: PasswordAuthentication no
     notify: reload sshd
+
+  - name: remove an entry
+    lineinfile:
+      path: /etc/hosts
+      search_string: old-db
+      state: absent

@@ -1,3 +1,7 @@
+returns:
+  ansible_facts: The variables.
+differences:
+  - "`cacheable` has no effect."
 examples: |
   - name: use a variable in later tasks
     set_fact:

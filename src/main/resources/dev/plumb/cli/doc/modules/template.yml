@@ -1,3 +1,13 @@
+returns:
+  path, dest: The path of the file.
+  state: "Its kind: file, directory, link or absent."
+  mode, owner, group, uid, gid, size: Its permissions, and its size in bytes.
+  checksum, md5sum: The SHA-1 and MD5 digests of the content.
+  backup_file: With backup, the path of the old content.
+  src: The name of the template.
+differences:
+  - A replaced file keeps its access control list, extended attributes and SELinux label. In a directory that other users can write to, it keeps them only if its owner stays the same.
+  - Line endings of the template stay unless `newline_sequence` is set.
 examples: |
   - name: configuration from the template templates/nginx.conf.ftl
     template:

@@ -1,6 +1,25 @@
+returns:
+  dest, state, mode, owner, group, uid, gid, size: The directory and its permissions.
+  src: The archive.
+  files: With list_files, the paths in the archive.
+differences:
+  - The host keeps a list of what was unpacked, and the task is in sync while the files match it. So the first run unpacks even if the files are there.
+  - A URL is downloaded in each run to compare it, unless `creates` exists.
+  - "Options in `extra_opts` that depend on existing files, such as `--skip-old-files`, are refused: use `keep_newer` or `creates`."
+  - The result has no `handler`.
+unsupported:
+  attributes: Set them with the module file.
 examples: |
   - name: unpack an archive that is beside the playbook
     unarchive:
       src: app-1.4.2.tar.gz
       dest: /srv/app
       creates: /srv/app/bin/app
+
+  - name: download and unpack a release
+    unarchive:
+      src: https://example.com/tool-1.4.2.tar.gz
+      remote_src: true
+      dest: /opt/tool
+      extra_opts: [--strip-components=1]
+      creates: /opt/tool/bin/tool

@@ -49,7 +49,7 @@ class GetUrlModuleTest {
   }
 
   private static GetUrlModule.Found at(GetUrlModule.DownloadTarget place) {
-    return new GetUrlModule.Found(place, NOTHING, Downloader.CURL, Optional.empty());
+    return new GetUrlModule.Found(place, NOTHING, Downloader.CURL);
   }
 
   @Nested
@@ -121,7 +121,7 @@ class GetUrlModuleTest {
       getUrl
           .plan(
               "{url: 'https://x.org/a', dest: /opt/a}",
-              new GetUrlModule.Found(NOTHING, NOTHING, Downloader.NONE, Optional.empty()))
+              new GetUrlModule.Found(NOTHING, NOTHING, Downloader.NONE))
           .isBlocked("No program to download with")
           .fixableByEarlierTask();
     }
@@ -136,7 +136,7 @@ class GetUrlModuleTest {
               .plan(
                   "{url: 'https://x.org/a', dest: /opt/a, url_username: me, url_password:"
                       + " 's\"cr3t', headers: {X-Token: t0ken}}",
-                  new GetUrlModule.Found(NOTHING, NOTHING, downloader, Optional.empty()))
+                  new GetUrlModule.Found(NOTHING, NOTHING, downloader))
               .plan();
 
       if (plan instanceof Plan.Needed<GetUrlModule.Found>(List<Change> changes, var _)
@@ -278,8 +278,7 @@ class GetUrlModuleTest {
 
     private int run(Downloader downloader, String yaml) {
       GetUrlSpec spec = getUrl.read(yaml);
-      GetUrlModule.Found found =
-          new GetUrlModule.Found(NOTHING, NOTHING, downloader, Optional.empty());
+      GetUrlModule.Found found = new GetUrlModule.Found(NOTHING, NOTHING, downloader);
       Exec ending = LocalModuleRunner.in(folder).run(getUrl.plan(spec, found).plan()).getLast();
       said = ((Exec.Exited) ending).err();
       return ((Exec.Exited) ending).status();

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 class AssembleModuleTest {
 
   private final ModuleHarness<AssembleModule.Spec, AssembleModule.Found> assemble =
-      ModuleHarness.of(new AssembleModule());
+      // The probe includes functions that can create a directory, and does not call them so.
+      ModuleHarness.of(new AssembleModule()).withReadOnly("/bin/sh");
 
   private final Path folder;
 

@@ -86,10 +86,9 @@ class BlockInFileModuleTest {
   }
 
   @Test
-  void rejectsMarkersThatCannotBeFound() {
+  void rejectsAMarkerOfSeveralLines() {
     blockinfile.rejects(
-        "{path: /f, block: a, marker: '# x'}",
-        "Invalid arguments: The module blockinfile must have a \"marker\" of one line with {mark}"
-            + " in it, and different strings for both marks: the block could not be found again.");
+        "{path: /f, block: a, marker: \"a\\n{mark}\"}",
+        "Invalid arguments: The module blockinfile must have a \"marker\" of one line.");
   }
 }

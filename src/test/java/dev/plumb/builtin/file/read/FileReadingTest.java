@@ -14,10 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -97,14 +95,15 @@ class FileReadingTest {
   }
 
   @Test
-  void skipsMissingDirectoriesButNotUnreadableOnes() {
-    FindSpec spec = find.read("paths: /none");
+  void namesTheDirectoriesThatItSkips() {
+    FindSpec spec = find.read("paths: /x");
 
     assertThat(
-            FoundFiles.parse(
-                spec, Exec.Exited.of(1, "17\0", "find: '/none': No such file or directory\n")))
-        .isEqualTo(Reading.of(new FoundFiles(spec, 17, List.of(), Optional.empty(), Map.of())));
-    assertThat(FoundFiles.parse(spec, Exec.Exited.of(1, "17\0", "find: '/x': Permission denied\n")))
+            FoundFiles.parse(spec, Exec.Exited.of(1, "17\0", "find: '/x': Permission denied\n"))
+                .map(FoundFiles::skipped))
+        .isEqualTo(Reading.of(Map.of("/x", Value.text("Permission denied"))));
+    assertThat(
+            FoundFiles.parse(spec, Exec.Exited.of(1, "17\0", "find: '/x': Input/output error\n")))
         .isInstanceOf(Reading.Unreadable.class);
     find.rejects(
         "{paths: /x, age: 2y}",

@@ -1,0 +1,5 @@
+/** Requests that a host sends with curl or wget. Read {@link dev.plumb.host.net.Download} first. */
+@NullMarked
+package dev.plumb.host.net;
+
+import org.jspecify.annotations.NullMarked;

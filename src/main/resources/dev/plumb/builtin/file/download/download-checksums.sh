@@ -1,0 +1,4 @@
+# title: list of checksums
+
+# include host/net/download.sh
+fetch

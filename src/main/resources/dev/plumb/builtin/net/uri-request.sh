@@ -1,0 +1,7 @@
+# title: one request
+
+# include remote/cleanup.sh
+# include uri-functions.sh
+dest=
+send
+respond

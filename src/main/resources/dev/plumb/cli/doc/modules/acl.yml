@@ -1,0 +1,13 @@
+returns:
+  acl: The entries of the list.
+unsupported:
+  use_nfsv4_acls=true: The module manages POSIX lists; run nfs4_setfacl with command.
+examples: |
+  - name: let a group read new logs
+    acl:
+      path: /var/log/app
+      etype: group
+      entity: support
+      permissions: rX
+      default: true
+      state: present

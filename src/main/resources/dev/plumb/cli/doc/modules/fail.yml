@@ -1,0 +1,5 @@
+examples: |
+  - name: stop on an unsupported system
+    fail:
+      msg: This role needs Debian.
+    when: ansible_os_family != 'Debian'

@@ -1,0 +1,12 @@
+returns:
+  user_input: The answer; empty without one.
+  echo: Whether it was visible.
+  start, stop, delta: When the pause began and ended, and its seconds.
+differences:
+  - A check neither waits nor asks.
+  - The result has no `stdout`.
+examples: |
+  - name: ask before a deletion
+    pause:
+      prompt: Delete the old release? (yes/no)
+    register: answer

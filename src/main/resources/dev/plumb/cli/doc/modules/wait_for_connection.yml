@@ -1,0 +1,2 @@
+returns:
+  elapsed: The seconds of waiting.

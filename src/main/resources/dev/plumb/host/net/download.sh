@@ -1,0 +1,47 @@
+# Downloads what a Download describes. Reads the standard input, which has the settings of curl and wget.
+#
+#   fetch          prints the content, and sets "$headers" to those of all responses
+#   is_gzip        whether that content must be decompressed
+#   fetch_digest   prints the SHA-256 digest of the decompressed content
+#   $wget_config   can be set to a file with the output of "settings_of wget"
+
+# include proxy.sh
+# include response-name.sh
+download_settings=$(cat) wget_config=
+settings_of() { printf '%s\n' "$download_settings" | sed -n "s/^$1 //p"; }
+
+# Prints the headers on descriptor 3.
+request() {
+  if [ "$PLUMB_DOWNLOADER" != WGET ] && command -v curl >/dev/null; then
+    settings_of curl | curl -K - -fgsSL -D /dev/fd/3 "$@"
+  else
+    # wget reads secret settings only from a regular file, which a probe does not write: see "$wget_config".
+    set -- ${wget_config:+"--config=$wget_config"}
+    for name in timeout check_certificate use_proxy netrc; do set -- "$@" -e "$(settings_of wget | grep "^$name=")"; done
+    settings_of url | wget "$@" -S -nv --tries=1 -O - -i - 2>&3
+  fi
+}
+
+fetch() {
+  { headers=$(request 3>&1 >&4); } 4>&1
+  fetch_status=$?
+  if [ $fetch_status != 0 ] && header www-authenticate | grep -qi '^digest'; then
+    { headers=$(request --digest 3>&1 >&4); } 4>&1
+    fetch_status=$?
+  fi
+  # wget prints its errors among the headers, which it indents.
+  [ $fetch_status = 0 ] || printf '%s\n' "$headers" | grep -e '^wget: ' -e ' ERROR [0-9]' -e '^ERROR' -e '^failed: ' >&2
+  return $fetch_status
+}
+
+is_gzip() { [ "$PLUMB_DECOMPRESS" ] && header content-encoding | grep -qi gzip; }
+
+# Only the response shows whether it is compressed, so such a file is fetched twice.
+fetch_digest() {
+  for filter in cat 'gzip -dc'; do
+    fetched=$( { { fetch || echo failed >&5; ! is_gzip || echo gzip >&5; } | $filter | sha256sum; } 5>&1)
+    case $fetched in failed*) return 1 ;; esac
+    [ "${fetched#gzip}" != "$fetched" ] || break
+  done
+  printf '%s\n' "$fetched" | sed -n 's/  -$//p'
+}
