@@ -1,5 +1,7 @@
 package dev.plumb.transport;
 
+import dev.plumb.transport.shell.ShellLoop;
+import dev.plumb.remote.ShellScript;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -267,19 +269,22 @@ class EveryShellTest {
   @FieldSource("dev.plumb.transport.EveryShellTest#SHELLS")
   void exportsNoInternalVariable(String shell, @TempDir Path temp) throws IOException {
     Map<String, String> exported = new TreeMap<>();
-    for (String script : List.of("ShellLoop", "Script", "StreamedScript", "WriteScript")) {
-      String source =
-          Files.readString(Path.of("src/main/java/dev/plumb/transport/shell/" + script + ".java"));
-      Matcher names =
-          Pattern.compile("\\b([A-Za-z_][A-Za-z_0-9]*)=|\\b(_[a-zA-Z])\\b").matcher(source);
-      while (names.find()) {
-        exported.put(names.group(1) == null ? names.group(2) : names.group(1), "preset");
-      }
+    StringBuilder code = new StringBuilder();
+    for (String script : List.of("loop.sh", "lock.sh", "write.sh")) {
+      code.append(ShellScript.of(ShellLoop.class, script).text());
+    }
+    for (String type : List.of("Script", "StreamedScript", "WriteScript")) {
+      code.append(
+          Files.readString(Path.of("src/main/java/dev/plumb/transport/shell/" + type + ".java")));
+    }
+    Matcher names = Pattern.compile("\\b([A-Za-z_]\\w*)=|\\$\\{?#?([_a-z]\\w*)").matcher(code);
+    while (names.find()) {
+      exported.put(names.group(1) == null ? names.group(2) : names.group(1), "preset");
     }
     "abcdefghijklmnopqrstuvwxyzN"
         .chars()
         .forEach(c -> exported.put(Character.toString(c), "preset"));
-    assertThat(exported).containsKeys("_N", "_d", "_t");
+    assertThat(exported).containsKeys("_nonce", "_dir", "_script", "_holder", "staged_file");
     exported.keySet().removeAll(List.of("PATH", "LC_ALL", "SSH_CONNECTION"));
     exported.put("SHELLOPTS", "allexport:noclobber:noglob");
     exported.put("IFS", "x");

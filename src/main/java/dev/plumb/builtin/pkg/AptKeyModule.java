@@ -76,47 +76,11 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
    */
   record State(Set<String> trusted, Set<String> wanted) {}
 
-  private static final ShellScript KEY = ShellScript.of(AptKeyModule.class, "apt-key.sh");
+  private static final ShellScript QUERY = ShellScript.of(AptKeyModule.class, "apt-key-query.sh");
 
-  private static final ShellScript SAVE = ShellScript.of(AptKeyModule.class, "apt-key-save.sh");
+  private static final ShellScript ADD = ShellScript.of(AptKeyModule.class, "apt-key-add.sh");
 
-  private static final String QUERY =
-      "# keys of apt\n"
-          + KEY.text()
-          + """
-          each_keyring "$3" prints || exit 2
-          echo
-          [ "$1" ] || exit 0
-          keys=$(key "$1" "$2" | prints) && [ "$keys" ] || { echo "no key could be read from the $1" >&2; exit 2; }
-          printf '%s\\n' "$keys"
-          """;
-
-  private static final String ADD =
-      "# add key\n"
-          + SAVE.text()
-          + KEY.text()
-          + """
-          if [ "$1" = keyserver ]; then gpg --keyserver "$2" --recv-keys "$4"; else key "$1" "$2" | gpg --no-autostart --import; fi || exit
-          gpg --list-keys "$4" >/dev/null || no "the $1 does not have the key $4"
-          [ ! -s "$3" ] || gpg --no-autostart --import "$3" || exit
-          save "$3"
-          """;
-
-  private static final String REMOVE =
-      "# remove key\n"
-          + SAVE.text()
-          + KEY.text()
-          + """
-      id=$1
-      remove() {
-        keys=$(prints "$1") || return
-        case $keys in *"$id"*) ;; *) return 0 ;; esac
-        rm -f "$gpg_home"/pubring.*
-        gpg --no-autostart --import "$1" && gpg --no-autostart --yes --delete-keys "$id" && keys=$(gpg --list-keys) || return
-        if [ "$keys" ]; then save "$1"; else ( enter "$1"; rm -- "./$entry_name" ); fi
-      }
-      each_keyring "$2" remove
-      """;
+  private static final ShellScript REMOVE = ShellScript.of(AptKeyModule.class, "apt-key-remove.sh");
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -144,7 +108,7 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
   public Probe<State> probe(Spec spec) {
     boolean asks = spec.id().isEmpty();
     return Probe.of(
-        command(spec, QUERY, asks ? source(spec) : "", ""), answer -> parse(spec, answer));
+        command(spec, QUERY.text(), asks ? source(spec) : "", ""), answer -> parse(spec, answer));
   }
 
   static Reading<State> parse(Spec spec, Exec.Exited answer) {
@@ -172,7 +136,7 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
                       "key " + key,
                       "absent",
                       "present",
-                      new Step.Run(command(spec, ADD, source(spec), key)))),
+                      new Step.Run(command(spec, ADD.text(), source(spec), key)))),
               new State(after, state.wanted()));
     }
     Step[] found =
@@ -182,7 +146,9 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
                 trusted ->
                     new Step.Run(
                         Command.shell(
-                            REMOVE, trusted, spec.keyring().map(RemotePath::value).orElse(""))))
+                            REMOVE.text(),
+                            trusted,
+                            spec.keyring().map(RemotePath::value).orElse(""))))
             .toArray(Step[]::new);
     if (found.length == 0) {
       return Plan.inSync();

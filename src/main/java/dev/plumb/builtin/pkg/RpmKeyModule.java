@@ -7,7 +7,6 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
-import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -31,18 +30,9 @@ public final class RpmKeyModule implements TaskModule<RpmKeyModule.Spec, Boolean
     }
   }
 
-  private static final ShellScript ID = ShellScript.of(RpmKeyModule.class, "rpm-key-id.sh");
+  private static final ShellScript QUERY = ShellScript.of(RpmKeyModule.class, "rpm-key-query.sh");
 
-  private static final String QUERY = "# key of rpm\n" + ID.text() + "[ \"$found\" ]\n";
-
-  private static final String REMOVE =
-      "# remove key\n"
-          + ID.text()
-          + """
-          for id in $found; do
-            if [ ${#id} = 8 ]; then rpm --erase --allmatches "gpg-pubkey-$id"; else rpmkeys --delete "$id"; fi || exit
-          done
-          """;
+  private static final ShellScript REMOVE = ShellScript.of(RpmKeyModule.class, "rpm-key-remove.sh");
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -58,7 +48,7 @@ public final class RpmKeyModule implements TaskModule<RpmKeyModule.Spec, Boolean
 
   @Override
   public Probe<Boolean> probe(Spec spec) {
-    return Probe.holds(Command.shell(QUERY, spec.key()).withTimeout(Duration.ofMinutes(1)));
+    return Probe.holds(QUERY.command(spec.key()).withTimeout(Duration.ofMinutes(1)));
   }
 
   @Override
@@ -69,6 +59,6 @@ public final class RpmKeyModule implements TaskModule<RpmKeyModule.Spec, Boolean
         spec.state() == Presence.PRESENT,
         spec.state() == Presence.PRESENT
             ? Step.run("rpm", "--import", spec.key())
-            : new Step.Run(Command.shell(REMOVE, spec.key())));
+            : new Step.Run(REMOVE.command(spec.key())));
   }
 }

@@ -7,6 +7,7 @@ command -v gpg >/dev/null || { echo 'there is no program gpg on the host; instal
 temporary || exit 2
 gpg_home=$_tmp
 gpg() { command gpg --batch --quiet --no-options --homedir "$gpg_home" "$@"; }
+# shellcheck disable=SC2120 # without FILE it reads standard input
 prints() {
   gpg --with-colons --with-fingerprint --with-fingerprint "$@" >"$gpg_home/list" && sed -n 's/^fpr:*\([0-9A-F]*\):*$/\1/p' "$gpg_home/list"
 }

@@ -1,0 +1,4 @@
+# title: key of rpm
+
+# include rpm-key-id.sh
+[ "$found" ]
