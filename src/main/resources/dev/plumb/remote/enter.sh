@@ -121,7 +121,7 @@ opened() {
   command exec 3<"./$entry_name"
   open_status=$?
   kill $!
-  [ $open_status = 0 ] || exit 1
+  [ "$open_status" = 0 ] || exit 1
   # A single stat: the links that it counts include this name.
   entry_id=$(stat -c %d:%i:%h -- "./$entry_name")
   [ "${entry_id%:*}" = "$(stat -L -c %d:%i /proc/self/fd/3 3<&3)" ] || swapped "$expected_path"

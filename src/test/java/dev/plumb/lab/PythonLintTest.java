@@ -34,7 +34,8 @@ class PythonLintTest {
 
   @Test
   void exemptsOnlyFilesThatExist() throws IOException {
-    assertThat(Files.readAllLines(Linter.EXEMPT)).allMatch(file -> file.startsWith("#") || Files.exists(Path.of(file)));
+    assertThat(Files.readAllLines(Linter.EXEMPT))
+        .allMatch(file -> file.startsWith("#") || Files.exists(Path.of(file)));
   }
 
   private static List<Path> checkedFiles() throws IOException {

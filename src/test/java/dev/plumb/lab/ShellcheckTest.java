@@ -22,9 +22,11 @@ class ShellcheckTest {
 
   /**
    * What scripts for hosts do on purpose: {@code a= b=}, {@code A && B || fail}, code in single
-   * quotes, variables of a subshell, library functions that a script does not call, and {@code test -ef} (POSIX.1-2024).
+   * quotes, variables of a subshell, library functions that a script does not call, and {@code test
+   * -ef} (POSIX.1-2024).
    */
-  private static final String IDIOMS = "--exclude=SC1007,SC2015,SC2016,SC2030,SC2031,SC2317,SC2329,SC3013";
+  private static final String IDIOMS =
+      "--exclude=SC1007,SC2015,SC2016,SC2030,SC2031,SC2317,SC2329,SC3013";
 
   @Test
   void findsNothingInTheScriptsForHosts(@TempDir Path directory) throws Exception {

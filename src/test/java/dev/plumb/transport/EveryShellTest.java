@@ -1,7 +1,5 @@
 package dev.plumb.transport;
 
-import dev.plumb.transport.shell.ShellLoop;
-import dev.plumb.remote.ShellScript;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -16,12 +14,14 @@ import dev.plumb.remote.LoginOptions;
 import dev.plumb.remote.Reply;
 import dev.plumb.remote.Request;
 import dev.plumb.remote.RunAs;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.Target;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.transport.shell.Script;
+import dev.plumb.transport.shell.ShellLoop;
 import dev.plumb.transport.shell.Timeouts;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
