@@ -19,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plans that plumb 0.1.0 wrote, for changes that this version makes with other commands. */
 class ReleasedPlansTest {
@@ -133,10 +135,7 @@ class ReleasedPlansTest {
     project.variables.put("NAME", "planned");
     String task = "- file: {path: \"%s/${env('NAME')}\", state: directory}".formatted(BASE);
     project.run("plan", task, "-o", project.path("now.plan"));
-    String content =
-        Files.readString(project.file("now.plan"))
-            .replaceFirst("\\{\"hmac_sha256.*\n", "")
-            .replaceFirst("\"changed \\w+\"", "\"changed 0\"");
+    String content = withOtherCommands();
     String ofOtherVersion =
         signed("other.plan", content.replaceFirst("\"plumb\":\"[^\"]*\"", "\"plumb\":\"0.1.9\""));
 
@@ -145,6 +144,41 @@ class ReleasedPlansTest {
     project.variables.put("NAME", "another");
     assertThat(check(ofOtherVersion)).isEqualTo(6);
     assertThat(project.output()).contains("Plan outdated");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "set_fact: {name: plain}                        | 2",
+        "set_fact: {name: \"${env('NAME')}\"}         | 6",
+        "stat: {path: /}, register: name                | 6",
+        "stat: {path: /}, register: other, vars: {x: y} | 2"
+      })
+  void followsTheVariablesOfATaskWithoutThatDigest(String earlier, int status) throws Exception {
+    project.variables.put("NAME", "planned");
+    String tasks =
+        """
+        - {%s}
+        - file: {path: "%s/${derived}", state: directory}
+          vars: {derived: "${(name??)?c}"}
+        """
+            .formatted(earlier, BASE);
+    project.run("plan", tasks, "-o", project.path("now.plan"));
+    String content =
+        withOtherCommands()
+            .replaceFirst(",\"declarations\":\\{.*}}", "}")
+            .replaceFirst("\"plumb\":\"[^\"]*\"", "\"plumb\":\"0.1.0\"");
+
+    assertThat(check(signed("old.plan", content))).as(project::output).isEqualTo(status);
+    assertThat(project.output().contains("Arguments not in the plan")).isEqualTo(status == 6);
+  }
+
+  /** Returns the plan just made without its signature, and with another digest of its task. */
+  private String withOtherCommands() throws IOException {
+    return Files.readString(project.file("now.plan"))
+        .replaceFirst("\\{\"hmac_sha256.*\n", "")
+        .replaceFirst("\"changed \\w+\"", "\"changed 0\"");
   }
 
   private String signed(String name, String content) throws Exception {
