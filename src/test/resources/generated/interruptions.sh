@@ -3,7 +3,8 @@
 
 prepare() {
   apt-get update -qq
-  apt-get install -y -qq --no-install-recommends git busybox curl zip unzip gpg cron acl sudo openssl locales tzdata python3-venv
+  apt-get install -y -qq --no-install-recommends git curl zip unzip gpg cron acl sudo openssl locales tzdata python3-venv
+  DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends busybox-static postgresql mariadb-server docker.io debconf-utils
   rm -rf /srv/given
   mkdir -p /srv/given/tree/a/b /srv/given/skel/.config /srv/given/lists/partial
   cd /srv/given || exit
@@ -41,9 +42,16 @@ prepare() {
   mkdir cgi-bin
   printf '#!/bin/sh\nsleep 0.1; echo; echo answer\n' >cgi-bin/post
   chmod +x cgi-bin/post
+  mkdir -p image/bin
+  cp /bin/busybox image/bin
+  tar -C image -c . | docker import - cut-base >&2
+  printf 'FROM cut-base\nCOPY bin /copied\nLABEL cut=1\n' >image/Dockerfile
+  printf 'CREATE TABLE IF NOT EXISTS t (n int PRIMARY KEY);\nDELETE FROM t;\nINSERT INTO t VALUES (1), (2);\n' >dump.sql
   systemctl stop cut-httpd 2>/dev/null || :
   systemd-run -q --unit cut-httpd busybox httpd -f -p 127.0.0.1:8099 -h /srv/given
 }
+
+pg() { runuser -u postgres -- psql -XAtq "$@"; }
 
 # Prints what a task may have changed or left. $1 matches the files whose content is random.
 state() {

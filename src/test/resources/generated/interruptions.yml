@@ -170,3 +170,39 @@ network_link:
 pip:
   task: "pip: {name: pip, virtualenv: /srv/cut/venv, virtualenv_command: python3 -m venv}"
   random: RECORD
+debconf:
+  task: "debconf: {name: cut, question: cut/answer, vtype: string, value: text}"
+  before: echo PURGE | debconf-communicate cut
+  state: debconf-show cut
+postgresql_user:
+  task: "{postgresql_user: {name: cut, password: secret, role_attr_flags: CREATEDB}, become: true, become_user: postgres}"
+  before: pg -c 'DROP DATABASE IF EXISTS cut' -c 'DROP ROLE IF EXISTS cut'
+  state: pg -c "SELECT rolcreatedb, rolpassword IS NULL FROM pg_authid WHERE rolname = 'cut'"
+postgresql_db:
+  task: "{postgresql_db: {name: cut, owner: cut, conn_limit: 7}, become: true, become_user: postgres}"
+  before: pg -c 'DROP DATABASE IF EXISTS cut' -c 'DROP ROLE IF EXISTS cut' -c 'CREATE ROLE cut'
+  state: pg -c "SELECT datdba::regrole, datconnlimit FROM pg_database WHERE datname = 'cut'"
+postgresql_privs:
+  task: "{postgresql_privs: {db: postgres, type: table, objs: 'a,b', privs: 'SELECT,UPDATE', roles: pg_monitor}, become: true, become_user: postgres}"
+  before: pg -c 'DROP TABLE IF EXISTS a, b' -c 'CREATE TABLE a ()' -c 'CREATE TABLE b ()'
+  state: pg -c "SELECT relacl FROM pg_class WHERE relname IN ('a', 'b')"
+mysql_user:
+  task: "mysql_user: {name: cut, password: secret, priv: 'cut.*:SELECT/other.*:INSERT', update_password: on_create}"
+  before: mysql -e 'DROP USER IF EXISTS cut@localhost'
+  state: mysql -e 'SHOW GRANTS FOR cut@localhost'
+mysql_db:
+  task: "mysql_db: {name: cut, state: import, target: /srv/given/dump.sql}"
+  before: mysql -e 'DROP DATABASE IF EXISTS cut'
+  state: mysql -e 'SELECT * FROM cut.t'
+docker_image:
+  task: "docker_image: {name: cut, source: build, build: {path: /srv/given/image}}"
+  before: docker rmi cut || true
+  state: docker image inspect -f '{{.Config.Labels.cut}}' cut; docker ps -aq
+docker_container:
+  task: "docker_container: {name: cut, image: cut-base, command: [/bin/busybox, sleep, '9999'], network_mode: none, env: {A: new}, stop_timeout: 1}"
+  before: docker ps -aq | xargs -r docker rm -f; docker run -d --name cut --network none --stop-signal KILL -e A=old cut-base /bin/busybox sleep 9999
+  state: docker ps -a --format '{{.Names}} {{.State}}'; docker inspect -f '{{.Config.Env}}' cut; docker rm -f cut
+docker_network:
+  task: "docker_network: {name: cut, ipam_config: [{subnet: 192.0.2.0/25}], force: true}"
+  before: docker network ls -qf name=cut | xargs -r docker network rm; docker network create --subnet 192.0.2.128/25 cut
+  state: docker network inspect -f '{{.IPAM.Config}}' cut

@@ -28,6 +28,9 @@ final class Project {
   /** What the user types at prompts. */
   final Deque<String> typed = new ArrayDeque<>();
 
+  /** A command that starts plumb as a separate process. Empty: plumb runs within the test. */
+  final List<String> launcher = new ArrayList<>();
+
   Project(Path folder) {
     this.folder = folder;
   }
@@ -63,6 +66,9 @@ final class Project {
   /** Runs a command and returns its exit status. */
   int plumb(String... words) {
     out.reset();
+    if (!launcher.isEmpty()) {
+      return launch(words);
+    }
     return new Cli(
             ProcessEnvironment.of(
                 out,
@@ -73,6 +79,23 @@ final class Project {
                 Optional.empty(),
                 (_, _) -> Optional.ofNullable(typed.poll())))
         .run(words);
+  }
+
+  private int launch(String... words) {
+    ProcessBuilder builder =
+        new ProcessBuilder(new ArrayList<>(launcher))
+            .directory(folder.toFile())
+            .redirectErrorStream(true);
+    builder.command().addAll(List.of(words));
+    builder.environment().putAll(variables);
+    try {
+      Process process = builder.start();
+      process.getOutputStream().close();
+      process.getInputStream().transferTo(out);
+      return process.onExit().join().exitValue();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Runs check or apply with tasks on the control machine. */

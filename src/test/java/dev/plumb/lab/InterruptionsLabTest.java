@@ -137,7 +137,7 @@ class InterruptionsLabTest {
     }
 
     private String begin(int moment) {
-      return """
+      return FUNCTIONS + """
           rm -rf /srv/cut /run/plumb/lock; mkdir /srv/cut; cd /srv/cut
           { %s; } >/dev/null 2>&1
           cd /; setsid perl /root/cut.pl %s %d </dev/null >/run/cut 2>&1 &

@@ -1,0 +1,358 @@
+package dev.plumb.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The limits of docs/limits.md: up to each one input works, past it the error has a location. */
+class LimitsTest {
+
+  private static final String SLOW = "a".repeat(60) + "!";
+
+  @TempDir private Path folder;
+  private Project project;
+
+  @BeforeEach
+  void createProject() {
+    project = new Project(folder);
+    project.launcher.addAll(launcher(folder));
+  }
+
+  /** Returns the command that starts plumb; none for plumb within the test. */
+  List<String> launcher(Path directory) {
+    return List.of();
+  }
+
+  /** Examines the last command, which refused its input. */
+  void assertRefusalWasCheap(Path directory) {}
+
+  private static String lines(int count, IntFunction<String> line) {
+    return IntStream.range(0, count).mapToObj(line).collect(Collectors.joining("\n", "", "\n"));
+  }
+
+  private void assertWorks(int status) {
+    assertThat(status).as(project::output).isZero();
+  }
+
+  private void assertRefused(int status, String... parts) {
+    assertThat(project.output()).contains(parts).doesNotContain("bug in plumb");
+    assertThat(status).isIn(3, 5);
+    assertRefusalWasCheap(folder);
+  }
+
+  private int withVariables(String yaml) {
+    project.write("vars.yml", yaml);
+    return project.run("check", "- debug:", "-e", "@vars.yml");
+  }
+
+  private int render(String template) {
+    return project.run("check", "- debug:\n    msg: |-\n      " + template);
+  }
+
+  private int inventory(String ini) {
+    return project.plumb("inventory", "host", "h0x0", "-i", project.write("hosts.ini", ini));
+  }
+
+  @Test
+  void readsAFileOf32MibWithOneValue() throws IOException {
+    assertWorks(withVariables("v: " + "x".repeat((32 << 20) - 3)));
+
+    try (RandomAccessFile file = new RandomAccessFile(project.path("vars.yml"), "rw")) {
+      file.setLength((32 << 20) + 1);
+    }
+    assertRefused(
+        project.run("check", "- debug:", "-e", "@vars.yml"), "vars.yml has more than 32 MiB");
+  }
+
+  @Test
+  void limitsTheDepthOfYaml() {
+    assertWorks(withVariables("v: " + "[".repeat(99) + "]".repeat(99)));
+    assertRefused(withVariables("v: " + "[".repeat(100) + "]".repeat(100)), "vars.yml:1:103");
+  }
+
+  @Test
+  void limitsTheValuesOfYaml() {
+    String thousand = "a: &a [" + "1,".repeat(999) + "]\n";
+    assertWorks(withVariables(thousand + "b: [" + "*a,".repeat(998) + "]"));
+    assertRefused(
+        withVariables(thousand + "b: [" + "*a,".repeat(999) + "]"),
+        "Too many values",
+        "vars.yml:2:");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"h[0:100000]", "h[0:9999]x[0:9999]", "[a:z][a:z][a:z][a:z][a:z][a:z]x"})
+  void countsTheHostsOfRangesFirst(String name) {
+    assertRefused(inventory(name), "hosts.ini:1:1", "at most 100000 hosts");
+  }
+
+  @Test
+  void limitsTheHostsOfAnInventory() {
+    String most = lines(5, i -> "[g" + i + "]\nh[0:999]x[0:99]");
+    assertWorks(inventory(most));
+    assertRefused(inventory(most + "more"), "hosts.ini:11:1", "Too many hosts");
+  }
+
+  @Test
+  void limitsTheDepthOfGroups() {
+    IntFunction<String> chain =
+        n -> lines(n - 1, i -> "[g" + i + ":children]\ng" + (i + 1)) + "[g" + (n - 1) + "]\nh0x0";
+    assertWorks(inventory(chain.apply(1000)));
+    assertRefused(
+        inventory(chain.apply(1001)), "\"g1000\" of the inventory is more than 1000 levels");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          loop: ${1..100001}                                    | no more than 100000 items
+          loop: ${1..2000000000}                                | more than 5 million values
+          with_sequence: end=100001                             | no more than 100000 items
+          with_sequence: start=-9000000000000000000 end=9000000000000000000 | no more than 100000 items
+          with_sequence: end=1 format=%0999999999d              | wider than 999 digits
+          with_nested: ['${1..999}', '${1..999}', '${1..999}']  | no more than 100000 items
+          """)
+  void countsTheItemsOfALoopFirst(String loop, String message) {
+    assertRefused(project.run("check", "- debug:\n  " + loop), "site.yml:5:", message);
+  }
+
+  @Test
+  void preparesALoopOf100000Items() {
+    // The play ends before the items run, but after they are rendered.
+    assertWorks(
+        project.run(
+            "check", "- meta: end_play\n- debug:\n  with_nested: ['${1..1000}', '${1..100}']"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          ${''?left_pad(N)?length}                                  | 16777216 | 16777217   | more than 16 million characters
+          ${''?rightPad(N * 1)?length}                              | 1000     | 1999999999 | more than 16 million characters
+          <#list 1..N as a><#list 1..999999 as b></#list></#list>.  | 30       | 31         | more than 30 million times
+          <#function f n><#return (n < 1)?then(1, f(n - 1) + f(n - 1))></#function>${f(N)} | 10 | 99 | more than 30 million times
+          ${(1..N)?seq_contains(0)}                                 | 5000000  | 5000001    | more than 5 million values
+          <#assign a = [1]><#list 1..N as i><#assign a = [a, a, a]></#list>${flatten(a)?size} | 5 | 40 | more than 5 million values
+          ${product(1..1000, 1..N)?size}                            | 1000     | 1001       | more than 1,000,000 combinations
+          ${indent('a', N)}                                         | 100000   | 100001     | at most 100,000
+          ${'1eN'?number > 0}${('1eN'?number + '')?length}          | 9999     | 999999999  | more than 10,000 digits
+          """)
+  void limitsTheWorkOfATemplate(String template, String below, String past, String message) {
+    assertWorks(render(template.replace("N", below)));
+    assertRefused(render(template.replace("N", past)), "site.yml:6:", message);
+  }
+
+  @Test
+  void limitsAnIncludedTemplate() {
+    project.write("part.ftl", "${(1..2000000000)?join(',')}");
+
+    assertRefused(render("<#include 'part.ftl'>"), "site.yml:6:", "more than 5 million values");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"['${X}', '${X}', '${X}']", "'${[X, X, X]}'"})
+  @Tag("long")
+  void limitsVariablesThatMultiplyEachOther(String triple) {
+    project.write(
+        "vars.yml",
+        "v0: x\n" + lines(30, i -> "v" + (i + 1) + ": " + triple.replace("X", "v" + i)));
+    String task = "- debug: {msg: '${to_json(vN)?length}'}";
+
+    assertWorks(project.run("check", task.replace("N", "10"), "-e", "@vars.yml"));
+    assertRefused(
+        project.run("check", task.replace("N", "30"), "-e", "@vars.yml"),
+        "site.yml:4:",
+        "more than 5 million values");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "debug: {msg: \"${TEXT?matches('^(.*a){25}$')}\"}",
+        "debug: {msg: \"${TEXT?replace('^(.*a){25}$', '', 'r')}\"}",
+        "lineinfile: {path: '${playbook_dir}/text', regexp: '^(.*a){25}$', line: x}",
+        "replace: {path: '${playbook_dir}/text', regexp: '^(.*a){25}$'}",
+      })
+  @Tag("long")
+  void endsAPatternThatBacktracksWhereverItIsUsed(String task) {
+    assertEnds(task);
+  }
+
+  @Test
+  void endsAPatternThatBacktracks() {
+    assertEnds("debug: {msg: \"${regex_search(TEXT, '^(.*a){25}$')}\"}");
+  }
+
+  private void assertEnds(String task) {
+    project.write("text", SLOW + "\n");
+
+    int status = project.run("check", "- " + task.replace("TEXT", "'" + SLOW + "'"));
+
+    assertRefused(status, "site.yml:4:", "Pattern too slow");
+  }
+
+  @Test
+  void limitsThePasswordOfAHash() {
+    String hash = "${password_hash(''?left_pad(N), 'sha512', 'salt', 1000)}";
+
+    assertWorks(render(hash.replace("N", "4096")));
+    assertRefused(render(hash.replace("N", "4097")), "site.yml:6:", "at most 4096");
+  }
+
+  @Test
+  void limitsTheOutputOfAProgram() {
+    String output = "${pipe('head -c N /dev/zero | tr \"\\\\0\" x')?length}";
+
+    assertWorks(render(output.replace("N", "" + (32 << 20))));
+    assertRefused(render("${pipe('yes')}"), "site.yml:6:", "32 MiB");
+  }
+
+  @Test
+  void limitsTheDepthOfJson() {
+    IntFunction<String> json =
+        n -> "${from_json(''?left_pad(%d, '[') + ''?left_pad(%<d, ']'))?size}".formatted(n);
+
+    assertWorks(render(json.apply(1000)));
+    assertRefused(render(json.apply(1001)), "site.yml:6:");
+  }
+
+  @Test
+  @Tag("long")
+  void limitsTheContentOfAVault() throws IOException {
+    String password = project.write("password", "secret");
+    String[] encrypt = {"vault", "encrypt", "data", "--vault-password-file", password};
+
+    assertWorks(withSize("data", 100 << 20, encrypt));
+    assertWorks(project.plumb("vault", "decrypt", "data", "--vault-password-file", password));
+    assertRefused(withSize("data", (100 << 20) + 1, encrypt), "100 MiB");
+  }
+
+  @Test
+  void limitsASavedPlan() throws IOException {
+    int status = withSize("site.plan", (256 << 20) + 1, "apply", project.path("site.plan"));
+
+    assertThat(project.output()).contains("256 MiB");
+    assertThat(status).isIn(5, 6);
+    assertRefusalWasCheap(folder);
+  }
+
+  @Test
+  @Tag("long")
+  void limitsTheOutputOfAHost() {
+    String task = "- {shell: 'head -c N /dev/zero | tr \"\\\\0\" x', changed_when: false}";
+
+    assertWorks(project.run("apply", task.replace("N", "" + (255 << 20))));
+    assertRefused(project.run("apply", task.replace("N", "" + (257 << 20))), "256 MiB");
+  }
+
+  /** Runs a command with a file of zeros. */
+  private int withSize(String name, long size, String... words) throws IOException {
+    try (RandomAccessFile file = new RandomAccessFile(project.path(name), "rw")) {
+      file.setLength(size);
+    }
+    return project.plumb(words);
+  }
+
+  @Test
+  void searchesALongText() {
+    assertWorks(render("${regex_findall(''?left_pad(16000000, 'a') + 'b', 'b')?size}"));
+  }
+
+  @Test
+  void keepsAHugeNumberOfJsonAsAText() {
+    assertWorks(render("${from_json('[1e999999999]')[0]}"));
+
+    assertThat(project.output()).contains("1e999999999");
+  }
+
+  @Test
+  void readsALongQuotedValueOfAPair() {
+    assertWorks(project.run("check", "- debug:", "-e", "a='" + "x".repeat(100_000) + "'"));
+  }
+
+  @Test
+  void endsAtTheFirstBranchOfAnIncludeCycle() {
+    project.write("again.yml", "- include_tasks: again.yml\n  loop: [1, 2]\n");
+
+    assertRefused(
+        project.run("check", "- include_tasks: again.yml"), "Include cycle", "again.yml:1:3");
+  }
+
+  /** Writes files that each have some tasks that use the next one; the last file is empty. */
+  private int nested(int files, String tasks, String... options) {
+    for (int i = 1; i <= files; i++) {
+      project.write(i + ".yml", i == files ? "[]" : tasks.replace("NEXT", (i + 1) + ".yml"));
+    }
+    return project.run("check", tasks.replace("NEXT", "1.yml"), options);
+  }
+
+  @Test
+  void limitsTheDepthOfIncludes() {
+    String tasks = "- include_tasks: NEXT\n  loop: [1]\n";
+
+    assertWorks(nested(50, tasks));
+    assertRefused(nested(51, tasks), "Include cycle", "50.yml:1:3");
+  }
+
+  @Test
+  @Tag("long")
+  void limitsIncludesThatMultiplyEachOther() {
+    String tasks = "- include_tasks: NEXT\n  loop: '${1..10}'\n";
+
+    assertWorks(nested(3, tasks));
+    assertRefused(nested(9, tasks), "Too many includes", ".yml:1:3");
+  }
+
+  @Test
+  void limitsTheDepthOfImports() {
+    assertWorks(nested(100, "- import_tasks: NEXT\n"));
+    assertRefused(nested(101, "- import_tasks: NEXT\n"), "Nested too deeply", "100.yml:1:");
+  }
+
+  @Test
+  @Tag("long")
+  void limitsImportsThatMultiplyEachOther() {
+    String twice = "- import_tasks: NEXT\n".repeat(2);
+
+    assertWorks(nested(15, twice));
+    assertRefused(nested(40, twice), "Too many tasks", ".yml:");
+  }
+
+  private String converted(String template) {
+    project.write("in/t.j2", template);
+    int status =
+        project.plumb(
+            "convert", project.path("in"), "--output", project.path("out" + template.length()));
+    assertThat(status).as(project::output).isNotEqualTo(1);
+    return project.output();
+  }
+
+  @Test
+  void limitsTheExpressionsOfAConversion() {
+    IntFunction<String> nested = n -> "{{ " + "(".repeat(n) + "a" + ")".repeat(n) + " }}";
+
+    assertThat(converted(nested.apply(199))).doesNotContain("nested");
+    assertThat(converted(nested.apply(200))).contains("t.j2:1:", "nested more than 200 deep");
+    assertThat(converted("{{ " + "not ".repeat(200_000) + "a }}")).contains("nested too deeply");
+    assertThat(converted("{{ " + "1 < (".repeat(60) + "a" + ") < 2".repeat(60) + " }}"))
+        .contains("too large");
+  }
+}
