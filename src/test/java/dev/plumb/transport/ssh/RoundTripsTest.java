@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How often plumb waits for a far host. bench/README.md explains each round trip. */
+/** How often plumb waits for a distant host. docs/performance.md lists the round trips. */
 class RoundTripsTest {
 
   /** TCP, the algorithms, the key exchange, and all the rest. */
