@@ -1,7 +1,7 @@
 # Asks dpkg rather than dockerd: ten times faster. Without docker, it finds the version that apt would install.
 - name: find the docker version # noqa: risky-shell-pipe -- without a package, apt answers
   shell: |
-    ask() { apt-cache policy docker.io; }
+    ask() { LC_ALL=C apt-cache policy docker.io; }
     dpkg-query -W -f '${r"${db:Status-Status} ${Version}"}\n' docker.io docker-ce 2>/dev/null | grep '^installed ' ||
       # Another apt, for example one left by a killed run, may change its files while they are read.
       ask 2>/dev/null || { sleep 3; ask; }

@@ -63,7 +63,7 @@ state() {
   random=$1
   shift
   list() {
-    find "$@" 2>/dev/null | grep -Ev '/etc/[a-z]*-( |$)|/[.]git/|/__pycache__|/etc/ssl/certs/'
+    find "$@" 2>/dev/null | grep -Ev '/etc/[a-z]*-( |$)|/[.]git/|/__pycache__|/etc/ssl/certs/|/dev/shm/PostgreSQL'
   }
   list "$@" -printf '%p %y %m %u:%g %l\n' | sort
   list "$@" -type f | grep -Ev "$random" | sort | xargs -d '\n' cksum

@@ -98,7 +98,7 @@ hostname:
   state: hostname
 locale_gen:
   task: "locale_gen: {name: de_DE}"
-  before: sed -i '/^de_DE/d' /etc/locale.gen; rm -f /usr/lib/locale/locale-archive
+  before: sed -i 's/^de_DE/# &/' /etc/locale.gen; rm -f /usr/lib/locale/locale-archive
   state: locale -a
 sysctl:
   task: "sysctl: {name: net.ipv4.tcp_fin_timeout, value: 31, sysctl_file: /srv/cut/file}"
