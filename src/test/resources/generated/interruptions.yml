@@ -203,6 +203,6 @@ docker_container:
   before: docker ps -aq | xargs -r docker rm -f; docker run -d --name cut --network none --stop-signal KILL -e A=old cut-base /bin/busybox sleep 9999
   state: docker ps -a --format '{{.Names}} {{.State}}'; docker inspect -f '{{.Config.Env}}' cut; docker rm -f cut
 docker_network:
-  task: "docker_network: {name: cut, ipam_config: [{subnet: 192.0.2.0/25}], force: true}"
+  task: "docker_network: {name: cut, ipam_config: [{subnet: 192.0.2.0/25}], allow_recreate: true}"
   before: docker network ls -qf name=cut | xargs -r docker network rm; docker network create --subnet 192.0.2.128/25 cut
   state: docker network inspect -f '{{.IPAM.Config}}' cut

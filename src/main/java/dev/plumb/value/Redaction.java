@@ -69,7 +69,8 @@ public final class Redaction {
    * @param path its name, behind those of the mappings around it: {@code db.password}
    */
   public void registerByName(String path, Value value) {
-    if (isSecret(path.substring(path.lastIndexOf('.') + 1), value)) {
+    // An item of a list has no name, and a list can have millions.
+    if (!path.endsWith("]") && isSecret(path.substring(path.lastIndexOf('.') + 1), value)) {
       register(Secret.of(value.toString()));
     }
   }

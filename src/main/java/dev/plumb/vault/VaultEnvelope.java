@@ -79,11 +79,14 @@ record VaultEnvelope(Optional<String> id, byte[] salt, byte[] hmac, byte[] data)
     }
 
     boolean hasMore() {
-      while (at < text.length()
-          && (text.charAt(at) <= ' ' || Character.isSpaceChar(text.charAt(at)))) {
-        at++;
+      for (; at < text.length(); at++) {
+        char c = text.charAt(at);
+        // Character's tables are too slow for the 400 million characters of a large file.
+        if (c > ' ' && (c < 128 || !Character.isSpaceChar(c))) {
+          return true;
+        }
       }
-      return at < text.length();
+      return false;
     }
 
     byte[] line() {

@@ -247,7 +247,7 @@ class LimitsTest {
 
   @Test
   void limitsASavedPlan() throws IOException {
-    int status = withSize("site.plan", (256 << 20) + 1, "apply", project.path("site.plan"));
+    int status = withSize("site.plan", (256 << 20) + 1, "plan", "show", project.path("site.plan"));
 
     assertThat(project.output()).contains("256 MiB");
     assertThat(status).isIn(5, 6);
@@ -260,7 +260,7 @@ class LimitsTest {
     String task = "- {shell: 'head -c N /dev/zero | tr \"\\\\0\" x', changed_when: false}";
 
     assertWorks(project.run("apply", task.replace("N", "" + (255 << 20))));
-    assertRefused(project.run("apply", task.replace("N", "" + (257 << 20))), "256 MiB");
+    assertRefused(project.run("apply", "- {command: 'yes', changed_when: false}"), "256 MiB");
   }
 
   /** Runs a command with a file of zeros. */
