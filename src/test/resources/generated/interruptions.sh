@@ -45,7 +45,6 @@ prepare() {
   mkdir -p image/bin
   cp /bin/busybox image/bin
   tar -C image -c . | docker import - cut-base >&2
-  printf 'FROM cut-base\nCOPY bin /copied\nLABEL cut=1\n' >image/Dockerfile
   printf 'CREATE TABLE IF NOT EXISTS t (n int PRIMARY KEY);\nDELETE FROM t;\nINSERT INTO t VALUES (1), (2);\n' >dump.sql
   systemctl stop cut-httpd 2>/dev/null || :
   systemd-run -q --unit cut-httpd busybox httpd -f -p 127.0.0.1:8099 -h /srv/given

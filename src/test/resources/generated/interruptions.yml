@@ -1,5 +1,5 @@
 # The cases of InterruptionsLabTest.
-#   task     what is applied; files beside the playbook are "tree", "tree.tar" and "job.sh"
+#   task     what is applied; files beside the playbook are "tree", "tree.tar", "job.sh" and "image"
 #   before   shell text that restores the state before the task, in an empty /srv/cut
 #   state    shell text that prints further results
 #   random   matches the files whose content differs in each run
@@ -195,7 +195,7 @@ mysql_db:
   before: mysql -e 'DROP DATABASE IF EXISTS cut'
   state: mysql -e 'SELECT * FROM cut.t'
 docker_image:
-  task: "docker_image: {name: cut, source: build, build: {path: /srv/given/image}}"
+  task: "docker_image: {name: cut, source: build, build: {path: image}}"
   before: docker rmi cut || true
   state: docker image inspect -f '{{.Config.Labels.cut}}' cut; docker ps -aq
 docker_container:

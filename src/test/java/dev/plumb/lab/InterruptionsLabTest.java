@@ -58,6 +58,9 @@ class InterruptionsLabTest {
       Files.writeString(folder.resolve("tree/" + (i % 2 == 0 ? "a/f" : "f") + i), "" + i);
     }
     Files.writeString(folder.resolve("job.sh"), "#!/bin/sh\nsleep 0.1; touch /srv/cut/ran\n");
+    Files.writeString(
+        Files.createDirectory(folder.resolve("image")).resolve("Dockerfile"),
+        "FROM cut-base\nCOPY Dockerfile /\nLABEL cut=1\n");
     ProcessBuilder tar = new ProcessBuilder("tar", "-cf", "tree.tar", "tree");
     assertThat(tar.directory(folder.toFile()).start().waitFor()).isZero();
   }
