@@ -26,10 +26,15 @@ final class Identities {
   private final SshSettings settings;
   private final KeyFiles files;
   private final SessionProof session;
+  private final boolean agentFirst;
   private final List<String> unusable = new ArrayList<>();
   private @Nullable List<Identity> agentKeys;
 
-  Identities(SshSettings settings, KeyFiles files, SessionProof session) {
+  /**
+   * @param agentFirst whether the agent's keys precede those of files, as in OpenSSH
+   */
+  Identities(SshSettings settings, KeyFiles files, SessionProof session, boolean agentFirst) {
+    this.agentFirst = agentFirst;
     this.settings = settings;
     this.files = files;
     this.session = session;
@@ -48,10 +53,18 @@ final class Identities {
    * @throws UnreachableException while iterating, if a key that a variable names cannot be used
    */
   Iterator<Identity> inOrder() {
-    return Stream.<Supplier<List<Identity>>>of(
-            this::ofVariables, this::ofOptions, this::ofAgent, this::ofDefaultFiles)
-        .flatMap(source -> source.get().stream())
-        .iterator();
+    Stream<Supplier<List<Identity>>> sources =
+        agentFirst
+            ? Stream.of(this::ofAgent, this::ofVariables, this::ofOptions, this::ofDefaultFiles)
+            : Stream.of(this::ofVariables, this::ofOptions, this::ofAgent, this::ofDefaultFiles);
+    return sources.flatMap(source -> source.get().stream()).iterator();
+  }
+
+  /** Returns whether offering the agent's keys first would change the order. */
+  static boolean hasFilesBeforeAgent(SshSettings host) {
+    return host.agent().isPresent()
+        && !host.options().flag("identitiesonly", false)
+        && !(host.keys().isEmpty() && host.options().all("identityfile").isEmpty());
   }
 
   /** The keys that exist but cannot be used, each with the reason. */

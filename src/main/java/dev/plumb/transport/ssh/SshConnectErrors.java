@@ -55,7 +55,18 @@ final class SshConnectErrors {
     return false;
   }
 
+  /** Returns whether sshd ended the login after MaxAuthTries rejected keys or passwords. */
+  static boolean isTooManyFailures(Throwable problem) {
+    return String.valueOf(problem.getMessage()).contains("Too many authentication failures");
+  }
+
   static Diagnostic of(SshSettings settings, Throwable problem) {
+    if (isTooManyFailures(problem)) {
+      return Diagnostic.error(
+          "Too many authentication failures",
+          "%s rejected as many keys as its MaxAuthTries allows. Name the right key with ansible_ssh_private_key_file or --private-key."
+              .formatted(address(settings)));
+    }
     for (Throwable cause = problem; cause != null; cause = cause.getCause()) {
       if (cause instanceof UnknownHostException) {
         return Diagnostic.error(

@@ -68,6 +68,11 @@ final class SshConnection implements HostConnection {
   private boolean refusesEarly;
 
   /**
+   * Whether the host ended a login after too many rejected keys, before it got the agent's keys.
+   */
+  private boolean agentFirst;
+
+  /**
    * @param answerTimeout how long the host may take to answer once it is connected
    */
   SshConnection(
@@ -207,7 +212,8 @@ final class SshConnection implements HostConnection {
       if (!refusesEarly && acceptsEarlyLogin(fresh, host)) {
         early = new EarlyLogin(fresh, first);
       }
-      new Login(fresh, early, host, new Identities(host, keyFiles, session), observer).run();
+      new Login(fresh, early, host, new Identities(host, keyFiles, session, agentFirst), observer)
+          .run();
       // A jump host, which has no first process, only passes on encrypted data.
       fresh.expectLargeData(first != null && host.options().flag("compression", true));
     } catch (KeyFile.LockedException e) {
@@ -225,6 +231,12 @@ final class SshConnection implements HostConnection {
         return null;
       }
       Exception reason = fresh.reason(e);
+      if (!agentFirst
+          && SshConnectErrors.isTooManyFailures(reason)
+          && Identities.hasFilesBeforeAgent(host)) {
+        agentFirst = true;
+        return null;
+      }
       if (attempt < MAX_LOGINS
           && proxy == null
           && !guard.hasFired()

@@ -186,6 +186,20 @@ class LoginTest {
   }
 
   @Test
+  void offersTheKeysOfTheAgentFirstAfterTooManyRejectedFiles() throws Exception {
+    Path[] wrong = new Path[7];
+    for (int i = 0; i < wrong.length; i++) {
+      wrong[i] = OpenSshServer.keygen(temp, "wrong" + i, "-t", "ed25519", "-N", "");
+    }
+    Path right = OpenSshServer.keygen(temp, "right", "-t", "ed25519", "-N", "");
+    authorize(right);
+    Target target = server.target(NO_PASSPHRASE, wrong);
+
+    assertLogin(hosts(Map.of("SSH_AUTH_SOCK", startAgent(right))), target);
+    assertThat(refusal(hosts(Map.of()), target)).contains("MaxAuthTries", "--private-key");
+  }
+
+  @Test
   void letsTheAgentSignForAProtectedKey() throws Exception {
     Path key = OpenSshServer.keygen(temp, "key", "-t", "ed25519", "-N", "");
     authorize(key);
