@@ -260,7 +260,8 @@ class LimitsTest {
     String task = "- {shell: 'head -c N /dev/zero | tr \"\\\\0\" x', changed_when: false}";
 
     assertWorks(project.run("apply", task.replace("N", "" + (255 << 20))));
-    assertRefused(project.run("apply", "- {command: 'yes', changed_when: false}"), "256 MiB");
+    assertRefused(
+        project.run("apply", "- {command: 'yes', changed_when: false}"), "it printed", "too much");
   }
 
   /** Runs a command with a file of zeros. */

@@ -140,12 +140,13 @@ class InterruptionsLabTest {
     }
 
     private String begin(int moment) {
-      return FUNCTIONS + """
+      return FUNCTIONS
+          + """
           rm -rf /srv/cut /run/plumb/lock; mkdir /srv/cut; cd /srv/cut
           { %s; } >/dev/null 2>&1
           cd /; setsid perl /root/cut.pl %s %d </dev/null >/run/cut 2>&1 &
           """
-          .formatted(field("before", ":"), SIGNAL, moment);
+              .formatted(field("before", ":"), SIGNAL, moment);
     }
 
     /** Returns the output of cut.pl, and the state of the host. */

@@ -29,14 +29,17 @@ class TrialsLabTest {
 
   @BeforeAll
   static void install() {
-    output(HOST, "apt-get update -qq && apt-get install -y -qq ufw && ufw allow 22/tcp");
+    output(
+        HOST,
+        "apt-get update -qq && apt-get install -y -qq ufw firewalld && systemctl disable --now firewalld && ufw allow 22/tcp");
   }
 
   @AfterEach
   void undo() {
     output(
         HOST,
-        "cd /usr/local/sbin && rm -f ufw iptables-restore ip sync /srv/trial; ufw disable;"
+        "cd /usr/local/sbin && rm -f ufw iptables-restore ip sync firewall-cmd /srv/trial;"
+            + " systemctl stop firewalld; ufw disable;"
             + " iptables -P INPUT ACCEPT; iptables -F INPUT");
   }
 
@@ -51,7 +54,7 @@ class TrialsLabTest {
         HOST,
         """
         real=$(command -v NAME)
-        printf '#!/bin/sh\\n[ -z "$PLUMB_BEGAN" ] || sleep 5\\nexec %s "$@"\\n' "$real" >/usr/local/sbin/NAME
+        printf '#!/bin/sh\\n[ -z "$PLUMB_BEGAN" ] || { touch /run/slowed; sleep 5; }\\nexec %s "$@"\\n' "$real" >/usr/local/sbin/NAME
         chmod +x /usr/local/sbin/NAME
         """
             .replace("NAME", program));
@@ -64,17 +67,20 @@ class TrialsLabTest {
       textBlock =
           """
           ufw              | true                                               | ufw: {state: enabled}
-          iptables-restore | true                                               | iptables: {chain: INPUT, protocol: tcp, match: limit, limit: 1/hour, source: 192.168.0.0/16, destination_port: 22, jump: LOG, allow_lockout_risk: true}
+          iptables-restore | true                                               | iptables: {chain: INPUT, protocol: tcp, destination_port: 22, syn: match, match: limit, limit: 1/day, limit_burst: 1, jump: DROP, allow_lockout_risk: true}
           sync             | echo KEY >>/root/.ssh/authorized_keys              | authorized_key: {user: root, key: KEY, state: absent}
+          iptables-restore | true                                               | iptables_chain: {chain: INPUT, rules: [{protocol: tcp, destination_port: 22, syn: match, match: limit, limit: 1/day, limit_burst: 1, jump: DROP}], persist: false, allow_lockout_risk: true}
+          ip               | true                                               | network_link: {name: host0, mtu: 1400, persist: false, allow_lockout_risk: true}
+          firewall-cmd     | systemctl start firewalld                          | firewalld: {service: dhcpv6-client, state: disabled}
           """)
   void confirmsAChangeOnASlowHost(String program, String before, String task) {
-    output(HOST, "rm -rf /run/plumb-trial; " + before.replace("KEY", KEY));
+    output(HOST, "rm -rf /run/plumb-trial /run/slowed; " + before.replace("KEY", KEY));
     slowDown(program);
 
     LabHosts.Ran run = LabHosts.apply(folder, HOST, "- " + task.replace("KEY", KEY)).endedWith(0);
 
     assertThat(run.count("changed")).isOne();
-    output(HOST, END_OF_TRIAL);
+    output(HOST, END_OF_TRIAL + "; test -e /run/slowed");
     LabHosts.check(folder, HOST, "- " + task.replace("KEY", KEY)).endedWith(0);
   }
 
