@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.model.AbstractModifier;
+import japicmp.model.JApiChangeStatus;
 import japicmp.model.JApiClass;
+import japicmp.model.JApiClassType;
 import japicmp.model.JApiCompatibility;
+import japicmp.model.JApiMethod;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -54,10 +59,24 @@ class ReleasedApiTest {
       add(name, type.getSuperclass(), breaks);
       type.getInterfaces().forEach(each -> add(name, each, breaks));
       type.getConstructors().forEach(each -> add(name + " constructor", each, breaks));
-      type.getMethods().forEach(each -> add(name + "." + each.getName(), each, breaks));
+      type.getMethods().stream()
+          .filter(each -> !isNewDefault(type, each))
+          .forEach(each -> add(name + "." + each.getName(), each, breaks));
       type.getFields().forEach(each -> add(name + "." + each.getName(), each, breaks));
     }
     return breaks;
+  }
+
+  /** japicmp takes one that overrides another new default method for an abstract one. */
+  private static boolean isNewDefault(JApiClass type, JApiMethod method) {
+    return type.getClassType()
+            .getNewTypeOptional()
+            .equals(Optional.of(JApiClassType.ClassType.INTERFACE))
+        && method.getChangeStatus() == JApiChangeStatus.NEW
+        && method
+            .getAbstractModifier()
+            .getNewModifier()
+            .equals(Optional.of(AbstractModifier.NON_ABSTRACT));
   }
 
   private static void add(String name, JApiCompatibility part, List<String> breaks) {

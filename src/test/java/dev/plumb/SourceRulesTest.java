@@ -42,6 +42,7 @@ class SourceRulesTest {
           Map.entry("RolePlay", Set.of("meta", "include_role")),
           Map.entry("GuessedFootprint", Set.of("group")),
           Map.entry("Resource", Set.of("user", "group", "package")),
+          Map.entry("Disturbances", Set.of("find", "shell", "getent")),
           Map.entry("InitSystem", Set.of("service")),
           Map.entry("ConvertCommand", Set.of("file")),
           Map.entry("TemplateTranslator", Set.of("include", "raw")),

@@ -14,6 +14,7 @@ import dev.plumb.cli.command.PlanCommand;
 import dev.plumb.cli.command.PlaybookCommand;
 import dev.plumb.cli.command.RunsCommand;
 import dev.plumb.cli.command.Subcommand;
+import dev.plumb.cli.command.TestCommand;
 import dev.plumb.cli.command.UnlockCommand;
 import dev.plumb.cli.command.VaultCommand;
 import dev.plumb.cli.command.Verb;
@@ -57,6 +58,7 @@ public final class Cli {
           new LabCommand(),
           new InventoryCommand(),
           new LintCommand(),
+          new TestCommand(),
           new ConvertCommand(),
           new VaultCommand(),
           new AdHocCommand(),

@@ -180,7 +180,8 @@ public final class Engine implements RunExecutor {
     HostExecutor executor = new HostExecutor(options.forks(), interruption);
     AppliedTasks applied = new AppliedTasks(hooks.notesAll());
     EventPublisher publisher =
-        new EventPublisher(events, clock, redaction, options.diff(), hooks.guard(), applied);
+        new EventPublisher(
+            events, clock, redaction, options.diff(), hooks.guard(), hooks.calls(), applied);
     Instant began = clock.instant();
     HostSessions sessions =
         new HostSessions(

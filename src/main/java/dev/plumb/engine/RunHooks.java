@@ -2,6 +2,7 @@ package dev.plumb.engine;
 
 import dev.plumb.engine.event.RunTrace;
 import dev.plumb.engine.hook.ActionJournal;
+import dev.plumb.engine.hook.CallObserver;
 import dev.plumb.engine.hook.DriftRepair;
 import dev.plumb.engine.hook.InputObserver;
 import dev.plumb.engine.hook.PlanGuard;
@@ -26,7 +27,8 @@ public record RunHooks(
     Optional<ActionJournal> journal,
     Optional<Predicate<HostName>> notesAll,
     Optional<DriftRepair> repair,
-    List<RunTrace> traces) {
+    List<RunTrace> traces,
+    CallObserver calls) {
 
   /** Runs all tasks and follows nothing. */
   public static final RunHooks NONE =
@@ -37,33 +39,40 @@ public record RunHooks(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          List.of());
+          List.of(),
+          CallObserver.NONE);
 
   public RunHooks accepting(Predicate<String> tasks) {
-    return new RunHooks(tasks, guard, inputs, journal, notesAll, repair, traces);
+    return new RunHooks(tasks, guard, inputs, journal, notesAll, repair, traces, calls);
   }
 
   public RunHooks withGuard(PlanGuard other) {
-    return new RunHooks(accepts, other, inputs, journal, notesAll, repair, traces);
+    return new RunHooks(accepts, other, inputs, journal, notesAll, repair, traces, calls);
   }
 
   public RunHooks withInputs(InputObserver other) {
-    return new RunHooks(accepts, guard, other, journal, notesAll, repair, traces);
+    return new RunHooks(accepts, guard, other, journal, notesAll, repair, traces, calls);
   }
 
   public RunHooks withJournal(ActionJournal other) {
-    return new RunHooks(accepts, guard, inputs, Optional.of(other), notesAll, repair, traces);
+    return new RunHooks(
+        accepts, guard, inputs, Optional.of(other), notesAll, repair, traces, calls);
   }
 
   public RunHooks notingAll(Predicate<HostName> hosts) {
-    return new RunHooks(accepts, guard, inputs, journal, Optional.of(hosts), repair, traces);
+    return new RunHooks(accepts, guard, inputs, journal, Optional.of(hosts), repair, traces, calls);
   }
 
   public RunHooks repairing(DriftRepair drift) {
-    return new RunHooks(accepts, guard, inputs, journal, notesAll, Optional.of(drift), traces);
+    return new RunHooks(
+        accepts, guard, inputs, journal, notesAll, Optional.of(drift), traces, calls);
   }
 
   public RunHooks withTraces(List<RunTrace> others) {
-    return new RunHooks(accepts, guard, inputs, journal, notesAll, repair, others);
+    return new RunHooks(accepts, guard, inputs, journal, notesAll, repair, others, calls);
+  }
+
+  public RunHooks observing(CallObserver other) {
+    return new RunHooks(accepts, guard, inputs, journal, notesAll, repair, traces, other);
   }
 }

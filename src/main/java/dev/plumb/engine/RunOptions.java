@@ -70,6 +70,11 @@ public record RunOptions(
         Mode.CHECK, limit, tags, extraVars, forks, true, forceHandlers, connection, variables);
   }
 
+  public RunOptions in(Mode other) {
+    return new RunOptions(
+        other, limit, tags, extraVars, forks, diff, forceHandlers, connection, variables);
+  }
+
   /** Returns the options of a run that takes no locks. */
   public RunOptions withoutLock() {
     return new RunOptions(

@@ -45,6 +45,8 @@ public record PathUse(
   /** A part of the permissions of a file. */
   public enum Permission {
     MODE,
+    /** Some bits of the mode, as with {@code u+x}. */
+    PART_OF_MODE,
     OWNER,
     GROUP
   }

@@ -80,6 +80,11 @@ public final class LabHosts {
     return run(process(Path.of("lab/lab"), words));
   }
 
+  /** Runs the launcher in a directory. */
+  static Ran launch(Path directory, String... words) {
+    return run(process(Path.of("plumb").toAbsolutePath(), words).directory(directory.toFile()));
+  }
+
   /** Runs a command of {@code lab/vm}. */
   static Ran vm(String command) {
     return run(process(Path.of("lab/vm"), command));

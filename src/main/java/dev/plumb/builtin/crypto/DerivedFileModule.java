@@ -22,7 +22,7 @@ interface DerivedFileModule<S extends Record>
   default Footprint footprint(S spec) {
     DerivedFile file = file(spec);
     return file.options()
-        .footprint(PathUse.Access.WRITES, file.state())
+        .footprint(PathUse.Access.CREATES, file.state())
         .with(PathUse.Access.READS, file.inputs().stream());
   }
 

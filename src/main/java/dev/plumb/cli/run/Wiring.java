@@ -172,7 +172,7 @@ public final class Wiring {
     return steady.withZone(ZoneOffset.UTC);
   }
 
-  private static Connector connector(ProcessEnvironment environment, ProjectOptions project) {
+  static Connector connector(ProcessEnvironment environment, ProjectOptions project) {
     OutputMemory memory = new OutputMemory();
     SshHosts ssh =
         new SshHosts(

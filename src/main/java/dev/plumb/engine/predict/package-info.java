@@ -1,4 +1,4 @@
-/** Which files earlier tasks of a check would change, and which later tasks that affects. */
+/** What earlier tasks of a check would change, and which later tasks that affects. */
 @NullMarked
 package dev.plumb.engine.predict;
 

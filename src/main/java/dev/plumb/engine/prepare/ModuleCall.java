@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.Effect;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PlayAction;
 import dev.plumb.module.PlumbModule;
@@ -179,6 +180,11 @@ public record ModuleCall<S extends Record, T>(
   public boolean dependsOnOtherHosts() {
     return module instanceof ClusterModule<S, T>
         || instance.task().has(ModuleTrait.READS_LOCAL_FILES);
+  }
+
+  /** Returns what the call reads and writes. Cluster modules declare no footprint. */
+  public Footprint footprint() {
+    return module instanceof TaskModule<S, T> alone ? alone.footprint(spec) : Footprint.UNDECLARED;
   }
 
   /** Returns its effects on the run. */

@@ -13,6 +13,7 @@ import dev.plumb.remote.Reply;
 import dev.plumb.remote.Request;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
+import dev.plumb.remote.Target;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -37,7 +38,7 @@ public final class HostSession {
   private final HostName host;
   private final PendingChanges pendingChanges;
   private final MeteredHost remote;
-  private final boolean local;
+  private final Optional<Target> target;
 
   private final StepRunner runner;
   private final HostLock lock;
@@ -48,14 +49,14 @@ public final class HostSession {
   private final PiggybackedProbes piggybacked = new PiggybackedProbes();
 
   /**
-   * @param local whether the host is the control machine
+   * @param target empty if the connection variables of the host are invalid
    * @param globalStepCount how often steps ran on any host of the run; a probe of a cluster module
    *     is valid until the next one
    */
   HostSession(
       HostName host,
       MeteredHost remote,
-      boolean local,
+      Optional<Target> target,
       PendingChanges pendingChanges,
       StepRunner runner,
       AtomicInteger globalStepCount,
@@ -63,7 +64,7 @@ public final class HostSession {
       SlowHosts slowHosts) {
     this.host = host;
     this.remote = remote;
-    this.local = local;
+    this.target = target;
     this.pendingChanges = pendingChanges;
     this.runner = runner;
     this.lock = new HostLock(host, remote, runner, lock);
@@ -73,7 +74,11 @@ public final class HostSession {
 
   /** Returns whether the host is the control machine. */
   public boolean isLocal() {
-    return local;
+    return target.filter(to -> to.kind() == Target.Kind.LOCAL).isPresent();
+  }
+
+  public Optional<Target> target() {
+    return target;
   }
 
   public int roundTrips() {

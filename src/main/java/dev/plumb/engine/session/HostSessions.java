@@ -124,24 +124,24 @@ public final class HostSessions {
         pendingByMachine.computeIfAbsent(
             List.of(target.host(), target.kind(), machine), _ -> new PendingChanges());
     return byTarget.computeIfAbsent(
-        target,
-        _ ->
-            create(
-                target.host(), connector.to(target), target.kind() == Target.Kind.LOCAL, pending));
+        target, _ -> create(target.host(), connector.to(target), Optional.of(target), pending));
   }
 
   private HostSession invalid(HostName host, BadInputException reason) {
     return create(
-        host, new InvalidHost(reason.diagnostics().getFirst()), false, new PendingChanges());
+        host,
+        new InvalidHost(reason.diagnostics().getFirst()),
+        Optional.empty(),
+        new PendingChanges());
   }
 
   private HostSession create(
-      HostName host, RemoteHost remote, boolean local, PendingChanges pending) {
+      HostName host, RemoteHost remote, Optional<Target> target, PendingChanges pending) {
     HostSession session =
         new HostSession(
             host,
             new MeteredHost(host, remote, tracing),
-            local,
+            target,
             pending,
             runner,
             globalStepCount,

@@ -11,12 +11,15 @@ import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
+import dev.plumb.engine.hook.CallObserver;
 import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.remote.Target;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.HostName;
@@ -46,6 +49,7 @@ public final class EventPublisher {
   private final Redaction redaction;
   private final boolean diffs;
   private final PlanGuard guard;
+  private final CallObserver calls;
   private final AppliedTasks applied;
 
   public EventPublisher(
@@ -54,7 +58,9 @@ public final class EventPublisher {
       Redaction redaction,
       boolean diffs,
       PlanGuard guard,
+      CallObserver calls,
       AppliedTasks applied) {
+    this.calls = calls;
     this.sink = sink;
     this.clock = clock;
     this.redaction = redaction;
@@ -108,6 +114,8 @@ public final class EventPublisher {
     private final Instant began;
     private Optional<List<Object>> declaration = Optional.empty();
 
+    private Optional<ModuleCall<?, ?>> endingCall = Optional.empty();
+
     private TaskEvents(TaskInstance instance, String task, HostRun host, Instant began) {
       this.instance = instance;
       this.task = task;
@@ -123,6 +131,7 @@ public final class EventPublisher {
     void declared(PreparedTask.Item item) {
       if (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)) {
         declaration = Optional.of(call.declaration());
+        endingCall = Optional.of(call);
       } else {
         declaration = Optional.empty();
       }
@@ -142,10 +151,21 @@ public final class EventPublisher {
     private void publishEnd(TaskResult result, boolean isItem, Outcome outcome) {
       guard.ended(instance.task(), result, outcome.changes(), declaration);
       declaration = Optional.of(List.of());
+      endingCall.ifPresent(
+          call ->
+              calls.ended(
+                  new CallObserver.EndedCall(call, target(call), result, outcome.changes())));
+      endingCall = Optional.empty();
       if (!isItem) {
         applied.forget(outcome.changes());
       }
       publish(new Event.TaskEnded(result, isItem));
+    }
+
+    private Optional<Target> target(ModuleCall<?, ?> call) {
+      return call.delegate().isPresent() || ConnectionVars.leadElsewhere(instance.task())
+          ? Optional.empty()
+          : host.session().target();
     }
 
     private TaskResult result(

@@ -79,7 +79,7 @@ final class ModuleCheck<S extends Record, T> {
 
   /** Plans as if earlier tasks had created the directories, files and users that they declare. */
   private Outcome planWithPrerequisites(T found) {
-    Assumptions certain = Assumptions.certain(pending, module.footprint(call.spec()));
+    Assumptions certain = Assumptions.certain(pending, call.footprint());
     T provided = module.withPrerequisites(call.spec(), found, certain);
     Outcome outcome =
         certain.usesTexts()
@@ -170,7 +170,7 @@ final class ModuleCheck<S extends Record, T> {
   }
 
   private Assumptions possible() {
-    return Assumptions.possible(pending, module.footprint(call.spec()));
+    return Assumptions.possible(pending, call.footprint());
   }
 
   private Impact assuming(Assumptions assumptions, T found) {

@@ -48,7 +48,12 @@ public record Permissions(
       return Footprint.NONE.with(use);
     }
     Set<PathUse.Permission> set = EnumSet.noneOf(PathUse.Permission.class);
-    mode.ifPresent(_ -> set.add(PathUse.Permission.MODE));
+    mode.ifPresent(
+        change ->
+            set.add(
+                change.text().matches("[0-7o]+")
+                    ? PathUse.Permission.MODE
+                    : PathUse.Permission.PART_OF_MODE));
     owner.ifPresent(_ -> set.add(PathUse.Permission.OWNER));
     group.ifPresent(_ -> set.add(PathUse.Permission.GROUP));
     return Footprint.NONE
