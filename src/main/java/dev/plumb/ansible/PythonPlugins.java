@@ -68,7 +68,11 @@ final class PythonPlugins implements JinjaPlugins {
   }
 
   @Override
-  public String missing(Kind kind, String name) {
+  public boolean mayHave(Kind kind, String name) {
+    return enabled && !files(kind, name).isEmpty();
+  }
+
+  @Override public String missing(Kind kind, String name) {
     if (kind == Kind.LOOKUP) {
       return "plumb does not run lookup plugins.";
     }
