@@ -164,7 +164,8 @@ record PluginModule(String name, ModuleProgram program, String defaultPython)
   }
 
   private Plan<Answer> run(Spec spec, Answer answer, Plan.CheckVerdict verdict) {
-    Change change = Change.of("state", "current", "desired", new Step.Run(command(spec, false)));
+    Change change =
+        Change.of(mark(), "current state", "desired state", new Step.Run(command(spec, false)));
     return new Plan.Action<>(
         List.of(diff(answer.result()).map(change::withFileText).orElse(change)), verdict);
   }

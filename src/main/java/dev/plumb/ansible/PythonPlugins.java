@@ -72,7 +72,8 @@ final class PythonPlugins implements JinjaPlugins {
     return enabled && !files(kind, name).isEmpty();
   }
 
-  @Override public String missing(Kind kind, String name) {
+  @Override
+  public String missing(Kind kind, String name) {
     if (kind == Kind.LOOKUP) {
       return "plumb does not run lookup plugins.";
     }

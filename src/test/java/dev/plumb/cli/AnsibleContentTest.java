@@ -153,7 +153,9 @@ class AnsibleContentTest {
   @Test
   void runsTheJinja2ThatConvertCannotTranslate() {
     project.write("templates/base.j2", "top\n{% block body %}{% endblock %}\n");
-    project.write("templates/child.j2", """
+    project.write(
+        "templates/child.j2",
+        """
         {% extends "base.j2" %}
         {% block body %}
         {% filter indent(2, true) %}
@@ -162,7 +164,8 @@ class AnsibleContentTest {
         {% endblock %}
         """);
 
-    applies("""
+    applies(
+        """
         - template: {src: "{{ 'child' }}.j2", dest: %s, mode: "0644"}
         - vars:
             backend:
@@ -175,12 +178,14 @@ class AnsibleContentTest {
               - dict(zone=1, area=2) | to_nice_yaml(indent=2, width=160, sort_keys=false) is match('zone')
               - ('/srv/shop'.lstrip('/').rsplit('/', 1)[1].ljust(5)) == 'shop '
               - ('phrase' | password_hash('sha512')).startswith('$6$')
-        """.formatted(project.path("made")));
+        """
+            .formatted(project.path("made")));
 
     assertThat(project.file("made")).content().startsWith("top\n  inner\n");
   }
 
-  @Test void takesOptionsOutOfACommandLine() {
+  @Test
+  void takesOptionsOutOfACommandLine() {
     applies(
         """
         - {shell: "chdir={{ '/' ~ 'usr' }} echo $PWD 'chdir=a' b=c creates='/no such file'", register: out}

@@ -138,7 +138,9 @@ public final class HostTask {
           .with(evaluated.result())
           .with(evaluated.changes());
     }
-    if (call.module() instanceof OpaqueModule<?, ?> opaque) {
+    // A change has the mark already.
+    if (call.module() instanceof OpaqueModule<?, ?> opaque
+        && evaluated.status() != Status.CHANGED) {
       evaluated =
           evaluated.withMessage(
               opaque.mark() + evaluated.message().map(text -> ": " + text).orElse(""));

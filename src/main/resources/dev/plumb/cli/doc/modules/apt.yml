@@ -1,6 +1,10 @@
 returns:
   cache_updated: Whether the task had `update_cache` and ran apt-get.
   stdout, stderr: What apt-get printed; also as `stdout_lines` and `stderr_lines`.
+differences:
+  - An interrupted installation is finished, which is a change. Ansible fails until somebody runs `dpkg --configure -a`.
+  - A package that is installed already keeps its mark; Ansible marks it as installed manually.
+  - A check of `upgrade` compares with the package lists that the host has.
 unsupported:
   cache_update_time: This key is not returned; `cache_valid_time` makes the comparison.
 examples: |

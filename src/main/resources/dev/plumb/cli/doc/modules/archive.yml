@@ -10,6 +10,9 @@ returns:
 differences:
   - "`dest` is required."
   - "`remove` is refused if it would delete files that are not packed."
+  - The task fails if none of its paths exists.
+  - "A `path` that is a symbolic link to a directory is refused; a link that a wildcard matches is packed as a link. `format: zip` refuses special files and names with line breaks."
+  - It packs again if the archive would have other bytes, for example after a change of an owner.
 examples: |
   - name: pack the uploads
     archive:

@@ -3,6 +3,7 @@ returns:
   assertion, evaluated_to: "After a failure: the first expression that does not hold, and false."
 differences:
   - The error lists all expressions that do not hold.
+  - An empty list is an error.
 examples: |
   - name: require enough memory
     assert:

@@ -5,6 +5,7 @@ returns:
 differences:
   - A task with several steps, such as `copy`, runs to its end before the play goes on; its job is finished at once.
   - The result has the output of the job, not the keys of its module.
+  - "`started` and `finished` are booleans, not 1 and 0."
 examples: |
   - name: wait for a task with poll 0
     async_status:

@@ -1,6 +1,9 @@
 returns:
   keyfile: The file with the keys.
   user, key, key_options, path, state, exclusive, manage_dir, validate_certs: As the task has them.
+differences:
+  - "A change that may cut plumb's connection is provisional: the host takes it back unless plumb can connect again."
+  - An existing directory keeps its owner and mode.
 unsupported:
   key_option, unique: Ansible documents these keys, but does not return them.
 examples: |

@@ -7,6 +7,8 @@ returns:
 differences:
   - "`unless` and `onlyif` are further guards, which a check evaluates too."
   - Unless the task sets `PATH`, the sbin directories are added to the `PATH` of the login.
+  - Outside of Ansible content, a missing program has the status 127, as in a shell; Ansible returns 2.
+  - Lines are joined after a backslash, as in a shell.
 examples: |
   - name: run a program once
     command:

@@ -9,6 +9,7 @@ differences:
   - A replaced file keeps its access control list, extended attributes and SELinux label. In a directory that other users can write to, it keeps them only if its owner stays the same.
   - SELinux contexts and attributes can be set for single files only.
   - "`md5sum` is null for a file of 64 MiB or more."
+  - "Copying a directory of the host into itself is refused, and so is `mode: preserve` for a `content`."
 examples: |
   - name: copy a file from the directory files
     copy:

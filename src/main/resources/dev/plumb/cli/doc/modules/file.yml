@@ -8,6 +8,9 @@ differences:
   - A link needs `src`, even if it exists.
   - "`state: absent` refuses directories that the system needs, such as `/etc`, and leaves other file systems below the path alone."
   - "`attributes` cannot be combined with `recurse`, and the SELinux context `_default` is not supported: run `restorecon`."
+  - With `recurse`, links in the directory are not followed.
+  - With `attributes`, an immutable file is changed too, and gets its attributes again. Removing an attribute that the file lacks is no change.
+  - For the state `hard`, a relative `src` is resolved from the directory of the link.
 examples: |
   - name: a directory for uploads
     file:

@@ -7,6 +7,8 @@ differences:
   - Commits that the remote lacks are never discarded without `force`.
   - "`verify_commit` checks the signature before any file is written."
   - "`dest` is required, and `archive` takes no .tar.bz2 or .tar.xz."
+  - Untracked and ignored files are not overwritten without `force`.
+  - Passwords of URLs are not stored in the checkout, and the path of a local repository stays a path.
 examples: |
   - name: check out a release
     git:

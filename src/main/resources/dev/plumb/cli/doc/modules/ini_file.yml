@@ -8,6 +8,8 @@ differences:
   - The file keeps its byte order mark and its line endings.
   - A symbolic link at `path` is always followed.
   - A value must be one line.
+  - Only lines that the task is about change. Duplicates of other options, a missing last line ending and bytes that are not UTF-8 stay.
+  - A new file does not begin with an empty line.
 examples: |
   - name: a setting of PHP
     ini_file:

@@ -9,6 +9,7 @@ differences:
   - A byte order mark stays at the beginning of the file, and is no part of the first line.
   - A new line gets the line ending of the file.
   - A `line` of several lines is added once, not in every run.
+  - A line ending at the end of `line` is ignored.
 examples: |
   - name: forbid logins with passwords
     lineinfile:

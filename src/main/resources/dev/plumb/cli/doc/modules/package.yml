@@ -3,6 +3,8 @@ returns:
   packages: The packages of the task that have changed.
   rc, failures: 0 and an empty list; a failure has neither.
   stdout, stderr: What the package manager printed.
+differences:
+  - "`dnf`, `yum`, `zypper`, `apk` and `pacman` are names of this module: the host decides which manager runs."
 unsupported:
   list: Use package_facts.
   world: apk decides what is installed.

@@ -5,6 +5,7 @@ returns:
 differences:
   - A check neither waits nor asks.
   - The result has no `stdout`.
+  - A negative time is an error.
 examples: |
   - name: ask before a deletion
     pause:

@@ -7,6 +7,7 @@ returns:
   backup_file: With backup, the path of the old content.
 differences:
   - A byte order mark stays at the beginning of the file, and is no part of the first line. A `regexp` that names `\ufeff` can remove it.
+  - The mode is set also if `before` or `after` does not match.
 examples: |
   - name: another port in all configuration files
     replace:

@@ -1,3 +1,5 @@
+differences:
+  - Only lines that the task is about change. Duplicates of other options, a missing last line ending and bytes that are not UTF-8 stay.
 examples: |
   - name: forward packets
     sysctl:

@@ -8,6 +8,7 @@ returns:
 differences:
   - A replaced file keeps its access control list, extended attributes and SELinux label. In a directory that other users can write to, it keeps them only if its owner stays the same.
   - Line endings of the template stay unless `newline_sequence` is set.
+  - Into a directory, the file is named without `.ftl`.
 examples: |
   - name: configuration from the template templates/nginx.conf.ftl
     template:

@@ -1,3 +1,5 @@
+differences:
+  - "A change that may cut plumb's connection is provisional: the host takes it back unless plumb can connect again."
 examples: |
   - name: allow the web server and enable the firewall
     ufw:

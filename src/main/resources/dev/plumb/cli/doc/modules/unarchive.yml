@@ -7,6 +7,7 @@ differences:
   - A URL is downloaded in each run to compare it, unless `creates` exists.
   - "Options in `extra_opts` that depend on existing files, such as `--skip-old-files`, are refused: use `keep_newer` or `creates`."
   - The result has no `handler`.
+  - The task is `ok`, not `skipped`, if the path in `creates` exists.
 unsupported:
   attributes: Set them with the module file.
 examples: |

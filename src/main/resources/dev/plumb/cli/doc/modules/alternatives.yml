@@ -1,0 +1,2 @@
+differences:
+  - A missing link of the generic name is restored.

@@ -1,0 +1,2 @@
+differences:
+  - A package that dpkg does not know is an error; Ansible reports a change in every run.

@@ -1,0 +1,2 @@
+differences:
+  - A name without a section is refused.

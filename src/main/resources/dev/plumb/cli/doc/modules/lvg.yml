@@ -1,0 +1,2 @@
+differences:
+  - A device with a file system is refused without `force`.

@@ -1,0 +1,3 @@
+differences:
+  - A volume never shrinks to `100%FREE`; to extend it, write `+100%FREE`.
+  - It was tested only with LVM's metadata, without active volumes.

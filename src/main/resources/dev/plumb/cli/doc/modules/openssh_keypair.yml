@@ -1,0 +1,2 @@
+differences:
+  - Keys are created only in directories that other users cannot write to.

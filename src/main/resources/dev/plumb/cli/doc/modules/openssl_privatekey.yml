@@ -1,0 +1,2 @@
+differences:
+  - A key that cannot be read is not replaced without `force`.

@@ -1,0 +1,2 @@
+differences:
+  - A new line begins on a line of its own if the last one has no line ending.

@@ -1,0 +1,2 @@
+differences:
+  - Flags that the task does not list stay on.

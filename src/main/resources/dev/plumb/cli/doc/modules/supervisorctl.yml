@@ -1,0 +1,2 @@
+differences:
+  - "`name` can be a program with several processes."
