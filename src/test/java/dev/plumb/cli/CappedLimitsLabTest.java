@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * The tests of limits with the real launcher: each command gets 20 s of CPU time, and a refusal 400
@@ -34,5 +35,16 @@ class CappedLimitsLabTest extends LimitsTest {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** It needs the launcher's heap. */
+  @Test
+  void limitsTheContentOfAVault() throws IOException {
+    String password = project.write("password", "secret");
+    String[] encrypt = {"vault", "encrypt", "data", "--vault-password-file", password};
+
+    assertWorks(withSize("data", 100 << 20, encrypt));
+    assertWorks(project.plumb("vault", "decrypt", "data", "--vault-password-file", password));
+    assertRefused(withSize("data", (100 << 20) + 1, encrypt), "100 MiB");
   }
 }

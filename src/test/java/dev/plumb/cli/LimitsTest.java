@@ -23,7 +23,7 @@ class LimitsTest {
   private static final String SLOW = "a".repeat(60) + "!";
 
   @TempDir private Path folder;
-  private Project project;
+  Project project;
 
   @BeforeEach
   void createProject() {
@@ -43,11 +43,11 @@ class LimitsTest {
     return IntStream.range(0, count).mapToObj(line).collect(Collectors.joining("\n", "", "\n"));
   }
 
-  private void assertWorks(int status) {
+  void assertWorks(int status) {
     assertThat(status).as(project::output).isZero();
   }
 
-  private void assertRefused(int status, String... parts) {
+  void assertRefused(int status, String... parts) {
     assertThat(project.output()).contains(parts).doesNotContain("bug in plumb");
     assertThat(status).isIn(3, 5);
     assertRefusalWasCheap(folder);
@@ -235,17 +235,6 @@ class LimitsTest {
   }
 
   @Test
-  @Tag("long")
-  void limitsTheContentOfAVault() throws IOException {
-    String password = project.write("password", "secret");
-    String[] encrypt = {"vault", "encrypt", "data", "--vault-password-file", password};
-
-    assertWorks(withSize("data", 100 << 20, encrypt));
-    assertWorks(project.plumb("vault", "decrypt", "data", "--vault-password-file", password));
-    assertRefused(withSize("data", (100 << 20) + 1, encrypt), "100 MiB");
-  }
-
-  @Test
   void limitsASavedPlan() throws IOException {
     int status = withSize("site.plan", (256 << 20) + 1, "plan", "show", project.path("site.plan"));
 
@@ -265,7 +254,7 @@ class LimitsTest {
   }
 
   /** Runs a command with a file of zeros. */
-  private int withSize(String name, long size, String... words) throws IOException {
+  int withSize(String name, long size, String... words) throws IOException {
     try (RandomAccessFile file = new RandomAccessFile(project.path(name), "rw")) {
       file.setLength(size);
     }
