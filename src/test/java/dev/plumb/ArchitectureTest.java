@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -260,6 +261,7 @@ class ArchitectureTest {
           row(
               "engine.trace",
               "Measures round trips; describes commands without secrets",
+              "state",
               "engine.prepare",
               "engine.vars",
               "engine.event",
@@ -271,6 +273,7 @@ class ArchitectureTest {
           row(
               "engine.session",
               "The session with a host: probes, their cache, steps",
+              "engine.hook",
               "engine.trace",
               "engine.event",
               "engine.predict",
@@ -311,6 +314,8 @@ class ArchitectureTest {
           row(
               "engine.hook",
               "What a caller plugs into a run: saved plan, journal, list of files",
+              "module",
+              "remote",
               "engine.prepare",
               "engine.event",
               "playbook",
@@ -430,6 +435,8 @@ class ArchitectureTest {
           row(
               "fleet",
               "Parts of a run on several machines, over a message broker",
+              "engine",
+              "inventory",
               "fleet.*",
               "transport",
               "remote",
@@ -492,6 +499,10 @@ class ArchitectureTest {
           row(
               "history",
               "Past runs, recorded below the working directory",
+              "engine.hook",
+              "engine.prepare",
+              "module",
+              "remote",
               "process",
               "report",
               "engine",
@@ -566,6 +577,18 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule clusterModulesDoNotKnowEachOther =
       slices().matching("dev.plumb.builtin.cluster.(*)..").should().notDependOnEachOther();
+
+  /** Other threads wait for its monitor, so it must call nothing that renders a task. */
+  @ArchTest
+  static void theSessionTakesNoCallbacks(JavaClasses all) {
+    assertThat(
+            all.get("dev.plumb.engine.session.HostSession").getMethods().stream()
+                .filter(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
+                .flatMap(method -> method.getRawParameterTypes().stream())
+                .filter(JavaClass::isInterface)
+                .map(JavaClass::getSimpleName))
+        .containsOnly("List", "Step");
+  }
 
   @ArchTest
   static final ArchRule modulesReachNoHost =

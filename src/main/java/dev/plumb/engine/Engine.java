@@ -192,7 +192,8 @@ public final class Engine implements RunExecutor {
             interruption,
             new HostLock.Settings(
                 connection.lock(), EngineRun.runId(began), publisher::publishBusy),
-            new Tracing(hooks.traces(), redaction));
+            new Tracing(hooks.traces(), redaction),
+            hooks.memory());
     RunHosts hosts = new RunHosts();
     FactsGatherer facts = new FactsGatherer(factsModule(), vars, sessions, executor);
     vars.factsSource(facts);

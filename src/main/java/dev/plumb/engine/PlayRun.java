@@ -85,7 +85,10 @@ final class PlayRun {
         .publish(
             new Event.PlayStarted(
                 play.name(), play.place(), hosts.stream().map(HostRun::name).toList()));
-    hosts.forEach(host -> host.begin(play, context.sessions()));
+    for (HostRun host : hosts) {
+      host.begin(play, context.sessions());
+      context.facts().prefetch(host.vars(), play);
+    }
     failures.begin();
     if (play.rollout().free()) {
       runFree();

@@ -6,6 +6,7 @@ import dev.plumb.engine.hook.CallObserver;
 import dev.plumb.engine.hook.DriftRepair;
 import dev.plumb.engine.hook.InputObserver;
 import dev.plumb.engine.hook.PlanGuard;
+import dev.plumb.engine.hook.QuestionMemory;
 import dev.plumb.value.HostName;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.function.Predicate;
  * @param journal empty if the run has only one attempt
  * @param notesAll whether to record all tasks of a host that succeed, not only those that change
  *     it; empty if the run neither records the last-applied state nor determines why hosts differ
+ * @param memory empty if the run sends no questions of the last one ahead
  * @param repair empty unless an apply is limited to drift
  */
 public record RunHooks(
@@ -28,7 +30,8 @@ public record RunHooks(
     Optional<Predicate<HostName>> notesAll,
     Optional<DriftRepair> repair,
     List<RunTrace> traces,
-    CallObserver calls) {
+    CallObserver calls,
+    Optional<QuestionMemory> memory) {
 
   /** Runs all tasks and follows nothing. */
   public static final RunHooks NONE =
@@ -40,39 +43,46 @@ public record RunHooks(
           Optional.empty(),
           Optional.empty(),
           List.of(),
-          CallObserver.NONE);
+          CallObserver.NONE,
+          Optional.empty());
 
   public RunHooks accepting(Predicate<String> tasks) {
-    return new RunHooks(tasks, guard, inputs, journal, notesAll, repair, traces, calls);
+    return new RunHooks(tasks, guard, inputs, journal, notesAll, repair, traces, calls, memory);
   }
 
   public RunHooks withGuard(PlanGuard other) {
-    return new RunHooks(accepts, other, inputs, journal, notesAll, repair, traces, calls);
+    return new RunHooks(accepts, other, inputs, journal, notesAll, repair, traces, calls, memory);
   }
 
   public RunHooks withInputs(InputObserver other) {
-    return new RunHooks(accepts, guard, other, journal, notesAll, repair, traces, calls);
+    return new RunHooks(accepts, guard, other, journal, notesAll, repair, traces, calls, memory);
   }
 
   public RunHooks withJournal(ActionJournal other) {
     return new RunHooks(
-        accepts, guard, inputs, Optional.of(other), notesAll, repair, traces, calls);
+        accepts, guard, inputs, Optional.of(other), notesAll, repair, traces, calls, memory);
   }
 
   public RunHooks notingAll(Predicate<HostName> hosts) {
-    return new RunHooks(accepts, guard, inputs, journal, Optional.of(hosts), repair, traces, calls);
+    return new RunHooks(
+        accepts, guard, inputs, journal, Optional.of(hosts), repair, traces, calls, memory);
   }
 
   public RunHooks repairing(DriftRepair drift) {
     return new RunHooks(
-        accepts, guard, inputs, journal, notesAll, Optional.of(drift), traces, calls);
+        accepts, guard, inputs, journal, notesAll, Optional.of(drift), traces, calls, memory);
   }
 
   public RunHooks withTraces(List<RunTrace> others) {
-    return new RunHooks(accepts, guard, inputs, journal, notesAll, repair, others, calls);
+    return new RunHooks(accepts, guard, inputs, journal, notesAll, repair, others, calls, memory);
   }
 
   public RunHooks observing(CallObserver other) {
-    return new RunHooks(accepts, guard, inputs, journal, notesAll, repair, traces, other);
+    return new RunHooks(accepts, guard, inputs, journal, notesAll, repair, traces, other, memory);
+  }
+
+  public RunHooks withMemory(QuestionMemory other) {
+    return new RunHooks(
+        accepts, guard, inputs, journal, notesAll, repair, traces, calls, Optional.of(other));
   }
 }

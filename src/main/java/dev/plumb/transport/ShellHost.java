@@ -16,6 +16,7 @@ import dev.plumb.transport.shell.ShellLoop;
 import dev.plumb.transport.shell.StreamedScript;
 import dev.plumb.transport.shell.Timeouts;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -62,10 +63,50 @@ public class ShellHost implements RemoteHost {
 
   @Override
   public List<Reply> send(List<Request> requests) {
-    return starter.withTerminalIfRequired(() -> sendOnce(requests));
+    boolean forOneShell =
+        requests.size() > 1
+            && requests.stream().allMatch(request -> request.steps().isEmpty())
+            && requests.stream().map(request -> userOf(request.runAs())).distinct().count() == 1;
+    return starter.withTerminalIfRequired(
+        () -> forOneShell ? askTogether(requests) : sendOnce(requests, observer));
   }
 
-  private List<Reply> sendOnce(List<Request> requests) {
+  /**
+   * Asks the questions of several requests in one script. A login as root serves both the login
+   * user and root, and its shell would answer two scripts one after the other.
+   */
+  private List<Reply> askTogether(List<Request> requests) {
+    List<Command> questions = new ArrayList<>();
+    requests.forEach(request -> questions.addAll(request.questions()));
+    TransportObserver ofEach =
+        new TransportObserver() {
+          @Override
+          public void timed(Request all, List<Duration> steps, List<Duration> times) {
+            List<List<Duration>> parts = split(times, requests);
+            for (int i = 0; i < parts.size(); i++) {
+              observer.timed(requests.get(i), List.of(), parts.get(i));
+            }
+          }
+        };
+    Reply reply =
+        sendOnce(List.of(Request.ask(requests.getFirst().runAs(), questions)), ofEach).getFirst();
+    return split(reply.answers(), requests).stream()
+        .map(answers -> new Reply(List.of(), answers))
+        .toList();
+  }
+
+  /** Splits a list with an element for each question of the requests. */
+  private static <T> List<List<T>> split(List<T> all, List<Request> requests) {
+    List<List<T>> parts = new ArrayList<>();
+    int from = 0;
+    for (Request request : requests) {
+      parts.add(all.subList(from, from + request.questions().size()));
+      from += request.questions().size();
+    }
+    return parts;
+  }
+
+  private List<Reply> sendOnce(List<Request> requests, TransportObserver timing) {
     Map<RunAs, List<Integer>> byUser = new LinkedHashMap<>();
     Reply[] replies = new Reply[requests.size()];
     for (int i = 0; i < replies.length; i++) {
@@ -78,7 +119,7 @@ public class ShellHost implements RemoteHost {
     if (!byUser.isEmpty()) {
       Map<RunAs, Shell> used = open(List.copyOf(byUser.keySet()), first(requests, byUser));
       roundTrips.incrementAndGet();
-      exchange(requests, byUser, used, replies);
+      exchange(requests, byUser, used, replies, timing);
       tidyUp();
     }
     return List.of(replies);
@@ -234,17 +275,18 @@ public class ShellHost implements RemoteHost {
       List<Request> requests,
       Map<RunAs, List<Integer>> byUser,
       Map<RunAs, Shell> used,
-      Reply[] replies) {
+      Reply[] replies,
+      TransportObserver timing) {
     List<RunAs> users = List.copyOf(byUser.keySet());
     List<Thread> others = new ArrayList<>();
     for (RunAs user : users.subList(1, users.size())) {
       Runnable conversation =
-          () -> sendInOrder(user, used.get(user), byUser.get(user), requests, replies);
+          () -> sendInOrder(user, used.get(user), byUser.get(user), requests, replies, timing);
       others.add(Thread.ofPlatform().daemon().name("plumb-conversation").start(conversation));
     }
     RunAs first = users.getFirst();
     try {
-      sendInOrder(first, used.get(first), byUser.get(first), requests, replies);
+      sendInOrder(first, used.get(first), byUser.get(first), requests, replies, timing);
     } finally {
       others.forEach(ShellHost::join);
     }
@@ -263,7 +305,8 @@ public class ShellHost implements RemoteHost {
       @Nullable Shell opened,
       @Nullable List<Integer> places,
       List<Request> requests,
-      Reply[] replies) {
+      Reply[] replies,
+      TransportObserver timing) {
     Shell shell = Objects.requireNonNull(opened);
     for (int place : Objects.requireNonNull(places)) {
       Request request = requests.get(place);
@@ -277,7 +320,7 @@ public class ShellHost implements RemoteHost {
         Shell.Exchange exchange =
             exchange(user, shell, () -> Script.of(request, starter.nonce(), limits));
         replies[place] = exchange.reply();
-        observer.timed(request, exchange.stepTimes(), exchange.questionTimes());
+        timing.timed(request, exchange.stepTimes(), exchange.questionTimes());
         if (!exchange.unanswered().isEmpty()) {
           shell = askAlone(user, shell, request.questions(), exchange, replies, place);
         }

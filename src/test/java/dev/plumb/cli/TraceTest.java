@@ -81,6 +81,13 @@ class TraceTest {
   }
 
   @Test
+  void sendsNoWriteAsAProbe() throws IOException {
+    assertThat(run("apply", "- copy: {dest: DIR/made, content: x}\n", "-vv"))
+        .contains("step: record the last-applied state")
+        .doesNotContain("probe: record");
+  }
+
+  @Test
   void printsNoCommandWithOneVAndTheConnectionWithThree() throws IOException {
     assertThat(run("check", TWO_COMMANDS, "-v")).contains("reads").doesNotContain("[here]");
     assertThat(run("check", TWO_COMMANDS, "-vvv"))

@@ -79,8 +79,9 @@ class FactsTest {
         """);
 
     assertThat(run.messages()).endsWith("before");
-    assertThat(run.host("a").sent().get(1).getFirst().questions()).hasSize(1);
-    assertThat(run.host("a").sent().get(1).getFirst().steps()).isEmpty();
+    // The facts go with the probe, and the change is the second and last round trip.
+    assertThat(run.host("a").sent().getFirst().getFirst().questions()).hasSize(2);
+    assertThat(run.summary("a").roundTrips()).isEqualTo(2);
   }
 
   @Test

@@ -53,6 +53,17 @@ class LookaheadTest {
   }
 
   @Test
+  void sendsTheFactsThatAPlayMentionsWithTheFirstRequest() {
+    run.expectFacts("node", "one");
+    node.expect(get("t0"), is("1"));
+
+    run.apply(things(1) + "    - debug: {msg: '${ansible_hostname}'}\n");
+
+    assertThat(run.messages()).endsWith("one");
+    assertThat(run.summary("node").roundTrips()).isEqualTo(1);
+  }
+
+  @Test
   void addsOneRoundTripForEachChange() {
     for (int i = 0; i < 40; i++) {
       boolean changes = i == 10 || i == 20 || i == 30;

@@ -74,7 +74,7 @@ public final class Reference {
           new Item("VISUAL, EDITOR", "Editor for encrypted files (default: vi)."),
           new Item(
               "XDG_CACHE_HOME",
-              "Parent of the start-up cache if plumb's directory is not writable (default: ~/.cache)."),
+              "Parent of the probes that the next run sends ahead, and of the start-up cache if plumb's directory is not writable (default: ~/.cache)."),
           new Item(
               "XDG_RUNTIME_DIR", "Parent of the sockets of warm processes (default: ~/.cache)."),
           new Item(

@@ -1,5 +1,6 @@
 package dev.plumb.cli.run;
 
+import dev.plumb.catalog.Modules;
 import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.HostOptions.Fleet;
 import dev.plumb.cli.option.ReportOptions;
@@ -9,6 +10,8 @@ import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
+import dev.plumb.fleet.FleetExecutor;
+import dev.plumb.history.LateQuestions;
 import dev.plumb.history.NotedHosts;
 import dev.plumb.history.RunRecorder;
 import dev.plumb.inventory.LiveInventory;
@@ -118,14 +121,17 @@ public record PlaybookRunner(
             round.ifPresent(Runnable::run);
             executor.interrupt();
           };
+      Optional<LateQuestions> late =
+          hosts.keptRuns() > 0 && hosts.fleet().isEmpty() && reporting.adHoc().isEmpty()
+              ? LateQuestions.open(playbooks, hosts.run(), Modules::hasInertProbe, environment)
+              : Optional.empty();
+      RunHooks all = hooks.accepting(accepts).notingAll(noted).withTraces(reports.traces());
       try (InterruptHandler _ = InterruptHandler.listen(interrupt, reports::note)) {
         Event.RunEnded ended =
             filter.withoutLeftOut(
                 executor.run(
-                    playbooks,
-                    inventory,
-                    hosts.run(),
-                    hooks.accepting(accepts).notingAll(noted).withTraces(reports.traces())));
+                    playbooks, inventory, hosts.run(), late.map(all::withMemory).orElse(all)));
+        late.ifPresent(LateQuestions::save);
         // A run that is continued is not in the user's directory.
         if (round.isEmpty()
             && reporting.adHoc().isEmpty()
@@ -149,7 +155,10 @@ public record PlaybookRunner(
 
   private RunExecutor executor(EventSink events, Consumer<String> note, ProcessEnvironment asking) {
     return hosts.fleet().isPresent()
-        ? new FleetExecutor(hosts, modules, events, note, environment.prompter().answers(), asking)
+        ? new FleetExecutor(
+            new FleetSubmitter(hosts, modules, environment.prompter().answers(), asking),
+            events,
+            note)
         : Wiring.engine(modules, events, asking, hosts.vault(), hosts.project());
   }
 }

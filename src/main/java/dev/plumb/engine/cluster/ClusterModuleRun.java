@@ -69,7 +69,7 @@ final class ClusterModuleRun<S extends Record, T> {
   }
 
   Map<HostName, Outcome> check() {
-    return firstProbe().orElseGet(this::checkRounds);
+    return firstProbe() instanceof Next.Done done ? done.outcomes() : checkRounds();
   }
 
   private Map<HostName, Outcome> checkRounds() {
@@ -80,9 +80,8 @@ final class ClusterModuleRun<S extends Record, T> {
           return progress.checkOutcomes(Optional.empty());
         }
         case ClusterPlan.Needed<T>(List<HostChange> needed, Map<HostName, T> expected) -> {
-          Optional<Map<HostName, Outcome>> bug = progress.planBug(needed, round, specs.size());
-          if (bug.isPresent()) {
-            return bug.get();
+          if (progress.planBug(needed, round, specs.size()) instanceof Next.Done done) {
+            return done.outcomes();
           }
           needed.forEach(change -> progress.addChange(change.host(), withFileTexts(change)));
           progress.states().putAll(expected);
@@ -106,10 +105,10 @@ final class ClusterModuleRun<S extends Record, T> {
   }
 
   Map<HostName, Outcome> apply() {
-    Optional<Map<HostName, Outcome>> ended = firstProbe();
+    Next next = firstProbe();
     int rounds = 0;
     Set<List<Object>> waited = new HashSet<>();
-    while (ended.isEmpty() && !progress.states().isEmpty()) {
+    while (next instanceof Next.Continue && !progress.states().isEmpty()) {
       switch (plan()) {
         case ClusterPlan.InSync<T> _ -> {
           return progress.inSync();
@@ -120,40 +119,40 @@ final class ClusterModuleRun<S extends Record, T> {
             return progress.reportedOnce(Status.REFUSED, rejection.get());
           }
           if (!locked) {
-            ended = lockHosts();
+            next = lockHosts();
             continue;
           }
-          ended = progress.planBug(needed, rounds, specs.size());
-          if (ended.isEmpty()) {
-            ended = applyRound(needed);
+          next = progress.planBug(needed, rounds, specs.size());
+          if (next instanceof Next.Continue) {
+            next = applyRound(needed);
           }
           rounds++;
           waited.clear();
         }
         case ClusterPlan.Waiting<T>(HostName host, Step.Await until, Diagnostic timeoutReason) -> {
           // The same wait twice without a change in between: the condition held and was not enough.
-          ended =
+          next =
               waited.add(List.of(host, until))
                   ? await(host, until, timeoutReason)
-                  : Optional.of(progress.failedOn(host, timeoutReason));
+                  : new Next.Done(progress.failedOn(host, timeoutReason));
         }
         case ClusterPlan.Blocked<T>(Diagnostic reason, boolean _) ->
-            ended = Optional.of(progress.reportedOnce(Status.FAILED, reason));
+            next = new Next.Done(progress.reportedOnce(Status.FAILED, reason));
         case ClusterPlan.Refused<T>(Diagnostic reason) ->
-            ended = Optional.of(progress.reportedOnce(Status.REFUSED, reason));
+            next = new Next.Done(progress.reportedOnce(Status.REFUSED, reason));
       }
     }
-    return ended.orElseGet(() -> progress.inSync());
+    return next instanceof Next.Done done ? done.outcomes() : progress.inSync();
   }
 
-  private Optional<Map<HostName, Outcome>> firstProbe() {
-    Optional<Map<HostName, Outcome>> ended = probe(progress.participants());
-    if (ended.isEmpty()) {
+  private Next firstProbe() {
+    Next next = probe(progress.participants());
+    if (next instanceof Next.Continue) {
       module
           .warnings(specs, progress.states())
           .forEach(warning -> context.events().publish(new Event.Warned(warning)));
     }
-    return ended;
+    return next;
   }
 
   private Optional<Diagnostic> rejection(List<HostChange> needed) {
@@ -167,7 +166,7 @@ final class ClusterModuleRun<S extends Record, T> {
    * Locks all hosts, as the plan depends on all, and probes them again if another run did more. In
    * that case a host may have been released while this run waited for another one.
    */
-  private Optional<Map<HostName, Outcome>> lockHosts() {
+  private Next lockHosts() {
     Map<HostName, Diagnostic> busy = new ConcurrentSkipListMap<>();
     AtomicBoolean outdated = new AtomicBoolean();
     AtomicBoolean lost = new AtomicBoolean();
@@ -188,8 +187,8 @@ final class ClusterModuleRun<S extends Record, T> {
             });
     locked = !outdated.get();
     return !busy.isEmpty()
-        ? Optional.of(progress.reportedOnce(Status.LOCKED, busy.values().iterator().next()))
-        : outdated.get() || lost.get() ? probe(progress.participants()) : Optional.empty();
+        ? new Next.Done(progress.reportedOnce(Status.LOCKED, busy.values().iterator().next()))
+        : outdated.get() || lost.get() ? probe(progress.participants()) : new Next.Continue();
   }
 
   private ClusterPlan<T> plan() {
@@ -197,7 +196,7 @@ final class ClusterModuleRun<S extends Record, T> {
   }
 
   /** Applies a round's changes one after the other, and probes all hosts again. */
-  private Optional<Map<HostName, Outcome>> applyRound(List<HostChange> needed) {
+  private Next applyRound(List<HostChange> needed) {
     int last = -1;
     for (int i = 0; i < needed.size(); i++) {
       last = needed.get(i).change().steps().isEmpty() ? last : i;
@@ -205,7 +204,7 @@ final class ClusterModuleRun<S extends Record, T> {
     Optional<ProbeResult<T>> behind = Optional.empty();
     for (int i = 0; i < needed.size(); i++) {
       if (context.interruption().isRequested()) {
-        return Optional.of(progress.interrupted());
+        return new Next.Done(progress.interrupted());
       }
       HostName host = needed.get(i).host();
       Change change = withFileTexts(needed.get(i));
@@ -213,8 +212,8 @@ final class ClusterModuleRun<S extends Record, T> {
       if (!change.steps().isEmpty()) {
         reportBusy(host, change.property(), change.describe());
         StepsResult<T> results = execute(host, change.steps(), i == last);
-        if (results.problem().isPresent()) {
-          return results.problem();
+        if (results.next() instanceof Next.Done) {
+          return results.next();
         }
         behind = results.after();
       }
@@ -227,11 +226,10 @@ final class ClusterModuleRun<S extends Record, T> {
   /**
    * The result of steps.
    *
-   * @param problem how the task ends if a step failed
+   * @param next the end of the task if a step failed
    * @param after the probe after the steps, if one was requested
    */
-  private record StepsResult<T>(
-      Optional<Map<HostName, Outcome>> problem, Optional<ProbeResult<T>> after) {}
+  private record StepsResult<T>(Next next, Optional<ProbeResult<T>> after) {}
 
   private StepsResult<T> execute(HostName host, List<Step> desired, boolean reprobe) {
     // The state of any host may depend on what is changed on this one.
@@ -255,26 +253,24 @@ final class ClusterModuleRun<S extends Record, T> {
     } catch (UnreachableException e) {
       progress.lost(host, e.reason());
       return new StepsResult<>(
-          Optional.of(
+          new Next.Done(
               progress.failedElsewhere(host, Outcome.failed(e.reason()).with(Status.UNREACHABLE))),
           Optional.empty());
     } catch (HostLockedException e) {
       // The lock was removed, or the connection that held it was lost.
       return new StepsResult<>(
-          Optional.of(progress.reportedOnce(Status.LOCKED, e.reason())), Optional.empty());
+          new Next.Done(progress.reportedOnce(Status.LOCKED, e.reason())), Optional.empty());
     }
     member.notification().markersWritten(done.ofMarkers());
     return done.succeeded()
-        ? new StepsResult<>(Optional.empty(), after)
+        ? new StepsResult<>(new Next.Continue(), after)
         : new StepsResult<>(
-            Optional.of(progress.failedElsewhere(host, Outcome.failed(done))), Optional.empty());
+            new Next.Done(progress.failedElsewhere(host, Outcome.failed(done))), Optional.empty());
   }
 
-  private Optional<Map<HostName, Outcome>> await(
-      HostName host, Step.Await until, Diagnostic timeoutReason) {
-    Optional<Map<HostName, Outcome>> bug = progress.waitBug(host);
-    if (bug.isPresent()) {
-      return bug;
+  private Next await(HostName host, Step.Await until, Diagnostic timeoutReason) {
+    if (progress.waitBug(host) instanceof Next.Done done) {
+      return done;
     }
     ClusterProgress.Participant<S, T> member = progress.participant(host);
     try {
@@ -290,7 +286,7 @@ final class ClusterModuleRun<S extends Record, T> {
       }
       return done.succeeded()
           ? probeOthers(host, new ProbeResult.Read<>(member.lookahead().reprobe(member.call())))
-          : Optional.of(progress.failedOn(host, timeoutReason));
+          : new Next.Done(progress.failedOn(host, timeoutReason));
     } catch (UnreachableException e) {
       return probeOthers(host, new ProbeResult.Unreachable<>(e.reason()));
     }
@@ -301,17 +297,17 @@ final class ClusterModuleRun<S extends Record, T> {
   }
 
   /** Probes all hosts but the one that was probed after its steps. */
-  private Optional<Map<HostName, Outcome>> probeOthers(HostName done, ProbeResult<T> seen) {
+  private Next probeOthers(HostName done, ProbeResult<T> seen) {
     return probe(
         progress.participants().stream().filter(member -> !member.name().equals(done)).toList(),
         Map.of(done, seen));
   }
 
-  private Optional<Map<HostName, Outcome>> probe(List<ClusterProgress.Participant<S, T>> at) {
+  private Next probe(List<ClusterProgress.Participant<S, T>> at) {
     return probe(at, Map.of());
   }
 
-  private Optional<Map<HostName, Outcome>> probe(
+  private Next probe(
       List<ClusterProgress.Participant<S, T>> at, Map<HostName, ProbeResult<T>> before) {
     Map<HostName, ProbeResult<T>> seen = new ConcurrentSkipListMap<>(before);
     context
@@ -334,8 +330,8 @@ final class ClusterModuleRun<S extends Record, T> {
           }
         });
     return unreadable.isEmpty()
-        ? Optional.empty()
-        : Optional.of(progress.unreadable(unreadable, hosts.havePendingChange()));
+        ? new Next.Continue()
+        : new Next.Done(progress.unreadable(unreadable, hosts.havePendingChange()));
   }
 
   private ProbeResult<T> probe(ClusterProgress.Participant<S, T> member) {

@@ -65,10 +65,10 @@ final class ClusterProgress<S extends Record, T> {
   }
 
   /** Ends the task if the module waits on a host that was not probed. */
-  Optional<Map<HostName, Outcome>> waitBug(HostName host) {
+  Next waitBug(HostName host) {
     return states.containsKey(host)
-        ? Optional.empty()
-        : Optional.of(
+        ? new Next.Continue()
+        : new Next.Done(
             failed(
                 Diagnostic.error(
                     "Wait on an unprobed host",
@@ -125,10 +125,10 @@ final class ClusterProgress<S extends Record, T> {
   }
 
   /** Ends the task if a round must not be carried out because of a bug in the module. */
-  Optional<Map<HostName, Outcome>> planBug(List<HostChange> needed, int roundsBefore, int hosts) {
+  Next planBug(List<HostChange> needed, int roundsBefore, int hosts) {
     for (HostChange change : needed) {
       if (!states.containsKey(change.host())) {
-        return Optional.of(
+        return new Next.Done(
             failed(
                 Diagnostic.error(
                     "Change on an unprobed host",
@@ -137,7 +137,7 @@ final class ClusterProgress<S extends Record, T> {
       }
     }
     if (roundsBefore < module.rounds(hosts)) {
-      return Optional.empty();
+      return new Next.Continue();
     }
     StringBuilder still = new StringBuilder();
     needed.forEach(
@@ -148,7 +148,7 @@ final class ClusterProgress<S extends Record, T> {
                 .append(": ")
                 .append(change.change().describe())
                 .append('\n'));
-    return Optional.of(
+    return new Next.Done(
         failed(
             Diagnostic.error(
                 "Changes did not last",

@@ -35,6 +35,8 @@ public record RoundTrip(
     DELEGATED_PROBES,
     /** Probes that no earlier request could reach, such as those of a later play. */
     LATER_PROBES,
+    /** No request: an earlier one has sent these probes, because the last run needed them. */
+    ANSWERED_AHEAD,
     CHANGE,
     /** Steps of a task without a probe. */
     ACTION,

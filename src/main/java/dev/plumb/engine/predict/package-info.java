@@ -1,4 +1,7 @@
-/** What earlier tasks of a check would change, and which later tasks that affects. */
+/**
+ * Predicts what a check cannot see on the host: the files and resources that earlier tasks would
+ * change. Read {@link dev.plumb.engine.predict.PendingChanges} first.
+ */
 @NullMarked
 package dev.plumb.engine.predict;
 

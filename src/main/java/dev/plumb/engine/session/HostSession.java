@@ -1,6 +1,5 @@
 package dev.plumb.engine.session;
 
-import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
@@ -43,10 +42,11 @@ public final class HostSession {
   private final StepRunner runner;
   private final HostLock lock;
   private final AtomicInteger globalStepCount;
-  private final SlowHosts slowHosts;
+  private final QuestionSender sender;
   private final ProbeCache<CallKey> cached = new ProbeCache<>();
   private final EarlyChanges early = new EarlyChanges();
   private final PiggybackedProbes piggybacked = new PiggybackedProbes();
+  private final PrefetchedAnswers prefetched;
 
   /**
    * @param target empty if the connection variables of the host are invalid
@@ -61,7 +61,8 @@ public final class HostSession {
       StepRunner runner,
       AtomicInteger globalStepCount,
       HostLock.Settings lock,
-      SlowHosts slowHosts) {
+      SlowHosts slowHosts,
+      PrefetchedAnswers prefetched) {
     this.host = host;
     this.remote = remote;
     this.target = target;
@@ -69,7 +70,8 @@ public final class HostSession {
     this.runner = runner;
     this.lock = new HostLock(host, remote, runner, lock);
     this.globalStepCount = globalStepCount;
-    this.slowHosts = slowHosts;
+    this.sender = new QuestionSender(host, remote, runner, slowHosts, prefetched);
+    this.prefetched = prefetched;
   }
 
   /** Returns whether the host is the control machine. */
@@ -105,6 +107,11 @@ public final class HostSession {
     return pendingChanges;
   }
 
+  /** Sends a probe with the next request that only reads, for a later {@link #query}. */
+  public synchronized void prefetch(RunAs as, Probe<?> probe) {
+    prefetched.add(as, probe.questions());
+  }
+
   /** Adds a probe to the next request of its user. */
   public synchronized void piggyback(RunAs as, Probe<?> probe) {
     piggybacked.add(as, probe);
@@ -121,13 +128,19 @@ public final class HostSession {
   }
 
   public synchronized boolean isCached(ModuleCall<?, ?> call) {
-    return cached.contains(new CallKey(call), validSince(call));
+    return cached.contains(new CallKey(call), validSince(call))
+        || prefetched.find(call).isPresent();
   }
 
   /** Returns the cached state of an upcoming call, if it could be read. */
   @SuppressWarnings("unchecked") // The key holds an equal call, so the reading is of its type.
   public synchronized <S extends Record, T> Optional<T> cachedState(ModuleCall<S, T> call) {
-    return cached.peek(new CallKey(call)).orElse(null) instanceof Reading.Observed<?>(Object state)
+    Reading<?> reading =
+        cached
+            .peek(new CallKey(call))
+            .or(() -> prefetched.find(call).map(answers -> call.probe().read(results(answers))))
+            .orElse(null);
+    return reading instanceof Reading.Observed<?>(Object state)
         ? Optional.of((T) state)
         : Optional.empty();
   }
@@ -144,6 +157,7 @@ public final class HostSession {
   /** Invalidates the cache, after a step of a cluster module. */
   public synchronized void invalidate() {
     cached.invalidate(0);
+    prefetched.invalidate();
   }
 
   /** Returns how many upcoming calls to probe together with the next one. */
@@ -165,9 +179,28 @@ public final class HostSession {
       return Optional.of(call.probe().read(List.of()));
     }
     Optional<Object> planned = early.plannedState(call);
-    return planned.isPresent()
-        ? Optional.of(Reading.of((T) planned.get()))
-        : take(call, validSince(call));
+    if (planned.isPresent()) {
+      return Optional.of(Reading.of((T) planned.get()));
+    }
+    return take(call, validSince(call)).or(() -> readPrefetched(call));
+  }
+
+  private <S extends Record, T> Optional<Reading<T>> readPrefetched(ModuleCall<S, T> call) {
+    return prefetched
+        .find(call)
+        .map(
+            answers -> {
+              prefetched.remember(call);
+              remote.answeredAhead(
+                  call,
+                  results(answers),
+                  answers.stream().map(PrefetchedAnswers.Answer::time).toList());
+              return call.probe().read(results(answers));
+            });
+  }
+
+  private static List<Exec> results(List<PrefetchedAnswers.Answer> answers) {
+    return answers.stream().map(PrefetchedAnswers.Answer::result).toList();
   }
 
   /** Returns the reading of the probe that followed the steps of a call, if it is still cached. */
@@ -221,7 +254,18 @@ public final class HostSession {
     Purpose purpose =
         new Purpose(
             remote.causeOfProbe(first), Optional.of(first), new IdentityHashMap<>(), owners);
-    List<Reply> replies = remote.within(purpose, () -> sendWithRetry(requests));
+    boolean isLate = purpose.cause() != Cause.FIRST_PROBES;
+    List<Reply> replies = sender.ask(purpose, requests);
+    if (isLate) {
+      calls.forEach(prefetched::remember);
+      byUser
+          .keySet()
+          .forEach(
+              as ->
+                  piggybacked
+                      .pending(as)
+                      .ifPresent(probe -> prefetched.remember(as, probe.questions())));
+    }
     int next = 0;
     for (Map.Entry<RunAs, ProbeBatch> entry : byUser.entrySet()) {
       List<Exec> endings = replies.get(next++).answers();
@@ -257,6 +301,7 @@ public final class HostSession {
     List<EarlyChange<?, ?>> group =
         batch.group().cacheVersion() == cached.version() ? batch.group().changes() : List.of();
     cached.invalidate(group.size());
+    prefetched.invalidate();
     List<Step> steps = batch.steps().all();
     int ownCount = steps.size();
     group.forEach(change -> steps.addAll(change.steps().all()));
@@ -270,7 +315,9 @@ public final class HostSession {
     Reply reply =
         remote.within(purpose, () -> run(call, new Request(call.runAs(), steps, questions)));
     List<Exec> answers =
-        isLost(List.of(reply)) ? ask(purpose, call.runAs(), questions) : reply.answers();
+        QuestionSender.isLost(List.of(reply))
+            ? sender.ask(purpose, call.runAs(), questions)
+            : reply.answers();
     // Without answers if a step failed.
     if (answers.size() == questions.size()) {
       probes.read(answers, cached, asOf);
@@ -308,6 +355,7 @@ public final class HostSession {
   /** Runs steps of plumb's own bookkeeping, which leave the cache valid and depend on no probe. */
   public synchronized List<Exec> executeBookkeeping(Cause cause, RunAs as, List<Step> steps) {
     Request request = new Request(as, steps, List.of());
+    prefetched.invalidate();
     Supplier<Reply> work = () -> locked(() -> lock.run(request));
     try {
       return remote.within(Purpose.of(cause), work).steps();
@@ -337,42 +385,25 @@ public final class HostSession {
       return work.get();
     } catch (HostLockedException e) {
       cached.invalidate(0);
+      prefetched.invalidate();
       piggybacked.clear();
       throw e;
     }
   }
 
-  /** Probes without caching. */
+  /** Sends a probe of plumb itself, unless it was sent ahead. */
   public synchronized <T> Reading<T> query(Cause cause, RunAs as, Probe<T> probe) {
-    return probe.read(ask(Purpose.of(cause), as, probe.questions()));
-  }
-
-  private List<Exec> ask(Purpose purpose, RunAs as, List<Command> questions) {
-    return remote
-        .within(purpose, () -> sendWithRetry(List.of(Request.ask(as, questions))))
-        .getFirst()
-        .answers();
-  }
-
-  /** Probes are safe to repeat: retries once over a new connection. */
-  private List<Reply> sendWithRetry(List<Request> questions) {
-    List<Reply> replies = slowHosts.await(host, () -> runner.send(remote, questions));
-    if (!isLost(replies) || runner.isInterrupted()) {
-      return replies;
+    List<Command> questions = probe.questions();
+    boolean wasCertain = prefetched.isCertain(as, questions);
+    List<Exec> answers =
+        prefetched
+            .take(as, questions)
+            .map(HostSession::results)
+            .orElseGet(() -> sender.ask(Purpose.of(cause), as, questions));
+    if (!wasCertain
+        && (cause == Cause.FACTS || cause == Cause.PATH || cause == Cause.HANDLER_MARKERS)) {
+      prefetched.remember(as, questions);
     }
-    replies = slowHosts.await(host, () -> runner.send(remote, questions));
-    if (isLost(replies) && !runner.isInterrupted()) {
-      throw new UnreachableException(
-          Diagnostic.error(
-              "Connection lost",
-              "The connection to %s was lost twice while it was probed.".formatted(host)));
-    }
-    return replies;
-  }
-
-  private static boolean isLost(List<Reply> replies) {
-    return replies.stream()
-        .flatMap(reply -> reply.answers().stream())
-        .anyMatch(Exec.Lost.class::isInstance);
+    return probe.read(answers);
   }
 }

@@ -2,6 +2,7 @@ package dev.plumb.engine.session;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.hook.QuestionMemory;
 import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -43,7 +45,10 @@ public final class HostSessions {
   private final HostLock.Settings lock;
   private final SlowHosts slowHosts;
   private final Tracing tracing;
+  private final Optional<QuestionMemory> memory;
+  private final Set<HostName> withSession = ConcurrentHashMap.newKeySet();
   private final AtomicInteger globalStepCount = new AtomicInteger();
+  private final AtomicInteger waitCount = new AtomicInteger();
   private final Map<HostName, HostSession> forFacts = new ConcurrentHashMap<>();
   private final Map<List<Object>, PendingChanges> pendingByMachine = new ConcurrentHashMap<>();
   private final Map<Target, HostSession> byTarget = new ConcurrentHashMap<>();
@@ -57,7 +62,9 @@ public final class HostSessions {
       HostExecutor executor,
       Interruption interruption,
       HostLock.Settings lock,
-      Tracing tracing) {
+      Tracing tracing,
+      Optional<QuestionMemory> memory) {
+    this.memory = memory;
     this.tracing = tracing;
     this.vars = vars;
     this.connectionVars = connectionVars;
@@ -146,7 +153,12 @@ public final class HostSessions {
             runner,
             globalStepCount,
             lock,
-            slowHosts);
+            slowHosts,
+            // The questions of a host belong to the connection of its first play.
+            new PrefetchedAnswers(
+                host,
+                withSession.add(host) ? memory : Optional.empty(),
+                () -> globalStepCount.get() + waitCount.get()));
     opened.add(session);
     return session;
   }
@@ -157,6 +169,11 @@ public final class HostSessions {
    */
   public Object delegationLock(HostName host) {
     return delegationLocks.computeIfAbsent(host, _ -> new Object());
+  }
+
+  /** Records that a task has waited for a host to change, which outdates all guessed answers. */
+  public void noteWait() {
+    waitCount.incrementAndGet();
   }
 
   public HostVars vars(HostName host) {

@@ -58,6 +58,13 @@ public final class FactsGatherer implements RunVars.FactsSource {
     executor.runConcurrently(wanted, each -> gatherIfReachable(each, play));
   }
 
+  /** Adds the facts to the next request to a host, if a task is known to use them. */
+  public void prefetch(HostVars host, Play play) {
+    if (host.needsFactsBeforeChange()) {
+      sessions.forFacts(host.host(), play).prefetch(RunAs.LOGIN, probe(module));
+    }
+  }
+
   @Override
   public String home(HostVars host, Play play, String user) {
     Command question =
@@ -116,7 +123,7 @@ public final class FactsGatherer implements RunVars.FactsSource {
 
   private <S extends Record, T> Map<String, Value> facts(
       TaskModule<S, T> gatherer, HostVars host, Play play) {
-    S spec = gatherer.argReader().read(Value.map(Map.of()), Place.NONE, UnrenderedArgs.INSTANCE);
+    S spec = spec(gatherer);
     return switch (sessions
         .forFacts(host.host(), play)
         .query(Cause.FACTS, RunAs.LOGIN, gatherer.probe(spec))) {
@@ -125,5 +132,13 @@ public final class FactsGatherer implements RunVars.FactsSource {
           throw new BadInputException(
               "Facts not gathered", "The facts of " + host.host() + " cannot be read: " + why);
     };
+  }
+
+  private static <S extends Record, T> Probe<T> probe(TaskModule<S, T> gatherer) {
+    return gatherer.probe(spec(gatherer));
+  }
+
+  private static <S extends Record> S spec(TaskModule<S, ?> gatherer) {
+    return gatherer.argReader().read(Value.map(Map.of()), Place.NONE, UnrenderedArgs.INSTANCE);
   }
 }

@@ -70,6 +70,7 @@ public final class Retries {
   public void pauseBeforeRetry(ModuleCall<?, ?> call, int triesLeft) {
     context.events().publishBusy(host.name(), "trying again, " + triesLeft + " tries left");
     context.executor().pause(seconds(task.retry().orElseThrow().delay(), call.loopVars()));
+    context.sessions().noteWait();
   }
 
   /** Waits between two items of the loop, as {@code loop_control} requests. */

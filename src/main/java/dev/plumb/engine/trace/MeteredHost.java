@@ -134,26 +134,53 @@ public final class MeteredHost implements RemoteHost {
   @Override
   public List<Reply> send(List<Request> requests) {
     Purpose why = purpose.orElseThrow();
-    int before = remote.roundTrips();
-    long start = System.nanoTime();
-    try {
-      List<Reply> replies = remote.send(requests);
-      Duration time = Duration.ofNanos(System.nanoTime() - start);
-      List<Ran> ran = new ArrayList<>();
-      for (int i = 0; i < requests.size(); i++) {
-        addCommands(requests.get(i), replies.get(i), why, ran);
-      }
-      int count = remote.roundTrips() - before;
-      if (count > 0) {
-        correct(ran, time);
-        publish(why, count, time, ran);
-        hasSent = true;
-        ranSteps |= why.call().isPresent() && !requests.getFirst().steps().isEmpty();
-      }
-      return replies;
-    } finally {
-      times.clear();
+    if (!hasSent && why.cause() == RoundTrip.Cause.FACTS) {
+      // The run needs a first request anyway, and this one carries the probes that are sent ahead.
+      why = Purpose.of(RoundTrip.Cause.FIRST_PROBES);
     }
+    int before = remote.roundTrips();
+    times.clear();
+    long start = System.nanoTime();
+    List<Reply> replies = remote.send(requests);
+    Duration time = Duration.ofNanos(System.nanoTime() - start);
+    List<Ran> ran = new ArrayList<>();
+    for (int i = 0; i < requests.size(); i++) {
+      addCommands(requests.get(i), replies.get(i), why, ran);
+    }
+    int count = remote.roundTrips() - before;
+    if (count > 0) {
+      correct(ran, time);
+      publish(why, count, time, ran);
+      hasSent = true;
+      // Steps hold the contents of files.
+      times.keySet().removeIf(request -> !request.steps().isEmpty());
+      ranSteps |= why.call().isPresent() && !requests.getFirst().steps().isEmpty();
+    }
+    return replies;
+  }
+
+  /** Returns the time of a question of the last round trip. */
+  public Duration timeOfQuestion(Request request, int position) {
+    Times took = times.get(request);
+    return took == null ? Duration.ZERO : at(took.questions(), position);
+  }
+
+  /** Charges a call for the answers that an earlier request has prefetched. */
+  public void answeredAhead(ModuleCall<?, ?> call, List<Exec> results, List<Duration> took) {
+    List<Command> questions = call.probe().questions();
+    List<Ran> ran = new ArrayList<>();
+    for (int i = 0; i < results.size(); i++) {
+      Command question = questions.get(i);
+      Exec result = results.get(i);
+      ran.add(
+          new Ran(
+              false,
+              Optional.of(call),
+              took.get(i),
+              () -> texts.ofQuestion(call.runAs(), question, result, Optional.of(call))));
+      corrections.merge(call.instance(), took.get(i), Duration::plus);
+    }
+    publish(Purpose.of(RoundTrip.Cause.ANSWERED_AHEAD), 0, Duration.ZERO, ran);
   }
 
   private void addCommands(Request request, Reply reply, Purpose why, List<Ran> ran) {
@@ -190,8 +217,9 @@ public final class MeteredHost implements RemoteHost {
     Duration ofOthers = Duration.ZERO;
     for (Ran each : ran) {
       commands = commands.plus(each.time());
-      if (each.call().isPresent() && each.call().get().instance() != current.get()) {
-        corrections.merge(each.call().get().instance(), each.time(), Duration::plus);
+      Optional<TaskInstance> task = each.call().map(ModuleCall::instance);
+      if (!task.equals(current)) {
+        task.ifPresent(other -> corrections.merge(other, each.time(), Duration::plus));
         ofOthers = ofOthers.plus(each.time());
       }
     }

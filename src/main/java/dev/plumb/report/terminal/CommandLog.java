@@ -34,8 +34,9 @@ public record CommandLog(Consumer<List<String>> screen, boolean connections) imp
     List<String> lines = new ArrayList<>();
     lines.add(
         host
-            + "round trip, "
-            + RoundTripText.seconds(trip.time())
+            + (trip.count() == 0
+                ? "no round trip"
+                : "round trip, " + RoundTripText.seconds(trip.time()))
             + ": "
             + RoundTripText.purpose(trip.cause(), trip.task()));
     Optional<RoundTrip.Source> previous = Optional.empty();

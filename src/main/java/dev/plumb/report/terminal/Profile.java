@@ -63,6 +63,10 @@ public final class Profile implements RunTrace {
       total = total.plus(own);
       command.task().ifPresent(task -> add(tasks, task, trip.host(), own));
     }
+    if (trip.count() == 0) {
+      // The request that had these commands is counted.
+      return;
+    }
     hosts.merge(trip.host(), total, Sum::plus);
     Optional<RoundTrip.Source> task =
         trip.task().filter(_ -> trip.cause() != RoundTrip.Cause.FIRST_PROBES);
@@ -81,8 +85,7 @@ public final class Profile implements RunTrace {
   public synchronized List<String> lines(Duration run) {
     List<String> lines = new ArrayList<>(List.of(""));
     if (hosts.isEmpty()) {
-      lines.add(
-          "Profile: the run took " + RoundTripText.seconds(run) + " and sent nothing to a host.");
+      lines.add("Profile: nothing was measured, because this process sent nothing to a host.");
       return lines;
     }
     addTotals(run, lines);

@@ -17,6 +17,7 @@ final class RoundTripText {
         switch (cause) {
           case FIRST_PROBES -> "first probes";
           case DEFERRED_PROBES, PROBES_AFTER_STEPS, DELEGATED_PROBES, LATER_PROBES -> "probes";
+          case ANSWERED_AHEAD -> "probes that were sent ahead";
           case CHANGE -> "change";
           case ACTION -> "action";
           case WAIT -> "wait";
@@ -61,7 +62,7 @@ final class RoundTripText {
               case FILE_CONTENTS -> "The diff needs the current contents. To save it, omit --diff.";
               case CHANGE, LAST_APPLIED, LOGIN_GUARD, LOCK ->
                   "Not needed once the host is in sync.";
-              case FIRST_PROBES, WAIT, HANDLER_MARKERS, STREAM -> "";
+              case FIRST_PROBES, ANSWERED_AHEAD, WAIT, HANDLER_MARKERS, STREAM -> "";
             })
         .filter(text -> !text.isEmpty());
   }

@@ -46,6 +46,23 @@ class LocalHostTest {
         BecomeOptions.SUDO);
   }
 
+  @Test
+  void asksTheLoginUserUnderBothNamesInOneScript() {
+    RunAs byName = RunAs.user(new UserName(ControlMachine.local().user()));
+    // Equal questions of one script share a process.
+    Command process = Command.shell("echo $$");
+
+    List<Reply> replies =
+        host.send(
+            List.of(
+                Request.ask(byName, List.of(Command.of("echo", "first"), process)),
+                Request.ask(RunAs.LOGIN, List.of(process))));
+
+    assertThat(replies.getFirst().answers())
+        .containsExactly(Exec.Exited.of(0, "first\n", ""), replies.getLast().answers().getFirst());
+    assertThat(replies.getLast().answers()).hasSize(1);
+  }
+
   @AfterEach
   void close() {
     host.close();

@@ -6,16 +6,13 @@ import dev.plumb.cli.option.VaultPasswords;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
-import dev.plumb.engine.Engine;
 import dev.plumb.engine.RunExecutor;
 import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.RunOptions;
-import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
-import dev.plumb.fleet.BrokerLostException;
+import dev.plumb.fleet.FleetExecutor;
 import dev.plumb.fleet.Project;
 import dev.plumb.fleet.RelayedRun;
-import dev.plumb.fleet.Submission;
 import dev.plumb.fleet.Unit;
 import dev.plumb.fleet.files.ProjectFiles;
 import dev.plumb.fleet.key.FleetMember;
@@ -26,28 +23,29 @@ import dev.plumb.module.ModuleRegistry;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.process.Prompter;
-import dev.plumb.value.Digits;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.io.File;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs playbooks on the workers of a fleet. A run that workers cannot do by themselves is relayed:
- * this process runs the tasks, over connections that workers make.
+ * Describes the command line and its project to a fleet.
+ *
+ * @param typed what the user has answered so far
  */
-final class FleetExecutor implements RunExecutor {
+record FleetSubmitter(
+    HostOptions hosts,
+    ModuleRegistry modules,
+    List<Prompter.Answer> typed,
+    ProcessEnvironment environment)
+    implements FleetExecutor.Submitter {
 
   /** The variable of a host that names its zone. */
   private static final String ZONE = "plumb_zone";
@@ -70,115 +68,23 @@ final class FleetExecutor implements RunExecutor {
 
   private static final Set<String> OWN = Set.of("--check", "--drift-only", "--ask-vault-pass");
 
-  private final HostOptions hosts;
-  private final ModuleRegistry modules;
-  private final EventSink events;
-  private final Consumer<String> note;
-  private final List<Prompter.Answer> typed;
-  private final ProcessEnvironment environment;
-  private Runnable onInterrupt = () -> {};
-  private boolean interrupted;
-
-  /**
-   * @param note prints a line for the user
-   * @param typed what the user has answered so far
-   */
-  FleetExecutor(
-      HostOptions hosts,
-      ModuleRegistry modules,
-      EventSink events,
-      Consumer<String> note,
-      List<Prompter.Answer> typed,
-      ProcessEnvironment environment) {
-    this.typed = typed;
-    this.hosts = hosts;
-    this.modules = modules;
-    this.events = events;
-    this.note = note;
-    this.environment = environment;
+  @Override
+  public RunExecutor relayedEngine(RelayedRun relay, LiveInventory inventory, EventSink events) {
+    return Wiring.relayedEngine(
+        modules,
+        events,
+        environment,
+        hosts.vault(),
+        hosts.project(),
+        (target, warnings) -> relay.connection(target, zone(target.host(), inventory), warnings));
   }
 
   @Override
-  public Event.RunEnded run(
-      List<Playbook> playbooks, LiveInventory inventory, RunOptions options, RunHooks hooks) {
-    Instant began = InstantSource.system().instant();
-    Optional<String> lost = hosts.fleet().orElseThrow().lostRun();
-    String id = lost.orElse(String.join("-", Digits.ofTime(began, "", "")));
-    Submission submission;
-    try {
-      Project project = project(playbooks, inventory, options);
-      submission =
-          connect(
-              member ->
-                  lost.isPresent()
-                      ? Submission.resume(member, project, id)
-                      : Submission.create(member, project, unique(id)));
-    } catch (BadInputException e) {
-      if (lost.isPresent()) {
-        throw e;
-      }
-      // Errors of the input or the fleet occur again, with all others.
-      String command =
-          hosts.words().stream()
-              .takeWhile(word -> !word.startsWith("--"))
-              .collect(Collectors.joining(" "));
-      try (RelayedRun relay =
-          connect(member -> new RelayedRun(member, unique(id), command, this::interrupt))) {
-        return relayed(relay, inventory, e.diagnostics().getFirst())
-            .run(playbooks, inventory, options, hooks);
-      }
-    }
-    try (submission) {
-      onInterrupt(submission::interrupt);
-      events.accept(
-          new Event.RunStarted(
-              id, options.mode() == RunOptions.Mode.CHECK ? "check" : "apply", began));
-      if (!hooks.traces().isEmpty()) {
-        note.accept(
-            "Workers run the tasks, so -vv and --profile see no commands. To see them, add --relay.");
-      }
-      Event.RunEnded ended = submission.run(events, note);
-      events.accept(ended);
-      return ended;
-    }
-  }
-
-  /** Two submitters may begin in the same millisecond. */
-  private static String unique(String run) {
-    return run + "-" + ProcessHandle.current().pid();
-  }
-
-  private Engine relayed(RelayedRun relay, LiveInventory inventory, Diagnostic reason) {
-    Engine engine =
-        Wiring.relayedEngine(
-            modules,
-            event -> {
-              events.accept(event);
-              if (event instanceof Event.RunStarted && !hosts.words().contains("--relay")) {
-                note.accept(
-                    "This run is relayed: workers only connect it to the hosts. "
-                        + reason.detail());
-              }
-            },
-            environment,
-            hosts.vault(),
-            hosts.project(),
-            (target, warnings) ->
-                relay.connection(target, zone(target.host(), inventory), warnings));
-    onInterrupt(engine::interrupt);
-    return engine;
-  }
-
-  /**
-   * Returns the run as workers get it.
-   *
-   * @throws BadInputException if they cannot run it
-   */
-  private Project project(List<Playbook> playbooks, LiveInventory inventory, RunOptions options) {
+  public Project project(List<Playbook> playbooks, LiveInventory inventory, RunOptions options) {
     Path folder = environment.workingDirectory().normalize();
     ProjectFiles files = new ProjectFiles(folder);
     List<String> words = words(options, files);
-    hosts.project().ansible().ifPresent(FleetExecutor::requireSameOnWorkers);
+    hosts.project().ansible().ifPresent(FleetSubmitter::requireSameOnWorkers);
     requireRoles(playbooks, files);
     List<List<HostName>> targets =
         Wiring.fleetEngine(modules, _ -> {}, environment, hosts.vault(), hosts.project(), folder)
@@ -199,24 +105,30 @@ final class FleetExecutor implements RunExecutor {
         this::isCluster);
   }
 
-  private <T> T connect(Function<FleetMember, T> run) {
-    try {
-      return run.apply(
-          new FleetMember(
-              hosts.fleet().orElseThrow().url(),
-              environment.variables(),
-              ProcessEnvironment.description(),
-              ProcessEnvironment.version()));
-    } catch (BrokerLostException e) {
-      throw new BadInputException("Broker not reachable", e.getMessage() + ".");
-    }
+  @Override
+  public FleetMember member() {
+    return new FleetMember(
+        hosts.fleet().orElseThrow().url(),
+        environment.variables(),
+        ProcessEnvironment.description(),
+        ProcessEnvironment.version());
   }
 
-  private synchronized void onInterrupt(Runnable action) {
-    onInterrupt = action;
-    if (interrupted) {
-      action.run();
-    }
+  @Override
+  public Optional<String> lostRun() {
+    return hosts.fleet().orElseThrow().lostRun();
+  }
+
+  @Override
+  public String command() {
+    return hosts.words().stream()
+        .takeWhile(word -> !word.startsWith("--"))
+        .collect(Collectors.joining(" "));
+  }
+
+  @Override
+  public boolean wantsRelay() {
+    return hosts.words().contains("--relay");
   }
 
   /** Workers ask for all vault passwords, also for those that are in files here. */
@@ -329,11 +241,5 @@ final class FleetExecutor implements RunExecutor {
 
   private static BadInputException unsupported(String detail) {
     return new BadInputException(Diagnostic.error("Not possible with a fleet", Place.NONE, detail));
-  }
-
-  @Override
-  public synchronized void interrupt() {
-    interrupted = true;
-    onInterrupt.run();
   }
 }

@@ -1,0 +1,153 @@
+package dev.plumb.engine.session;
+
+import dev.plumb.engine.hook.QuestionMemory;
+import dev.plumb.engine.hook.QuestionMemory.Question;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.RunAs;
+import dev.plumb.value.HostName;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntSupplier;
+
+/**
+ * Answers to questions that were sent before any task asked them: the facts that a play mentions,
+ * and the late questions of the last run. An answer is used only for an equal question, so a wrong
+ * guess has no effect. Used by one thread at a time.
+ */
+final class PrefetchedAnswers {
+
+  /** An answer, and the time that it took on the host. */
+  record Answer(Exec result, Duration time) {}
+
+  private final HostName host;
+  private final Optional<QuestionMemory> memory;
+  private final IntSupplier epoch;
+  private final Set<Question> unsent = new LinkedHashSet<>();
+  private final Map<Question, Answer> answers = new HashMap<>();
+
+  /** The questions that this run is certain to ask before it changes the host. */
+  private final Set<Question> certain = new HashSet<>();
+
+  private int asOf;
+  private boolean hasChanged;
+
+  /**
+   * @param epoch changes with each step and each wait on any host
+   */
+  PrefetchedAnswers(HostName host, Optional<QuestionMemory> memory, IntSupplier epoch) {
+    this.host = host;
+    this.memory = memory;
+    this.epoch = epoch;
+    memory.ifPresent(last -> unsent.addAll(last.recall(host)));
+  }
+
+  /**
+   * Adds questions to the next request that only reads. Steps on other hosts do not affect them.
+   */
+  void add(RunAs as, List<Command> commands) {
+    List<Question> questions = questions(as, commands);
+    questions.stream()
+        .filter(question -> !certain.contains(question) || !answers.containsKey(question))
+        .forEach(unsent::add);
+    certain.addAll(questions);
+  }
+
+  /** Returns whether {@link #add} has added these questions, so that they need no guess. */
+  boolean isCertain(RunAs as, List<Command> commands) {
+    return !certain.isEmpty() && certain.containsAll(questions(as, commands));
+  }
+
+  /** Returns the questions that are still to be sent, once. */
+  List<Question> takeUnsent() {
+    List<Question> questions = List.copyOf(unsent);
+    unsent.clear();
+    if (!questions.isEmpty()) {
+      expireGuesses();
+    }
+    return questions;
+  }
+
+  void put(Question question, Answer answer) {
+    // Any other result may be the fault of a different command; the task then asks for itself.
+    if (answer.result() instanceof Exec.Exited) {
+      answers.put(question, answer);
+    }
+  }
+
+  /** Returns the answers to the probe of a call, if all of them are here. */
+  Optional<List<Answer>> find(ModuleCall<?, ?> call) {
+    return answers.isEmpty() || !isGuessable(call)
+        ? Optional.empty()
+        : find(questions(call.runAs(), call.probe().questions()));
+  }
+
+  /** Removes and returns the answers to a probe of plumb itself, which may ask again later. */
+  Optional<List<Answer>> take(RunAs as, List<Command> commands) {
+    if (answers.isEmpty() && unsent.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Question> questions = questions(as, commands);
+    Optional<List<Answer>> found = find(questions);
+    for (Question question : questions) {
+      answers.remove(question);
+      unsent.remove(question);
+      certain.remove(question);
+    }
+    return found;
+  }
+
+  private Optional<List<Answer>> find(List<Question> questions) {
+    expireGuesses();
+    return questions.stream().allMatch(answers::containsKey)
+        ? Optional.of(questions.stream().map(answers::get).toList())
+        : Optional.empty();
+  }
+
+  /** A guess may belong to a later play, which must see what has happened on other hosts. */
+  private void expireGuesses() {
+    if (asOf != epoch.getAsInt()) {
+      asOf = epoch.getAsInt();
+      answers.keySet().retainAll(certain);
+    }
+  }
+
+  /** Discards all answers, because the host may have changed. */
+  void invalidate() {
+    answers.clear();
+    unsent.retainAll(certain);
+    hasChanged = true;
+  }
+
+  /** Remembers the probe of a call that the first request could not have without a guess. */
+  void remember(ModuleCall<?, ?> call) {
+    if (isGuessable(call)) {
+      remember(call.runAs(), call.probe().questions());
+    }
+  }
+
+  /** After a change, the answer to a guess would be invalid before it is used. */
+  void remember(RunAs as, List<Command> commands) {
+    if (!hasChanged) {
+      memory.ifPresent(next -> next.remember(host, questions(as, commands)));
+    }
+  }
+
+  /** The environment of a task can select other programs, and may contain secrets. */
+  private boolean isGuessable(ModuleCall<?, ?> call) {
+    return memory.filter(each -> each.accepts(call.module())).isPresent()
+        && !call.noLog()
+        && call.environment().isEmpty();
+  }
+
+  private static List<Question> questions(RunAs as, List<Command> commands) {
+    return commands.stream().map(command -> new Question(as, command)).toList();
+  }
+}

@@ -1,0 +1,145 @@
+package dev.plumb.fleet;
+
+import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.RunExecutor;
+import dev.plumb.engine.RunHooks;
+import dev.plumb.engine.RunOptions;
+import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.EventSink;
+import dev.plumb.fleet.key.FleetMember;
+import dev.plumb.inventory.LiveInventory;
+import dev.plumb.playbook.Playbook;
+import dev.plumb.value.Digits;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Runs playbooks on the workers of a fleet. A run that workers cannot do by themselves is relayed:
+ * this process runs the tasks, over connections that workers make.
+ */
+public final class FleetExecutor implements RunExecutor {
+
+  /** The command that starts the run. */
+  public interface Submitter {
+
+    FleetMember member();
+
+    /** Returns the run to continue, whose submitter was lost. */
+    Optional<String> lostRun();
+
+    /** Returns the command and its playbooks, for the fleet's monitor. */
+    String command();
+
+    boolean wantsRelay();
+
+    /**
+     * Returns the run as workers get it.
+     *
+     * @throws BadInputException if they cannot run it
+     */
+    Project project(List<Playbook> playbooks, LiveInventory inventory, RunOptions options);
+
+    /** Returns an engine that connects through a relay. */
+    RunExecutor relayedEngine(RelayedRun relay, LiveInventory inventory, EventSink events);
+  }
+
+  private final Submitter submitter;
+  private final EventSink events;
+  private final Consumer<String> note;
+  private Runnable onInterrupt = () -> {};
+  private boolean interrupted;
+
+  /**
+   * @param note prints a line for the user
+   */
+  public FleetExecutor(Submitter submitter, EventSink events, Consumer<String> note) {
+    this.submitter = submitter;
+    this.events = events;
+    this.note = note;
+  }
+
+  @Override
+  public Event.RunEnded run(
+      List<Playbook> playbooks, LiveInventory inventory, RunOptions options, RunHooks hooks) {
+    Instant began = InstantSource.system().instant();
+    Optional<String> lost = submitter.lostRun();
+    String id = lost.orElse(String.join("-", Digits.ofTime(began, "", "")));
+    Submission submission;
+    try {
+      Project project = submitter.project(playbooks, inventory, options);
+      submission =
+          connect(
+              member ->
+                  lost.isPresent()
+                      ? Submission.resume(member, project, id)
+                      : Submission.create(member, project, unique(id)));
+    } catch (BadInputException e) {
+      if (lost.isPresent()) {
+        throw e;
+      }
+      // Errors of the input or the fleet occur again, with all others.
+      try (RelayedRun relay =
+          connect(
+              member -> new RelayedRun(member, unique(id), submitter.command(), this::interrupt))) {
+        RunExecutor engine =
+            submitter.relayedEngine(relay, inventory, explainingRelay(e.diagnostics().getFirst()));
+        onInterrupt(engine::interrupt);
+        return engine.run(playbooks, inventory, options, hooks);
+      }
+    }
+    try (submission) {
+      onInterrupt(submission::interrupt);
+      events.accept(
+          new Event.RunStarted(
+              id, options.mode() == RunOptions.Mode.CHECK ? "check" : "apply", began));
+      if (!hooks.traces().isEmpty()) {
+        note.accept(
+            "Workers run the tasks, so -vv and --profile see no commands. To see them, add --relay.");
+      }
+      Event.RunEnded ended = submission.run(events, note);
+      events.accept(ended);
+      return ended;
+    }
+  }
+
+  private EventSink explainingRelay(Diagnostic reason) {
+    return event -> {
+      events.accept(event);
+      if (event instanceof Event.RunStarted && !submitter.wantsRelay()) {
+        note.accept(
+            "This run is relayed: workers only connect it to the hosts. " + reason.detail());
+      }
+    };
+  }
+
+  /** Two submitters may begin in the same millisecond. */
+  private static String unique(String run) {
+    return run + "-" + ProcessHandle.current().pid();
+  }
+
+  private <T> T connect(Function<FleetMember, T> run) {
+    try {
+      return run.apply(submitter.member());
+    } catch (BrokerLostException e) {
+      throw new BadInputException("Broker not reachable", e.getMessage() + ".");
+    }
+  }
+
+  private synchronized void onInterrupt(Runnable action) {
+    onInterrupt = action;
+    if (interrupted) {
+      action.run();
+    }
+  }
+
+  @Override
+  public synchronized void interrupt() {
+    interrupted = true;
+    onInterrupt.run();
+  }
+}
