@@ -1,5 +1,6 @@
 package freemarker.core;
 
+import freemarker.template.SimpleScalar;
 import freemarker.template.Template;
 import freemarker.template.TemplateException;
 import freemarker.template.TemplateMethodModelEx;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Reports the work of a template before FreeMarker does it, so that it can be limited. FreeMarker
@@ -29,6 +31,9 @@ public final class TemplateGuard {
 
     /** Precedes a built-in that visits all numbers of a range. */
     void range(int size);
+
+    /** Follows the assignment of a string. */
+    void assigned(int length);
 
     /** Precedes the padding of a text to a length. */
     void padding(long length);
@@ -90,13 +95,30 @@ public final class TemplateGuard {
     }
     guardRanges(element);
     for (int i = 0; i < element.getChildCount(); i++) {
-      instrument(element.getChild(i));
+      TemplateElement child = element.getChild(i);
+      instrument(child);
+      if (!(element instanceof AssignmentInstruction) && !assignedNames(child).isEmpty()) {
+        Checkpoint after = new Checkpoint(assignedNames(child));
+        after.copyLocationFrom(child);
+        element.addChild(++i, after);
+      }
     }
     if (element.isNestedBlockRepeater() || element instanceof Macro) {
-      Checkpoint step = new Checkpoint();
+      Checkpoint step = new Checkpoint(List.of());
       step.copyLocationFrom(element);
       element.addChild(0, step);
     }
+  }
+
+  private static List<String> assignedNames(TemplateElement element) {
+    if (element instanceof AssignmentInstruction) {
+      return IntStream.range(0, element.getChildCount())
+          .mapToObj(i -> assignedNames(element.getChild(i)).getFirst())
+          .toList();
+    }
+    return element instanceof Assignment || element instanceof BlockAssignment
+        ? List.of((String) element.getParameterValue(0))
+        : List.of();
   }
 
   private static void guardRanges(TemplateObject node) {
@@ -115,9 +137,22 @@ public final class TemplateGuard {
 
   @SuppressWarnings("unchecked") // The inherited method children() has a raw type.
   private static final class Checkpoint extends TemplateElement {
+    /** The variables that the previous element has set; empty at the beginning of a body. */
+    private final List<String> assigned;
+
+    Checkpoint(List<String> assigned) {
+      this.assigned = assigned;
+    }
+
     @Override
-    TemplateElement[] accept(Environment environment) {
-      if (getParentElement() instanceof Macro) {
+    TemplateElement[] accept(Environment environment) throws TemplateException {
+      if (!assigned.isEmpty()) {
+        for (String name : assigned) {
+          if (environment.getVariable(name) instanceof SimpleScalar text) {
+            meter(environment).assigned(text.getAsString().length());
+          }
+        }
+      } else if (getParentElement() instanceof Macro) {
         meter(environment).call();
       } else {
         meter(environment).step();

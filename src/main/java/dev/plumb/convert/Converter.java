@@ -3,7 +3,6 @@ package dev.plumb.convert;
 import dev.plumb.convert.Code.ValueKind;
 import dev.plumb.convert.Finding.Subject;
 import dev.plumb.convert.Finding.Verdict;
-import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Ciphertext;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
@@ -14,6 +13,7 @@ import dev.plumb.module.ModuleRegistry;
 import dev.plumb.playbook.yaml.YamlOutline;
 import dev.plumb.playbook.yaml.YamlOutline.Kind;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +35,7 @@ public final class Converter {
       Map.of("service_facts:", "services", "package_facts:", "packages");
 
   private final TaskCheck tasks;
+  private final TranslationCheck check = new TranslationCheck();
   private final Map<String, ValueKind> variables = new HashMap<>();
   private final List<Finding> findings = new ArrayList<>();
   private final Map<Path, String> converted = new TreeMap<>();
@@ -73,23 +74,30 @@ public final class Converter {
     return copied;
   }
 
-  /**
-   * Converts a source, which stays as it is.
-   *
-   * @throws IOException if a file is not readable
-   */
+  /** Converts a source, which stays as it is. A file that is not readable becomes a finding. */
   public void convert(Path source) throws IOException {
     Map<Path, SourceText> texts = new TreeMap<>();
     for (Path file : files(source)) {
       Path relative = root(source).relativize(file.toAbsolutePath());
-      Optional<String> text = text(file, relative.toString());
-      if (text.isPresent()) {
-        texts.put(relative, new SourceText(file.toString(), text.get()));
-      } else {
-        copied.add(relative);
+      try {
+        text(file, relative.toString())
+            .ifPresentOrElse(
+                text -> texts.put(relative, new SourceText(file.toString(), text)),
+                () -> copied.add(relative));
+      } catch (IOException e) {
+        unreadable(file, e);
+        if (Files.isReadable(file)) {
+          copied.add(relative);
+        }
       }
     }
     texts.forEach((path, text) -> readTypes(path, text.text()));
+    texts.forEach(
+        (path, text) -> {
+          if (!isTemplate(path.toString())) {
+            check.read(text, hasVariables(path));
+          }
+        });
     FACTS.forEach(
         (module, name) -> {
           if (texts.values().stream().anyMatch(text -> text.text().contains(module))) {
@@ -99,8 +107,25 @@ public final class Converter {
     texts.forEach(this::convert);
   }
 
+  private void unreadable(Path file, IOException e) {
+    findings.add(
+        new Finding(
+            isTemplate(file.toString()) ? Subject.TEMPLATE : Subject.EXPRESSION,
+            Verdict.NEEDS_YOU,
+            Place.of(new SourceText(file.toString(), ""), 1, 1),
+            String.valueOf(file.getFileName()),
+            Set.of("It is not converted: it " + InputFile.problem(file, e))));
+  }
+
+  private static boolean hasVariables(Path path) {
+    return path.toString().matches("(.*/)?(defaults|vars|group_vars|host_vars)/.*");
+  }
+
   /** Returns the text of a file that may contain expressions. */
   private static Optional<String> text(Path file, String name) throws IOException {
+    if (!Files.isReadable(file)) {
+      throw new AccessDeniedException(file.toString());
+    }
     boolean known = name.matches(".*\\.(ya?ml|j2)");
     // Hidden directories belong to other programs, such as those that run tests.
     if (name.matches("(.*/)?\\..*") || (!known && !isTemplate(name))) {
@@ -113,7 +138,7 @@ public final class Converter {
           .filter(_ -> known || text.matches("(?s).*\\{[{%#].*") || hasFreeMarker(text));
     } catch (TextDecoder.NotTextException e) {
       if (known) {
-        throw new BadInputException("Invalid text", "The file \"" + file + "\" " + e.getMessage());
+        throw e;
       }
       return Optional.empty();
     }
@@ -133,7 +158,7 @@ public final class Converter {
     return Files.isDirectory(source) ? absolute : absolute.resolveSibling("");
   }
 
-  private static List<Path> files(Path source) throws IOException {
+  private List<Path> files(Path source) throws IOException {
     List<Path> files = new ArrayList<>();
     Files.walkFileTree(
         source,
@@ -143,6 +168,12 @@ public final class Converter {
             return folder.endsWith(".git")
                 ? FileVisitResult.SKIP_SUBTREE
                 : FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFileFailed(Path file, IOException e) {
+            unreadable(file, e);
+            return FileVisitResult.CONTINUE;
           }
 
           @Override
@@ -158,7 +189,7 @@ public final class Converter {
 
   /** Notes the types of variables; a variable with values of several types has none. */
   private void readTypes(Path path, String text) {
-    if (!path.toString().matches("(.*/)?(defaults|vars|group_vars|host_vars)/.*")) {
+    if (!hasVariables(path)) {
       return;
     }
     try {
@@ -197,10 +228,18 @@ public final class Converter {
       if (isTemplate(path.toString())) {
         TemplateTranslator template = new TemplateTranslator(variables);
         String text = template.translate(source.text());
-        addAll(template.results(), source);
+        List<TemplateTranslator.Result> results = new ArrayList<>(template.results());
+        check
+            .ofFile(source.text(), text)
+            .ifPresent(
+                how ->
+                    results.add(
+                        new TemplateTranslator.Result(
+                            Verdict.NEEDS_YOU, 0, path.toString(), Set.of(how))));
+        addAll(results, source);
         converted.put(Path.of(path.toString().replaceFirst("\\.j2$", ".ftl")), text);
       } else {
-        YamlTranslator yaml = new YamlTranslator(source, variables, tasks);
+        YamlTranslator yaml = new YamlTranslator(source, variables, tasks, check);
         converted.put(path, yaml.translate());
         findings.addAll(yaml.findings());
       }

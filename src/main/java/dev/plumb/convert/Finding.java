@@ -26,9 +26,9 @@ public record Finding(
     EXACT,
     /** The same result under the stated conditions. */
     CHECKED,
-    /** Left out of the result. */
+    /** Replaced by something that fails when it is reached, or shown to have another result. */
     NEEDS_YOU,
-    /** Left out of the result, because plumb lacks the module or an argument. */
+    /** Replaced by a task that fails, because plumb lacks the module or an argument. */
     MISSING
   }
 }

@@ -7,6 +7,7 @@ import dev.plumb.playbook.PlaybookKeywords;
 import dev.plumb.playbook.Remedy;
 import dev.plumb.playbook.yaml.YamlOutline;
 import dev.plumb.playbook.yaml.YamlOutline.Kind;
+import dev.plumb.template.Templates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,6 +83,11 @@ final class TaskCheck {
             .isPresent();
   }
 
+  /** Templates are translated with the default options, and FreeMarker has no others. */
+  private static boolean isSyntaxOption(String argument) {
+    return Templates.JINJA_OPTION.matcher(argument).matches();
+  }
+
   private static boolean isMode(Argument argument) {
     return argument.names().contains("mode");
   }
@@ -130,7 +136,8 @@ final class TaskCheck {
         args.stream().flatMap(arg -> arg.names().stream()).collect(Collectors.toSet());
     List<Problem> problems = new ArrayList<>();
     for (YamlOutline.Entry argument : action.value().entries()) {
-      if (!known.contains(argument.key().text()) && !isLabel(name, action.value(), argument)) {
+      if ((!known.contains(argument.key().text()) || isSyntaxOption(argument.key().text()))
+          && !isLabel(name, action.value(), argument)) {
         problems.add(
             new Problem(
                 argument.key(),

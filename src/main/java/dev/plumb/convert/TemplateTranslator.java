@@ -147,12 +147,16 @@ final class TemplateTranslator {
       verdict = Verdict.NEEDS_YOU;
       notes = Set.of(String.valueOf(e.getMessage()));
       macros.takeCaptures();
-      layout.tag(placeholder(piece.text()) + comment(" needs you: " + piece.source() + " "));
+      String stop = "<#stop \"" + Untranslatable.notice(String.valueOf(e.getMessage())) + "\">";
+      String opened = piece.kind() == TemplateLexer.Kind.VALUE ? "" : placeholder(piece.text());
+      layout.tag(
+          (opened.startsWith("<#else") ? opened + stop : stop + opened)
+              + comment(" needs you: " + piece.source() + " "));
     }
     results.add(new Result(verdict, piece.start(), piece.source(), notes));
   }
 
-  /** Opens a block that writes nothing, so that the end of the original block still fits. */
+  /** Opens a block, so that the end of the original block still fits. */
   private String placeholder(String tag) {
     return switch (tag.replaceFirst("(?s)^(\\w*).*", "$1")) {
       case "if" -> open("<#if false>", "</#if>");
@@ -161,7 +165,7 @@ final class TemplateTranslator {
         expressions.replace("loop", Code.of("_", ValueKind.ANY));
         yield opened;
       }
-      case "elif" -> "<#elseif false>";
+      case "elif" -> "<#elseif true>";
       case "filter", "call", "with", "autoescape" -> open("<#if true>", "</#if>");
       case "macro" -> open("<#macro _>", "</#macro>");
       default -> "";

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * Translates the expressions in a YAML file and leaves everything else as it is: comments, order,
@@ -30,18 +31,28 @@ final class YamlTranslator {
 
   private static final String NO_LABELS = "the host does not use SELinux";
 
+  /** The keywords that decide whether a task is reached, and what others know of it. */
+  private static final Pattern KEPT =
+      Pattern.compile("name|when|tags|register|listen|run_once|vars|loop|loop_control|with_.*");
+
   private record Edit(int start, int end, String text) {}
 
   private final SourceText source;
   private final Map<String, ValueKind> variables;
   private final TaskCheck tasks;
+  private final TranslationCheck check;
   private final List<Edit> edits = new ArrayList<>();
   private final List<Finding> findings = new ArrayList<>();
 
   /** The start of the latest node. */
   private int reached;
 
-  YamlTranslator(SourceText source, Map<String, ValueKind> variables, TaskCheck tasks) {
+  YamlTranslator(
+      SourceText source,
+      Map<String, ValueKind> variables,
+      TaskCheck tasks,
+      TranslationCheck check) {
+    this.check = check;
     this.source = source;
     this.variables = variables;
     this.tasks = tasks;
@@ -58,10 +69,15 @@ final class YamlTranslator {
    */
   String translate() {
     YamlOutline.of(source.text()).forEach(document -> visit(document, "", false));
-    StringBuilder text = new StringBuilder(source.text());
+    return edited(0, source.text().length());
+  }
+
+  /** Returns a part of the source, which contains all edits, after them. */
+  private String edited(int from, int to) {
+    StringBuilder text = new StringBuilder(source.text().substring(from, to));
     edits.stream()
         .sorted(Comparator.comparingInt(Edit::start).reversed())
-        .forEach(edit -> text.replace(edit.start(), edit.end(), edit.text()));
+        .forEach(edit -> text.replace(edit.start() - from, edit.end() - from, edit.text()));
     return text.toString();
   }
 
@@ -77,10 +93,7 @@ final class YamlTranslator {
     reached = node.start();
     return switch (node.kind()) {
       case LIST -> first(node.items().stream().map(item -> visit(item, key, inTask)).toList());
-      case MAPPING ->
-          tasks.isTask(node, isListed(key))
-              ? task(node)
-              : node.get("when").isPresent() ? whole(node) : mapping(node, key, inTask);
+      case MAPPING -> tasks.isTask(node, isListed(key)) ? task(node) : mapping(node, key, inTask);
       case SCALAR -> scalar(node, key);
     };
   }
@@ -102,10 +115,10 @@ final class YamlTranslator {
       Set<String> notes = new LinkedHashSet<>();
       problems.forEach(each -> notes.add(each.text()));
       add(Subject.TASK, Verdict.MISSING, first.at().start(), first.at().text(), notes);
-      return leftOut(task, Optional.of(first.text()));
+      return failing(task, first.text());
     }
     int before = findings.size();
-    Optional<String> problem = whole(task);
+    Optional<String> problem = mapping(task, "", true).flatMap(why -> failing(task, why));
     Verdict verdict =
         findings.subList(before, findings.size()).stream()
             .map(Finding::verdict)
@@ -115,21 +128,52 @@ final class YamlTranslator {
     return problem;
   }
 
-  /** Translates a mapping that makes no sense without one of its entries, such as a condition. */
-  private Optional<String> whole(YamlOutline node) {
-    return leftOut(node, mapping(node, "", true));
-  }
-
-  private Optional<String> leftOut(YamlOutline node, Optional<String> problem) {
-    int line = source.text().lastIndexOf('\n', node.start()) + 1;
-    if (node.flow() && !source.text().substring(line, node.start()).matches(" *- +")) {
-      return problem;
+  /**
+   * Replaces a task by one that fails where the original would run. Returns the problem if the task
+   * is within brackets, which must be replaced as a whole.
+   */
+  private Optional<String> failing(YamlOutline task, String why) {
+    String before =
+        source.text().substring(source.text().lastIndexOf('\n', task.start()) + 1, task.start());
+    if (!before.matches(" *(- +)?")) {
+      return Optional.of(why);
     }
-    problem.ifPresent(why -> commentOut(node.start(), node.end(), "needs you: " + why));
+    List<String> lines = new ArrayList<>();
+    boolean conditional = true;
+    for (YamlOutline.Entry entry : task.entries()) {
+      if (KEPT.matcher(entry.key().text()).matches()) {
+        Optional<String> kept = keyword(entry);
+        kept.ifPresent(lines::add);
+        conditional &= kept.isPresent() || entry.key().text().equals("name");
+      }
+    }
+    if (!conditional) {
+      // The condition may need the loop or the variables.
+      lines.removeIf(line -> line.matches("(?s)(when|loop|with_).*"));
+    }
+    lines.add("fail: {msg: \"" + Untranslatable.notice(why) + "\"}");
+    lines.add("ignore_errors: false");
+    commentOut(task.start(), task.end(), "needs you: " + why);
+    append("\n" + before + String.join("\n" + " ".repeat(before.length()), lines));
     return Optional.empty();
   }
 
-  /** Puts an entry into a comment if a person must translate it; a task is left out as a whole. */
+  /** Returns the translation of a keyword with its value, if there is one. */
+  private Optional<String> keyword(YamlOutline.Entry entry) {
+    int start = entry.key().start();
+    if (entry.value().start() < start) {
+      // An alias, whose place is the anchor's.
+      return Optional.of(source.text().substring(start).lines().findFirst().orElse(""));
+    }
+    YamlTranslator alone = new YamlTranslator(source, variables, tasks, check);
+    alone.reached = start;
+    alone.renameLoop(entry.key());
+    return alone.visit(entry.value(), entry.key().text(), true).isPresent()
+        ? Optional.empty()
+        : Optional.of(alone.edited(start, entry.value().end()).stripTrailing());
+  }
+
+  /** Replaces an entry that a person must translate by one that fails when it is used. */
   private Optional<String> mapping(YamlOutline node, String name, boolean inTask) {
     List<Optional<String>> problems = new ArrayList<>();
     for (YamlOutline.Entry entry : node.entries()) {
@@ -151,7 +195,18 @@ final class YamlTranslator {
       }
       Optional<String> problem = visit(entry.value(), entry.key().text(), inTask);
       if (problem.isPresent() && !inTask && !node.flow()) {
+        String stop = "mandatory('', '%s')".formatted(Untranslatable.notice(problem.get()));
+        String key = entry.key().text();
+        String before =
+            source
+                .text()
+                .substring(
+                    source.text().lastIndexOf('\n', entry.key().start()) + 1, entry.key().start());
+        String written = source.text().substring(entry.key().start(), entry.key().end());
         commentOut(entry.key().start(), entry.value().end(), "needs you: " + problem.get());
+        append(
+            "\n%s%s: \"%s\""
+                .formatted(before, written, EXPRESSIONS.contains(key) ? stop : "${" + stop + "}"));
       } else {
         problems.add(problem);
       }
@@ -193,15 +248,22 @@ final class YamlTranslator {
         EXPRESSIONS.contains(key) && !node.text().matches("(?i)true|false|yes|no|\\d*");
     if (expression) {
       String jinja = ConditionText.withoutDelimiters(node.text());
-      translated(
+      Optional<String> result =
+          translated(
               node,
               jinja,
               translator ->
                   key.equals("var")
                       ? translator.translate(jinja).text()
-                      : translator.condition(jinja))
-          .ifPresent(code -> replace(node, YamlText.expression(code, node.style())));
-      return problem();
+                      : translator.condition(jinja));
+      result.ifPresent(
+          code -> {
+            replace(node, YamlText.expression(code, node.style()));
+            if (!key.equals("var")) {
+              check.ofCondition(node.text(), code).ifPresent(how -> differs(node, how));
+            }
+          });
+      return result.isPresent() ? Optional.empty() : problem();
     }
     boolean block = node.style() == '|' || node.style() == '>';
     boolean tags = block && region.contains("{%");
@@ -209,6 +271,9 @@ final class YamlTranslator {
     Optional<String> changed = text(text, node);
     if (changed.isEmpty()) {
       return problem();
+    }
+    if (!changed.get().equals(text)) {
+      check.ofValue(text, changed.get()).ifPresent(how -> differs(node, how));
     }
     if (tags) {
       // The white space that belongs to the text depends on its lines, not on those of the file.
@@ -321,6 +386,16 @@ final class YamlTranslator {
       add(Subject.EXPRESSION, Verdict.NEEDS_YOU, node.start(), jinja, notes);
       return Optional.empty();
     }
+  }
+
+  private void differs(YamlOutline node, String how) {
+    add(Subject.EXPRESSION, Verdict.NEEDS_YOU, node.start(), node.text(), Set.of(how));
+  }
+
+  /** Adds text to the latest edit. */
+  private void append(String text) {
+    Edit latest = edits.removeLast();
+    edits.add(new Edit(latest.start(), latest.end(), latest.text() + text));
   }
 
   private void add(Subject subject, Verdict verdict, int at, String text, Set<String> notes) {

@@ -155,6 +155,7 @@ final class ExpressionEvaluator {
   private static CallArgs arguments(Expr.Args args, Function<Expr, Object> part) {
     List<Object> list = new ArrayList<>();
     Map<String, Object> named = new LinkedHashMap<>();
+    args.named().forEach((name, arg) -> named.put(name, part.apply(arg)));
     for (Expr arg : args.list()) {
       if (!(arg instanceof Expr.Spread(Expr of, boolean byName))) {
         list.add(part.apply(arg));
@@ -164,7 +165,6 @@ final class ExpressionEvaluator {
         list.addAll(Py.items(part.apply(of)));
       }
     }
-    args.named().forEach((name, arg) -> named.put(name, part.apply(arg)));
     return new CallArgs(list, named);
   }
 

@@ -39,7 +39,9 @@ public final class Interpreter {
 
     @Override
     public @Nullable Object attribute(String name) {
-      return names.apply(name);
+      Object value = names.apply(name);
+      // A name may be missing because the template failed before it.
+      return value == null && printed instanceof PyError ? printed : value;
     }
 
     @Override
@@ -318,7 +320,7 @@ public final class Interpreter {
   private void importNames(Statement.MacroImport statement, LocalVariables in) {
     Interpreter imported =
         separate(required(statement.template(), in), statement.withContext(), in);
-    Exports exports = new Exports(imported.top::own, Py.used(captured(imported::run)));
+    Exports exports = new Exports(imported.top::own, captured(imported::run));
     statement
         .names()
         .forEach(

@@ -3,6 +3,7 @@ package dev.plumb.jinja;
 import dev.plumb.jinja.python.Py;
 import dev.plumb.jinja.python.PyRange;
 import dev.plumb.jinja.python.SizeLimit;
+import dev.plumb.value.Bytes;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,9 @@ public final class NativeOutput {
 
   /** Returns what a value adds to a text. */
   public static String printed(Object value) {
-    return value instanceof Py ? "" : Py.str(plain(value));
+    return value instanceof Py
+        ? ""
+        : value instanceof Bytes bytes ? bytes.text() : Py.str(plain(value));
   }
 
   /** Ansible prints tuples as lists, and leaves out what is omitted. */

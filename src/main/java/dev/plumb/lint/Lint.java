@@ -72,6 +72,7 @@ public final class Lint {
     usage
         .jinjaFiles()
         .forEach(file -> syntax.apply(file).forEach(problem -> found.add(problem.asWarning())));
+    found.addAll(usage.untranslated());
     usage.nondeterministic().forEach(this::warnNondeterministic);
     usage
         .crlf()
@@ -90,6 +91,7 @@ public final class Lint {
                 found.add(expression.problem(isSet(expression.name(), plays), true, place)));
     for (Playbook playbook : playbooks) {
       for (Play play : playbook.plays()) {
+        found.addAll(UntranslatedParts.in(play));
         check(play, usage);
       }
     }
@@ -233,6 +235,7 @@ public final class Lint {
   /** Returns the findings in variables that are not in playbooks, such as those of an inventory. */
   public List<Diagnostic> checkVariables(Collection<Value> values) {
     values.forEach(this::quotes);
+    found.addAll(UntranslatedParts.in(values.stream().map(Value::place)));
     return List.copyOf(found);
   }
 

@@ -1,6 +1,7 @@
 package dev.plumb.lint;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
@@ -57,6 +58,7 @@ final class VariableUsage {
   private final Set<Path> files = new HashSet<>();
   private final Set<Path> taskFolders = new HashSet<>();
   private final Set<Path> jinjaFiles = new LinkedHashSet<>();
+  private final List<Diagnostic> untranslated = new ArrayList<>();
   private final List<Place> nondeterministic = new ArrayList<>();
   private final Map<Place, JinjaExpression> jinja = new LinkedHashMap<>();
 
@@ -84,6 +86,11 @@ final class VariableUsage {
                     .map(text -> new SourceText(file.toString(), text).in(Language.JINJA2))
                     .stream())
         .toList();
+  }
+
+  /** Returns the untranslated parts in templates and included files. */
+  List<Diagnostic> untranslated() {
+    return untranslated;
   }
 
   boolean uses(String name) {
@@ -284,6 +291,7 @@ final class VariableUsage {
   private void read(Path file, String text) {
     words(text);
     SourceText source = new SourceText(file.normalize().toString(), text);
+    untranslated.addAll(UntranslatedParts.in(source));
     boolean yaml = YAML.matcher(file.toString()).find();
     String read =
         yaml ? COMMENT.matcher(text).replaceAll(c -> " ".repeat(c.group().length())) : text;

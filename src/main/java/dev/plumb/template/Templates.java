@@ -33,6 +33,10 @@ public final class Templates {
   private static final Pattern HINT =
       Pattern.compile("(?s)(?<=not expected here\\.) (In|To test).*|\\s*In FreeMarker, \"x \\| .*");
 
+  /** The arguments of a task that set the syntax of its template. */
+  public static final Pattern JINJA_OPTION =
+      Pattern.compile("(trim|lstrip)_blocks|(block|variable|comment)_(start|end)_string");
+
   private final TemplateCompiler compiler;
   private final Optional<JinjaPlugins> plugins;
   private final ControllerAccess outside;
@@ -196,6 +200,15 @@ public final class Templates {
     if (template.language() == Language.JINJA2) {
       return bounded(
           Place.of(template, 1, 1), () -> rendering(scope).jinja().file(name, template, args));
+    }
+    for (String option : args.map().keySet()) {
+      if (JINJA_OPTION.matcher(option).matches()) {
+        throw new BadInputException(
+            "Invalid argument",
+            args.keyPlace(option),
+            "\"%s\" is an option of Jinja2, but this template is FreeMarker. Remove it."
+                .formatted(option));
+      }
     }
     return bounded(
         Place.of(template, 1, 1), () -> rendering(scope).file(TemplateSource.file(template)));

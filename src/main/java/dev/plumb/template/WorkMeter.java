@@ -57,6 +57,13 @@ final class WorkMeter implements TemplateGuard.Meter {
   }
 
   @Override
+  public void assigned(int length) {
+    if (length > BoundedWriter.MAX_LENGTH) {
+      throw new ExceededException("It assigns a string of more than 16 million characters.");
+    }
+  }
+
+  @Override
   public void padding(long length) {
     if (length > BoundedWriter.MAX_LENGTH) {
       throw new ExceededException("It pads a string to more than 16 million characters.");

@@ -16,6 +16,9 @@ import java.util.regex.Pattern;
  */
 public record JinjaExpression(String name, String text, int start) {
 
+  /** Begins the message of everything that convert leaves in place of an untranslated part. */
+  public static final String UNTRANSLATED = "Not translated by plumb convert:";
+
   private static final Pattern LITERAL =
       Pattern.compile(
           "\\$\\{r?(?:\"[^\"]*\"|'[^']*')}|<#noparse>.*?</#noparse>|<#--.*?-->", Pattern.DOTALL);

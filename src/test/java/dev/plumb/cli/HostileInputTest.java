@@ -80,6 +80,7 @@ class HostileInputTest {
   @CsvSource({
     "'${''x''?left_pad(2000000000)}', left_pad",
     "'<#list 1..100000000 as i>xxxxxxxxxx</#list>', list",
+    "'<#assign s=''x''><#list 1..25 as i><#assign s=s+s></#list>', assigns a string",
     "NESTED, ((",
   })
   void namesATemplateWithoutEnd(String template, String quoted) throws IOException {

@@ -94,7 +94,7 @@ class ConverterTest {
   }
 
   @Test
-  void leavesOutWhatDependsOnAConditionThatNeedsAPerson() throws IOException {
+  void failsAtAConditionThatNeedsAPerson() throws IOException {
     write(
         "site.yml",
         """
@@ -117,17 +117,21 @@ class ConverterTest {
             """
             - hosts: all
               roles:
-                # needs you: FreeMarker has no powers. Write the product.
-                # - role: web
-                #   when: 2 ** x
+                - role: web
+                  # needs you: FreeMarker has no powers. Write the product.
+                  # when: 2 ** x
+                  when: "mandatory('', 'Not translated by plumb convert: FreeMarker has no powers. Write the product.')"
               tasks:
-                # needs you: FreeMarker has no powers. Write the product.
-                # - block:
-                #     - debug: {msg: hello}
-                #   when: 2 ** x
+                - block:
+                    - debug: {msg: hello}
+                  # needs you: FreeMarker has no powers. Write the product.
+                  # when: 2 ** x
+                  when: "mandatory('', 'Not translated by plumb convert: FreeMarker has no powers. Write the product.')"
                 # needs you: FreeMarker has no powers. Write the product.
                 # - include_tasks: other.yml
                 #   when: 2 ** x
+                - fail: {msg: "Not translated by plumb convert: FreeMarker has no powers. Write the product."}
+                  ignore_errors: false
             """);
   }
 
@@ -136,14 +140,14 @@ class ConverterTest {
     write(
         "tasks/main.yml",
         """
-        - unarchive:
-            dest: /srv/data
+        - openssh_keypair:
+            path: /srv/data
             setype: mysqld_db_t # for the server
-            src: a
+            type: rsa
           loop:
             - setype: a
               b: "{{ c }}"
-        - unarchive: {dest: /srv/data, setype: mysqld_db_t}
+        - openssh_keypair: {path: /srv/data, setype: mysqld_db_t}
         - file: {path: /srv/data, setype: mysqld_db_t}
         """);
 
@@ -152,16 +156,18 @@ class ConverterTest {
     assertThat(converter.converted().get(Path.of("tasks/main.yml")))
         .isEqualTo(
             """
-            - unarchive:
-                dest: /srv/data
+            - openssh_keypair:
+                path: /srv/data
                 # plumb sets no SELinux context here:
                 # setype: mysqld_db_t # for the server
-                src: a
+                type: rsa
               loop:
                 - setype: a
                   b: "${c}"
-            # needs you: The module "unarchive" has no argument "setype".
-            # - unarchive: {dest: /srv/data, setype: mysqld_db_t}
+            # needs you: The module "openssh_keypair" has no argument "setype". Did you mean "type"?
+            # - openssh_keypair: {path: /srv/data, setype: mysqld_db_t}
+            - fail: {msg: "Not translated by plumb convert: The module openssh_keypair has no argument setype. Did you mean type?"}
+              ignore_errors: false
             - file: {path: /srv/data, setype: mysqld_db_t}
             """);
     assertThat(converter.findings())
@@ -189,6 +195,8 @@ class ConverterTest {
             # - set_fact:
             #     "{{ item.key }}": "{{ item.value }}"
             #     '{{ 2 ** x }}': 1
+            - fail: {msg: "Not translated by plumb convert: FreeMarker has no powers. Write the product."}
+              ignore_errors: false
             - set_fact:
                 "a_${item.key}": "${item.value}"
             """);
@@ -392,7 +400,7 @@ class ConverterTest {
   }
 
   @Test
-  void leavesOutWhatNeedsAPerson() throws IOException {
+  void failsInPlaceOfWhatNeedsAPerson() throws IOException {
     write(
         "site.yml",
         """
@@ -417,10 +425,17 @@ class ConverterTest {
                 # - name: unknown module
                 #   frobnicate: {name: x}
                 #   when: true
+                - name: unknown module
+                  when: true
+                  fail: {msg: "Not translated by plumb convert: plumb has no module frobnicate."}
+                  ignore_errors: false
                 # needs you: FreeMarker has no powers. Write the product.
                 # - name: power
                 #   debug:
                 #     msg: "{{ 2 ** x }}"
+                - name: power
+                  fail: {msg: "Not translated by plumb convert: FreeMarker has no powers. Write the product."}
+                  ignore_errors: false
             """);
     assertThat(converter.findings())
         .filteredOn(f -> !f.notes().isEmpty())
@@ -458,6 +473,8 @@ class ConverterTest {
                 # needs you: plumb does not support "fact_path".
                 # - debug: {msg: a}
                 #   fact_path: /a
+                - fail: {msg: "Not translated by plumb convert: plumb does not support fact_path."}
+                  ignore_errors: false
             """);
     assertThat(converter.findings())
         .filteredOn(f -> f.verdict() == Verdict.NEEDS_YOU)
@@ -466,7 +483,7 @@ class ConverterTest {
   }
 
   @Test
-  void leavesOutOnlyTheTaskInBraces() throws IOException {
+  void replacesOnlyTheTaskInBraces() throws IOException {
     write(
         "site.yml",
         """
@@ -484,8 +501,14 @@ class ConverterTest {
               tasks:
                 # needs you: plumb has no module "frobnicate".
                 # - {name: first, frobnicate: {a: 1}}
+                - name: first
+                  fail: {msg: "Not translated by plumb convert: plumb has no module frobnicate."}
+                  ignore_errors: false
                 # needs you: FreeMarker has no powers. Write the product.
                 # - {name: second, debug: {msg: "{{ 2 ** x }}"}}
+                - name: second
+                  fail: {msg: "Not translated by plumb convert: FreeMarker has no powers. Write the product."}
+                  ignore_errors: false
                 - {name: third, debug: {msg: a}}
             """);
   }
@@ -545,5 +568,72 @@ class ConverterTest {
     assertThat(converter.findings())
         .extracting(f -> f.notes().toString())
         .containsExactly("[A block is never closed. Convert the complete template.]");
+  }
+
+  @Test
+  void keepsTheConditionsOfATaskThatItReplaces() throws IOException {
+    write(
+        "tasks/main.yml",
+        """
+        - frobnicate: {name: "{{ item }}"}
+          with_items: "{{ names }}"
+          when:
+            - item is defined
+          register: done
+          failed_when: false
+        """);
+
+    assertThat(convert().converted().get(Path.of("tasks/main.yml")))
+        .endsWith(
+            """
+            #   failed_when: false
+            - with_items: "${names}"
+              when:
+                - item??
+              register: done
+              fail: {msg: "Not translated by plumb convert: plumb has no module frobnicate."}
+              ignore_errors: false
+            """);
+  }
+
+  @Test
+  void failsInPlaceOfAVariableAndOfAPartOfATemplate() throws IOException {
+    write("defaults/main.yml", "size: \"{{ 2 ** x }}\"\n");
+    write("templates/a.j2", "{% if false %}{% elif 2 ** x %}a{% endif %}\n");
+    String notice = "Not translated by plumb convert: FreeMarker has no powers. Write the product.";
+
+    Map<Path, String> converted = convert().converted();
+
+    assertThat(converted.get(Path.of("defaults/main.yml")))
+        .endsWith("\nsize: \"${mandatory('', '" + notice + "')}\"\n");
+    assertThat(converted.get(Path.of("templates/a.ftl")))
+        .contains("<#elseif true><#stop \"" + notice + "\">");
+  }
+
+  @Test
+  void reportsATranslationWithAnotherResult() throws IOException {
+    write("defaults/main.yml", "rest: -7\n");
+    write("templates/a.j2", "first\nrest={{ rest % 3 }}\n");
+
+    assertThat(convert().findings())
+        .filteredOn(finding -> finding.verdict() == Finding.Verdict.NEEDS_YOU)
+        .flatMap(Finding::notes)
+        .containsExactly(
+            "With the variables of the project, Ansible yields \"rest=2\\n\", but the translation yields \"rest=-1\\n\". Correct it, or run the original with --ansible.");
+  }
+
+  @Test
+  void continuesAfterAFileThatIsNotText() throws IOException {
+    Files.write(folder.resolve("a.yml"), new byte[] {'a', (byte) 0xe9, '\n'});
+    write("b.yml", "b: \"{{ c }}\"\n");
+
+    Converter converter = convert();
+
+    assertThat(converter.converted()).containsOnlyKeys(Path.of("b.yml"));
+    assertThat(converter.copied()).containsExactly(Path.of("a.yml"));
+    assertThat(converter.findings().getFirst().notes())
+        .singleElement()
+        .asString()
+        .startsWith("It is not converted: it is not UTF-8");
   }
 }

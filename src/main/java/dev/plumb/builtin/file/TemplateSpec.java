@@ -8,6 +8,7 @@ import dev.plumb.host.files.ValidationCommand;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileSource;
 import java.nio.charset.Charset;
@@ -46,6 +47,7 @@ record TemplateSpec(
             example = "iso-8859-1",
             defaultValue = "utf-8")
         String outputEncoding,
+    @Canonical.Added JinjaOptions jinja,
     WriteOptions write,
     ValidationCommand.Option validation,
     FileLabels labels)

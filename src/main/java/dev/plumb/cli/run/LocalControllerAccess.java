@@ -216,7 +216,7 @@ public final class LocalControllerAccess implements ControllerAccess {
     String before = Files.exists(file) ? file(path, folder).stripTrailing() : "";
     String after = change.apply(before);
     if (!after.equals(before)) {
-      if (Files.exists(file) && isEncrypted(file.toString())) {
+      if (Files.exists(file) && Ciphertext.isVault(bytes(file.toString()).text())) {
         throw new IllegalArgumentException(
             "The file \"%s\" is encrypted, so no salt can be added to it.".formatted(file));
       }
@@ -243,9 +243,9 @@ public final class LocalControllerAccess implements ControllerAccess {
   }
 
   @Override
-  public boolean isEncrypted(String path) {
+  public Bytes bytes(String path) {
     try {
-      return Ciphertext.isVault(Bytes.of(InputFile.bytes(Path.of(path))).text());
+      return Bytes.of(InputFile.bytes(Path.of(path)));
     } catch (IOException e) {
       throw unreadable(Path.of(path), e);
     }

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.fleet.files.ProjectFiles;
 import dev.plumb.remote.Target;
 import dev.plumb.template.function.ControllerAccess;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.Redaction;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -84,8 +85,8 @@ final class ProjectAccess implements ControllerAccess {
   }
 
   @Override
-  public boolean isEncrypted(String path) {
-    return machine.isEncrypted(checked(path));
+  public Bytes bytes(String path) {
+    return machine.bytes(checked(path));
   }
 
   @Override

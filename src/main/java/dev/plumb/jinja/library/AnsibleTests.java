@@ -1,5 +1,6 @@
 package dev.plumb.jinja.library;
 
+import dev.plumb.diagnostic.Ciphertext;
 import dev.plumb.jinja.python.CallArgs;
 import dev.plumb.jinja.python.Py;
 import dev.plumb.jinja.python.PyError;
@@ -152,7 +153,7 @@ final class AnsibleTests {
           required(status, path)
               .isSame(
                   required(controller.status(args.string("other"), true), args.string("other")));
-      case "vaulted_file" -> controller.isEncrypted(path);
+      case "vaulted_file" -> Ciphertext.isVault(controller.bytes(path).text());
       default -> throw Signatures.unimplemented(name);
     };
   }

@@ -6,17 +6,12 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.jinja.python.CallArgs;
 import dev.plumb.jinja.python.Py;
-import dev.plumb.jinja.python.PyDateTime;
 import dev.plumb.jinja.python.PyError;
-import dev.plumb.jinja.python.PyNumbers;
-import dev.plumb.jinja.python.PyOperators;
 import dev.plumb.jinja.python.PyValues;
 import dev.plumb.jinja.python.ScalarMethods;
 import dev.plumb.jinja.python.Signatures;
-import dev.plumb.jinja.python.SizeLimit;
 import dev.plumb.jinja.python.StringMethods;
 import dev.plumb.json.JsonReader;
-import dev.plumb.playbook.yaml.YamlEmitter;
 import dev.plumb.playbook.yaml.YamlReader;
 import dev.plumb.template.function.FormatFunctions;
 import dev.plumb.value.Bytes;
@@ -31,7 +26,6 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -86,7 +80,7 @@ final class EncodingFilters {
           value instanceof String text
               ? documents(text)
               : value == Py.NONE ? new ArrayList<>() : value;
-      case "to_yaml", "to_nice_yaml" -> yaml(value, args, name.equals("to_nice_yaml"));
+      case "to_yaml", "to_nice_yaml" -> YamlDump.write(value, args, name.equals("to_nice_yaml"));
       case "b64encode" ->
           (args.flag("urlsafe") ? Base64.getUrlEncoder() : Base64.getEncoder())
               .encodeToString(bytes(value, args.string("encoding", "utf-8")));
@@ -104,7 +98,9 @@ final class EncodingFilters {
           Vault.encrypt(
               Bytes.utf8(Py.string(value)),
               password(args),
-              args.has("salt") ? Optional.of(Bytes.utf8(args.string("salt"))) : Optional.empty());
+              args.has("salt")
+                  ? Optional.of(Bytes.utf8(Py.str(args.get("salt"))))
+                  : Optional.empty());
       case "unvault" -> unvault(Py.string(value), password(args), around);
       default -> throw Signatures.unimplemented(name);
     };
@@ -188,55 +184,5 @@ final class EncodingFilters {
       documents.add(PyValues.of(value));
     }
     return documents;
-  }
-
-  private static String yaml(Object value, CallArgs args, boolean nice) {
-    Object flow = args.get("default_flow_style", nice ? (Object) false : Py.NONE);
-    YamlEmitter.Layout layout =
-        new YamlEmitter.Layout(
-            SizeLimit.width(args.integer("indent", nice ? 4 : 2)),
-            (int) PyNumbers.real(args.has("width") ? args.get("width") : 80L),
-            flow == Py.NONE ? Optional.empty() : Optional.of(Py.truth(flow)),
-            args.string("default_style", ""),
-            args.flag("explicit_start"),
-            args.flag("explicit_end"),
-            args.flag("canonical"));
-    String text = YamlEmitter.write(node(value, args.flag("sort_keys", true)), layout);
-    return text.replace("\n", args.string("line_break", "\n"));
-  }
-
-  private static Object node(Object value, boolean sorted) {
-    return switch (Py.used(value)) {
-      case String _ -> value;
-      case List<?> _ -> Py.items(value).stream().map(item -> node(item, sorted)).toList();
-      case Map<?, ?> map -> {
-        List<Object> keys = Py.items(map);
-        // Keys of several types have no order.
-        boolean ordered =
-            sorted
-                && keys.stream().map(PyNumbers::isNumber).distinct().count() == 1
-                && !keys.contains(Py.NONE);
-        Map<Object, Object> entries = Py.dict();
-        (ordered ? SequenceFilters.sorted(keys, key -> key, false) : keys)
-            .forEach(
-                key -> entries.put(node(key, sorted), node(PyOperators.item(map, key), sorted)));
-        yield entries;
-      }
-      case Boolean truth -> new YamlEmitter.Typed("bool", truth.toString());
-      case Double number ->
-          new YamlEmitter.Typed(
-              "float",
-              PyNumbers.repr(number)
-                  .replaceFirst("^(-?\\d+)e", "$1.0e")
-                  .replaceFirst("inf|nan", ".$0"));
-      case Number _ -> new YamlEmitter.Typed("int", value.toString());
-      case PyDateTime time -> new YamlEmitter.Typed("timestamp", time.toString());
-      default -> {
-        if (value != Py.NONE) {
-          throw PyError.failure("A value of type %s has no YAML.".formatted(Py.typeName(value)));
-        }
-        yield new YamlEmitter.Typed("null", "null");
-      }
-    };
   }
 }

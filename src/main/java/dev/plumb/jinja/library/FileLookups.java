@@ -37,7 +37,7 @@ final class FileLookups {
 
   private static Object apply(String name, CallArgs args, Surroundings around) {
     if (name.equals("first_found")) {
-      return firstFound(args, "files", around);
+      return firstFound(args, "", around);
     }
     return DataLookups.each(args.list(), term -> one(name, term, args, around));
   }
@@ -115,7 +115,7 @@ final class FileLookups {
   }
 
   /**
-   * @param kind the directory in which files are searched first
+   * @param kind the directory in which files are searched first; empty for none
    */
   static List<String> firstFound(CallArgs args, String kind, Surroundings around) {
     Map<Object, Object> options = new HashMap<>(args.named());
@@ -142,10 +142,14 @@ final class FileLookups {
         }
       }
     }
-    if (!ValueFilters.asBoolean(options.getOrDefault("skip", false)).orElse(false)) {
+    if (ValueFilters.asBoolean(options.getOrDefault("skip", false)).orElse(false)) {
+      return List.of();
+    }
+    if (!kind.isEmpty()) {
       throw notFound(names, kind, around);
     }
-    return List.of();
+    // Before 2.19, Ansible searched there too.
+    return firstFound(args, "files", around);
   }
 
   private static List<String> split(Object names, String separators) {

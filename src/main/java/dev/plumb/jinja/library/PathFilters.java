@@ -64,11 +64,7 @@ final class PathFilters {
       case "basename", "dirname", "expanduser" -> around.function(name, text);
       case "splitext" -> new PyTuple(Py.items(around.function(name, text)));
       case "normpath" -> normalized(text);
-      case "relpath" ->
-          around.function(
-              name,
-              Path.of(text).toAbsolutePath(),
-              Path.of(args.string("start", ".")).toAbsolutePath());
+      case "relpath" -> around.function(name, absolute(text), absolute(args.string("start", ".")));
       case "realpath" -> around.controller().realPath(text, ".");
       case "expandvars" ->
           Pattern.compile("\\$(\\w+|\\{[^}]*\\})")
@@ -104,6 +100,10 @@ final class PathFilters {
   private static String asWritten(String found, String pattern) {
     return pattern.substring(0, pattern.lastIndexOf('/') + 1)
         + found.substring(found.lastIndexOf('/') + 1);
+  }
+
+  private static String absolute(String path) {
+    return Path.of(path).toAbsolutePath().toString();
   }
 
   static String join(String folder, String name) {

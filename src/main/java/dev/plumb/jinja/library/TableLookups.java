@@ -3,6 +3,9 @@ package dev.plumb.jinja.library;
 import dev.plumb.jinja.python.CallArgs;
 import dev.plumb.jinja.python.PyError;
 import dev.plumb.jinja.python.PyOperators;
+import dev.plumb.jinja.python.ScalarMethods;
+import dev.plumb.jinja.python.StringMethods;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,7 +23,21 @@ final class TableLookups {
   private static final Pattern REFERENCE = Pattern.compile("%(?:%|\\(([^)]+)\\)s)?");
   private static final String DEFAULT = "DEFAULT";
 
+  /** No value of a file can be this: values have no white space around them. */
+  private static final String NO_VALUE = " ";
+
   private TableLookups() {}
+
+  private static String read(CallArgs options, String otherwise, Surroundings around) {
+    String name = options.string("file", otherwise);
+    String encoding = options.string("encoding", "utf-8");
+    return around
+        .controller()
+        .find(FileLookups.expanded(name, around), around.folders("files"))
+        .filter(_ -> !StringMethods.charset(encoding).equals(StandardCharsets.UTF_8))
+        .map(path -> ScalarMethods.decode(around.controller().bytes(path), encoding, "strict"))
+        .orElseGet(() -> FileLookups.read(name, around));
+  }
 
   static List<?> ini(Object written, CallArgs args, Surroundings around) {
     LookupTerm term =
@@ -40,7 +57,7 @@ final class TableLookups {
     CallArgs options = term.options();
     boolean properties = options.string("type", "ini").equals("properties");
     String section = properties ? DEFAULT : options.string("section", "global");
-    String text = FileLookups.read(options.string("file", "ansible.ini"), around);
+    String text = read(options, "ansible.ini", around);
     Map<String, Map<String, String>> sections =
         sections(properties ? "[DEFAULT]\n" + text : text, term);
     if (!sections.containsKey(section)) {
@@ -60,6 +77,9 @@ final class TableLookups {
                 value ->
                     term.flag("interpolation", true) ? interpolated(value, values, term) : value)
             .toList();
+    if (found.equals(List.of(NO_VALUE))) {
+      return List.of();
+    }
     return found.isEmpty() && !term.flag("re", false) ? List.of(options.get("default", "")) : found;
   }
 
@@ -87,7 +107,9 @@ final class TableLookups {
         if (values.put(key, pair[1].strip()) != null) {
           throw PyError.failure("The file sets \"" + key + "\" twice.");
         }
-      } else if (values == null || !term.flag("allow_no_value", term.flag("allow_none", false))) {
+      } else if (values != null && term.flag("allow_no_value", term.flag("allow_none", false))) {
+        values.put(name(line, term), NO_VALUE);
+      } else {
         throw PyError.failure("The file has a line that is neither a section nor a value of one.");
       }
     }
@@ -124,7 +146,7 @@ final class TableLookups {
     Matcher cell =
         Pattern.compile(
                 "(?:\"((?:[^\"]++|\"\")*+)\")?([^\\r\\n" + stop + "]*+)(" + stop + "|\\R|\\z)")
-            .matcher(FileLookups.read(term.options().string("file", "ansible.csv"), around));
+            .matcher(read(term.options(), "ansible.csv", around));
     List<Object> row = new ArrayList<>();
     while (cell.find()) {
       row.add(Objects.requireNonNullElse(cell.group(1), "").replace("\"\"", "\"") + cell.group(2));

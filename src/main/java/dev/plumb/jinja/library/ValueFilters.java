@@ -16,6 +16,7 @@ import java.math.BigInteger;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -39,6 +40,8 @@ final class ValueFilters {
           """);
 
   private static final Set<String> TRUE = Set.of("yes", "on", "true", "1");
+
+  private static final int COLUMNS = 80;
 
   private ValueFilters() {}
 
@@ -83,12 +86,15 @@ final class ValueFilters {
           Objects.requireNonNullElseGet(
               PyOperators.ownAttribute(value, args.string("name")),
               () -> PyOperators.missing(value, args.get("name")));
-      case "pprint" -> PrettyPrinter.print(value);
+      case "pprint" -> value instanceof String text ? inLines(text) : Py.repr(value);
       case "to_datetime" ->
           TimeFormat.parse(Py.string(value), args.string("format", "%Y-%m-%d %H:%M:%S"));
       case "strftime" -> strftime(args, around);
       case "random" -> random(value, args);
       case "shuffle" -> {
+        if (!Py.isIterable(value)) {
+          yield value;
+        }
         List<Object> items = Py.list(value);
         PythonRandom random = generator(args.flag("seed") ? args.get("seed") : Py.NONE);
         for (int i = items.size() - 1; i > 0; i--) {
@@ -117,6 +123,26 @@ final class ValueFilters {
       case "n", "no", "off", "0", "0.0", "false", "f" -> Optional.of(false);
       default -> Optional.empty();
     };
+  }
+
+  /** Divides a string into adjacent constants of 80 columns, at line breaks and after spaces. */
+  private static String inLines(String text) {
+    if (Py.repr(text).length() <= COLUMNS) {
+      return Py.repr(text);
+    }
+    List<String> pieces = new ArrayList<>();
+    String[] words = text.split("(?<=\n)|(?<=\\s)(?=\\S)");
+    String piece = "";
+    for (int i = 0; i < words.length; i++) {
+      int room = COLUMNS - (i == words.length - 1 ? 2 : 1);
+      if (!piece.isEmpty() && (piece.endsWith("\n") || Py.repr(piece + words[i]).length() > room)) {
+        pieces.add(Py.repr(piece));
+        piece = "";
+      }
+      piece += words[i];
+    }
+    pieces.add(Py.repr(piece));
+    return pieces.size() == 1 ? Py.repr(text) : "(" + String.join("\n ", pieces) + ")";
   }
 
   private static String strftime(CallArgs args, Surroundings around) {

@@ -71,7 +71,10 @@ public final class CollectionMethods {
   private static void change(String name, List<Object> list, CallArgs args) {
     switch (name) {
       case "append" -> list.add(args.get("value"));
-      case "extend" -> list.addAll(Py.list(args.get("items")));
+      case "extend" -> {
+        list.addAll(Py.list(args.get("items")));
+        SizeLimit.items(list.size());
+      }
       case "insert" -> {
         long index = args.integer("index");
         list.add(

@@ -187,7 +187,7 @@ public enum Py {
       return !PyNumbers.isNan(left) && PyNumbers.compare(left, right) == 0;
     }
     if (left instanceof List<?> a && right instanceof List<?> b) {
-      return (a instanceof PyTuple) == (b instanceof PyTuple)
+      return typeName(a).equals(typeName(b))
           && a.size() == b.size()
           && firstDifference(a, b) == a.size();
     }

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -21,17 +22,19 @@ public record SyntaxOptions(Map<String, String> changed) {
   static final String HEADER = "#jinja2:";
 
   private static final Map<String, String> DEFAULTS =
-      Map.of(
-          "block_start_string", "{%",
-          "block_end_string", "%}",
-          "variable_start_string", "{{",
-          "variable_end_string", "}}",
-          "comment_start_string", "{#",
-          "comment_end_string", "#}",
-          "trim_blocks", "true",
-          "lstrip_blocks", "false",
-          "keep_trailing_newline", "false",
-          "newline_sequence", "\n");
+      Map.ofEntries(
+          Map.entry("block_start_string", "{%"),
+          Map.entry("block_end_string", "%}"),
+          Map.entry("variable_start_string", "{{"),
+          Map.entry("variable_end_string", "}}"),
+          Map.entry("comment_start_string", "{#"),
+          Map.entry("comment_end_string", "#}"),
+          Map.entry("line_statement_prefix", "None"),
+          Map.entry("line_comment_prefix", "None"),
+          Map.entry("trim_blocks", "true"),
+          Map.entry("lstrip_blocks", "false"),
+          Map.entry("keep_trailing_newline", "false"),
+          Map.entry("newline_sequence", "\n"));
 
   public static Set<String> names() {
     return DEFAULTS.keySet();
@@ -105,6 +108,11 @@ public record SyntaxOptions(Map<String, String> changed) {
 
   boolean isOn(String name) {
     return !Set.of("false", "no", "off", "0", "none").contains(get(name).toLowerCase(Locale.ROOT));
+  }
+
+  /** Returns what begins a {@code statement} or {@code comment} that ends with its line. */
+  Optional<String> linePrefix(String kind) {
+    return Optional.of(get("line_" + kind + "_prefix")).filter(prefix -> !prefix.equals("None"));
   }
 
   public String newline() {

@@ -3,6 +3,7 @@ package dev.plumb.jinja.syntax;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -166,7 +167,12 @@ public final class TemplateLexer {
     // The longest delimiter wins.
     List<String> starts = new ArrayList<>(List.of(variable, block, options.start("comment")));
     starts.sort(Comparator.comparingInt(start -> -start.length()));
+    Optional<Matcher> comment = line("comment", "(?:(?<![^\n])|(?<=\\S))[ \t]*", "");
+    Optional<Matcher> statement = line("statement", "(?<![^\n])[ \t]*", "\\s*(?:\n|\\z)");
     for (int open = at; open < template.length(); open = Math.max(open + 1, at)) {
+      if (readLine(comment, Kind.COMMENT, open) || readLine(statement, Kind.TAG, open)) {
+        continue;
+      }
       for (String start : starts) {
         if (template.startsWith(start, open)) {
           delimited(
@@ -177,6 +183,27 @@ public final class TemplateLexer {
       }
     }
     add(Kind.TEXT, template.substring(at), at);
+  }
+
+  /** Returns what matches a statement or comment without delimiters, if the options allow one. */
+  private Optional<Matcher> line(String kind, String before, String after) {
+    return options
+        .linePrefix(kind)
+        .map(
+            prefix ->
+                Pattern.compile(before + Pattern.quote(prefix) + "(.*)" + after)
+                    .matcher(template)
+                    .useTransparentBounds(true));
+  }
+
+  private boolean readLine(Optional<Matcher> line, Kind kind, int open) {
+    if (line.isEmpty() || !line.get().region(open, template.length()).lookingAt()) {
+      return false;
+    }
+    add(Kind.TEXT, template.substring(at, open), at);
+    pieces.add(new Piece(kind, line.get().group(1).strip(), open, line.get().group()));
+    at = line.get().end();
+    return true;
   }
 
   /** Adds the text before a delimiter and the piece that it begins. */

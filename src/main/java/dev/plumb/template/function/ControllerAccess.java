@@ -1,5 +1,6 @@
 package dev.plumb.template.function;
 
+import dev.plumb.value.Bytes;
 import dev.plumb.value.Redaction;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.time.Duration;
@@ -99,8 +100,8 @@ public interface ControllerAccess {
     throw new IllegalArgumentException("Files are not available here.");
   }
 
-  /** Returns whether a file is encrypted with Ansible Vault. */
-  default boolean isEncrypted(String path) {
+  /** Returns the content of a file, neither decoded nor decrypted. */
+  default Bytes bytes(String path) {
     throw new IllegalArgumentException("Files are not available here.");
   }
 
