@@ -320,6 +320,7 @@ class ArchitectureTest {
               "engine.event",
               "playbook",
               "change",
+              "remote",
               "value",
               "diagnostic"),
           row(

@@ -2,7 +2,7 @@ package dev.plumb.module;
 
 /**
  * What plumb must know of a task before it runs. A module declares it, so that nothing outside the
- * catalog knows a module by its name.
+ * catalog knows a module by its name. What a task reads and writes is in its {@link Footprint}.
  */
 public enum ModuleTrait {
   /** Takes a command line as its text; other arguments go under {@code args}. */
@@ -73,13 +73,23 @@ public enum ModuleTrait {
   ADDS_FACTS,
   /** Sets each of its arguments as a variable of the host. */
   SETS_VARIABLES,
-  /** Keeps templates in its arguments, which are rendered when a task uses the variables. */
+  /**
+   * Keeps templates in its arguments, which are rendered when a task uses the variables.
+   *
+   * @deprecated A property of a task, which plumb sets itself.
+   */
+  @Deprecated
   KEEPS_TEMPLATES,
   /** Checks the arguments of a role. */
   VALIDATES_ARGUMENTS,
   /** Prints a message to the person who runs plumb. */
   PRINTS_MESSAGE,
-  /** Prints its result; for a task without a playbook. */
+  /**
+   * Prints its result; for a task without a playbook.
+   *
+   * @deprecated A property of a task, which plumb sets itself.
+   */
+  @Deprecated
   PRINTS_RESULT,
   /** Includes the tasks of a file. */
   INCLUDES_TASKS,
@@ -95,7 +105,12 @@ public enum ModuleTrait {
   ADDS_HOST,
   /** Copies to the host of the task itself, so that it cannot be delegated. */
   USES_OWN_HOST,
-  /** Leaves its command running on the host; the playbook declares it. */
+  /**
+   * Leaves its command running on the host; the playbook declares it.
+   *
+   * @deprecated A property of a task, which plumb sets itself.
+   */
+  @Deprecated
   RUNS_IN_BACKGROUND,
   /** Shuts its host down, which therefore must not be the control machine. */
   STOPS_HOST,

@@ -37,6 +37,7 @@ public record Task(
     String module,
     Value args,
     Set<ModuleTrait> traits,
+    Set<TaskFlag> flags,
     Location location,
     Inherited inherited,
     Optional<Loop> loop,
@@ -61,6 +62,7 @@ public record Task(
         module,
         args,
         modules.traits(module, args),
+        Set.of(),
         new Location(place, place, Optional.empty(), folder, List.of()),
         Inherited.ofTags(tags),
         Optional.empty(),
@@ -114,12 +116,12 @@ public record Task(
 
   /** Returns the same task with the tag {@code always}. */
   public Task selectedAlways() {
-    return with(location, traits, inherited.withTags(Set.of("always")), include, listen);
+    return with(location, flags, inherited.withTags(Set.of("always")), include, listen);
   }
 
   /** Returns the same task, which fails with these errors when a host reaches it. */
   public Task withDefects(List<Diagnostic> defects) {
-    return with(location, traits, inherited.withDefects(defects), include, listen);
+    return with(location, flags, inherited.withDefects(defects), include, listen);
   }
 
   /** Returns whether the task's module declares a trait for it. */
@@ -127,9 +129,13 @@ public record Task(
     return traits.contains(trait);
   }
 
+  public boolean has(TaskFlag flag) {
+    return flags.contains(flag) || traits.contains(flag.formerTrait());
+  }
+
   /** Returns whether the module's result is used: a variable keeps it, or it is printed. */
   public boolean readsResult() {
-    return register.isPresent() || has(ModuleTrait.PRINTS_RESULT);
+    return register.isPresent() || has(TaskFlag.PRINTS_RESULT);
   }
 
   /** Returns whether no outcome counts as changed. */
@@ -139,23 +145,23 @@ public record Task(
         .anyMatch(c -> c instanceof Value.Bool(boolean truth, _) && !truth);
   }
 
-  /** Returns the same task with another trait. */
-  public Task with(ModuleTrait trait) {
-    Set<ModuleTrait> more = new HashSet<>(traits);
-    more.add(trait);
+  /** Returns the same task with another flag. */
+  public Task with(TaskFlag flag) {
+    Set<TaskFlag> more = new HashSet<>(flags);
+    more.add(flag);
     return with(location, more, inherited, include, listen);
   }
 
   /** Returns the same task with an include. */
   public Task withInclude(Include other) {
-    return with(location, traits, inherited, Optional.of(other), listen);
+    return with(location, flags, inherited, Optional.of(other), listen);
   }
 
   /** Returns the same task, which as a handler has another name that notifies it. */
   public Task listeningTo(String topic) {
     List<String> all = new ArrayList<>(listen);
     all.add(topic);
-    return with(location, traits, inherited, include, all);
+    return with(location, flags, inherited, include, all);
   }
 
   /** Returns the same task with additional variables, which its own override. */
@@ -164,7 +170,7 @@ public record Task(
         ? this
         : with(
             location,
-            traits,
+            flags,
             inherited.withVars(
                 Value.map(outer).overriddenBy(inherited.vars()),
                 Value.map(outer).overriddenBy(inherited.params()),
@@ -184,7 +190,7 @@ public record Task(
             location.blocks());
     return with(
         at,
-        traits,
+        flags,
         inherited.withVars(scope.vars(), scope.params(), inherited.connection()),
         include,
         listen);
@@ -192,7 +198,7 @@ public record Task(
 
   private Task with(
       Location otherLocation,
-      Set<ModuleTrait> otherTraits,
+      Set<TaskFlag> otherFlags,
       Inherited otherInherited,
       Optional<Include> otherInclude,
       List<String> otherListen) {
@@ -200,7 +206,8 @@ public record Task(
         name,
         module,
         args,
-        otherTraits,
+        traits,
+        otherFlags,
         otherLocation,
         otherInherited,
         loop,

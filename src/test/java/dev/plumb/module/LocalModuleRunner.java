@@ -42,6 +42,9 @@ public final class LocalModuleRunner {
   private final Path folder;
   private final List<Exec> ran = new ArrayList<>();
 
+  /** Files of the control machine, which no footprint names. */
+  private final Set<Path> saved = new HashSet<>();
+
   private LocalModuleRunner(Path folder) {
     this.folder = folder;
   }
@@ -107,7 +110,8 @@ public final class LocalModuleRunner {
       boolean expected =
           before.getOrDefault(path, "").equals(after.getOrDefault(path, ""))
               || (isNew && (check.isParent(changed) || changed.name().endsWith("~")))
-              || isAlias(path, footprint);
+              || isAlias(path, footprint)
+              || saved.stream().anyMatch(file -> file.startsWith(path));
       if (!expected) {
         check.assertCovers(changed);
       }
@@ -184,6 +188,9 @@ public final class LocalModuleRunner {
   }
 
   private void mustSucceed(Step step) {
+    if (step instanceof Step.Save save) {
+      saved.add(Path.of(save.file()));
+    }
     Exec ending = execute(step);
     ran.add(ending);
     if (!(ending instanceof Exec.Exited exited && exited.succeeded())) {

@@ -4,11 +4,11 @@ import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.module.ModuleRegistry;
-import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.playbook.Rollout;
 import dev.plumb.playbook.Task;
+import dev.plumb.playbook.TaskFlag;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +43,7 @@ public final class SingleTask {
                 modules,
                 Set.of(),
                 folder)
-            .with(ModuleTrait.PRINTS_RESULT);
+            .with(TaskFlag.PRINTS_RESULT);
     return playbook(hosts, module, List.of(task));
   }
 

@@ -17,6 +17,7 @@ import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.module.TaskModule;
 import dev.plumb.playbook.Loop;
 import dev.plumb.playbook.Task;
+import dev.plumb.playbook.TaskFlag;
 import dev.plumb.playbook.WhenCondition;
 import dev.plumb.remote.RunAs;
 import dev.plumb.state.Probe;
@@ -283,7 +284,7 @@ public final class Preparer {
               .read(
                   task.args(),
                   task.location().module(),
-                  task.has(ModuleTrait.KEEPS_TEMPLATES)
+                  task.has(TaskFlag.KEEPS_TEMPLATES)
                       ? UnrenderedArgs.INSTANCE
                       : new RenderedArgs(
                           templates,

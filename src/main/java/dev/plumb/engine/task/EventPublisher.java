@@ -19,6 +19,7 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.playbook.TaskFlag;
 import dev.plumb.remote.Target;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
@@ -186,7 +187,7 @@ public final class EventPublisher {
           outcome.problem().map(problem -> shown(problem, hidden)),
           excuse,
           instance.task().has(ModuleTrait.PRINTS_MESSAGE),
-          instance.task().has(ModuleTrait.PRINTS_RESULT) && !hidden
+          instance.task().has(TaskFlag.PRINTS_RESULT) && !hidden
               ? ((Value.Entries) Value.map(outcome.result()).mapTexts(redaction::apply)).map()
               : Map.of());
     }

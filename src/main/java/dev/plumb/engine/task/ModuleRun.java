@@ -23,6 +23,7 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.TaskModule;
 import dev.plumb.playbook.Task;
+import dev.plumb.playbook.TaskFlag;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Reading;
@@ -81,7 +82,7 @@ final class ModuleRun<S extends Record, T> {
   }
 
   private boolean isInBackground() {
-    return task.has(ModuleTrait.RUNS_IN_BACKGROUND);
+    return task.has(TaskFlag.RUNS_IN_BACKGROUND);
   }
 
   private Outcome probeAndAct() {

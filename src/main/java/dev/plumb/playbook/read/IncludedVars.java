@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Task;
+import dev.plumb.playbook.TaskFlag;
 import dev.plumb.value.Value;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -53,7 +54,7 @@ record IncludedVars(LoadContext loading, TaskReader tasks, Map<String, String> a
         "name", Value.text(loading.modules().require(ModuleTrait.INCLUDES_VARS).name()));
     return tasks
         .read(new Value.Entries(task, Map.of(setter, asked), false, asked), around)
-        .map(each -> List.of(merges ? each : each.with(ModuleTrait.KEEPS_TEMPLATES)))
+        .map(each -> List.of(merges ? each : each.with(TaskFlag.KEEPS_TEMPLATES)))
         .orElse(List.of());
   }
 

@@ -9,6 +9,7 @@ import dev.plumb.playbook.Loop;
 import dev.plumb.playbook.PlaybookKeywords;
 import dev.plumb.playbook.Retry;
 import dev.plumb.playbook.Task;
+import dev.plumb.playbook.TaskFlag;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -95,23 +96,22 @@ final class TaskReader {
         key -> {
           String module = module(key, own).orElse(key);
           Value args = VariablePairs.read(module, args(fields, key, own), loading);
-          Task task =
-              new Task(
-                  name.orElse(Value.text(shortName(key))),
-                  module,
-                  args,
-                  loading.modules().traits(module, args),
-                  own.location(entries.place(), fields.keyPlace(key)),
-                  own.inherited(),
-                  loop,
-                  register,
-                  changedWhen,
-                  failedWhen,
-                  retry,
-                  listen,
-                  declaredReadOnly,
-                  Optional.empty());
-          return background ? task.with(ModuleTrait.RUNS_IN_BACKGROUND) : task;
+          return new Task(
+              name.orElse(Value.text(shortName(key))),
+              module,
+              args,
+              loading.modules().traits(module, args),
+              background ? Set.of(TaskFlag.RUNS_IN_BACKGROUND) : Set.of(),
+              own.location(entries.place(), fields.keyPlace(key)),
+              own.inherited(),
+              loop,
+              register,
+              changedWhen,
+              failedWhen,
+              retry,
+              listen,
+              declaredReadOnly,
+              Optional.empty());
         });
   }
 

@@ -1,0 +1,24 @@
+package dev.plumb.playbook;
+
+import dev.plumb.module.ModuleTrait;
+
+/** A property of one task that follows from where and how it is written, not from its module. */
+@SuppressWarnings("deprecation") // Modules of released jars can declare these as traits.
+public enum TaskFlag {
+  /** Prints its result: a task without a playbook. */
+  PRINTS_RESULT(ModuleTrait.PRINTS_RESULT),
+  /** Keeps templates in its arguments, which are rendered when a task uses the variables. */
+  KEEPS_TEMPLATES(ModuleTrait.KEEPS_TEMPLATES),
+  /** Leaves its command running on the host. */
+  RUNS_IN_BACKGROUND(ModuleTrait.RUNS_IN_BACKGROUND);
+
+  private final ModuleTrait trait;
+
+  TaskFlag(ModuleTrait trait) {
+    this.trait = trait;
+  }
+
+  ModuleTrait formerTrait() {
+    return trait;
+  }
+}
