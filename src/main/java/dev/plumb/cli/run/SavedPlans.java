@@ -83,8 +83,6 @@ public record SavedPlans(PlaybookRunner runner) implements PlanRunner {
     Playbook playbook =
         SingleTask.playbook(
             pattern, module.info().name(), arguments, modules, Language.FREEMARKER, "");
-    return runner
-        .with(modules)
-        .runSilently(List.of(playbook), inventory, recorder, RunHooks.NONE);
+    return runner.with(modules).runSilently(List.of(playbook), inventory, recorder, RunHooks.NONE);
   }
 }
