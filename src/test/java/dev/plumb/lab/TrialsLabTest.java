@@ -70,7 +70,6 @@ class TrialsLabTest {
           iptables-restore | true                                               | iptables: {chain: INPUT, protocol: tcp, destination_port: 22, syn: match, match: limit, limit: 1/day, limit_burst: 1, jump: DROP, allow_lockout_risk: true}
           sync             | echo KEY >>/root/.ssh/authorized_keys              | authorized_key: {user: root, key: KEY, state: absent}
           iptables-restore | true                                               | iptables_chain: {chain: INPUT, rules: [{protocol: tcp, destination_port: 22, syn: match, match: limit, limit: 1/day, limit_burst: 1, jump: DROP}], persist: false, allow_lockout_risk: true}
-          ip               | true                                               | network_link: {name: host0, mtu: 1400, persist: false, allow_lockout_risk: true}
           firewall-cmd     | systemctl start firewalld                          | firewalld: {service: dhcpv6-client, state: disabled}
           """)
   void confirmsAChangeOnASlowHost(String program, String before, String task) {
@@ -96,6 +95,20 @@ class TrialsLabTest {
         .endedWith(3);
 
     assertThat(output(HOST, END_OF_TRIAL + "; iptables -S INPUT")).doesNotContain("--dport 22");
+  }
+
+  @Test
+  void rollsBackASlowChangeOfTheLink() {
+    slowDown("ip");
+
+    LabHosts.Ran run =
+        LabHosts.apply(
+            folder,
+            HOST,
+            "- network_link: {name: host0, up: false, allow_lockout_risk: true, lockout_timer: 5}");
+
+    assertThat(run.endedWith(3).out()).contains("The host has taken the change back");
+    assertThat(output(HOST, END_OF_TRIAL + "; ip -br link show host0")).contains(" UP ");
   }
 
   @Test

@@ -39,6 +39,10 @@ public final class BecomeCommand {
       """
           .replace("\n", " ");
 
+  /** run0 starts in the user's home directory, and fails silently if that does not exist. */
+  private static final String WITHOUT_HOME =
+      "$(test -d \"$(getent passwd \"$2\" | cut -d: -f6)\" || echo --chdir=/)";
+
   /** The prompt of su in the C locale. */
   private static final String SU_PROMPT = "Password: ";
 
@@ -70,7 +74,8 @@ public final class BecomeCommand {
                   + SHELL;
           case SU -> "";
           case DOAS -> "-n %s -u \"$2\"".formatted(flags) + SHELL;
-          case RUN0 -> "--no-ask-password %s --user=\"$2\"".formatted(flags) + SHELL;
+          case RUN0 ->
+              "--no-ask-password %s %s --user=\"$2\"".formatted(WITHOUT_HOME, flags) + SHELL;
         };
     String line =
         "if command -v %s >/dev/null 2>&1; then _locale=$LC_ALL LC_ALL=C; export LC_ALL; %s fi; "

@@ -69,9 +69,13 @@ class BecomeTest {
   @CsvSource({
     "SUDO, -n -H -E -u nobody",
     "DOAS, -n -E -u nobody",
-    "RUN0, --no-ask-password -E --user=nobody"
+    "RUN0, --no-ask-password --chdir=/ -E --user=nobody"
   })
   void passesTheUserAndTheFlags(BecomeOptions.Method method, String expected) throws IOException {
+    assumeTrue(
+        method != BecomeOptions.Method.RUN0
+            || Files.readString(Path.of("/etc/passwd")).contains(":nobody:/nonexistent:"),
+        "the user nobody has a home directory");
     Optional<String> program =
         program(
             """
