@@ -116,9 +116,14 @@ final class ModuleFinder {
         .map(target -> find(BUILTIN.matcher(target.toString()).replaceFirst(""), redirects - 1))
         .orElseGet(
             () ->
-                Files.exists(module)
+                Files.exists(module) && !isForWindows(module)
                     ? new Lookup.Program(module, python + name)
                     : new Lookup.NotFound());
+  }
+
+  /** The file of Python then has only the documentation. */
+  private static boolean isForWindows(Path module) {
+    return Files.exists(Path.of(module.toString().replaceFirst("\\.py$", ".ps1")));
   }
 
   /**

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,11 @@ final class PythonPlugins implements JinjaPlugins {
 
   @Override
   public Optional<Value> call(Kind kind, String name, List<Value> args, Map<String, Value> named) {
+    if (isVersionLookup(kind, name)) {
+      return Optional.of(
+          Value.list(
+              args.stream().map(collection -> version(collection.toString(), named)).toList()));
+    }
     List<Path> files = enabled ? files(kind, name) : List.of();
     if (files.isEmpty()) {
       return Optional.empty();
@@ -69,7 +75,7 @@ final class PythonPlugins implements JinjaPlugins {
 
   @Override
   public boolean mayHave(Kind kind, String name) {
-    return enabled && !files(kind, name).isEmpty();
+    return isVersionLookup(kind, name) || (enabled && !files(kind, name).isEmpty());
   }
 
   @Override
@@ -90,6 +96,28 @@ final class PythonPlugins implements JinjaPlugins {
                 "The plugin %s may define it. To run plugins, add the option:\n    --ansible-plugins"
                     .formatted(file))
         .orElse("");
+  }
+
+  /** Roles check their requirements with this lookup, which only reads what is installed. */
+  private static boolean isVersionLookup(Kind kind, String name) {
+    return kind == Kind.LOOKUP && name.equals("community.general.collection_version");
+  }
+
+  private Value version(String collection, Map<String, Value> options) {
+    Pattern version = Pattern.compile("(?m)(?:^version|\"version\"): *[\"']?([^\"',\\s]+)");
+    return locations
+        .collection(collection)
+        .map(
+            root ->
+                version.matcher(
+                    SourceFiles.text(root.resolve("MANIFEST.json"))
+                        + SourceFiles.text(root.resolve("galaxy.yml"))))
+        .map(
+            found ->
+                found.find()
+                    ? Value.text(found.group(1))
+                    : options.getOrDefault("result_no_version", Value.text("*")))
+        .orElse(options.getOrDefault("result_not_found", Value.nothing()));
   }
 
   /** Returns the files that mention a name, so that no other plugin is loaded. */

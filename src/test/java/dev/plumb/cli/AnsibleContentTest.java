@@ -316,6 +316,9 @@ class AnsibleContentTest {
     project.write("stage/group_vars/all.yml", "site: {a: 1, deep: {x: 1}}\n");
     project.write("stage/group_vars/web.yml", "site: {b: 2, deep: {z: 2}}\n");
     project.write("home/shared/first/defaults/main.yml", "site: {a: 0, c: 3}\n");
+    project.write(
+        "galaxy/ansible_collections/acme/web/MANIFEST.json",
+        "{\"collection_info\": {\"version\": \"1.2.0\"}}");
     project.write("vendor/acme.second/vars/main.yml", "second: 2\n");
     project.write(
         "galaxy/ansible_collections/acme/web/roles/third/vars/main.yml", "third: '{{ 3 }}'\n");
@@ -330,6 +333,8 @@ class AnsibleContentTest {
             - assert:
                 that:
                   - "site == {'a': 1, 'b': 2, 'c': 3, 'deep': {'x': 1, 'z': 2}}"
+                  - lookup('community.general.collection_version', 'acme.web') == '1.2.0'
+                  - lookup('community.general.collection_version', 'acme.db') is none
                   - second + third == 5 and name_again == 'web1' and ansible_managed == 'Ours'
         """,
             "--ansible");

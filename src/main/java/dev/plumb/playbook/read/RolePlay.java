@@ -31,19 +31,18 @@ public final class RolePlay {
   static Value of(Path role, Language language) {
     Place place = new Place(new SourceText(FILE, "").in(language), 0, 0, 0);
     Value name = new Value.Text((role.isAbsolute() ? "" : "./") + role, false, place);
+    // Whoever uses the role sets its arguments.
+    Value.Entries args = at(place, Value.object("name", name, "rolespec_validate", false));
+    List<Value> tasks = new ArrayList<>(List.of(at(place, Value.object("import_role", args))));
     // Includes with computed names may reach any of the other files.
-    List<Value> includes = new ArrayList<>();
     for (String file : otherTaskFiles(role.resolve("tasks"))) {
-      Value args =
-          at(place, Value.object("name", name, "tasks_from", file, "rolespec_validate", false));
-      includes.add(at(place, Value.object("include_role", args, "when", false)));
+      Value from = at(place, args.overriddenBy(Value.object("tasks_from", file)));
+      tasks.add(at(place, Value.object("include_role", from, "when", false)));
     }
-    return Value.list(
-        List.of(
-            at(place, Value.object("hosts", "all", "roles", List.of(name), "tasks", includes))));
+    return Value.list(List.of(at(place, Value.object("hosts", "all", "tasks", tasks))));
   }
 
-  private static Value at(Place place, Value.Entries entries) {
+  private static Value.Entries at(Place place, Value.Entries entries) {
     return new Value.Entries(entries.map(), Map.of(), false, place);
   }
 
