@@ -37,6 +37,8 @@
     - mysql_user: {name: casey, host_all: true, plugin: mysql_native_password, plugin_auth_string: other-secret, locked: false}
     - command: mysql -ucasey -pother-secret -e ""
     - mysql_user: {name: casey, plugin: unix_socket}
+    - mysql_user: {name: casey, priv: "*.*:REQUIRESSL/shop1.*:SELECT"}
+    - shell: mysql -Ne "show create user casey@localhost" | grep "REQUIRE SSL"
     - mysql_user: {name: casey, host_all: true, state: absent}
     - shell: test -z "$(mysql -Ne "select host from mysql.user where user = 'casey'")"
     - name: change the password of the login user, twice
@@ -80,6 +82,8 @@
     - name: change the password of the login user
       postgresql_user: {name: casey, password: other-secret, login_user: casey, login_password: casey-secret, login_host: 127.0.0.1, ssl_mode: prefer}
     - postgresql_db: {name: shop, owner: casey, encoding: UNICODE, template: template0, lc_collate: C.UTF-8, comment: The shop, tablespace: pg_default}
+    - postgresql_user: {name: reader, db: shop, priv: "ALL/pg_stat_database:SELECT", state: "${item}"}
+      loop: [present, absent]
     - postgresql_schema: {db: shop, name: Sales, owner: "${item}", comment: Orders, connect_params: {connect_timeout: 5}}
       loop: [postgres, casey]
     - postgresql_ext: {db: shop, name: pgcrypto, comment: Digests}

@@ -33,6 +33,7 @@
       loop: [1, 2]
     - shell: test "$(grep -c ' /srv/mounts/real ' /proc/mounts)" = 1
     - mount: {path: /srv/mounts/a b, src: tmpfs, fstype: tmpfs, opts: size=1m, state: ephemeral}
+    - mount: {path: /data, src: LABEL=data, fstype: xfs, state: present, fstab: /srv/mounts/image/etc/fstab}
     - mount_facts: {fstypes: [tmp*]}
     - assert: {that: ["mount_points['/srv/mounts/a b'].size_total == 1048576"]}
     - mount: {path: "/srv/mounts/${item}", state: absent}

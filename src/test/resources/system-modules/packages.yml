@@ -44,6 +44,9 @@
     - command: cmp /srv/debs/keys ${keys.results[0].keyfile}
 
     - apt: {name: cron}
+    - shell: echo "0 1 * * * root /bin/true" >/etc/cron.d/adopted
+    - cron: {name: nightly, minute: "0", hour: "1", job: /bin/true, user: root, cron_file: adopted}
+    - shell: test "$(grep -c /bin/true /etc/cron.d/adopted)" = 1 && rm /etc/cron.d/adopted
     - cronvar: {name: SHELL, value: /bin/sh, user: casey}
     - cron: {name: MAILTO, env: true, value: "", user: casey, insertafter: SHELL, backup: true}
       register: table

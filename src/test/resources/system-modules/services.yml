@@ -32,6 +32,11 @@
       failed_when: "!linked.changed"
     - systemd: {name: linked, enabled: false, state: stopped}
 
+    - shell: mv ${units}/linked.service /lib/systemd/system && systemctl daemon-reload && systemctl enable linked
+    - name: disable a unit before the mask hides it
+      systemd: {name: linked, enabled: false, masked: true}
+    - shell: test ! -L ${units}/multi-user.target.wants/linked.service && rm /lib/systemd/system/linked.service
+
     - copy:
         dest: /etc/init.d/legacy
         mode: "0755"

@@ -50,6 +50,8 @@ import dev.plumb.builtin.disk.LvgModule;
 import dev.plumb.builtin.disk.LvolModule;
 import dev.plumb.builtin.disk.MountModule;
 import dev.plumb.builtin.disk.PartedModule;
+import dev.plumb.builtin.docker.ClientClusterModule;
+import dev.plumb.builtin.docker.ClientModule;
 import dev.plumb.builtin.docker.compose.DockerComposeModule;
 import dev.plumb.builtin.docker.container.DockerContainerModule;
 import dev.plumb.builtin.docker.daemon.DockerDaemonModule;
@@ -107,6 +109,7 @@ import dev.plumb.builtin.pkg.DpkgSelectionsModule;
 import dev.plumb.builtin.pkg.NpmModule;
 import dev.plumb.builtin.pkg.PackageModule;
 import dev.plumb.builtin.pkg.RpmKeyModule;
+import dev.plumb.builtin.pkg.SnapModule;
 import dev.plumb.builtin.pkg.YumRepositoryModule;
 import dev.plumb.builtin.pkg.pip.PipModule;
 import dev.plumb.builtin.selinux.SebooleanModule;
@@ -216,17 +219,17 @@ public final class Modules {
         new Deb822RepositoryModule(),
         new DebconfModule(),
         new DebugModule(),
-        new DockerComposeModule(),
-        new DockerContainerModule(),
+        new ClientModule<>(new DockerComposeModule()),
+        new ClientModule<>(new DockerContainerModule()),
         new DockerDaemonModule(),
-        new DockerImageModule(),
-        new DockerImageBuildModule(),
-        new DockerImagePullModule(),
-        new DockerLoginModule(),
-        new DockerNetworkModule(),
+        new ClientClusterModule<>(new DockerImageModule()),
+        new ClientModule<>(new DockerImageBuildModule()),
+        new ClientModule<>(new DockerImagePullModule()),
+        new ClientModule<>(new DockerLoginModule()),
+        new ClientClusterModule<>(new DockerNetworkModule()),
         new DockerSwarmModule(),
         new DockerSwarmServiceModule(),
-        new DockerVolumeModule(),
+        new ClientModule<>(new DockerVolumeModule()),
         new DpkgDivertModule(),
         new DpkgSelectionsModule(),
         new EtcdCertificatesModule(),
@@ -303,6 +306,7 @@ public final class Modules {
         new SetupModule(),
         new ShellModule(),
         new SlurpModule(),
+        new SnapModule(),
         new StatModule(),
         new SudoersModule(),
         new SupervisorctlModule(),

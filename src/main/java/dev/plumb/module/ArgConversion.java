@@ -150,6 +150,16 @@ final class ArgConversion {
 
   private static Duration duration(Value value) {
     String text = text(value).strip();
+    if (text.matches("(\\d+(h|m|s|ms)){2,4}|\\d+ms")) {
+      // As docker writes them: 1m30s.
+      return Stream.of(text.split("(?<=\\D)(?=\\d)"))
+          .map(
+              part ->
+                  part.endsWith("ms")
+                      ? Duration.ofMillis(Long.parseLong(part.replace("ms", "")))
+                      : duration(Value.text(part)))
+          .reduce(Duration.ZERO, Duration::plus);
+    }
     if (!DURATION.matcher(text).matches()) {
       throw mustBe(Duration.class, value);
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SystemModulesLabTest {
 
   @ParameterizedTest
-  @ValueSource(strings = {"packages", "services", "mounts", "databases"})
+  @ValueSource(strings = {"packages", "services", "mounts", "databases", "containers", "firewalls"})
   void appliesThePlaybook(String name) {
     LabHosts.plumb("apply", "src/test/resources/system-modules/" + name + ".yml").endedWith(0);
   }

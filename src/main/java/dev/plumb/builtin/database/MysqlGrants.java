@@ -23,6 +23,7 @@ record MysqlGrants(SortedMap<String, SortedSet<String>> byObject) {
 
   static final String ALL = "ALL PRIVILEGES";
   static final String OPTION = "GRANT OPTION";
+  static final String REQUIRE_SSL = "REQUIRESSL";
 
   /** What MySQL lists instead of all privileges. */
   private static final Set<String> NAMES_OF_ALL =
@@ -120,7 +121,7 @@ record MysqlGrants(SortedMap<String, SortedSet<String>> byObject) {
       String name =
           word.substring(0, columns).strip().toUpperCase(Locale.ROOT).replaceAll("\\s+", " ");
       switch (name) {
-        case "USAGE", "" -> {}
+        case "USAGE", REQUIRE_SSL, "" -> {}
         case "ALL" -> known.add(ALL);
         case "GRANT" -> known.add(OPTION);
         default ->

@@ -107,6 +107,11 @@ public final class MysqlUserModule
     Spec {
       priv = priv.filter(given -> !given.equals(Value.text("")));
       tlsRequires = tlsRequires.filter(given -> !given.equals(Value.text("")));
+      // The older way to write it.
+      if (tlsRequires.isEmpty()
+          && priv.filter(given -> given.toString().contains(MysqlGrants.REQUIRE_SSL)).isPresent()) {
+        tlsRequires = Optional.of(Value.object("SSL", true));
+      }
       if (appendPrivs && subtractPrivs) {
         throw new IllegalArgumentException(
             "must not have both \"append_privs\" and \"subtract_privs\"");

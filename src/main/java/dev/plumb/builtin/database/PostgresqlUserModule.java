@@ -113,9 +113,16 @@ public final class PostgresqlUserModule
               doc =
                   "Whether each value is one string; false allows the list of search_path. Default: true.",
               example = "false")
-          Optional<Boolean> quoteConfigurationValues) {
+          Optional<Boolean> quoteConfigurationValues,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "Privileges to grant on login_db and its tables, separated by slashes. Others are kept; postgresql_privs has all kinds.",
+              example = "CONNECT/orders:SELECT,INSERT")
+          Optional<String> priv) {
 
     Spec {
+      priv.ifPresent(PostgresUserPrivileges::parse);
       expires = expires.filter(time -> !time.isEmpty());
       if (configuration.keySet().stream().anyMatch(parameter -> !parameter.matches("[\\w.]+"))) {
         throw new IllegalArgumentException("must have names of parameters in \"configuration\"");
@@ -137,6 +144,10 @@ public final class PostgresqlUserModule
     Command psql(String statements) {
       Command psql = login.psql(loginDb, PostgresLogin.setRole(sessionRole) + statements);
       return password.map(own -> login.setting(name, own, psql)).orElse(psql);
+    }
+
+    List<PostgresUserPrivileges> privileges() {
+      return PostgresUserPrivileges.parse(priv.orElse(""));
     }
 
     List<PostgresSetting> settings() {
@@ -167,6 +178,7 @@ public final class PostgresqlUserModule
       if (!configuration.isEmpty() || resetUnspecifiedConfiguration) {
         settings.add(parameters(object));
       }
+      privileges().forEach(some -> settings.add(some.setting(loginDb, name)));
       return settings;
     }
 
@@ -316,7 +328,7 @@ public final class PostgresqlUserModule
       return found.filter(user -> !user.differing().contains(IN_USE)).isEmpty()
           ? Plan.inSync()
           : Plan.of(
-              List.of(Change.of("user", "present", "absent", run(spec, "DROP ROLE " + role))),
+              List.of(Change.of("user", "present", "absent", run(spec, drop(spec)))),
               Optional.empty());
     }
     SortedSet<String> flags =
@@ -368,6 +380,15 @@ public final class PostgresqlUserModule
     due.forEach(setting -> sql.append(";\n").append(setting.statement()));
     String statements = due.isEmpty() ? sql.toString() : "BEGIN;\n" + sql + ";\nCOMMIT";
     return Plan.of(Change.withSteps(changes, List.of(run(spec, statements))), wanted);
+  }
+
+  private static String drop(Spec spec) {
+    String drop = "DROP ROLE " + quoted(spec.name());
+    return spec.privileges().isEmpty()
+        ? drop
+        : spec.privileges().stream()
+            .map(some -> some.revocation(spec.loginDb(), spec.name()) + ";\n")
+            .collect(Collectors.joining("", "BEGIN;\n", drop + ";\nCOMMIT"));
   }
 
   /** Flags that stay are left out: only a superuser may name some of them. */

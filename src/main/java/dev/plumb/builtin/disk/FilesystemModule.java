@@ -13,10 +13,13 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -32,7 +35,9 @@ public final class FilesystemModule implements TaskModule<FilesystemModule.Spec,
     XFS,
     BTRFS,
     VFAT,
-    SWAP;
+    SWAP,
+    F2FS,
+    BCACHEFS;
 
     String word() {
       return name().toLowerCase(Locale.ROOT);
@@ -57,13 +62,30 @@ public final class FilesystemModule implements TaskModule<FilesystemModule.Spec,
                   "Whether to destroy another file system on the device. A device with partitions"
                       + " is refused anyway.")
           boolean force,
-      @Arg(doc = "Options for mkfs.", example = "-L data") Optional<String> opts) {
+      @Arg(doc = "Options for mkfs.", example = "-L data") Optional<String> opts,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "Whether a file system grows to the size of its device: ext2 to ext4, or a mounted xfs.")
+          boolean resizefs) {
+
     Spec {
+      opts = opts.filter(text -> !text.isBlank());
+      if (resizefs && fstype.filter(type -> !type.word().matches("ext.|xfs")).isPresent()) {
+        throw new IllegalArgumentException(
+            "must have the type ext2, ext3, ext4 or xfs for \"resizefs\"");
+      }
       if (state == Presence.PRESENT && fstype.isEmpty()) {
         throw new IllegalArgumentException("must have an \"fstype\"");
       }
     }
   }
+
+  /** Instead of the type: the desired file system is smaller than its device. */
+  private static final String SMALLER = "smaller";
+
+  private static final ShellScript UNUSED =
+      ShellScript.of(FilesystemModule.class, "filesystem-room.sh");
 
   // blkid has a cache; -p reads the device. It ends with status 2 if it finds nothing.
   private static final String QUERY =
@@ -98,7 +120,13 @@ public final class FilesystemModule implements TaskModule<FilesystemModule.Spec,
   /** The type of the file system; empty without one. */
   @Override
   public Probe<String> probe(Spec spec) {
-    return Probe.of(Command.shell(QUERY, spec.dev().value()), FilesystemModule::parse);
+    Probe<String> type =
+        Probe.of(Command.shell(QUERY, spec.dev().value()), FilesystemModule::parse);
+    return spec.resizefs() && spec.state() == Presence.PRESENT
+        ? type.and(
+            Probe.output(UNUSED.command(spec.dev().value(), spec.fstype().orElseThrow().word())),
+            (found, room) -> room.isEmpty() ? found : SMALLER)
+        : type;
   }
 
   private static Reading<String> parse(Exec.Exited answer) {
@@ -117,6 +145,14 @@ public final class FilesystemModule implements TaskModule<FilesystemModule.Spec,
     if (found.equals(wanted)) {
       return Plan.inSync();
     }
+    if (found.equals(SMALLER)) {
+      Step grow =
+          new Step.Run(
+              Command.of(type == Type.XFS ? "xfs_growfs" : "resize2fs", spec.dev().value())
+                  .withTimeout(Duration.ofHours(1)));
+      return Plan.of(
+          List.of(Change.of("size", "smaller than the device", "the whole device", grow)), wanted);
+    }
     if (found.equals("missing")) {
       return Plan.blocked(
           "Device does not exist", "There is no device %s on the host.".formatted(spec.dev()));
@@ -130,7 +166,7 @@ public final class FilesystemModule implements TaskModule<FilesystemModule.Spec,
                   .formatted(spec.dev(), found));
     }
     boolean ext = wanted.startsWith("ext");
-    boolean forces = spec.force() && (type == Type.XFS || type == Type.BTRFS);
+    boolean forces = spec.force() && wanted.matches("xfs|btrfs|f2fs|bcachefs");
     CommandBuilder make =
         type == Type.SWAP ? new CommandBuilder("mkswap") : new CommandBuilder("mkfs", "-t", wanted);
     spec.opts().ifPresent(options -> make.add(options.strip().split("\\s+")));

@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.FileEntry;
+import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.host.text.MountEntry;
 import dev.plumb.module.Arg;
@@ -118,6 +119,10 @@ public final class MountModule
       return boot || List.of(opts.split(",")).contains("noauto") ? opts : opts + ",noauto";
     }
 
+    boolean isHostTable() {
+      return fstab.parent().value().equals("/etc");
+    }
+
     MountEntry entry() {
       return new MountEntry(
           src.orElse("none"), path.toString(), fstype.orElse("auto"), options(), dump, passno);
@@ -169,7 +174,8 @@ public final class MountModule
 
   @Override
   public List<ChangedPath> targets(Spec spec) {
-    return List.of(ChangedPath.of(spec.fstab()));
+    // The directory of another table is created if it is missing.
+    return spec.isHostTable() ? List.of(ChangedPath.of(spec.fstab())) : List.of();
   }
 
   @Override
@@ -217,6 +223,15 @@ public final class MountModule
           found.fstab().size() == 0
               ? Optional.empty()
               : Optional.of(new Content.Inline(found.fstab()));
+      if (before.isEmpty() && !spec.isHostTable()) {
+        changes.add(
+            Change.of(
+                "table",
+                "absent",
+                "present",
+                FileCommands.makeFolder(
+                    spec.fstab().parent(), Permissions.NONE, Optional.empty())));
+      }
       changes.add(
           Change.of(
               "line in " + spec.fstab(),

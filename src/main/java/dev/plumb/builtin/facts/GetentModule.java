@@ -12,6 +12,7 @@ import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Value;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,11 +104,18 @@ public final class GetentModule implements TaskModule<GetentModule.Spec, List<St
 
   @Override
   public Map<String, Value> facts(Spec spec, List<String> lines) {
-    Map<String, Value> entries = new LinkedHashMap<>();
+    Map<String, List<Value>> byKey = new LinkedHashMap<>();
     for (String line : lines) {
-      List<String> fields = List.of(spec.separator().split(line, -1));
-      entries.put(fields.getFirst(), Value.texts(fields.subList(1, fields.size())));
+      List<String> fields =
+          List.of(spec.separator().split(spec.split().isPresent() ? line : line.strip(), -1));
+      byKey
+          .computeIfAbsent(fields.getFirst(), _ -> new ArrayList<>())
+          .add(Value.texts(fields.subList(1, fields.size())));
     }
+    // As in Ansible, a key with several entries has a list of them.
+    Map<String, Value> entries = new LinkedHashMap<>();
+    byKey.forEach(
+        (key, found) -> entries.put(key, found.size() == 1 ? found.getFirst() : Value.list(found)));
     if (lines.isEmpty()) {
       spec.key().ifPresent(key -> entries.put(key, Value.nothing()));
     }

@@ -15,6 +15,7 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Canonical;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,34 +49,151 @@ public final class FirewalldModule
           Optional<String> richRule,
       @Arg(doc = "Whether to change the permanent configuration.") boolean permanent,
       @Arg(doc = "Whether to change the running firewall. Default: if not permanent.")
-          boolean immediate) {
+          boolean immediate,
+      @Canonical.Added @Arg(doc = "A protocol.", example = "ospf") Optional<String> protocol,
+      @Canonical.Added @Arg(doc = "A type of ICMP to block.", example = "echo-request")
+          Optional<String> icmpBlock,
+      @Canonical.Added
+          @Arg(
+              doc = "Whether the zone accepts only the types of ICMP that it lists.",
+              example = "true")
+          Optional<Boolean> icmpBlockInversion,
+      @Canonical.Added @Arg(doc = "Whether the zone masquerades.", example = "true")
+          Optional<Boolean> masquerade,
+      @Canonical.Added
+          @Arg(
+              doc = "Whether the zone forwards between its own interfaces and sources.",
+              example = "true")
+          Optional<Boolean> forward,
+      @Canonical.Added
+          @Arg(
+              doc = "A forwarded port: one mapping with port, proto, toport and perhaps toaddr.",
+              example = "[{port: 80, proto: tcp, toport: 8080}]")
+          List<ForwardedPort> portForward,
+      @Canonical.Added
+          @Arg(
+              doc = "The target of the zone: default, ACCEPT, DROP or %%REJECT%%. Only permanent.",
+              example = "DROP")
+          Optional<String> target,
+      @Canonical.Added
+          @Arg(
+              doc = "The time after which the running firewall drops the setting; 0 means never.",
+              example = "600")
+          Optional<Duration> timeout,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "Whether only the permanent configuration is changed while firewalld does not run.")
+          boolean offline) {
 
     Spec {
-      if (Stream.of(service, port, source, iface, richRule).filter(Optional::isPresent).count()
-          != 1) {
+      zone = zone.filter(name -> !name.isEmpty());
+      long settings =
+          portForward.size()
+              + Stream.of(
+                      service,
+                      port,
+                      source,
+                      iface,
+                      richRule,
+                      protocol,
+                      icmpBlock,
+                      icmpBlockInversion,
+                      masquerade,
+                      forward,
+                      target)
+                  .filter(Optional::isPresent)
+                  .count();
+      if (settings > 1 || (settings == 0 && zone.isEmpty())) {
         throw new IllegalArgumentException(
-            "must have exactly one of \"service\", \"port\", \"source\", \"interface\" and"
-                + " \"rich_rule\"");
+            "must have one setting, such as \"service\" or \"port\", or only a \"zone\"");
       }
-      immediate |= !permanent;
+      if ((settings == 0 || target.isPresent() || offline) && !permanent) {
+        throw new IllegalArgumentException(
+            "must have \"permanent: true\" for a zone, its \"target\", and \"offline\"");
+      }
+      immediate = (immediate || !permanent) && settings > 0 && target.isEmpty();
     }
 
+    /** A switch that is false turns the state around. */
     boolean enabled() {
-      return state == Wanted.ENABLED || state == Wanted.PRESENT;
+      return (state == Wanted.ENABLED || state == Wanted.PRESENT)
+          == icmpBlockInversion.or(() -> masquerade).or(() -> forward).orElse(true);
+    }
+
+    /** Returns what follows {@code --add-}; nothing for a zone and its target. */
+    Optional<String> setting() {
+      return Stream.of(
+              service.map("service="::concat),
+              port.map("port="::concat),
+              source.map("source="::concat),
+              iface.map("interface="::concat),
+              richRule.map("rich-rule="::concat),
+              protocol.map("protocol="::concat),
+              icmpBlock.map("icmp-block="::concat),
+              icmpBlockInversion.map(_ -> "icmp-block-inversion"),
+              masquerade.map(_ -> "masquerade"),
+              forward.map(_ -> "forward"),
+              portForward.stream().findFirst().map(forwarded -> "forward-port=" + forwarded))
+          .flatMap(Optional::stream)
+          .findFirst();
     }
 
     /** The command for {@code add}, {@code remove} or {@code query}. */
     Command command(String verb, boolean inPermanent) {
-      CommandBuilder command = new CommandBuilder("firewall-cmd").addIf(inPermanent, "--permanent");
-      zone.ifPresent(name -> command.add("--zone=" + name));
-      service.ifPresent(name -> command.add("--" + verb + "-service=" + name));
-      port.ifPresent(name -> command.add("--" + verb + "-port=" + name));
-      source.ifPresent(name -> command.add("--" + verb + "-source=" + name));
-      iface.ifPresent(name -> command.add("--" + verb + "-interface=" + name));
-      richRule.ifPresent(name -> command.add("--" + verb + "-rich-rule=" + name));
-      return command.build();
+      List<String> words = new ArrayList<>(inPermanent ? List.of("--permanent") : List.of());
+      boolean adds = verb.equals("add");
+      if (setting().isEmpty() && target.isEmpty()) {
+        words.add(
+            verb.equals("query")
+                ? "--get-zones"
+                : (adds ? "--new-zone=" : "--delete-zone=") + zone.orElseThrow());
+      } else {
+        zone.ifPresent(name -> words.add("--zone=" + name));
+        words.add(
+            target
+                .map(
+                    name ->
+                        verb.equals("query")
+                            ? "--get-target"
+                            : "--set-target=" + (adds ? name : "default"))
+                .orElseGet(() -> "--" + verb + "-" + setting().orElseThrow()));
+        timeout
+            .filter(time -> adds && !inPermanent && time.isPositive())
+            .ifPresent(time -> words.add("--timeout=" + time.toSeconds()));
+      }
+      String[] options = words.toArray(String[]::new);
+      return offline
+          ? Command.shell(PERHAPS_OFFLINE, options)
+          : new CommandBuilder("firewall-cmd").add(options).build();
     }
   }
+
+  /** A port that the firewall forwards. */
+  record ForwardedPort(
+      @Arg(doc = "The port or range.", example = "80") String port,
+      @Arg(doc = "tcp or udp.", example = "tcp") String proto,
+      @Arg(doc = "The new port.", example = "8080") String toport,
+      @Arg(doc = "The new address.", example = "192.0.2.8") Optional<String> toaddr) {
+
+    @Override
+    public String toString() {
+      return "port=%s:proto=%s:toport=%s%s"
+          .formatted(port, proto, toport, toaddr.map(":toaddr="::concat).orElse(""));
+    }
+  }
+
+  /** Without the daemon, there is no running firewall to differ from the task. */
+  private static final String PERHAPS_OFFLINE =
+      """
+      # firewall-cmd
+      ! firewall-cmd --state >/dev/null 2>&1 || exec firewall-cmd "$@"
+      [ "$1" = --permanent ] || { echo offline; exit 0; }
+      shift
+      # There, --remove-service is an old option that takes no zone.
+      for word; do shift; case $word in --remove-service=*) word=--remove-service-from-zone=${word#*=} ;; esac; set -- "$@" "$word"; done
+      exec firewall-offline-cmd "$@"
+      """;
 
   record State(boolean running, boolean permanent) {}
 
@@ -92,14 +210,8 @@ public final class FirewalldModule
             ResourceUse.of(
                     Resource.of(
                         "firewalld setting",
-                        List.of(
-                            spec.zone(),
-                            spec.service(),
-                            spec.port(),
-                            spec.source(),
-                            spec.iface(),
-                            spec.richRule())),
-                    spec.state() == Wanted.ENABLED || spec.state() == Wanted.PRESENT)
+                        List.of(spec.zone(), spec.setting(), spec.target().isPresent())),
+                    spec.enabled())
                 .with("permanent", spec.permanent())
                 .with("immediate", spec.immediate()))
         .with(Footprint.Reach.OTHER_FILES);
@@ -116,7 +228,19 @@ public final class FirewalldModule
 
   /** firewall-cmd answers "yes" with status 0 and "no" with status 1. */
   private static Probe<Boolean> query(Spec spec, boolean permanent) {
-    return Probe.of(spec.command("query", permanent), FirewalldModule::parse);
+    Command query = spec.command("query", permanent);
+    if (spec.setting().isEmpty()) {
+      // The answer is the target, or all zones.
+      String name = spec.target().or(spec::zone).orElseThrow().replace("%", "");
+      return Probe.output(query)
+          .map(
+              answer ->
+                  List.of(answer.replace("%", "").split("\\s+")).contains(name)
+                      && (spec.enabled() || !name.equals("default")));
+    }
+    return Probe.of(
+        query,
+        answer -> answer.out().equals("offline\n") ? Reading.of(spec.enabled()) : parse(answer));
   }
 
   static Reading<Boolean> parse(Exec.Exited answer) {

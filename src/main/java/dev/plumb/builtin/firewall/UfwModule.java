@@ -15,6 +15,7 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Canonical;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,14 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
   enum Firewall {
     ENABLED,
     DISABLED,
-    RELOADED
+    RELOADED,
+    RESET
+  }
+
+  /** What the number of a rule counts from. */
+  enum InsertOrigin {
+    ZERO,
+    FIRST_IPV4
   }
 
   /** What a rule or a policy does with a packet. */
@@ -63,7 +71,10 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
   }
 
   record Spec(
-      @Arg(doc = "Whether ufw runs, now and after a reboot.", example = "enabled")
+      @Arg(
+              doc =
+                  "Whether ufw runs, now and after a reboot. reset disables it and removes all rules, in every run.",
+              example = "enabled")
           Optional<Firewall> state,
       @Arg(
               doc = "The policy for packets that no rule matches, in the given direction.",
@@ -74,7 +85,8 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
           Optional<Direction> direction,
       @Arg(doc = "Adds a rule that does this.", example = "allow") Optional<Verdict> rule,
       @Arg(doc = "Whether to remove the rule instead.") boolean delete,
-      @Arg(doc = "The protocol of the rule.", example = "tcp") Optional<String> proto,
+      @Arg(doc = "The protocol of the rule.", example = "tcp", aliases = "protocol")
+          Optional<String> proto,
       @Arg(doc = "The port or range of the rule.", example = "443", aliases = "port")
           Optional<String> toPort,
       @Arg(
@@ -99,9 +111,37 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
       @Arg(doc = "Whether the rule is for forwarded packets.") boolean route,
       @Arg(doc = "Whether the rule logs new connections.") boolean log,
       @Arg(doc = "How much ufw logs: off, on, low, medium, high or full.", example = "low")
-          Optional<String> logging) {
+          Optional<String> logging,
+      @Canonical.Added
+          @Arg(doc = "With route: the incoming interface.", example = "eth0", aliases = "if_in")
+          Optional<String> interfaceIn,
+      @Canonical.Added
+          @Arg(doc = "With route: the outgoing interface.", example = "eth1", aliases = "if_out")
+          Optional<String> interfaceOut,
+      @Canonical.Added
+          @Arg(doc = "The number of a new rule. Default: after all others.", example = "1")
+          Optional<Integer> insert,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "What \"insert\" counts from: with zero the first rule is 1, with first-ipv4 it is 0.",
+              example = "first-ipv4",
+              defaultValue = "zero")
+          InsertOrigin insertRelativeTo) {
 
     Spec {
+      proto = given(proto);
+      toPort = given(toPort);
+      fromIp = given(fromIp);
+      fromPort = given(fromPort);
+      toIp = given(toIp);
+      name = given(name);
+      iface = given(iface);
+      comment = given(comment);
+      if (state.equals(Optional.of(Firewall.RESET))
+          && (policy.isPresent() || rule.isPresent() || logging.isPresent())) {
+        throw new IllegalArgumentException("must have nothing else with \"state: reset\"");
+      }
       if (state.isEmpty() && policy.isEmpty() && rule.isEmpty() && logging.isEmpty()) {
         throw new IllegalArgumentException(
             "must have a \"state\", \"default\", \"rule\" or \"logging\"");
@@ -115,16 +155,31 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
       }
     }
 
+    private static Optional<String> given(Optional<String> text) {
+      return text.filter(value -> !value.isEmpty());
+    }
+
     /** The words of the rule behind {@code ufw}. */
     Command command(String... options) {
       boolean in = direction.orElse(Direction.IN).isIn();
+      Optional<Integer> position =
+          insert
+              .filter(_ -> !delete)
+              .map(number -> insertRelativeTo == InsertOrigin.ZERO ? number : number + 1);
       return new CommandBuilder("ufw")
           .add(options)
           .addIf(route, "route")
           .addIf(delete, "delete")
+          // "insert 1" fails without a rule, and for IPv6 behind the rules of IPv4.
+          .addIf(position.equals(Optional.of(1)), "prepend")
+          .option("insert", position.filter(number -> number != 1))
           .add(rule.orElseThrow().word())
           .addIf(direction.isPresent() || iface.isPresent(), in ? "in" : "out")
           .option("on", iface)
+          .addIf(interfaceIn.isPresent(), "in")
+          .option("on", interfaceIn)
+          .addIf(interfaceOut.isPresent(), "out")
+          .option("on", interfaceOut)
           .addIf(log, "log")
           .add("from", fromIp.orElse("any"))
           .option("port", fromPort)
@@ -186,6 +241,8 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
               spec.direction(),
               spec.route(),
               spec.iface(),
+              spec.interfaceIn(),
+              spec.interfaceOut(),
               spec.proto(),
               spec.fromIp(),
               spec.fromPort(),
@@ -202,7 +259,9 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
             spec.state().stream()
                 .map(
                     state ->
-                        ResourceUse.of(Resource.of("ufw firewall"), state != Firewall.DISABLED)))
+                        ResourceUse.of(
+                            Resource.of("ufw firewall"),
+                            state != Firewall.DISABLED && state != Firewall.RESET)))
         .with(
             spec.policy().stream()
                 .map(
@@ -261,6 +320,11 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
 
   @Override
   public Plan<State> plan(Spec spec, State state) {
+    if (spec.state().equals(Optional.of(Firewall.RESET))) {
+      return new Plan.Action<>(
+          List.of(Change.of("firewall", "as it is", "reset", Step.run("ufw", "--force", "reset"))),
+          Plan.CheckVerdict.CHANGES);
+    }
     List<Change> changes = new ArrayList<>();
     Map<String, String> policies = new TreeMap<>(state.policies());
     if (!state.ruleIsSet()) {

@@ -78,9 +78,32 @@ public final class IptablesChainModule
           ChainChecks.otherFilterInUse(spec.table(), table)
               .or(() -> found.persisted().flatMap(ChainPersistence::missingSystemd))
               .or(found.spelling()::rejection)
+              .or(() -> nameInUse(spec, table))
               .<Plan<ObservedChain>>map(Plan::blocked)
               .orElseGet(() -> plan(spec, found, table));
     };
+  }
+
+  /** Returns the other built-in chain that jumps to the task's separate chain, if there is one. */
+  private static Optional<String> otherOwner(IptablesChainSpec spec, TableState.Table table) {
+    return spec.table().table().chains().stream()
+        .filter(
+            chain ->
+                spec.name().isPresent()
+                    && !chain.equals(spec.chain())
+                    && table.rules(chain).contains(FirewallRule.jumpTo(spec.ownChain())))
+        .findFirst();
+  }
+
+  private static Optional<Diagnostic> nameInUse(IptablesChainSpec spec, TableState.Table table) {
+    return otherOwner(spec, table)
+        .filter(_ -> spec.state() == Presence.PRESENT)
+        .map(
+            other ->
+                Diagnostic.error(
+                    "Name is in use",
+                    "%s has the rules of the chain %s, which this task would replace. Choose another \"name\", or first remove those rules with \"state: absent\"."
+                        .formatted(spec.ownChain(), other)));
   }
 
   private static Plan<ObservedChain> plan(
@@ -213,7 +236,7 @@ public final class IptablesChainModule
           Collections.nCopies(
               times, new TableEdit.Delete(spec.chain(), FirewallRule.jumpTo(spec.ownChain()))));
     }
-    if (own.isPresent()) {
+    if (own.isPresent() && otherOwner(spec, table).isEmpty()) {
       changes.add(Change.of("chain " + spec.ownChain(), ruleCount(own.get().rules()), "absent"));
       edits.addAll(
           List.of(new TableEdit.Flush(spec.ownChain()), new TableEdit.Remove(spec.ownChain())));

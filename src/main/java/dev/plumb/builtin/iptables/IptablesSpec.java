@@ -3,6 +3,7 @@ package dev.plumb.builtin.iptables;
 import dev.plumb.host.lockout.LockoutOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
+import dev.plumb.value.Canonical;
 import java.util.Optional;
 
 record IptablesSpec(
@@ -33,7 +34,10 @@ record IptablesSpec(
                 "Whether to create a missing chain or, with state absent and without a"
                     + " rule, to delete it.")
         boolean chainManagement,
-    LockoutOptions risk) {
+    LockoutOptions risk,
+    @Canonical.Added
+        @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb resolves no addresses.")
+        boolean numeric) {
 
   /** Where a new rule is added. */
   enum Action {

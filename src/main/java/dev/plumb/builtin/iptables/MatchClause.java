@@ -148,20 +148,18 @@ enum MatchClause {
     return switch (this) {
       case PROTOCOL -> value.matches("!?(tcp|udp|icmp|ipv6-icmp)");
       case SOURCE_PORT, DESTINATION_PORT, SOURCE_PORTS, DESTINATION_PORTS ->
-          value.matches("!?[\\d:,]+");
-      case ICMP_TYPE, ICMPV6_TYPE, UID_OWNER, GID_OWNER, LOG_LEVEL -> value.matches("!?\\d+");
+          // iptables-save leaves out a range of all ports, and prints a range of one port as that
+          // port.
+          Stream.of(value.replace("!", "").split(","))
+              .allMatch(ports -> ports.matches("([1-9]\\d*)(:(?!\\1$)[1-9]\\d*)?"));
+      case IN_INTERFACE, OUT_INTERFACE -> !value.equals("+");
+      case ICMP_TYPE, ICMPV6_TYPE, UID_OWNER, GID_OWNER, LOG_LEVEL ->
+          // Type 255 is printed as "any", and level 4 is the default.
+          value.matches("!?(0|[1-9]\\d*)")
+              && !value.endsWith("255")
+              && !(this == LOG_LEVEL && value.equals("4"));
       case REJECT_WITH -> value.matches("icmp6?-port-unreachable|tcp-reset");
-      case SOURCE,
-          DESTINATION,
-          IN_INTERFACE,
-          OUT_INTERFACE,
-          FRAGMENT,
-          TCP_FLAGS,
-          MAC_SOURCE,
-          CTSTATE,
-          COMMENT,
-          JUMP,
-          GOTO ->
+      case SOURCE, DESTINATION, FRAGMENT, TCP_FLAGS, MAC_SOURCE, CTSTATE, COMMENT, JUMP, GOTO ->
           true;
       case SRC_RANGE,
           DST_RANGE,

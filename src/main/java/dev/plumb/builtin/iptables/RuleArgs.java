@@ -1,8 +1,10 @@
 package dev.plumb.builtin.iptables;
 
 import dev.plumb.module.Arg;
+import dev.plumb.value.Canonical;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -87,15 +89,25 @@ record RuleArgs(
             doc = "With jump TEE: the address that receives a copy of the packet.",
             example = "192.0.2.7")
         Optional<String> gateway,
-    @Arg(doc = "With jump DSCP: the value to set.", example = "\"8\"")
-        Optional<String> setDscpMark) {
+    @Arg(doc = "With jump DSCP: the value to set.", example = "\"8\"") Optional<String> setDscpMark,
+    @Canonical.Added @Arg(doc = "With jump DSCP: the class to set.", example = "AF41")
+        Optional<String> setDscpMarkClass) {
 
   RuleArgs {
+    jump = jump.filter(target -> !target.isEmpty());
+    if (setDscpMarkClass
+        .filter(name -> !name.matches("(?i)BE|EF|CS[0-7]|AF[1-4][1-3]"))
+        .isPresent()) {
+      throw new IllegalArgumentException(
+          "must have a class such as EF, CS1 or AF41 as \"set_dscp_mark_class\"");
+    }
     // As in Ansible, options of a target imply it.
     if (jump.isEmpty() && rejectWith.isPresent()) {
       jump = Optional.of("REJECT");
     } else if (jump.isEmpty() && (logPrefix.isPresent() || logLevel.isPresent())) {
       jump = Optional.of("LOG");
+    } else if (jump.isEmpty() && (setDscpMark.isPresent() || setDscpMarkClass.isPresent())) {
+      jump = Optional.of("DSCP");
     }
   }
 
@@ -190,8 +202,22 @@ record RuleArgs(
     put(parts, MatchClause.TO_SOURCE, toSource);
     put(parts, MatchClause.TO_PORTS, toPorts);
     put(parts, MatchClause.GATEWAY, gateway);
-    put(parts, MatchClause.SET_DSCP, setDscpMark);
+    put(
+        parts,
+        MatchClause.SET_DSCP,
+        setDscpMark.or(() -> setDscpMarkClass.map(RuleArgs::codePoint)));
     return parts;
+  }
+
+  /** Returns the value of a class, by RFC 2474, 2597 and 3246. */
+  private static String codePoint(String name) {
+    return String.valueOf(
+        switch (name.substring(0, 2).toUpperCase(Locale.ROOT)) {
+          case "EF" -> 46;
+          case "CS" -> 8 * (name.charAt(2) - '0');
+          case "AF" -> 8 * (name.charAt(2) - '0') + 2 * (name.charAt(3) - '0');
+          default -> 0;
+        });
   }
 
   private Optional<String> tcpFlagsClause() {
@@ -214,6 +240,8 @@ record RuleArgs(
   }
 
   private static void put(Map<MatchClause, String> parts, MatchClause part, Optional<?> value) {
-    value.ifPresent(given -> parts.put(part, part.normalize(given.toString())));
+    value
+        .filter(given -> part == MatchClause.FRAGMENT || !given.toString().isEmpty())
+        .ifPresent(given -> parts.put(part, part.normalize(given.toString())));
   }
 }

@@ -8,10 +8,15 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Canonical;
+import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Reboots the host and waits until it is back. */
 public final class RebootModule implements TaskModule<RebootModule.Spec, String> {
@@ -46,21 +51,42 @@ public final class RebootModule implements TaskModule<RebootModule.Spec, String>
               doc = "The message to users that are logged in.",
               example = "Back in five minutes",
               defaultValue = "Reboot initiated by plumb")
-          String msg) {}
+          String msg,
+      @Canonical.Added
+          @Arg(
+              doc = "Directories that are searched first for the programs of reboot_command.",
+              example = "[/lib/molly-guard]")
+          List<String> searchPaths,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "A line for sh whose output differs after a reboot. Default: the kernel's boot ID.",
+              example = "uptime -s")
+          Optional<String> bootTimeCommand,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "Accepted for Ansible compatibility; ignored: the timeout of the connection applies to each attempt.",
+              example = "5")
+          Optional<Duration> connectTimeout) {}
 
   // The answer must arrive before the host goes down.
   private static final String REBOOT =
       """
       # reboot
       { wall "$3" || :; } </dev/null >/dev/null 2>&1
-      setsid /bin/sh -c 'sleep "$1"; eval "$2"' sh "$1" "$2" </dev/null >/dev/null 2>&1 &
+      PATH=${SEARCH_PATHS:+$SEARCH_PATHS:}$PATH setsid /bin/sh -c 'sleep "$1"; eval "$2"' sh "$1" "$2" </dev/null >/dev/null 2>&1 &
       """;
 
   // A connection that still reaches the old system is cut when that goes down, and made again.
   private static final String IS_BACK =
       """
       # wait for the reboot
-      while [ "$(cat /proc/sys/kernel/random/boot_id)" = "$1" ] && [ "$(stat -c %Y /proc/1)" = "$2" ]; do sleep 1; done
+      if [ "$BOOT_TIME_COMMAND" ]; then
+        while [ "$(/bin/sh -c "$BOOT_TIME_COMMAND" | cksum | tr ' ' -)" = "$1" ]; do sleep 1; done
+      else
+        while [ "$(cat /proc/sys/kernel/random/boot_id)" = "$1" ] && [ "$(stat -c %Y /proc/1)" = "$2" ]; do sleep 1; done
+      fi
       i=0
       until /bin/sh -c "$3"; do
         i=$((i + 1))
@@ -89,7 +115,14 @@ public final class RebootModule implements TaskModule<RebootModule.Spec, String>
   /** The id of the running system, and when its first process started: containers share the id. */
   @Override
   public Probe<String> probe(Spec spec) {
-    return Probe.output(Command.shell(QUERY));
+    return Probe.output(
+        spec.bootTimeCommand()
+            .map(
+                line ->
+                    Command.shell(
+                        "# boot time\nboot=$(/bin/sh -c \"$1\") || exit\n/bin/sh -c \"$1\" | cksum | tr ' ' -",
+                        line))
+            .orElse(Command.shell(QUERY)));
   }
 
   @Override
@@ -99,10 +132,14 @@ public final class RebootModule implements TaskModule<RebootModule.Spec, String>
     Step reboot =
         new Step.Run(
             Command.shell(
-                REBOOT,
-                String.valueOf(spec.preRebootDelay().toSeconds() + 1),
-                spec.rebootCommand(),
-                spec.msg()));
+                    REBOOT,
+                    String.valueOf(spec.preRebootDelay().toSeconds() + 1),
+                    spec.rebootCommand(),
+                    spec.msg())
+                .withEnvironment(
+                    spec.searchPaths().isEmpty()
+                        ? Map.of()
+                        : Map.of("SEARCH_PATHS", String.join(":", spec.searchPaths()))));
     Step back =
         new Step.Reconnect(
             Command.shell(
@@ -111,11 +148,20 @@ public final class RebootModule implements TaskModule<RebootModule.Spec, String>
                     ids[ids.length - 1],
                     spec.testCommand(),
                     String.valueOf(seconds))
-                .withTimeout(spec.rebootTimeout()),
+                .withTimeout(spec.rebootTimeout())
+                .withEnvironment(
+                    spec.bootTimeCommand()
+                        .map(line -> Map.of("BOOT_TIME_COMMAND", line))
+                        .orElse(Map.of())),
             spec.preRebootDelay().plus(spec.postRebootDelay()).plusSeconds(3),
             spec.rebootTimeout());
     return new Plan.Action<>(
         List.of(Change.of("system", "running", "rebooted", reboot, back)),
         Plan.CheckVerdict.CHANGES);
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, String boot, List<Exec> ran) {
+    return Map.of("rebooted", Value.bool(!ran.isEmpty()));
   }
 }

@@ -16,10 +16,13 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
+import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -50,10 +53,20 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
               example = "/etc/apt/trusted.gpg.d/example.gpg")
           Optional<RemotePath> keyring,
       @Arg(doc = "Whether apt trusts the key.", example = "absent", defaultValue = "present")
-          Presence state) {
+          Presence state,
+      @Canonical.Added
+          @Arg(
+              doc = "Whether to verify the certificate of the URL. Default: true.",
+              example = "false")
+          Optional<Boolean> validateCerts) {
 
     Spec {
-      id = id.map(text -> text.replace(" ", "").replaceFirst("^0x", "").toUpperCase(Locale.ROOT));
+      url = url.filter(text -> !text.isEmpty());
+      data = data.filter(text -> !text.isEmpty());
+      keyserver = keyserver.filter(text -> !text.isEmpty());
+      id =
+          id.filter(text -> !text.isEmpty())
+              .map(text -> text.replace(" ", "").replaceFirst("^0x", "").toUpperCase(Locale.ROOT));
       if (id.filter(text -> !text.matches("[0-9A-F]{8,40}")).isPresent()) {
         throw new IllegalArgumentException("must have an \"id\" of 8 to 40 hexadecimal digits");
       }
@@ -179,6 +192,35 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
             .orElse(key.isEmpty() ? "" : "/etc/apt/trusted.gpg.d/" + key + ".gpg");
     return Command.shell(script, source, name, file, key)
         .withInput(Bytes.utf8(spec.data().orElse("")))
+        .withEnvironment(spec.validateCerts().orElse(true) ? Map.of() : Map.of("INSECURE", "yes"))
         .withTimeout(Duration.ofMinutes(2));
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, State state, List<Exec> ran) {
+    return result(spec, state, state, ran);
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, State before, State after, List<Exec> ran) {
+    String key = after.wanted().stream().findFirst().orElse("");
+    return Value.object(
+            "id",
+            key,
+            "key_id",
+            key,
+            "fp",
+            last(16, key),
+            "short_id",
+            last(8, key),
+            "before",
+            before.trusted().stream().map(each -> last(16, each)).toList(),
+            "after",
+            after.trusted().stream().map(each -> last(16, each)).toList())
+        .map();
+  }
+
+  private static String last(int digits, String fingerprint) {
+    return fingerprint.substring(Math.max(0, fingerprint.length() - digits));
   }
 }

@@ -48,18 +48,12 @@ record AptOverrides(
         @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb needs no Python library.")
         boolean autoInstallModuleDeps) {
 
-  static final AptOverrides NONE =
-      new AptOverrides(
-          false,
-          false,
-          false,
-          false,
-          Optional.empty(),
-          false,
-          List.of(),
-          Optional.empty(),
-          Optional.empty(),
-          false);
+  static final AptOverrides NONE = retrying(Optional.empty(), Optional.empty());
+
+  static AptOverrides retrying(Optional<Integer> times, Optional<Duration> longestDelay) {
+    return new AptOverrides(
+        false, false, false, false, Optional.empty(), false, List.of(), times, longestDelay, false);
+  }
 
   /** Returns the options of apt-get that it passes to dpkg. */
   List<String> forDpkg() {

@@ -9,12 +9,16 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
+import dev.plumb.value.Value;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,9 +51,29 @@ public final class AptRepositoryModule
               doc = "Whether to update the package lists after a change.",
               defaultValue = "true",
               aliases = "update-cache")
-          boolean updateCache) {
+          boolean updateCache,
+      @Canonical.Added
+          @Arg(doc = "How often apt retries a download of the package lists.", example = "5")
+          Optional<Integer> updateCacheRetries,
+      @Canonical.Added @Arg(doc = "The longest time between those attempts.", example = "12")
+          Optional<Duration> updateCacheRetryMaxDelay,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "Accepted for Ansible compatibility; ignored: Ansible uses it only for ppa: names.",
+              example = "noble")
+          Optional<String> codename,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "Accepted for Ansible compatibility; ignored: Ansible uses it only for ppa: names.")
+          boolean validateCerts,
+      @Canonical.Added
+          @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb needs no Python library.")
+          boolean installPythonApt) {
 
     Spec {
+      filename = filename.filter(name -> !name.isEmpty());
       if (!repo.strip().matches("deb(-src)?\\s+(\\[[^]]*\\]\\s*)?\\S+\\s+\\S+.*")) {
         throw new IllegalArgumentException(
             "must have a \"repo\" such as \"deb https://apt.example.com/debian bookworm main\", but"
@@ -127,21 +151,28 @@ public final class AptRepositoryModule
           Change.of("repository", "absent", "present", write(spec, files, text, spec.file())));
     }
     if (spec.updateCache() && (!changes.isEmpty() || files.containsKey(spec.marker()))) {
-      addUpdate(changes, spec.marker());
+      addUpdate(changes, spec);
       after.remove(spec.marker());
     }
     return Plan.of(changes, after);
   }
 
   /** The marker makes the next run repeat an update that failed or was interrupted. */
-  private static void addUpdate(List<Change> changes, RemotePath marker) {
+  private static void addUpdate(List<Change> changes, Spec spec) {
+    RemotePath marker = spec.marker();
     if (!changes.isEmpty()) {
       Change first = changes.getFirst();
       List<Step> steps = new ArrayList<>(first.steps());
       steps.addFirst(Step.Write.of(marker, Content.utf8(""), Optional.of(new FileMode(0644))));
       changes.set(0, first.as(first.property(), steps));
     }
-    List<Step> steps = new ArrayList<>(List.of(AptSteps.update(AptSpec.updating())));
+    List<Step> steps =
+        new ArrayList<>(
+            List.of(
+                AptSteps.update(
+                    AptSpec.updating(
+                        AptOverrides.retrying(
+                            spec.updateCacheRetries(), spec.updateCacheRetryMaxDelay())))));
     steps.add(FileCommands.remove(marker, false));
     changes.add(Change.of("package lists", "as they are", "current", steps.toArray(Step[]::new)));
   }
@@ -197,11 +228,40 @@ public final class AptRepositoryModule
   }
 
   private static boolean is(Spec spec, String line) {
-    return normal(line).equals(normal(spec.repo()));
+    // apt reads a URL with and without its last slash alike, and warns about the second line.
+    return normal(line)
+        .replaceFirst("(://\\S+)/ ", "$1 ")
+        .equals(normal(spec.repo()).replaceFirst("(://\\S+)/ ", "$1 "));
   }
 
   /** The line without a comment and with single spaces. */
   private static String normal(String line) {
     return line.replaceFirst("\\s#.*$", "").strip().replaceAll("\\s+", " ");
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, Map<RemotePath, String> files, List<Exec> ran) {
+    return result(spec, files, files, ran);
+  }
+
+  @Override
+  public Map<String, Value> result(
+      Spec spec, Map<RemotePath, String> before, Map<RemotePath, String> after, List<Exec> ran) {
+    return Value.object(
+            "repo",
+            spec.repo(),
+            "sources_added",
+            onlyIn(after, before, spec),
+            "sources_removed",
+            onlyIn(before, after, spec))
+        .map();
+  }
+
+  private static List<RemotePath> onlyIn(
+      Map<RemotePath, String> files, Map<RemotePath, String> others, Spec spec) {
+    return files.keySet().stream()
+        .filter(file -> !others.containsKey(file) && !file.equals(spec.marker()))
+        .sorted()
+        .toList();
   }
 }

@@ -12,10 +12,13 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
+import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.RemotePath;
+import dev.plumb.value.Value;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -149,5 +152,37 @@ public final class DpkgDivertModule
             "File has another diversion",
             "%s is diverted to %s by %s. To replace that diversion, set:\n    force: true"
                 .formatted(spec.path(), found.get().to(), found.get().holder()));
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, Optional<Diversion> found, List<Exec> ran) {
+    return result(spec, found, found, ran);
+  }
+
+  @Override
+  public Map<String, Value> result(
+      Spec spec, Optional<Diversion> before, Optional<Diversion> after, List<Exec> ran) {
+    List<Change> changes =
+        plan(spec, before) instanceof Plan.Needed<Optional<Diversion>> needed
+            ? needed.changes()
+            : List.of();
+    return Value.object(
+            "diversion",
+                Value.object(
+                    "path",
+                    spec.path(),
+                    "divert",
+                    after.map(Diversion::to),
+                    "holder",
+                    after.map(Diversion::holder),
+                    "state",
+                    after.isPresent() ? "present" : "absent"),
+            "commands",
+                changes.stream()
+                    .flatMap(change -> change.steps().stream())
+                    .map(step -> ((Step.Run) step).command())
+                    .toList(),
+            "messages", AptModule.output(ran).getOrDefault("stdout_lines", Value.nothing()))
+        .map();
   }
 }

@@ -7,10 +7,18 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Canonical;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Manages the signing keys that rpm trusts. */
 public final class RpmKeyModule implements TaskModule<RpmKeyModule.Spec, Boolean> {
@@ -21,7 +29,30 @@ public final class RpmKeyModule implements TaskModule<RpmKeyModule.Spec, Boolean
               example = "https://example.com/RPM-GPG-KEY")
           String key,
       @Arg(doc = "Whether rpm trusts it.", example = "absent", defaultValue = "present")
-          Presence state) {
+          Presence state,
+      @Canonical.Added
+          @Arg(
+              doc = "The fingerprints, of which the key must have one.",
+              example = "EBC6 E12C 62B1 C734 026B 2122 A20E 5214 6B8D 79E6")
+          List<String> fingerprint,
+      @Canonical.Added
+          @Arg(
+              doc = "Whether to verify the certificate of the URL. Default: true.",
+              example = "false")
+          Optional<Boolean> validateCerts) {
+
+    Command command(ShellScript script) {
+      String allowed =
+          fingerprint.stream()
+              .map(digits -> digits.replace(" ", "").toUpperCase(Locale.ROOT))
+              .collect(Collectors.joining(" "))
+              .strip();
+      Map<String, String> environment =
+          new TreeMap<>(
+              Map.of("FINGERPRINTS", allowed, "INSECURE", validateCerts.orElse(true) ? "" : "yes"));
+      environment.values().removeIf(String::isEmpty);
+      return script.command(key).withEnvironment(environment);
+    }
 
     Spec {
       if (state == Presence.PRESENT && !key.contains("/")) {
@@ -31,6 +62,8 @@ public final class RpmKeyModule implements TaskModule<RpmKeyModule.Spec, Boolean
   }
 
   private static final ShellScript QUERY = ShellScript.of(RpmKeyModule.class, "rpm-key-query.sh");
+
+  private static final ShellScript IMPORT = ShellScript.of(RpmKeyModule.class, "rpm-key-import.sh");
 
   private static final ShellScript REMOVE = ShellScript.of(RpmKeyModule.class, "rpm-key-remove.sh");
 
@@ -48,7 +81,7 @@ public final class RpmKeyModule implements TaskModule<RpmKeyModule.Spec, Boolean
 
   @Override
   public Probe<Boolean> probe(Spec spec) {
-    return Probe.holds(QUERY.command(spec.key()).withTimeout(Duration.ofMinutes(1)));
+    return Probe.holds(spec.command(QUERY).withTimeout(Duration.ofMinutes(1)));
   }
 
   @Override
@@ -58,7 +91,7 @@ public final class RpmKeyModule implements TaskModule<RpmKeyModule.Spec, Boolean
         trusted,
         spec.state() == Presence.PRESENT,
         spec.state() == Presence.PRESENT
-            ? Step.run("rpm", "--import", spec.key())
-            : new Step.Run(REMOVE.command(spec.key())));
+            ? new Step.Run(spec.command(IMPORT))
+            : new Step.Run(spec.command(REMOVE)));
   }
 }

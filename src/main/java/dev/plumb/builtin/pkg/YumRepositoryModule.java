@@ -9,6 +9,7 @@ import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,18 +49,35 @@ public final class YumRepositoryModule implements TextFileModule<YumRepositoryMo
           Optional<Boolean> skipIfUnavailable,
       @Arg(doc = "Whether its packages may replace packages of modules.", example = "true")
           Optional<Boolean> moduleHotfixes,
-      @Arg(doc = "Packages to omit.", example = "[kernel*]") List<String> exclude,
+      @Arg(doc = "Packages to omit.", example = "[kernel*]", aliases = "excludepkgs")
+          List<String> exclude,
       @Arg(doc = "The only packages to use.", example = "[nginx*]") List<String> includepkgs,
-      @Arg(doc = "Whether to check certificates.", example = "true") Optional<Boolean> sslverify,
-      @Arg(doc = "The file with certificates of authorities.", example = "/etc/pki/ca.pem")
+      @Arg(doc = "Whether to check certificates.", example = "true", aliases = "validate_certs")
+          Optional<Boolean> sslverify,
+      @Arg(
+              doc = "The file with certificates of authorities.",
+              example = "/etc/pki/ca.pem",
+              aliases = "ca_cert")
           Optional<String> sslcacert,
-      @Arg(doc = "The client certificate.", example = "/etc/pki/client.pem")
+      @Arg(
+              doc = "The client certificate.",
+              example = "/etc/pki/client.pem",
+              aliases = "client_cert")
           Optional<String> sslclientcert,
-      @Arg(doc = "The key of the client certificate.", example = "/etc/pki/client.key")
+      @Arg(
+              doc = "The key of the client certificate.",
+              example = "/etc/pki/client.key",
+              aliases = "client_key")
           Optional<String> sslclientkey,
       Permissions access,
       WriteOptions write,
-      FileLabels labels)
+      FileLabels labels,
+      @Canonical.Added
+          @Arg(
+              doc = "The directory of the file. Default: /etc/yum.repos.d.",
+              example = "/etc/dnf/repos.d")
+          Optional<RemotePath> reposdir,
+      @Canonical.Added YumRepositorySettings settings)
       implements LabelledModule.Labelled {
 
     Spec {
@@ -93,6 +111,7 @@ public final class YumRepositoryModule implements TextFileModule<YumRepositoryMo
       lines.put("sslcacert", sslcacert);
       lines.put("sslclientcert", sslclientcert);
       lines.put("sslclientkey", sslclientkey);
+      settings.addTo(lines);
       StringBuilder text = new StringBuilder("[" + name + "]\n");
       lines.forEach(
           (key, value) -> {
@@ -115,7 +134,7 @@ public final class YumRepositoryModule implements TextFileModule<YumRepositoryMo
   public FileOptions options(Spec spec) {
     String file = spec.file().orElse(spec.name()).replaceFirst("[.]repo$", "");
     return new FileOptions(
-        RemotePath.of("/etc/yum.repos.d/" + file + ".repo"),
+        spec.reposdir().orElse(RemotePath.of("/etc/yum.repos.d")).child(file + ".repo"),
         spec.access(),
         spec.write(),
         Optional.empty(),

@@ -14,6 +14,7 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Canonical;
 
 /** Sets a boolean of SELinux, at once and optionally for later boots. */
 public final class SebooleanModule
@@ -22,7 +23,10 @@ public final class SebooleanModule
   record Spec(
       @Arg(doc = "The boolean.", example = "httpd_can_network_connect") String name,
       @Arg(doc = "Its value.", example = "true") Boolean state,
-      @Arg(doc = "Whether the value is kept after a reboot.") boolean persistent) {
+      @Arg(doc = "Whether the value is kept after a reboot.") boolean persistent,
+      @Canonical.Added
+          @Arg(doc = "Whether to set the stored value without asking the kernel, as in a chroot.")
+          boolean ignoreSelinuxState) {
 
     Spec {
       if (!name.matches("\\w+")) {
@@ -44,8 +48,10 @@ public final class SebooleanModule
   private static final String QUERY =
       """
       # SELinux boolean
-      v=$(getsebool "$1") || exit
-      printf '%s\\n' "${v##* }"
+      if [ "$3" != true ]; then
+        v=$(getsebool "$1") || exit
+        printf '%s\\n' "${v##* }"
+      fi
       [ "$2" = true ] || exit 0
       b=$(semanage boolean -l -n) || exit
       printf '%s\\n' "$b" | sed -n "s/^$1 *([a-z]* *, *\\([a-z]*\\)).*/\\1/p"
@@ -70,7 +76,11 @@ public final class SebooleanModule
   @Override
   public Probe<State> probe(Spec spec) {
     return Probe.of(
-        Command.shell(QUERY, spec.name(), String.valueOf(spec.persistent())),
+        Command.shell(
+            QUERY,
+            spec.name(),
+            String.valueOf(spec.persistent() || spec.ignoreSelinuxState()),
+            String.valueOf(spec.ignoreSelinuxState())),
         SebooleanModule::parse);
   }
 
@@ -83,6 +93,18 @@ public final class SebooleanModule
 
   @Override
   public Plan<State> plan(Spec spec, State state) {
+    if (spec.ignoreSelinuxState()) {
+      Step store =
+          Step.run(
+              "semanage",
+              "boolean",
+              "--modify",
+              "--noreload",
+              spec.state() ? "--on" : "--off",
+              spec.name());
+      return Plan.converge("at boot", state.atBoot(), spec.state(), store)
+          .map(value -> new State(value, value));
+    }
     return Plan.converge(
         state,
         new State(spec.state(), spec.persistent() ? spec.state() : state.atBoot()),

@@ -47,9 +47,15 @@ final class ServicePlanner {
       return Plan.blocked(obstacle.get());
     }
     planReload();
-    planMask();
+    // systemctl neither enables nor disables a masked unit.
+    if (!masked) {
+      planMask();
+    }
     // Enabling goes before starting: a host that reboots half way then comes up as asked.
     planEnabled();
+    if (masked) {
+      planMask();
+    }
     Optional<Plan<UnitState>> waits = planRunning();
     if (waits.isPresent()) {
       return waits.get();

@@ -44,6 +44,12 @@ record Crontab(List<String> lines) {
   Crontab withJob(String name, Optional<String> line, Marker style) {
     List<String> changed = new ArrayList<>(lines);
     int marker = marker(name);
+    int unmarked = line.map(job -> lines.indexOf(Bytes.line(job))).orElse(-1);
+    if (marker < 0 && unmarked >= 0 && (unmarked == 0 || isJob(unmarked - 1))) {
+      // The job was written manually; a second line would run it twice.
+      changed.add(unmarked, Bytes.line((style == Marker.ANSIBLE ? ANSIBLE_MARKER : MARKER) + name));
+      return new Crontab(changed);
+    }
     if (marker >= 0 && isJob(marker + 1)) {
       changed.remove(marker + 1);
     }

@@ -10,6 +10,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Content;
@@ -18,6 +19,7 @@ import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Sets the host name: that of the running kernel, and the one in /etc/hostname. */
 public final class HostnameModule
@@ -59,7 +61,7 @@ public final class HostnameModule
   @Override
   public Probe<State> probe(Spec spec) {
     return Probe.combine(
-        Probe.output("uname", "-n"), TextFile.probe(FILE).map(f -> f.text().strip()), State::new);
+        Probe.output("uname", "-n"), TextFile.probe(FILE).map(HostnameModule::name), State::new);
   }
 
   @Override
@@ -86,5 +88,19 @@ public final class HostnameModule
         Value.text(state.running()),
         "ansible_hostname",
         Value.text(state.running().split("\\.")[0]));
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, State state, List<Exec> ran) {
+    return Value.object("name", spec.name(), "ansible_facts", facts(spec, state)).map();
+  }
+
+  /** The file can have comments; see hostname(5). */
+  private static String name(TextFile file) {
+    return file.text()
+        .lines()
+        .map(String::strip)
+        .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+        .collect(Collectors.joining("\n"));
   }
 }

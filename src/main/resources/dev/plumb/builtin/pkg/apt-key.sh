@@ -3,7 +3,7 @@
 # include gpg-functions.sh
 key() {
   case $1 in
-    url) curl -fsSL -- "$2" || wget -qO- -- "$2" ;;
+    url) curl -fsSL ${INSECURE:+-k} -- "$2" || wget -qO- ${INSECURE:+--no-check-certificate} -- "$2" ;;
     file) cat -- "$2" ;;
     *) cat ;;
   esac

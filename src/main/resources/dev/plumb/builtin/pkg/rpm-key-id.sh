@@ -5,9 +5,12 @@ key=$1
 case $key in
   */*)
 # include gpg-functions.sh
-    case $key in /*) cat -- "$key" ;; *) curl -fsSL -- "$key" ;; esac >"$gpg_home/key" || exit 2
+    case $key in /*) cat -- "$key" ;; *) curl -fsSL ${INSECURE:+-k} -- "$key" ;; esac >"$gpg_home/key" || exit 2
     key=$(prints "$gpg_home/key" | head -n 1)
-    [ "$key" ] || { echo "no key could be read from $1" >&2; exit 2; } ;;
+    [ "$key" ] || { echo "no key could be read from $1" >&2; exit 2; }
+    for found in ${FINGERPRINTS:+$(prints "$gpg_home/key")}; do
+      case " $FINGERPRINTS " in *" $found "*) ;; *) echo "$1 has a key with the fingerprint $found, which the task does not list" >&2; exit 2 ;; esac
+    done ;;
 esac
 key=$(printf '%s' "${key#0[xX]}" | tr -d ' ' | tr A-F a-f)
 packages=$(rpm -qa 'gpg-pubkey*') || exit 2

@@ -362,7 +362,7 @@ class IptablesChainModuleTest {
             + " destination, destination_port, destination_ports, dst_range, fragment, gateway,"
             + " gid_owner, go_to, icmp_type, in_interface, jump, limit, limit_burst, log_level,"
             + " log_prefix, mac_source, match, match_set, match_set_flags, out_interface, protocol,"
-            + " reject_with, set_dscp_mark, source, source_port, source_ports, src_range, syn,"
+            + " reject_with, set_dscp_mark, set_dscp_mark_class, source, source_port, source_ports, src_range, syn,"
             + " tcp_flags, to_destination, to_ports, to_source, uid_owner.\n"
             + "Did you mean \"source\"?",
         "Invalid argument: The argument \"source\" must be an address or network such as"

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +35,9 @@ class RpmKeyModuleTest {
         Files.writeString(
             folder.resolve("rpm"), "#!/bin/sh\necho gpg-pubkey-" + name + "-6b2fabb8\n");
     Files.setPosixFilePermissions(rpm, PosixFilePermissions.fromString("rwx------"));
-    Probe<Boolean> probe = new RpmKeyModule().probe(new RpmKeyModule.Spec(id, Presence.ABSENT));
+    Probe<Boolean> probe =
+        new RpmKeyModule()
+            .probe(new RpmKeyModule.Spec(id, Presence.ABSENT, List.of(), Optional.empty()));
     Map<String, String> path = Map.of("PATH", folder + ":/usr/bin:/bin");
 
     assertThat(

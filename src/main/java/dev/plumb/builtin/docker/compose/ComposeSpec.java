@@ -1,7 +1,9 @@
 package dev.plumb.builtin.docker.compose;
 
+import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.module.Arg;
 import dev.plumb.remote.CommandBuilder;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -70,7 +72,19 @@ record ComposeSpec(
         Optional<Integer> timeout,
     @Arg(doc = "Whether to wait until the containers run and are healthy.", aliases = "wait")
         boolean awaitStart,
-    @Arg(doc = "The most seconds to wait.", example = "60") Optional<Integer> waitTimeout) {
+    @Arg(doc = "The most seconds to wait.", example = "60") Optional<Integer> waitTimeout,
+    @Canonical.Added
+        @Arg(doc = "Accepted for Ansible compatibility; ignored: compose gets no input.")
+        boolean assumeYes,
+    @Canonical.Added
+        @Arg(doc = "Accepted for Ansible compatibility; ignored: compose reports missing files.")
+        boolean checkFilesExisting,
+    @Canonical.Added
+        @Arg(
+            doc = "Accepted for Ansible compatibility; ignored: a change is one of the containers.")
+        boolean ignoreBuildEvents,
+    @Canonical.Added DockerClient client)
+    implements DockerClient.Owner {
 
   enum State {
     PRESENT,

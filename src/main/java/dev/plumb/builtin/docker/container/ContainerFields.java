@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,6 +29,11 @@ record ContainerFields(SortedMap<String, String> values) {
 
   /** How a network mode that names another container begins. */
   static final String SHARED = "container:";
+
+  static final String PAUSED = "paused";
+
+  private static final String ENV_FILE = "env_file";
+  private static final String APPLIED = "applied";
 
   ContainerFields {
     values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
@@ -47,12 +53,19 @@ record ContainerFields(SortedMap<String, String> values) {
       all.put(
           "mounts " + mount.target(),
           mount(mount.type().name(), mount.source().orElse(""), mount.readOnly()));
+      mount
+          .propagation()
+          .ifPresent(mode -> all.put("mounts " + mount.target() + " propagation", mode));
+      mount
+          .tmpfsSize()
+          .ifPresent(size -> all.put("mounts " + mount.target() + " tmpfs_size", size.toString()));
     }
-    ports(spec.publishedPorts().stream().map(PublishedPort::parse).toList(), all);
+    ports(spec.ports().stream().flatMap(port -> PublishedPort.parse(port).stream()).toList(), all);
     for (ContainerNetwork network : spec.networks()) {
       String field = "networks " + network.name();
       all.put(field, "connected");
       network.ipv4Address().ifPresent(address -> all.put(field + " ipv4_address", address));
+      network.ipv6Address().ifPresent(address -> all.put(field + " ipv6_address", address));
       network.aliases().forEach(alias -> all.put(field + " alias " + alias, "set"));
     }
     spec.networkMode().ifPresent(mode -> all.put("network_mode", networkMode(mode)));
@@ -69,12 +82,16 @@ record ContainerFields(SortedMap<String, String> values) {
     spec.stopTimeout().ifPresent(time -> all.put("stop_timeout", time.toSeconds() + " s"));
     spec.healthcheck().ifPresent(check -> all.put("healthcheck", healthcheck(check)));
     all.putAll(spec.limits().fields());
+    all.putAll(CreateOption.fields(spec.options()));
+    spec.handling().envFile().ifPresent(_ -> all.put(ENV_FILE, APPLIED));
     return new ContainerFields(all);
   }
 
   /** Returns the words after the image: {@code --entrypoint} takes only one word. */
   static Optional<List<String>> arguments(ContainerSpec spec) {
-    Optional<List<String>> command = ContainerCommand.of(spec.command());
+    // Docker takes no command for the command of the image.
+    Optional<List<String>> command =
+        ContainerCommand.of(spec.command()).filter(words -> !words.isEmpty());
     return ContainerCommand.of(spec.entrypoint())
         .map(
             words -> {
@@ -108,6 +125,17 @@ record ContainerFields(SortedMap<String, String> values) {
       all.put(
           "mounts " + mount.text("Target"),
           mount(mount.text("Type"), mount.text("Source"), mount.isTrue("ReadOnly")));
+      Map.of(
+              "propagation",
+              mount.object("BindOptions").text("Propagation"),
+              "tmpfs_size",
+              mount.object("TmpfsOptions").text("SizeBytes"))
+          .forEach(
+              (option, value) -> {
+                if (!value.isEmpty()) {
+                  all.put("mounts " + mount.text("Target") + " " + option, value);
+                }
+              });
     }
     List<PublishedPort> ports = new ArrayList<>();
     for (String port : host.object("PortBindings").json().map().keySet()) {
@@ -124,6 +152,9 @@ record ContainerFields(SortedMap<String, String> values) {
       if (!address.isEmpty()) {
         all.put("networks " + network + " ipv4_address", address);
       }
+      Optional.of(in.object("IPAMConfig").text("IPv6Address"))
+          .filter(fixed -> !fixed.isEmpty())
+          .ifPresent(fixed -> all.put("networks " + network + " ipv6_address", fixed));
       in.texts("Aliases")
           .forEach(alias -> all.put("networks " + network + " alias " + alias, "set"));
     }
@@ -152,6 +183,8 @@ record ContainerFields(SortedMap<String, String> values) {
               check.number("StartPeriod")));
     }
     all.putAll(ContainerLimits.fields(host));
+    all.putAll(CreateOption.fields(shown));
+    all.put(PAUSED, Boolean.toString(shown.object("State").isTrue("Paused")));
     return new ContainerFields(all);
   }
 
@@ -163,8 +196,36 @@ record ContainerFields(SortedMap<String, String> values) {
   /** Returns the fields with a container's name where docker shows its ID. */
   ContainerFields named(String id, String name) {
     SortedMap<String, String> all = new TreeMap<>(values);
-    all.replace("network_mode", SHARED + id, SHARED + name);
+    List.of("network_mode", "ipc_mode", "pid_mode")
+        .forEach(field -> all.replace(field, SHARED + id, SHARED + name));
     return new ContainerFields(all);
+  }
+
+  ContainerFields with(String field, String value) {
+    SortedMap<String, String> all = new TreeMap<>(values);
+    all.put(field, value);
+    return new ContainerFields(all);
+  }
+
+  /**
+   * Returns the fields with whether the container has the variables of a file.
+   *
+   * @param overridden the variables that the task sets itself
+   */
+  ContainerFields comparedWith(String envFile, Set<String> overridden) {
+    Map<String, String> variables = new TreeMap<>();
+    envFile
+        .lines()
+        .map(String::stripLeading)
+        .filter(line -> !line.startsWith("#") && line.contains("="))
+        .map(line -> line.split("=", 2))
+        .forEach(pair -> variables.put(pair[0], pair[1]));
+    variables.keySet().removeAll(overridden);
+    boolean applied =
+        variables.entrySet().stream()
+            .allMatch(
+                variable -> variable.getValue().equals(values.get("env " + variable.getKey())));
+    return with(ENV_FILE, applied ? APPLIED : "changed");
   }
 
   /** Returns whether a field's value must not be shown. */
@@ -200,7 +261,7 @@ record ContainerFields(SortedMap<String, String> values) {
 
   private static String healthcheck(Healthcheck check) {
     return healthcheck(
-        List.of("CMD-SHELL", check.test()),
+        check.test(),
         check.interval().map(Duration::toNanos).orElse(0L),
         check.timeout().map(Duration::toNanos).orElse(0L),
         check.retries().map(Integer::longValue).orElse(0L),
@@ -209,9 +270,11 @@ record ContainerFields(SortedMap<String, String> values) {
 
   private static String healthcheck(
       List<String> test, long interval, long timeout, long retries, long startPeriod) {
-    return words(test)
-        + List.of(interval, timeout, retries, startPeriod).stream()
-            .map(number -> " " + number)
-            .collect(Collectors.joining());
+    return test.equals(Healthcheck.NONE)
+        ? "none"
+        : words(Healthcheck.forShell(test))
+            + List.of(interval, timeout, retries, startPeriod).stream()
+                .map(number -> " " + number)
+                .collect(Collectors.joining());
   }
 }

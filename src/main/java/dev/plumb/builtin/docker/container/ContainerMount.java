@@ -1,6 +1,8 @@
 package dev.plumb.builtin.docker.container;
 
+import dev.plumb.builtin.docker.ByteSize;
 import dev.plumb.module.Arg;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.Optional;
 
@@ -11,7 +13,11 @@ record ContainerMount(
         Optional<String> source,
     @Arg(doc = "The type: bind, volume or tmpfs.", example = "bind", defaultValue = "volume")
         Type type,
-    @Arg(doc = "Whether the mount is read-only.") boolean readOnly) {
+    @Arg(doc = "Whether the mount is read-only.") boolean readOnly,
+    @Canonical.Added @Arg(doc = "For a bind: the propagation of mounts.", example = "rslave")
+        Optional<String> propagation,
+    @Canonical.Added @Arg(doc = "For a tmpfs: its size.", example = "64M")
+        Optional<ByteSize> tmpfsSize) {
 
   enum Type {
     BIND,

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -23,6 +22,25 @@ import java.util.stream.Collectors;
 final class ContainerPlanner {
 
   private static final String HEALTHY = "healthy";
+
+  /**
+   * The arguments of which docker adds no items by itself, so that they can be compared strictly.
+   */
+  private static final Set<String> LISTS =
+      Set.of(
+          "env",
+          "labels",
+          "networks",
+          "volumes",
+          "mounts",
+          "published_ports",
+          "capabilities",
+          "cap_drop",
+          "devices",
+          "dns_servers",
+          "etc_hosts",
+          "sysctls",
+          "tmpfs");
 
   private final ContainerSpec spec;
   private final ContainerSteps steps;
@@ -55,14 +73,44 @@ final class ContainerPlanner {
     if (runs) {
       changes.add(change("running", "no", "yes", List.of(steps.start())));
     }
+    if (runs && spec.handling().waitsForEnd()) {
+      return new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES);
+    }
+    planPause(runs, false, changes);
     return new Plan.Needed<>(
         changes, replaced(requested.values(), runs, image, found.currentImage()));
+  }
+
+  private static boolean removesItself(Present found) {
+    return found.running() && "true".equals(found.fields().values().get("auto_remove"));
+  }
+
+  private void planPause(boolean runs, boolean isPaused, List<Change> changes) {
+    spec.handling()
+        .paused()
+        .filter(paused -> runs && paused != isPaused)
+        .ifPresent(
+            paused ->
+                changes.add(
+                    change(
+                        "paused",
+                        paused ? "no" : "yes",
+                        paused ? "yes" : "no",
+                        List.of(steps.pause(paused)))));
+  }
+
+  private ContainerFields withPause(Map<String, String> fields) {
+    ContainerFields all = new ContainerFields(new TreeMap<>(fields));
+    return spec.handling()
+        .paused()
+        .map(paused -> all.with(ContainerFields.PAUSED, paused.toString()))
+        .orElse(all);
   }
 
   Plan<ContainerState> plan(Present found) {
     if (spec.state() == State.ABSENT) {
       return new Plan.Needed<>(
-          List.of(change("container", "present", "absent", steps.remove())),
+          List.of(change("container", "present", "absent", steps.remove(removesItself(found)))),
           new Absent(found.currentImage()));
     }
     boolean runs =
@@ -84,7 +132,8 @@ final class ContainerPlanner {
       if (spec.imageName().isEmpty()) {
         return new Plan.Refused<>(incomplete(differences));
       }
-      List<Step> replacement = new ArrayList<>(steps.replace(spec.imageName().get()));
+      List<Step> replacement =
+          new ArrayList<>(steps.replace(spec.imageName().get(), removesItself(found)));
       if (runs && found.running()) {
         replacement.add(steps.start());
       }
@@ -103,7 +152,11 @@ final class ContainerPlanner {
       changes.add(change("running", "yes", "restarted", List.of(steps.restart())));
       return new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES);
     }
-    if (spec.recreate()) {
+    planPause(
+        runs,
+        !replace && "true".equals(found.fields().values().get(ContainerFields.PAUSED)),
+        changes);
+    if (spec.recreate() || (runs && spec.handling().waitsForEnd() && !changes.isEmpty())) {
       return new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES);
     }
     if (!changes.isEmpty()) {
@@ -171,13 +224,14 @@ final class ContainerPlanner {
   }
 
   private ContainerState expected(Present found, boolean runs, boolean replace) {
-    SortedMap<String, String> fields = new TreeMap<>(found.fields().values());
+    Map<String, String> fields = new TreeMap<>(found.fields().values());
     fields
         .keySet()
         .removeIf(
             field ->
                 found.recordedFields().contains(field)
                     && (replace || declared.contains(argument(field))));
+    surplus(found).forEach(fields::remove);
     fields.putAll(requested.values());
     if (replace) {
       return replaced(fields, runs, spec.imageName().orElseThrow(), found.currentImage());
@@ -187,22 +241,19 @@ final class ContainerPlanner {
         spec.state() == State.HEALTHY ? HEALTHY : found.health(),
         found.imageId(),
         found.imageName(),
-        new ContainerFields(fields),
+        withPause(fields),
         found.recordedFields(),
         found.currentImage());
   }
 
   private ContainerState replaced(
-      SortedMap<String, String> fields,
-      boolean runs,
-      String imageName,
-      Optional<ImageDefaults> image) {
+      Map<String, String> fields, boolean runs, String imageName, Optional<ImageDefaults> image) {
     return new Present(
         runs,
         spec.state() == State.HEALTHY ? HEALTHY : "",
         image.map(ImageDefaults::id).orElse("(known after apply)"),
         imageName,
-        new ContainerFields(fields),
+        withPause(fields),
         new TreeSet<>(requested.values().keySet()),
         image);
   }
@@ -237,7 +288,41 @@ final class ContainerPlanner {
               }
             });
     differences.addAll(removed(found, declared::contains));
+    for (String field : surplus(found)) {
+      if (differences.stream().noneMatch(known -> known.property().equals(field))) {
+        differences.add(Change.of(field, "set", "not declared"));
+      }
+    }
+    differences.removeIf(
+        one ->
+            spec.handling().comparison(argument(one.property()))
+                == ContainerHandling.Comparison.IGNORE);
     return differences;
+  }
+
+  /**
+   * Returns the items that a strict comparison forbids: neither the task nor the image has them.
+   */
+  private List<String> surplus(Present found) {
+    Map<String, String> ofImage =
+        found.currentImage().map(image -> image.fields().values()).orElse(new TreeMap<>());
+    return found.fields().values().keySet().stream()
+        .filter(
+            field ->
+                field.contains(" ")
+                    && LISTS.contains(argument(field))
+                    && spec.handling().comparison(argument(field))
+                        == ContainerHandling.Comparison.STRICT)
+        .filter(
+            field ->
+                declared.contains(argument(field))
+                    && !requested.values().containsKey(field)
+                    && !ofImage.containsKey(field))
+        .filter(
+            field ->
+                !field.matches("labels dev\\.plumb\\..*|networks \\S+ alias .*")
+                    && !(field.startsWith("env ") && spec.handling().envFile().isPresent()))
+        .toList();
   }
 
   /** Returns the fields of these arguments that plumb set and the task no longer declares. */
@@ -277,6 +362,8 @@ final class ContainerPlanner {
               "image",
               found.imageId().replaceFirst("^sha256:", "").replaceFirst("(?<=^.{12}).*", ""),
               image + " in its current version"));
+    } else if (spec.handling().imageNameMismatch() == ContainerHandling.NameMismatch.RECREATE) {
+      Change.addDifference(differences, "image", found.imageName(), image);
     }
   }
 

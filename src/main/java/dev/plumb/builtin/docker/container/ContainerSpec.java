@@ -1,7 +1,9 @@
 package dev.plumb.builtin.docker.container;
 
+import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.builtin.docker.ImageName;
 import dev.plumb.module.Arg;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.HashSet;
@@ -89,7 +91,12 @@ record ContainerSpec(
             example = "always")
         Optional<Pull> pull,
     @Arg(doc = "How long to wait for state: healthy.", example = "2m", defaultValue = "5m")
-        Duration healthyWaitTimeout) {
+        Duration healthyWaitTimeout,
+    @Canonical.Added ContainerOptions options,
+    @Canonical.Added ContainerHandling handling,
+    @Canonical.Added DockerClient.Unused unused,
+    @Canonical.Added DockerClient client)
+    implements DockerClient.Owner {
 
   enum State {
     STARTED,
@@ -121,6 +128,20 @@ record ContainerSpec(
       Set.of("no", "always", "on-failure", "unless-stopped");
 
   ContainerSpec {
+    // YAML reads "no" as a boolean.
+    restartPolicy =
+        restartPolicy
+            .filter(policy -> !policy.isEmpty())
+            .map(policy -> policy.equals("false") ? "no" : policy);
+    restartRetries =
+        restartPolicy.equals(Optional.of("on-failure"))
+            ? restartRetries
+            : restartRetries.filter(times -> times != 0);
+    networkMode = networkMode.filter(mode -> !mode.isEmpty());
+    if (!networks.isEmpty()
+        && List.of("default", networks.getFirst().name()).contains(networkMode.orElse(""))) {
+      networkMode = Optional.empty();
+    }
     if (!name.matches("[a-zA-Z0-9][a-zA-Z0-9_.-]+")) {
       throw new IllegalArgumentException(
           "must have a \"name\" of letters, digits, dots, dashes and underscores, but was given \"%s\""
@@ -156,6 +177,18 @@ record ContainerSpec(
     ContainerCommand.of(entrypoint);
     publishedPorts.forEach(PublishedPort::parse);
     volumes.forEach(ContainerVolume::parse);
+  }
+
+  /** Returns the published ports with the default address of the host. */
+  List<String> ports() {
+    String address = handling.defaultHostIp().orElse("").replaceFirst("^([^\\[]*:.*)", "[$1]");
+    return publishedPorts.stream()
+        .map(
+            port ->
+                address.isEmpty() || port.matches(".*:.*:.*")
+                    ? port
+                    : address + (port.contains(":") ? ":" : "::") + port)
+        .toList();
   }
 
   /** Returns the image with its tag, if the task declares one. */

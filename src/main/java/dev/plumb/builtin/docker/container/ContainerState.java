@@ -31,6 +31,7 @@ sealed interface ContainerState {
    * @param imageName the name of its image when it was created
    * @param recordedFields the fields set by plumb
    * @param currentImage the declared image in its current version
+   * @param shown all that docker shows, for the result
    */
   record Present(
       boolean running,
@@ -39,8 +40,34 @@ sealed interface ContainerState {
       String imageName,
       ContainerFields fields,
       SortedSet<String> recordedFields,
-      Optional<ImageDefaults> currentImage)
+      Optional<ImageDefaults> currentImage,
+      Value.Entries shown)
       implements ContainerState {
+
+    Present(
+        boolean running,
+        String health,
+        String imageId,
+        String imageName,
+        ContainerFields fields,
+        SortedSet<String> recordedFields,
+        Optional<ImageDefaults> currentImage) {
+      this(
+          running,
+          health,
+          imageId,
+          imageName,
+          fields,
+          recordedFields,
+          currentImage,
+          Value.Entries.EMPTY);
+    }
+
+    Present with(ContainerFields other) {
+      return new Present(
+          running, health, imageId, imageName, other, recordedFields, currentImage, shown);
+    }
+
     public Present {
       recordedFields = Collections.unmodifiableSortedSet(new TreeSet<>(recordedFields));
     }
@@ -50,7 +77,7 @@ sealed interface ContainerState {
   record ImageDefaults(String id, ContainerFields fields) {}
 
   /**
-   * @param names the container, and the one whose network it shares, if any
+   * @param names the container, and those whose namespaces it shares
    * @param containers the inspection of these containers
    * @param images the inspection of the image
    */
@@ -74,8 +101,10 @@ sealed interface ContainerState {
   private static ContainerFields fields(List<String> names, Map<String, JsonView> containers) {
     ContainerFields fields =
         ContainerFields.fromInspect(Objects.requireNonNull(containers.get(names.getFirst())));
-    JsonView shared = containers.get(names.getLast());
-    return shared == null ? fields : fields.named(shared.text("Id"), names.getLast());
+    for (Map.Entry<String, JsonView> shared : containers.entrySet()) {
+      fields = fields.named(shared.getValue().text("Id"), shared.getKey());
+    }
+    return fields;
   }
 
   private static Present present(
@@ -88,7 +117,8 @@ sealed interface ContainerState {
         shown.object("Config").text("Image"),
         fields,
         recorded(shown.object("Config").map("Labels").getOrDefault(ContainerFields.LABEL, "")),
-        from);
+        from,
+        shown.json());
   }
 
   private static SortedSet<String> recorded(String label) {

@@ -5,6 +5,7 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.RemotePath;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,29 @@ final class ContainerSteps {
       [ "$(docker inspect --type container --format '{{.State.Health.Status}}' -- "$1")" = healthy ]
       """;
 
+  private static final String IS_GONE =
+      """
+      # docker has removed
+      names=$(docker ps --all --format '{{.Names}}') && ! printf '%s\\n' "$names" | grep -qxF -- "$1"
+      """;
+
+  private static final String RUN_TO_END =
+      """
+      # docker start --attach
+      docker start --attach -- "$1" 2>&1 </dev/null
+      status=$?
+      [ -z "$2" ] || docker rm --force -- "$1" >/dev/null
+      exit $status
+      """;
+
+  /** A container that does not run takes no signal, and one with auto_remove is gone after it. */
+  private static final String KILL =
+      """
+      # docker kill
+      docker kill --signal "$1" -- "$2" 2>/dev/null
+      docker stop -- "$2" || ! docker inspect --type container -- "$2" >/dev/null 2>&1
+      """;
+
   private final ContainerSpec spec;
 
   ContainerSteps(ContainerSpec spec) {
@@ -41,18 +65,43 @@ final class ContainerSteps {
   }
 
   /** Creates the new container first: if that fails, the old one keeps running. */
-  List<Step> replace(String image) {
+  List<Step> replace(String image, boolean removesItself) {
     List<Step> steps = new ArrayList<>(create(temporaryName(), image));
-    steps.addAll(remove());
+    steps.addAll(remove(removesItself));
     steps.add(Step.run("docker", "rename", temporaryName(), spec.name()));
     return steps;
   }
 
-  List<Step> remove() {
-    return List.of(stop(), Step.run("docker", "rm", "--", spec.name()));
+  /**
+   * Removes the container.
+   *
+   * @param removesItself whether it runs with auto_remove, so that docker removes it after a stop
+   */
+  List<Step> remove(boolean removesItself) {
+    if (removesItself) {
+      Duration timeout = spec.handling().removalWaitTimeout().orElse(Duration.ofMinutes(2));
+      return List.of(
+          stop(),
+          new Step.Await(Command.shell(IS_GONE, spec.name()), timeout, Duration.ofSeconds(1)));
+    }
+    return List.of(
+        stop(),
+        new CommandBuilder("docker", "rm")
+            .addIf(!spec.handling().keepVolumes().orElse(true), "--volumes")
+            .add("--", spec.name())
+            .step());
+  }
+
+  Step pause(boolean paused) {
+    return Step.run("docker", paused ? "pause" : "unpause", "--", spec.name());
   }
 
   Step start() {
+    if (spec.handling().waitsForEnd()) {
+      return new Step.Run(
+          Command.shell(RUN_TO_END, spec.name(), spec.handling().cleanup() ? "cleanup" : "")
+              .withTimeout(Duration.ofHours(24)));
+    }
     return Step.run("docker", "start", "--", spec.name());
   }
 
@@ -71,7 +120,10 @@ final class ContainerSteps {
             words.addAll(
                 List.of(
                     "--memory=" + change.after(),
-                    "--memory-swap=" + 2 * Long.parseLong(change.after())));
+                    "--memory-swap="
+                        + spec.options()
+                            .memorySwap()
+                            .orElse(String.valueOf(2 * Long.parseLong(change.after())))));
         case "memory_reservation", "cpus" ->
             words.add("--" + change.property().replace('_', '-') + "=" + change.after());
         default -> {}
@@ -108,12 +160,17 @@ final class ContainerSteps {
   private static Step connect(ContainerNetwork network, String container) {
     List<String> words = new ArrayList<>(List.of("docker", "network", "connect"));
     network.ipv4Address().ifPresent(address -> words.addAll(List.of("--ip", address)));
+    option("--ip6", network.ipv6Address(), words);
     network.aliases().forEach(alias -> words.addAll(List.of("--alias", alias)));
     words.addAll(List.of("--", network.name(), container));
     return new Step.Run(Command.of(words));
   }
 
   Step stop() {
+    if (spec.handling().forceKill()) {
+      return new Step.Run(
+          Command.shell(KILL, spec.handling().killSignal().orElse("KILL"), spec.name()));
+    }
     return Step.run("docker", "stop", "--", spec.name());
   }
 
@@ -138,8 +195,14 @@ final class ContainerSteps {
     List<Step> steps = new ArrayList<>();
     steps.add(new Step.Run(Command.shell(REMOVE_LEFT_OVER, temporaryName())));
     steps.add(new Step.Run(createCommand(name, image)));
-    spec.networks().stream().skip(1).forEach(network -> steps.add(connect(network, name)));
+    spec.networks().stream()
+        .skip(networksAtCreation())
+        .forEach(network -> steps.add(connect(network, name)));
     return steps;
+  }
+
+  private int networksAtCreation() {
+    return spec.handling().networksCliCompatible().orElse(true) ? 1 : 0;
   }
 
   private Command createCommand(String name, String image) {
@@ -150,22 +213,26 @@ final class ContainerSteps {
     option("--restart", restartPolicy(), words);
     option("--network", spec.networkMode(), words);
     spec.networks().stream()
+        .limit(networksAtCreation())
         .findFirst()
         .ifPresent(
             network -> {
               words.addAll(List.of("--network", network.name()));
               option("--ip", network.ipv4Address(), words);
+              option("--ip6", network.ipv6Address(), words);
               network.aliases().forEach(a -> words.addAll(List.of("--network-alias", a)));
             });
     spec.volumes().forEach(volume -> words.addAll(List.of("--volume", volume)));
     spec.mounts().forEach(mount -> words.addAll(List.of("--mount", mount(mount))));
-    spec.publishedPorts().forEach(port -> words.addAll(List.of("--publish", port)));
+    spec.ports().forEach(port -> words.addAll(List.of("--publish", port)));
     spec.privileged().ifPresent(privileged -> words.add("--privileged=" + privileged));
     spec.capabilities().forEach(capability -> words.addAll(List.of("--cap-add", capability)));
     spec.capDrop().forEach(capability -> words.addAll(List.of("--cap-drop", capability)));
     option("--stop-timeout", spec.stopTimeout().map(t -> Long.toString(t.toSeconds())), words);
     spec.healthcheck().ifPresent(check -> healthcheck(check, words));
     words.addAll(spec.limits().options());
+    words.addAll(CreateOption.words(spec.options()));
+    option("--env-file", spec.handling().envFile().map(RemotePath::value), words);
     spec.pull().ifPresent(when -> words.add("--pull=" + when.option()));
     Map<String, String> labels = new TreeMap<>(spec.labels());
     labels.put(
@@ -210,11 +277,17 @@ final class ContainerSteps {
         + mount.source().map(source -> ",source=" + source).orElse("")
         + ",target="
         + mount.target()
-        + (mount.readOnly() ? ",readonly" : "");
+        + (mount.readOnly() ? ",readonly" : "")
+        + mount.propagation().map(mode -> ",bind-propagation=" + mode).orElse("")
+        + mount.tmpfsSize().map(size -> ",tmpfs-size=" + size).orElse("");
   }
 
   private static void healthcheck(Healthcheck check, List<String> words) {
-    words.addAll(List.of("--health-cmd", check.test()));
+    if (check.test().equals(Healthcheck.NONE)) {
+      words.add("--no-healthcheck");
+      return;
+    }
+    option("--health-cmd", Healthcheck.forShell(check.test()).stream().skip(1).findFirst(), words);
     option("--health-interval", check.interval().map(ContainerSteps::nanos), words);
     option("--health-timeout", check.timeout().map(ContainerSteps::nanos), words);
     option("--health-retries", check.retries().map(Object::toString), words);

@@ -2,6 +2,8 @@ package dev.plumb.builtin.docker.container;
 
 import dev.plumb.change.Plan;
 import dev.plumb.host.docker.DockerInspection;
+import dev.plumb.host.files.TextFile;
+import dev.plumb.host.text.JsonView;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
@@ -11,8 +13,11 @@ import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Maintains a docker container, and replaces it only if its configuration must change. */
 public final class DockerContainerModule implements TaskModule<ContainerSpec, ContainerState> {
@@ -37,10 +42,29 @@ public final class DockerContainerModule implements TaskModule<ContainerSpec, Co
 
   @Override
   public Probe<ContainerState> probe(ContainerSpec spec) {
+    Probe<ContainerState> container = inspect(spec);
+    return spec.handling()
+        .envFile()
+        .filter(_ -> spec.state() != ContainerSpec.State.ABSENT)
+        .map(
+            file ->
+                container.and(
+                    TextFile.probe(file),
+                    (state, text) ->
+                        state instanceof ContainerState.Present present
+                            ? present.with(
+                                present.fields().comparedWith(text.text(), spec.env().keySet()))
+                            : state))
+        .orElse(container);
+  }
+
+  private static Probe<ContainerState> inspect(ContainerSpec spec) {
     List<String> names = new ArrayList<>(List.of(spec.name()));
-    spec.networkMode()
+    Stream.of(spec.networkMode(), spec.limits().ipcMode(), spec.limits().pidMode())
+        .flatMap(Optional::stream)
+        .distinct()
         .filter(mode -> mode.startsWith(ContainerFields.SHARED))
-        .ifPresent(mode -> names.add(mode.substring(ContainerFields.SHARED.length())));
+        .forEach(mode -> names.add(mode.substring(ContainerFields.SHARED.length())));
     Probe<DockerInspection> container = DockerInspection.probe("container", names);
     return spec.state() == ContainerSpec.State.ABSENT || spec.imageName().isEmpty()
         ? container.map(
@@ -61,21 +85,39 @@ public final class DockerContainerModule implements TaskModule<ContainerSpec, Co
   }
 
   @Override
+  public Plan<ContainerState> recheck(ContainerSpec spec, ContainerState after) {
+    boolean hasEnded = !(after instanceof ContainerState.Present present && present.running());
+    return hasEnded && spec.options().autoRemove().orElse(false)
+        ? Plan.inSync()
+        : plan(spec, after);
+  }
+
+  @Override
   public Map<String, Value> result(ContainerSpec spec, ContainerState found, List<Exec> ran) {
-    return found instanceof ContainerState.Present present
-        ? Map.of(
-            "container",
-            Value.map(
-                Map.of(
-                    "Image",
-                    Value.text(present.imageId()),
-                    "Config",
-                    Value.object("Image", present.imageName()),
-                    "State",
-                    Value.map(
-                        Map.of(
-                            "Running", Value.bool(present.running()),
-                            "Health", Value.text(present.health()))))))
-        : Map.of();
+    Map<String, Value> result = new LinkedHashMap<>();
+    Map<String, Value> container = new LinkedHashMap<>();
+    if (found instanceof ContainerState.Present present) {
+      JsonView shown = new JsonView(present.shown());
+      Map<String, Value> config = new LinkedHashMap<>(shown.object("Config").json().map());
+      // The values of variables are never shown.
+      config.remove("Env");
+      container.putAll(present.shown().map());
+      container.put("Config", Value.map(config));
+      if (!spec.handling().healthDetails().orElse(false)) {
+        container.put(
+            "State",
+            shown.object("State").json().overriddenBy(Value.object("Health", present.health())));
+      }
+    }
+    if (spec.handling().waitsForEnd()
+        && !ran.isEmpty()
+        && ran.getLast() instanceof Exec.Exited ended) {
+      container.put("Output", Value.text(ended.out()));
+      result.put("status", Value.number(ended.status()));
+    }
+    if (!container.isEmpty()) {
+      result.put("container", Value.map(container));
+    }
+    return result;
   }
 }

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.docker.image;
 
+import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.builtin.docker.ImageName;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
@@ -16,6 +17,7 @@ import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -68,7 +70,9 @@ public final class DockerImageBuildModule
       @Arg(doc = "The size of /dev/shm during the build.", example = "128m")
           Optional<String> shmSize,
       @Arg(doc = "The platforms to build for.", example = "[linux/arm64]") List<String> platform,
-      @Arg(doc = "Labels of the image.", example = "{team: web}") Map<String, String> labels) {
+      @Arg(doc = "Labels of the image.", example = "{team: web}") Map<String, String> labels,
+      @Canonical.Added DockerClient client)
+      implements DockerClient.Owner {
 
     Spec {
       ImageName.checkTag(tag);

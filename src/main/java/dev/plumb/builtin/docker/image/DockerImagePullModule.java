@@ -1,5 +1,6 @@
 package dev.plumb.builtin.docker.image;
 
+import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.builtin.docker.ImageName;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
@@ -13,6 +14,7 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +44,10 @@ public final class DockerImagePullModule
       @Arg(
               doc = "The platform of the image. Default: the host's platform.",
               example = "linux/arm64/v8")
-          Optional<String> platform) {
+          Optional<String> platform,
+      @Canonical.Added DockerClient.Unused unused,
+      @Canonical.Added DockerClient client)
+      implements DockerClient.Owner {
 
     Spec {
       ImageName.checkTag(tag);

@@ -1,9 +1,11 @@
 package dev.plumb.builtin.docker.image;
 
+import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.builtin.docker.ImageName;
 import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -53,7 +55,19 @@ record ImageSpec(
             aliases = "tags")
         List<ImageName> repository,
     @Arg(doc = "For state: absent. Whether to remove it even if stopped containers use it.")
-        boolean forceAbsent) {
+        boolean forceAbsent,
+    @Canonical.Added
+        @Arg(
+            doc =
+                "Accepted for Ansible compatibility with build and import, which happen whenever their sources have changed.")
+        boolean forceSource,
+    @Canonical.Added
+        @Arg(
+            doc = "Accepted for Ansible compatibility; ignored: additional names are always moved.")
+        boolean forceTag,
+    @Canonical.Added DockerClient.Unused unused,
+    @Canonical.Added DockerClient client)
+    implements DockerClient.Owner {
 
   enum Source {
     BUILD,
@@ -74,6 +88,10 @@ record ImageSpec(
       require(from == Source.BUILD, build.isPresent(), "build");
       require(from == Source.IMPORT, importPath.isPresent(), "import_path");
       require(from == Source.LOAD, loadPath.isPresent(), "load_path");
+      if (forceSource && (from == Source.PULL || from == Source.LOAD)) {
+        throw new IllegalArgumentException(
+            "must not have \"force_source\" with pull or load; the module docker_image_pull gets the newest version in each run");
+      }
       if (name.value().contains("@") && from != Source.PULL && from != Source.LOCAL) {
         throw new IllegalArgumentException(
             "must have a \"name\" without a digest, which only images from a registry have");

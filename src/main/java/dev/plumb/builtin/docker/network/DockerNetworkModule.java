@@ -163,10 +163,22 @@ public final class DockerNetworkModule implements ClusterModule<NetworkSpec, Net
             "network",
             Value.map(
                 Map.of(
-                    "id", Value.text(found.id()),
-                    "name", Value.text(spec.name().value()),
-                    "driver", Value.text(found.driver()),
-                    "scope", Value.text(found.scope()))))
+                    "Id",
+                    Value.text(found.id()),
+                    "Name",
+                    Value.text(spec.name().value()),
+                    "Driver",
+                    Value.text(found.driver()),
+                    "Scope",
+                    Value.text(found.scope()),
+                    "id",
+                    Value.text(found.id()),
+                    "name",
+                    Value.text(spec.name().value()),
+                    "driver",
+                    Value.text(found.driver()),
+                    "scope",
+                    Value.text(found.scope()))))
         : Map.of();
   }
 }

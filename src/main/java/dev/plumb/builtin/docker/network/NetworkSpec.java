@@ -1,7 +1,9 @@
 package dev.plumb.builtin.docker.network;
 
+import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +57,26 @@ record NetworkSpec(
             doc =
                 "Whether to remove and recreate a network that differs: docker cannot change one."
                     + " Done only while no container uses it.")
-        boolean allowRecreate) {
+        boolean allowRecreate,
+    @Canonical.Added
+        @Arg(doc = "local, global or swarm; only for a new network.", example = "swarm")
+        Optional<String> scope,
+    @Canonical.Added @Arg(doc = "Whether it is the swarm's routing mesh; only for a new network.")
+        boolean ingress,
+    @Canonical.Added
+        @Arg(doc = "Whether it is only a configuration for others; only for a new network.")
+        boolean configOnly,
+    @Canonical.Added
+        @Arg(doc = "The network with its configuration; only for a new network.", example = "base")
+        Optional<String> configFrom,
+    @Canonical.Added
+        @Arg(
+            doc = "Whether it has IPv4; only for a new network, and since docker 28.",
+            example = "false")
+        Optional<Boolean> enableIpv4,
+    @Canonical.Added DockerClient.Unused unused,
+    @Canonical.Added DockerClient client)
+    implements DockerClient.Owner {
 
   NetworkSpec {
     ipamConfig = List.copyOf(ipamConfig);

@@ -22,6 +22,15 @@ final class NetworkSteps {
     spec.internal().filter(asked -> asked).ifPresent(_ -> words.add("--internal"));
     spec.attachable().filter(asked -> asked).ifPresent(_ -> words.add("--attachable"));
     spec.enableIpv6().filter(asked -> asked).ifPresent(_ -> words.add("--ipv6"));
+    spec.scope().ifPresent(scope -> words.add("--scope=" + scope));
+    spec.configFrom().ifPresent(network -> words.add("--config-from=" + network));
+    spec.enableIpv4().filter(asked -> !asked).ifPresent(_ -> words.add("--ipv4=false"));
+    if (spec.ingress()) {
+      words.add("--ingress");
+    }
+    if (spec.configOnly()) {
+      words.add("--config-only");
+    }
     spec.labels().ifPresent(labels -> add(words, "--label", labels));
     words.add("--");
     words.add(spec.name().value());

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.docker.registry;
 
+import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileErrors;
@@ -20,6 +21,7 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +56,10 @@ public final class DockerLoginModule
               aliases = "dockercfg_path")
           Optional<RemotePath> configPath,
       @Arg(doc = "Whether docker is logged in.", example = "absent", defaultValue = "present")
-          Presence state) {
+          Presence state,
+      @Canonical.Added DockerClient.Unused unused,
+      @Canonical.Added DockerClient client)
+      implements DockerClient.Owner {
 
     Spec {
       if (!registryUrl.matches("(https?://)?[\\w.-]+(:\\d+)?(/[\\w./-]*)?")) {

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.docker.volume;
 
+import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.docker.DockerInspection;
@@ -17,6 +18,7 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
@@ -48,8 +50,10 @@ public final class DockerVolumeModule
               example = "options-changed",
               defaultValue = "never")
           Recreation recreate,
-      @Arg(doc = "Whether it exists.", example = "absent", defaultValue = "present")
-          Presence state) {
+      @Arg(doc = "Whether it exists.", example = "absent", defaultValue = "present") Presence state,
+      @Canonical.Added DockerClient.Unused unused,
+      @Canonical.Added DockerClient client)
+      implements DockerClient.Owner {
 
     Spec {
       if (!name.matches("[a-zA-Z0-9][\\w.-]*")) {

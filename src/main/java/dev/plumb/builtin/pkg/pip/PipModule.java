@@ -3,6 +3,7 @@ package dev.plumb.builtin.pkg.pip;
 import dev.plumb.builtin.pkg.AptModule;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.host.text.QuotedWords;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -16,12 +17,14 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -69,10 +72,18 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
       @Arg(doc = "Whether to install a directory or repository for editing.") boolean editable,
       @Arg(doc = "The umask for new files.", example = "'0022'") Optional<FileMode> umask,
       @Arg(doc = "The working directory.", example = "/srv/app", from = Arg.Source.HOST_PATH)
-          Optional<String> chdir) {
+          Optional<String> chdir,
+      @Canonical.Added @Arg(doc = "Whether pip can change a Python that the distribution manages.")
+          boolean breakSystemPackages) {
 
     Spec {
       name = name.map(Spec::withLimits);
+      version = given(version);
+      requirements = given(requirements);
+      virtualenvCommand = given(virtualenvCommand);
+      executable = given(executable);
+      extraArgs = given(extraArgs);
+      chdir = given(chdir);
       List<String> names = name.orElse(List.of());
       if (requirements.isPresent() ? !names.isEmpty() : name.isEmpty()) {
         throw new IllegalArgumentException("must have either \"name\" or \"requirements\"");
@@ -91,13 +102,17 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
       }
     }
 
+    private static Optional<String> given(Optional<String> text) {
+      return text.filter(value -> !value.isBlank());
+    }
+
     /** Joins what a list of packages in one text was split into: {@code docker>=5,<7}. */
     private static List<String> withLimits(List<String> parts) {
       List<String> packages = new ArrayList<>();
       for (String part : parts) {
         if (!packages.isEmpty() && part.matches("\\s*[<>=!~].*")) {
           packages.add(packages.removeLast() + "," + part);
-        } else {
+        } else if (!part.isBlank()) {
           packages.add(part);
         }
       }
@@ -107,7 +122,10 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
     /** The packages with their versions. */
     List<String> packages() {
       List<String> names = name.orElse(List.of());
-      return version.isPresent() ? List.of(names.getFirst() + "==" + version.get()) : names;
+      return version.isPresent()
+          ? List.of(
+              names.getFirst() + (version.get().matches("[<>=!~].*") ? "" : "==") + version.get())
+          : names;
     }
 
     String pip() {
@@ -152,15 +170,16 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
                                 present)
                             .with("requirement", name)
                             .with("version", spec.version())))
-        .with(
-            PathUse.Access.READS,
-            spec
-                .requirements()
-                .filter(file -> file.startsWith("/") && !file.contains("/../"))
-                .map(RemotePath::of)
-                .stream())
+        .with(PathUse.Access.READS, absolute(spec.requirements()))
         .with(PathUse.Access.AFFECTS, spec.virtualenv().stream())
         .with(present ? Footprint.Reach.INSTALLS_PACKAGES : Footprint.Reach.OTHER_FILES);
+  }
+
+  private static Stream<RemotePath> absolute(Optional<String> path) {
+    return path
+        .filter(file -> file.startsWith("/") && !file.contains("/../"))
+        .map(RemotePath::of)
+        .stream();
   }
 
   @Override
@@ -246,7 +265,7 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
     spec.extraArgs()
         .filter(
             _ -> spec.state() != State.ABSENT || spec.extraArgs().get().contains("break-system"))
-        .ifPresent(line -> pip.add(line.strip().split("\\s+")));
+        .ifPresent(line -> pip.add(QuotedWords.split(line).toArray(String[]::new)));
     if (spec.requirements().isPresent()) {
       pip.add("-r", spec.requirements().get());
     } else {
@@ -256,8 +275,11 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
   }
 
   private static Step run(Spec spec, Command command) {
+    // Unlike the option, the variable is harmless for a pip before 23.0.1.
     Command limited =
         command
+            .withEnvironment(
+                spec.breakSystemPackages() ? Map.of("PIP_BREAK_SYSTEM_PACKAGES", "1") : Map.of())
             .withTimeout(LIMIT)
             .withEnvironment(
                 spec.umask()
@@ -268,6 +290,25 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
 
   @Override
   public Map<String, Value> result(Spec spec, PipState found, List<Exec> ran) {
-    return AptModule.output(ran);
+    Map<String, Value> result = AptModule.output(ran);
+    result.putAll(
+        Value.object(
+                "name",
+                spec.name(),
+                "version",
+                spec.version(),
+                "requirements",
+                spec.requirements(),
+                "virtualenv",
+                spec.virtualenv(),
+                "state",
+                spec.state().name().toLowerCase(Locale.ROOT),
+                "cmd",
+                ((Step.Run) pip(spec, spec.packages()))
+                    .command()
+                    .toString()
+                    .replace("pip  ", "pip "))
+            .map());
+    return result;
   }
 }

@@ -1,3 +1,8 @@
+returns:
+  dest: The file of the repository.
+unsupported:
+  key_filename, repo: These keys are not returned; `dest` is the file.
+  install_python_debian: plumb needs no Python library.
 examples: |
   - name: packages of a vendor
     deb822_repository:

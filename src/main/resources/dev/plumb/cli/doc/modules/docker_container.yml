@@ -1,8 +1,16 @@
+returns:
+  container: "What `docker inspect` shows, without `Config.Env`. With `detach: false`, `container.Output` is the output."
+  status: "With `detach: false`: the exit status."
 differences:
   - "Replacing a container is refused if the task has no `image`: the new one would have only what the task declares."
   - "With `state: present`, a container that replaces a running one is started; Ansible leaves it stopped."
   - Containers get the label `dev.plumb.container.fields`.
   - "`pull: true` pulls the image only in an apply."
+  - A health check in the form `CMD` runs through the shell of the image.
+unsupported:
+  pull_check_mode_behavior: A check pulls nothing, and shows a pull for an image that is missing.
+  tls_hostname: The program docker verifies the name in `docker_host`.
+  device_requests: "For GPUs, use `runtime: nvidia`, or `devices`."
 examples: |
   - name: a web server
     docker_container:

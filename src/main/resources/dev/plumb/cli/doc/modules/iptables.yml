@@ -1,3 +1,9 @@
+differences:
+  - "`source` and `destination` are one address or network, not a host name or a list: plumb must know whether a rule cuts its own connection."
+unsupported:
+  ip_version=both: Use a loop over ipv4 and ipv6.
+  policy=RETURN: iptables itself refuses it.
+  set_counters: Counters are not a state that a task can keep.
 examples: |
   - name: allow connections to the web server
     iptables:

@@ -1,3 +1,9 @@
+returns:
+  name, version, requirements, virtualenv, state: As the task has them.
+  cmd: The command for all packages of the task.
+  stdout, stderr: What pip printed.
+differences:
+  - A relative `virtualenv` does not start in `chdir`, as it does in Ansible. Write the whole path.
 examples: |
   - name: requirements of an application
     pip:

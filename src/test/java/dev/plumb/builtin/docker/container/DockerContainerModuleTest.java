@@ -603,10 +603,15 @@ class DockerContainerModuleTest {
             """
             command: 'sleep "a b" c\\ d e"f"g'     | ["sleep","a b","c d","efg"]
             command: [sleep, 100]                  | ["sleep","100"]
-            command: ''                            | []
             """)
     void splitsACommandLikeAShell(String args, String words) {
       assertThat(ContainerFields.requested(spec(args)).values()).containsEntry("command", words);
+    }
+
+    @Test
+    void anEmptyCommandLeavesTheCommandOfTheImage() {
+      assertThat(ContainerFields.requested(spec("command: []")).values())
+          .doesNotContainKey("command");
     }
 
     @Test
@@ -614,12 +619,12 @@ class DockerContainerModuleTest {
       container.rejects(
           "name: web\nimage: app\nnetworks: [{nam: x}]",
           "Unknown argument: The network has no argument \"nam\". Valid arguments: aliases,"
-              + " ipv4_address, name.\n"
+              + " ipv4_address, ipv6_address, name.\n"
               + "Did you mean \"name\"?");
       container.rejects(
           "name: web\nimage: app\npublished_ports: ['80:x']",
-          "Invalid arguments: The module docker_container must have single ports such as"
-              + " \"8080:80\", \"127.0.0.1:8080:80/udp\" or \"80\", but was given \"80:x\".");
+          "Invalid arguments: The module docker_container must have ports such as"
+              + " \"8080:80\", \"127.0.0.1:8100-8101:80-81/udp\" or \"80\", but was given \"80:x\".");
     }
   }
 }

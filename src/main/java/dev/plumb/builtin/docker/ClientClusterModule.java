@@ -1,0 +1,61 @@
+package dev.plumb.builtin.docker;
+
+import dev.plumb.change.ClusterPlan;
+import dev.plumb.change.HostChange;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.module.ClusterModule;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.value.HostName;
+import dev.plumb.value.Value;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+
+/** As {@link ClientModule}, for a module that plans all hosts together. */
+public record ClientClusterModule<S extends Record & DockerClient.Owner, T>(
+    ClusterModule<S, T> module) implements ClusterModule<S, T> {
+
+  @Override
+  public ModuleInfo<S> info() {
+    return module.info();
+  }
+
+  @Override
+  public Probe<T> probe(S spec) {
+    return spec.client().appliedTo(module.probe(spec));
+  }
+
+  @Override
+  public ClusterPlan<T> plan(Map<HostName, S> specs, Map<HostName, T> states) {
+    Function<HostName, DockerClient> clients =
+        host -> Objects.requireNonNull(specs.get(host)).client();
+    return switch (module.plan(specs, states)) {
+      case ClusterPlan.Needed<T>(List<HostChange> changes, Map<HostName, T> expected) ->
+          new ClusterPlan.Needed<>(
+              changes.stream()
+                  .map(
+                      one ->
+                          new HostChange(
+                              one.host(),
+                              clients.apply(one.host()).appliedTo(one.change(), clients)))
+                  .toList(),
+              expected);
+      case ClusterPlan.Waiting<T>(HostName host, Step.Await condition, Diagnostic reason) ->
+          new ClusterPlan.Waiting<>(host, clients.apply(host).appliedTo(condition), reason);
+      case ClusterPlan<T> other -> other;
+    };
+  }
+
+  @Override
+  public int rounds(int hosts) {
+    return module.rounds(hosts);
+  }
+
+  @Override
+  public Map<String, Value> result(HostName host, S spec, T state) {
+    return module.result(host, spec, state);
+  }
+}

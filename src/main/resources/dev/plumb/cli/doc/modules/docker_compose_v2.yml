@@ -1,0 +1,3 @@
+unsupported:
+  tls_hostname: The program docker verifies the name in `docker_host`.
+  actions, containers, images: These keys are not returned. Register `docker compose ps --format json`.

@@ -1,0 +1,3 @@
+returns:
+  name: The host name.
+  ansible_facts: The new `ansible_hostname` and `ansible_nodename`.
