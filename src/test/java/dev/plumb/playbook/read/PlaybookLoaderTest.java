@@ -205,7 +205,7 @@ class PlaybookLoaderTest {
                   .loop())
           .hasToString(
               "Optional[Loop[form=ITEMS, over=[1, [2]], itemVar=x, indexVar=Optional.empty,"
-                  + " label=Optional.empty, pause=Optional[2], extended=false]]");
+                  + " label=Optional.empty, pause=Optional[2], extended=false, breakWhen=[]]]");
     }
 
     @Test
