@@ -26,3 +26,17 @@
       - key.type == 'ECC' && key.public_data.curve == 'secp256r1' && key.key_is_consistent
       - key.public_key == crt.public_key && key.public_data.x == crt.public_key_data.x
       - locked.failed && !locked.can_parse_key && no_certificate.failed
+- openssl_csr:
+    path: ${dir}/csr
+    privatekey_path: ${dir}/key
+    privatekey_passphrase: hunter22
+    commonName: web
+    subject_alt_name_critical: true
+    ocsp_must_staple: true
+    create_subject_key_identifier: true
+    name_constraints_permitted: ["DNS:.example.com"]
+- x509_certificate: {path: "${dir}/own", csr_path: "${dir}/csr", provider: selfsigned, privatekey_path: "${dir}/key", privatekey_passphrase: hunter22}
+- x509_certificate_info: {path: "${dir}/own"}
+  register: own
+- assert:
+    that: own.subject_alt_name_critical && own.ocsp_must_staple && own.extensions_by_oid['2.5.29.30']??

@@ -43,3 +43,16 @@
       - private.skipped_paths?keys?join('') == dir + '/missing'
       - readable.matched == 2 && wide.matched == 1
       - waited.match_groups?join(' ') == '8080 ready' && waited.match_groupdict.the_port == '8080'
+- file: {src: "${dir}/f", dest: "${dir}/new/", state: hard}
+  loop: [1, 2]
+- shell: mkdir ${dir}/.plumb-new.cut
+- name: what an interrupted run left is removed
+  file: {path: "${dir}/cut/a/b", state: directory, mode: "2750"}
+- assemble: {src: tree/sub, dest: "${dir}/joined", remote_src: false}
+- assemble: {src: tree/sub, dest: /nonexistent/joined, remote_src: false}
+  when: false
+- shell: |
+    set -ex
+    cd ${dir}
+    test f -ef new/f && test ! -e .plumb-new.cut && test "$(cat joined)" = a
+    test "$(stat -c %a cut cut/a cut/a/b | xargs)" = '2750 2750 2750'

@@ -56,3 +56,9 @@
     test "$(stat -c %a options/a)" = 600 && test -f options/.git && test -s options.git/objects/info/alternates
     tar tf options.tar.gz | grep -x app/a
     test "$(git -C bare tag)" = v1 && test ! -e unsigned/a && test ! -e none
+- command: git -C ${dir}/origin update-ref refs/pull/7/head old
+- git: {repo: "${dir}/origin", dest: "${dir}/${item.dest}", refspec: "${item.refspec}", version: "${item.version}"}
+  loop:
+    - {dest: same, refspec: refs/pull/7/head, version: FETCH_HEAD}
+    - {dest: pull, refspec: "+refs/pull/*:refs/heads/pr/*", version: pr/7/head}
+- shell: cd ${dir} && test "$(git -C same log -1 --format=%s) $(git -C pull log -1 --format=%s)" = 'one one'

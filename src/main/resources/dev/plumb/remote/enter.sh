@@ -68,7 +68,7 @@ walk() {
       continue
     fi
     expected_path=${work_dir%/}/$path_part made=
-    if [ "$2" ] && [ ! -e "./$path_part" ]; then mkdir -- "./$path_part" && made=1 || exit 1; fi
+    if [ "$2" ] && [ ! -e "./$path_part" ]; then new_directory "$path_part" && made=1 || exit 1; fi
     cd -P -- "./$path_part" 2>/dev/null || absent "$expected_path"
     here
     [ "$work_dir" = "$expected_path" ] || swapped "$expected_path"
@@ -136,3 +136,6 @@ on() {
   if [ -d "./$entry_name" ]; then into "$entry_name"; "$@" .
   else here; opened; "$@" /proc/self/fd/3 3<&3; fi
 }
+
+# new_directory NAME: how walk creates a directory. A script can define it again.
+new_directory() { mkdir -- "./$1"; }

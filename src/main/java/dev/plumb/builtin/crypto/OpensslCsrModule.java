@@ -9,6 +9,7 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
 import java.util.LinkedHashMap;
@@ -45,7 +46,8 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
               example = "[digitalSignature, keyEncipherment]",
               aliases = "keyUsage")
           List<String> keyUsage,
-      @Arg(doc = "Whether software must know key_usage.") boolean keyUsageCritical,
+      @Arg(doc = "Whether software must know key_usage.", aliases = "keyUsage_critical")
+          boolean keyUsageCritical,
       @Arg(
               doc = "What the certificate may be used for.",
               example = "[serverAuth]",
@@ -56,12 +58,50 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
               example = "['CA:TRUE']",
               aliases = "basicConstraints")
           List<String> basicConstraints,
-      @Arg(doc = "Whether software must know basic_constraints.") boolean basicConstraintsCritical,
+      @Arg(
+              doc = "Whether software must know basic_constraints.",
+              aliases = "basicConstraints_critical")
+          boolean basicConstraintsCritical,
       @Arg(doc = "The digest of the signature.", example = "sha512", defaultValue = "sha256")
           String digest,
       @Arg(doc = "Whether the request exists.", example = "absent", defaultValue = "present")
           Presence state,
       @Arg(doc = "Whether to replace a current request. Always a change.") boolean force,
+      @Canonical.Added
+          @Arg(
+              doc = "Whether software must know subject_alt_name.",
+              aliases = "subjectAltName_critical")
+          boolean subjectAltNameCritical,
+      @Canonical.Added
+          @Arg(
+              doc = "Whether software must know extended_key_usage.",
+              aliases = {"extKeyUsage_critical", "extendedKeyUsage_critical"})
+          boolean extendedKeyUsageCritical,
+      @Canonical.Added
+          @Arg(
+              doc = "Whether servers must send the status of the certificate with it.",
+              aliases = "ocspMustStaple")
+          boolean ocspMustStaple,
+      @Canonical.Added
+          @Arg(
+              doc = "Whether software must know ocsp_must_staple.",
+              aliases = "ocspMustStaple_critical")
+          boolean ocspMustStapleCritical,
+      @Canonical.Added @Arg(doc = "Whether the request has an identifier of its key.")
+          boolean createSubjectKeyIdentifier,
+      @Canonical.Added
+          @Arg(
+              doc = "For an authority: the names that it may sign.",
+              example = "['DNS:.example.com']")
+          List<String> nameConstraintsPermitted,
+      @Canonical.Added
+          @Arg(
+              doc = "For an authority: the names that it must not sign.",
+              example = "['DNS:.example.org']")
+          List<String> nameConstraintsExcluded,
+      @Canonical.Added @Arg(doc = "Whether software must know these constraints.")
+          boolean nameConstraintsCritical,
+      @Canonical.Added CryptoBackend backend,
       Permissions access,
       WriteOptions write,
       FileLabels labels)
@@ -75,7 +115,13 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
         throw new IllegalArgumentException("must have the name of a \"digest\"");
       }
       if (Stream.of(
-              subject.all().values(), subjectAltName, keyUsage, extendedKeyUsage, basicConstraints)
+              subject.all().values(),
+              subjectAltName,
+              keyUsage,
+              extendedKeyUsage,
+              basicConstraints,
+              nameConstraintsPermitted,
+              nameConstraintsExcluded)
           .anyMatch(values -> String.join("", values).matches("(?s).*[\\r\\n].*"))) {
         throw new IllegalArgumentException("must have values without line breaks");
       }
@@ -91,9 +137,27 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
           subjectAltName.isEmpty() && useCommonNameForSan
               ? subject.commonName().map(name -> "DNS:" + name).stream().toList()
               : subjectAltName;
-      add(extensions, "subjectAltName", false, names);
+      add(extensions, "subjectAltName", subjectAltNameCritical, names);
       add(extensions, "keyUsage", keyUsageCritical, keyUsage);
-      add(extensions, "extendedKeyUsage", false, extendedKeyUsage);
+      add(extensions, "extendedKeyUsage", extendedKeyUsageCritical, extendedKeyUsage);
+      add(
+          extensions,
+          "tlsfeature",
+          ocspMustStapleCritical,
+          ocspMustStaple ? List.of("status_request") : List.of());
+      add(
+          extensions,
+          "subjectKeyIdentifier",
+          false,
+          createSubjectKeyIdentifier ? List.of("hash") : List.of());
+      add(
+          extensions,
+          "nameConstraints",
+          nameConstraintsCritical,
+          Stream.concat(
+                  nameConstraintsPermitted.stream().map(name -> "permitted;" + name),
+                  nameConstraintsExcluded.stream().map(name -> "excluded;" + name))
+              .toList());
       add(extensions, "basicConstraints", basicConstraintsCritical, basicConstraints);
       if (!extensions.isEmpty()) {
         text.append("req_extensions = extensions\n");
@@ -122,18 +186,40 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
 
   /** The distinguished name. */
   record Subject(
-      @Arg(doc = "The name of the host or person.", example = "www.example.com", aliases = "CN")
+      @Arg(
+              doc = "The name of the host or person.",
+              example = "www.example.com",
+              aliases = {"CN", "commonName"})
           Optional<String> commonName,
-      @Arg(doc = "The country, as two letters.", example = "NL", aliases = "C")
+      @Arg(
+              doc = "The country, as two letters.",
+              example = "NL",
+              aliases = {"C", "countryName"})
           Optional<String> countryName,
-      @Arg(doc = "The state or province.", example = "Utrecht", aliases = "ST")
+      @Arg(
+              doc = "The state or province.",
+              example = "Utrecht",
+              aliases = {"ST", "stateOrProvinceName"})
           Optional<String> stateOrProvinceName,
-      @Arg(doc = "The city.", example = "Utrecht", aliases = "L") Optional<String> localityName,
-      @Arg(doc = "The organization.", example = "Example", aliases = "O")
+      @Arg(
+              doc = "The city.",
+              example = "Utrecht",
+              aliases = {"L", "localityName"})
+          Optional<String> localityName,
+      @Arg(
+              doc = "The organization.",
+              example = "Example",
+              aliases = {"O", "organizationName"})
           Optional<String> organizationName,
-      @Arg(doc = "The department.", example = "Operations", aliases = "OU")
+      @Arg(
+              doc = "The department.",
+              example = "Operations",
+              aliases = {"OU", "organizationalUnitName"})
           Optional<String> organizationalUnitName,
-      @Arg(doc = "The email address.", example = "admin@example.com", aliases = "E")
+      @Arg(
+              doc = "The email address.",
+              example = "admin@example.com",
+              aliases = {"E", "emailAddress"})
           Optional<String> emailAddress) {
 
     /** The given parts by their names in openssl, in the usual order. */

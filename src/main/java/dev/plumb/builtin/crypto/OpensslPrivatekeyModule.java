@@ -25,6 +25,7 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.ModeChange;
 import dev.plumb.value.RemotePath;
@@ -71,6 +72,7 @@ public final class OpensslPrivatekeyModule
               example = "fail",
               defaultValue = "full_idempotence")
           KeyRegeneration regenerate,
+      @Canonical.Added CryptoBackend backend,
       Permissions access,
       WriteOptions write,
       FileLabels labels)
@@ -253,6 +255,7 @@ public final class OpensslPrivatekeyModule
     result.put("filename", Value.text(spec.path().value()));
     result.put("type", Value.text(spec.type().name()));
     result.put("size", Value.number(spec.size()));
+    spec.curve().ifPresent(curve -> result.put("curve", Value.text(curve)));
     return result;
   }
 }

@@ -10,6 +10,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
 import java.util.List;
@@ -63,6 +64,7 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
       @Arg(doc = "Whether the certificate exists.", example = "absent", defaultValue = "present")
           Presence state,
       @Arg(doc = "Whether to replace a current certificate. Always a change.") boolean force,
+      @Canonical.Added CryptoBackend backend,
       Permissions access,
       WriteOptions write,
       FileLabels labels)

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param below everything in the directory, when that was asked for
  * @param isOccupied whether a directory with files is in the place of a forced link
  * @param unsetTimes the desired times that the entry does not have
+ * @param inside for a hard link: what a directory at the path has under the name of the target
  */
 record FileFound(
     FileEntry entry,
@@ -25,14 +26,15 @@ record FileFound(
     Optional<FileEntry> source,
     List<TreeEntry> below,
     boolean isOccupied,
-    List<FileTime.Fixed> unsetTimes) {
+    List<FileTime.Fixed> unsetTimes,
+    Optional<FileEntry> inside) {
 
   private static final String IS_OCCUPIED =
       "# has files\n[ -d \"$1\" ] && [ ! -L \"$1\" ] && files=$(ls -A -- \"$1\") && [ \"$files\" ]";
 
   FileFound(
       FileEntry entry, List<FileEntry> above, Optional<FileEntry> source, List<TreeEntry> below) {
-    this(entry, above, source, below, false, List.of());
+    this(entry, above, source, below, false, List.of(), Optional.empty());
   }
 
   FileFound {
@@ -72,7 +74,12 @@ record FileFound(
             below,
             occupied,
             (at, parents, target, tree, full) ->
-                new FileFound(at, parents, target, tree, full, List.of()))
+                new FileFound(at, parents, target, tree, full, List.of(), Optional.empty()))
+        .and(
+            state == FileSpec.State.HARD
+                ? FileEntry.probe(spec.inDirectory().path().value()).map(Optional::of)
+                : Probe.constant(Optional.<FileEntry>empty()),
+            FileFound::withInside)
         .and(
             Probe.all(spec.fixedTimes().stream().map(FileTime.Fixed::probeSeconds).toList()),
             (found, seconds) -> found.withTimes(spec.fixedTimes(), seconds));
@@ -81,7 +88,11 @@ record FileFound(
   private FileFound withTimes(List<FileTime.Fixed> times, List<Long> seconds) {
     List<FileTime.Fixed> unset = new ArrayList<>(times);
     unset.removeIf(time -> time.isSet(entry, seconds.get(times.indexOf(time))));
-    return new FileFound(entry, above, source, below, isOccupied, unset);
+    return new FileFound(entry, above, source, below, isOccupied, unset, inside);
+  }
+
+  FileFound withInside(Optional<FileEntry> changed) {
+    return new FileFound(entry, above, source, below, isOccupied, unsetTimes, changed);
   }
 
   /** The folders above a path, outermost first, without the root. */

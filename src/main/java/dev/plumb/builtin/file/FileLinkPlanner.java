@@ -21,6 +21,13 @@ record FileLinkPlanner(FileSpec spec) {
   }
 
   Plan<FileFound> plan(FileFound found) {
+    if (!spec.force()
+        && found.entry() instanceof FileEntry.Directory
+        && found.inside().isPresent()) {
+      return new FileLinkPlanner(spec.inDirectory())
+          .planLink(found.with(found.inside().get()))
+          .map(expected -> found.withInside(Optional.of(expected.entry())));
+    }
     return withTargetMode(planLink(found), found);
   }
 

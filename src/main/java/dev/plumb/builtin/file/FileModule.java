@@ -132,7 +132,8 @@ public final class FileModule implements TaskModule<FileSpec, FileFound>, Change
                         : target),
         found.below(),
         found.isOccupied(),
-        found.unsetTimes());
+        found.unsetTimes(),
+        found.inside());
   }
 
   @Override

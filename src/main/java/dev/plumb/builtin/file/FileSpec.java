@@ -139,6 +139,26 @@ record FileSpec(
         .toList();
   }
 
+  /** Returns the task for a link in the directory at the path, with the name of its target. */
+  FileSpec inDirectory() {
+    return new FileSpec(
+        path.child(RemotePath.of(linkTarget()).name()),
+        state,
+        mode,
+        owner,
+        group,
+        Optional.of(linkTarget()),
+        recurse,
+        force,
+        follow,
+        modificationTime,
+        accessTime,
+        modificationTimeFormat,
+        accessTimeFormat,
+        unsafeWrites,
+        labels);
+  }
+
   Permissions access() {
     return new Permissions(mode, owner, group);
   }

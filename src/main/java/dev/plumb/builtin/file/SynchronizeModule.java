@@ -22,6 +22,7 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.FileSource;
 import dev.plumb.value.FileTree;
 import dev.plumb.value.ModeChange;
@@ -157,7 +158,18 @@ public final class SynchronizeModule
       @Arg(doc = "Accepted for Ansible compatibility; ignored.", defaultValue = "true")
           boolean setRemoteUser,
       @Arg(doc = "Accepted for Ansible compatibility; ignored.", example = "sudo rsync")
-          Optional<String> rsyncPath) {}
+          Optional<String> rsyncPath,
+      @Canonical.Added @Arg(doc = "Accepted for Ansible compatibility; ignored.", example = "false")
+          Optional<Boolean> delayUpdates,
+      @Canonical.Added @Arg(doc = "Accepted for Ansible compatibility; ignored.", example = "60")
+          Optional<Integer> rsyncTimeout,
+      @Canonical.Added
+          @Arg(doc = "Accepted; ignored: the connection of the task is used.", example = "22")
+          Optional<Integer> destPort,
+      @Canonical.Added @Arg(doc = "Accepted; see dest_port.", example = "~/.ssh/deploy")
+          Optional<String> privateKey,
+      @Canonical.Added @Arg(doc = "Accepted; see dest_port.") boolean verifyHost,
+      @Canonical.Added @Arg(doc = "Accepted; see dest_port.") boolean sshConnectionMultiplexing) {}
 
   /**
    * What the host has.

@@ -118,6 +118,25 @@ record GitSpec(
     return found.matches() ? found.group(1) + found.group(4) : repo;
   }
 
+  /** Returns the reference of the remote that the version names if it is no branch and no tag. */
+  String remoteReference() {
+    String[] sides = refspec.orElse("").replaceFirst("^\\+", "").split(":", 2);
+    if (version.equals("FETCH_HEAD") && refspec.isPresent()) {
+      return sides[0];
+    }
+    if (sides.length == 2) {
+      Pattern local = Pattern.compile(Pattern.quote(sides[1]).replace("*", "\\E(.*)\\Q"));
+      for (String prefix :
+          List.of("", "refs/heads/", "refs/remotes/", "refs/remotes/" + remote + "/")) {
+        Matcher found = local.matcher(prefix + version);
+        if (found.matches()) {
+          return found.groupCount() == 0 ? sides[0] : sides[0].replace("*", found.group(1));
+        }
+      }
+    }
+    return version;
+  }
+
   boolean isCommit() {
     return version.matches("[0-9a-f]{7,64}");
   }

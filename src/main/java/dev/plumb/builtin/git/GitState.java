@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What is in the directory of a checkout, and what the remote repository has. */
 sealed interface GitState {
@@ -67,7 +69,8 @@ sealed interface GitState {
                 spec.version(),
                 spec.remote(),
                 String.valueOf(spec.cloneMissing()),
-                String.valueOf(spec.update()))
+                String.valueOf(spec.update()),
+                spec.remoteReference())
             .withEnvironment(spec.environment())
             .withTimeout(Duration.ofMinutes(2));
     return Probe.of(question, answer -> parse(spec, answer));
@@ -154,6 +157,12 @@ sealed interface GitState {
     // An annotated tag is an object that names its commit.
     return Optional.ofNullable(refs.get(tag + "^{}"))
         .or(() -> Optional.ofNullable(refs.get(tag)))
+        .or(
+            () ->
+                Stream.of("", "refs/", "refs/heads/")
+                    .map(prefix -> refs.get(prefix + spec.remoteReference()))
+                    .filter(Objects::nonNull)
+                    .findFirst())
         .or(() -> spec.isCommit() ? Optional.of(name) : Optional.empty())
         .or(() -> Optional.of(""))
         .map(commit -> new Wanted(commit, Optional.empty()));

@@ -22,13 +22,7 @@ public final class FileCommands {
   private static final ShellScript ATTRIBUTE =
       ShellScript.of(FileCommands.class, "file-commands-attribute.sh");
 
-  private static final String MAKE =
-      """
-      made() {
-        [ -z "$PLUMB_OWNER$PLUMB_GROUP" ] || chown -- "$PLUMB_OWNER${PLUMB_GROUP:+:$PLUMB_GROUP}" . || exit 1
-        [ -z "$PLUMB_MODE" ] || chmod -- "$PLUMB_MODE" .
-      }
-      """;
+  private static final ShellScript MAKE = ShellScript.of(FileCommands.class, "make-directory.sh");
 
   private FileCommands() {}
 

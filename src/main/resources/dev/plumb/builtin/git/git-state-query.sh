@@ -3,7 +3,7 @@
 # include host/files/exists.sh
 # include git-state-credentials.sh
 # include git-archive.sh
-git=$1 dest=$2 url=$3 version=$4 remote=$5 clone=$6 update=$7
+git=$1 dest=$2 url=$3 version=$4 remote=$5 clone=$6 update=$7 reference=$8
 # Prints a line if a submodule is missing, or behind the branch that it follows.
 old_submodules() {
   "$git" -C "$dest" config -f .gitmodules --get-regexp '^submodule[.].*[.]path$' | while read -r key path; do
@@ -55,4 +55,4 @@ if [ "$clone" != true ] && [ ! -e "$dest/.git" ]; then
   run ls-remote --symref -- "$url" HEAD "$version" "$version^{}" 2>/dev/null
   exit 0
 fi
-run ls-remote --symref -- "$url" HEAD "refs/heads/$version" "refs/tags/$version" "refs/tags/$version^{}" "$version" "$version^{}" "refs/heads/${version#"$remote"/}" || exit 2
+run ls-remote --symref -- "$url" HEAD "refs/heads/$version" "refs/tags/$version" "refs/tags/$version^{}" "$version" "$version^{}" "refs/heads/${version#"$remote"/}" "$reference" || exit 2

@@ -74,10 +74,6 @@ public final class AssembleModule
 
     Spec {
       src.rejectUrl();
-      if (src instanceof FileSource.Upload file) {
-        throw new IllegalArgumentException(
-            "needs a directory in \"src\", but \"%s\" is a file".formatted(file.name()));
-      }
     }
 
     FileOptions options() {
@@ -139,7 +135,7 @@ public final class AssembleModule
       case FileSource.OnHost(RemotePath path, boolean _) ->
           Probe.of(FRAGMENTS.command(path.value()), AssembleModule::parse);
       case FileSource.Folder folder -> Probe.constant(Optional.of(fragments(folder.tree())));
-      case FileSource.Upload _, FileSource.Url _ -> throw new IllegalStateException(source.name());
+      case FileSource.Upload _, FileSource.Url _ -> Probe.constant(Optional.empty());
     };
   }
 
@@ -206,6 +202,12 @@ public final class AssembleModule
 
   @Override
   public Plan<Found> plan(Spec spec, Found found) {
+    // Not in the spec: before a run, every local name counts as a file.
+    if (spec.src() instanceof FileSource.Upload file) {
+      return Plan.failed(
+          "Not a directory",
+          "\"src\" must be a directory, but \"%s\" is a file.".formatted(file.name()));
+    }
     if (found.fragments().isEmpty()) {
       return Plan.blocked(
           FileProblems.missingFolder(((FileSource.OnHost) spec.src()).path().child("*")));

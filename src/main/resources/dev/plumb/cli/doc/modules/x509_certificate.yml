@@ -1,3 +1,13 @@
+returns:
+  path, filename: The file.
+  mode, owner, group, uid, gid: Its permissions.
+  backup_file: With backup, the path of the old content.
+  csr: The file of the request.
+unsupported:
+  csr_content, privatekey_content, ownca_content, ownca_privatekey_content, return_content: "Keys and requests are read from files on the host, and stay there: use copy and slurp."
+  provider=acme, acme_accountkey_path, acme_chain, acme_challenge_path, acme_directory: Run an ACME client with command.
+  selfsigned_not_before, ownca_not_before, ignore_timestamps: A certificate is valid from its creation, and is replaced when it has expired.
+  selfsigned_version, ownca_version, selfsigned_create_subject_key_identifier, ownca_create_subject_key_identifier, ownca_create_authority_key_identifier: Certificates have version 3 and both key identifiers.
 examples: |
   - name: sign a request with its own key
     x509_certificate:

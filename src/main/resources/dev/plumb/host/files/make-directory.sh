@@ -1,0 +1,22 @@
+# Gives the directories that "visit PATH made" creates the permissions in the environment.
+
+# runs after remote/enter.sh
+made() {
+  [ -z "$PLUMB_OWNER$PLUMB_GROUP" ] || chown -- "$PLUMB_OWNER${PLUMB_GROUP:+:$PLUMB_GROUP}" . || exit 1
+  [ -z "$PLUMB_MODE" ] || chmod -- "$PLUMB_MODE" .
+}
+
+# A later run does not adjust an existing parent, so it gets its name only after its permissions.
+# Not with SELinux, which chooses the label by the first name.
+new_directory() {
+  if [ -z "$PLUMB_OWNER$PLUMB_GROUP$PLUMB_MODE" ] || [ -e /sys/fs/selinux/enforce ] || [ "${#1}" -gt 200 ]; then
+    mkdir -- "./$1"
+    return
+  fi
+  # An interrupted run may have left it.
+  [ ! -d "./.plumb-new.$1" ] || rmdir -- "./.plumb-new.$1" || return
+  mkdir -- "./.plumb-new.$1" || return
+  ( into ".plumb-new.$1" && [ -z "$(ls -A)" ] && PLUMB_MODE= made && { [ -z "$PLUMB_MODE" ] || chmod -- "$(printf 0%04o $((PLUMB_MODE | 0500)))" .; } ) && mv -T -- "./.plumb-new.$1" "./$1" && return
+  rmdir -- "./.plumb-new.$1"
+  return 1
+}
