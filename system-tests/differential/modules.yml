@@ -445,7 +445,7 @@ blockinfile:
   - validate: [~, ~, ~, ~, ~, grep -q a %s]
   result: [r.changed]
   on purpose:
-  - {pattern: '"marker": "none"', reason: "a block without marks could not be found again"}
+  - {pattern: '"marker": "none"', reason: "plumb adds a block without marks once, Ansible in every run"}
   - {pattern: '/file".*"state": "absent"', reason: "a missing line end stays missing if there is no block"}
   - {pattern: '/link".*\n.*-rw', reason: "the mode is that of the target of a link"}
 

@@ -32,3 +32,6 @@
       - given.delta?matches('0:..:..[.].{6}') && given.start?? && given.end?? && given.msg == ''
       - statuses.results[0].changed && !statuses.results[1].changed
     fail_msg: [one line, another]
+- name: a directory for temporary files that cannot be used, as with noexec
+  script: hello.sh
+  environment: {TMPDIR: /proc}

@@ -33,6 +33,7 @@ class SourceRulesTest {
    */
   private static final Map<String, Set<String>> NOT_MODULES =
       Map.ofEntries(
+          Map.entry("CurlConfig", Set.of("user")),
           Map.entry("AdHocCommand", Set.of("command")),
           Map.entry("CallTranslator", Set.of("copy", "replace", "file", "template", "find")),
           Map.entry("AnsibleConfig", Set.of("gather_facts")),

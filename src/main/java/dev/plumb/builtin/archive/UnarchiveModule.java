@@ -5,7 +5,7 @@ import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileProblems;
-import dev.plumb.host.net.Download;
+import dev.plumb.host.net.HostDownload;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -109,7 +109,7 @@ public final class UnarchiveModule
                           + (owner.isPresent() ? "%u " : "")
                           + (group.isPresent() ? "%g" : "")));
       return src instanceof FileSource.Url(String url)
-          ? Download.of(url, validateCerts.orElse(true)).applyTo(command)
+          ? HostDownload.of(url, validateCerts.orElse(true)).applyTo(command)
           : command;
     }
 

@@ -6,9 +6,9 @@ import java.util.Optional;
 /** The argument with which Ansible's modules select a library of Python. */
 record CryptoBackend(
     @Arg(doc = "Accepted for Ansible compatibility; ignored.", example = "cryptography")
-        Optional<Library> selectCryptoBackend) {
+        Optional<PythonLibrary> selectCryptoBackend) {
 
-  enum Library {
+  enum PythonLibrary {
     AUTO,
     CRYPTOGRAPHY
   }

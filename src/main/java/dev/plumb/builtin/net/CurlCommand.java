@@ -5,7 +5,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.PlacementScript;
 import dev.plumb.host.net.CurlConfig;
-import dev.plumb.host.net.Download;
+import dev.plumb.host.net.HostDownload;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.module.ArgContext;
 import dev.plumb.remote.Command;
@@ -99,7 +99,7 @@ final class CurlCommand {
 
   /** Returns the name of a response in a directory, unless the server gives one. */
   static String fileName(UriModule.Spec spec) {
-    return Download.fileName(spec.url());
+    return HostDownload.fileName(spec.url());
   }
 
   private static Command named(ShellScript script, UriModule.Spec spec) {

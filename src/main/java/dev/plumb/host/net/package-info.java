@@ -1,4 +1,6 @@
-/** Requests that a host sends with curl or wget. Read {@link dev.plumb.host.net.Download} first. */
+/**
+ * Requests that a host sends with curl or wget. Read {@link dev.plumb.host.net.HostDownload} first.
+ */
 @NullMarked
 package dev.plumb.host.net;
 

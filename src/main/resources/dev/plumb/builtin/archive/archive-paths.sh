@@ -1,6 +1,7 @@
 # title: paths for the result
 # Prints records of a key of the result, a space and a path.
 
+# include remote/cleanup.sh
 refuse() { exit 0; }
 IFS='
 '

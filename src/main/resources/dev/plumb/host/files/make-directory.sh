@@ -16,7 +16,7 @@ new_directory() {
   # An interrupted run may have left it.
   [ ! -d "./.plumb-new.$1" ] || rmdir -- "./.plumb-new.$1" || return
   mkdir -- "./.plumb-new.$1" || return
-  ( into ".plumb-new.$1" && [ -z "$(ls -A)" ] && PLUMB_MODE= made && { [ -z "$PLUMB_MODE" ] || chmod -- "$(printf 0%04o $((PLUMB_MODE | 0500)))" .; } ) && mv -T -- "./.plumb-new.$1" "./$1" && return
+  ( into ".plumb-new.$1" && [ -z "$(ls -A)" ] && made && chmod u+rx /proc/self/cwd ) && mv -T -- "./.plumb-new.$1" "./$1" && return
   rmdir -- "./.plumb-new.$1"
   return 1
 }

@@ -1,4 +1,4 @@
-# Downloads what a Download describes. Reads the standard input, which has the settings of curl and wget.
+# Downloads what a HostDownload describes. Reads the standard input, which has the settings of curl and wget.
 #
 #   fetch          prints the content, and sets "$headers" to those of all responses
 #   is_gzip        whether that content must be decompressed

@@ -105,7 +105,7 @@ class BecomeTest {
     assertThat(asNobody(new BecomeOptions(su, program, "-", Optional.of(Secret.of("secret")))))
         .isEqualTo(Exec.Exited.of(0, System.getProperty("user.name") + "\n", ""));
     assertThat(refusal(new BecomeOptions(su, program, "-", Optional.of(Secret.of("other")))))
-        .startsWith("su on here rejected the password of ");
+        .startsWith("su on here rejected the password of nobody.");
     assertThat(refusal(new BecomeOptions(su, program, "-", Optional.empty())))
         .contains(" may become nobody on here only with a password, but none was given.");
   }
@@ -124,6 +124,47 @@ class BecomeTest {
 
     assertThat(refusal(new BecomeOptions(BecomeOptions.Method.SUDO, program, "", Optional.empty())))
         .contains(advice);
+  }
+
+  @Test
+  void givesThePasswordToTheSudoThatStartsSu() throws IOException {
+    Path sudo = temp.resolve("sudo");
+    program(
+        """
+        #!/bin/sh
+        [ "$1" = -S ] || { echo 'sudo: a password is required' >&2; exit 1; }
+        printf %s "$3" >&2; read -r word
+        line=$9; shift 9; shift 2; [ "$word" = secret ] && exec /bin/sh -c "$line" "$@"
+        """);
+    Files.move(temp.resolve("program"), sudo);
+
+    assertThat(
+            asNobody(
+                new BecomeOptions(
+                    BecomeOptions.Method.SU,
+                    Optional.of(sudo + " su -"),
+                    "",
+                    Optional.of(Secret.of("secret")))))
+        .isEqualTo(Exec.Exited.of(0, System.getProperty("user.name") + "\n", ""));
+  }
+
+  @Test
+  void createsATerminalIfSudoRequiresOne() throws IOException {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")), "script is not installed");
+    // The first call is refused even if the test itself runs in a terminal.
+    Optional<String> program =
+        program(
+            """
+            #!/bin/sh
+            [ -e "$0.called" ] && (: </dev/tty) 2>/dev/null ||
+              { : >"$0.called"; echo 'sudo: sorry, you must have a tty to run sudo' >&2; exit 1; }
+            while [ "$1" != -- ]; do shift; done
+            shift; exec "$@"
+            """);
+
+    assertThat(
+            asNobody(new BecomeOptions(BecomeOptions.Method.SUDO, program, "", Optional.empty())))
+        .isEqualTo(Exec.Exited.of(0, System.getProperty("user.name") + "\n", ""));
   }
 
   @Test

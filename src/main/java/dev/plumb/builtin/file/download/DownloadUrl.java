@@ -1,6 +1,6 @@
 package dev.plumb.builtin.file.download;
 
-import dev.plumb.host.net.Download;
+import dev.plumb.host.net.HostDownload;
 
 /** Where a file is downloaded from. */
 record DownloadUrl(String text) {
@@ -15,7 +15,7 @@ record DownloadUrl(String text) {
 
   /** What a download into a folder is called. */
   String fileName() {
-    return Download.fileName(text);
+    return HostDownload.fileName(text);
   }
 
   @Override

@@ -7,7 +7,7 @@ import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.LabelledModule;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.WriteOptions;
-import dev.plumb.host.net.Download;
+import dev.plumb.host.net.HostDownload;
 import dev.plumb.host.net.HttpOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.value.Canonical;
@@ -112,8 +112,8 @@ record GetUrlSpec(
     }
   }
 
-  Download download() {
-    return new Download(
+  HostDownload download() {
+    return new HostDownload(
         url.text(),
         timeout,
         validateCerts,

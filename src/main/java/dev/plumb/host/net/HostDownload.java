@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param timeout how long connecting may take, and how long nothing may arrive
  */
-public record Download(
+public record HostDownload(
     String url,
     Duration timeout,
     boolean validateCerts,
@@ -29,8 +29,8 @@ public record Download(
     HttpOptions http) {
 
   /** Returns a download without a login. */
-  public static Download of(String url, boolean validateCerts) {
-    return new Download(
+  public static HostDownload of(String url, boolean validateCerts) {
+    return new HostDownload(
         url,
         Duration.ofSeconds(10),
         validateCerts,
@@ -43,9 +43,9 @@ public record Download(
   }
 
   /** Returns the download of another URL. Only the same server gets the headers and the login. */
-  public Download of(String other) {
+  public HostDownload of(String other) {
     boolean same = origin(other).equals(origin(url));
-    return new Download(
+    return new HostDownload(
         other,
         timeout,
         validateCerts,
