@@ -7,13 +7,13 @@ import os
 import select
 import sys
 from collections.abc import Iterable, Mapping
-from functools import lru_cache
+from functools import cache
 from typing import Any
 
 IDLE_SECONDS = 30
 
 
-@lru_cache(maxsize=None)
+@cache
 def functions(path: str, kind: str) -> Any:
     """Returns the filters or tests of a file, by name."""
     root, found, rest = path.rpartition("/ansible_collections/")
