@@ -1,5 +1,6 @@
 package dev.plumb.cli.run;
 
+import java.util.stream.Stream;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Ciphertext;
 import dev.plumb.diagnostic.InputFile;
@@ -235,10 +236,19 @@ public final class LocalControllerAccess implements ControllerAccess {
           ? Optional.of(
               new Status(
                   Files.readAttributes(file, PosixFileAttributes.class, options),
-                  (Long) Files.getAttribute(file, "unix:dev", options)))
+                  Files.readAttributes(file, "unix:*", options), Files.isSymbolicLink(file) ? Optional.of(Files.readSymbolicLink(file).toString()) : Optional.empty()))
           : Optional.empty();
     } catch (IOException e) {
       throw unreadable(file, e);
+    }
+  }
+
+  @Override
+  public List<String> names(String directory) {
+    try (Stream<Path> files = Files.list(Path.of(directory))) {
+      return files.map(file -> String.valueOf(file.getFileName())).toList();
+    } catch (IOException e) {
+      throw new IllegalArgumentException("The directory \"%s\" is not readable.".formatted(directory), e);
     }
   }
 

@@ -85,6 +85,11 @@ final class ProjectAccess implements ControllerAccess {
   }
 
   @Override
+  public List<String> names(String directory) {
+    return machine.names(checked(directory));
+  }
+
+  @Override
   public Bytes bytes(String path) {
     return machine.bytes(checked(path));
   }

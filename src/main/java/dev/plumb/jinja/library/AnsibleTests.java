@@ -147,7 +147,7 @@ final class AnsibleTests {
                   .status(path + "/..", true)
                   .filter(
                       parent ->
-                          parent.device() != status.get().device() || parent.isSame(status.get()))
+                          parent.number("dev") != status.get().number("dev") || parent.isSame(status.get()))
                   .isPresent();
       case "same_file" ->
           required(status, path)

@@ -28,7 +28,7 @@ final class FileLookups {
           file(* lstrip rstrip) unvault(*) fileglob(*) first_found(* files paths skip) pipe(*) lines(*)
           template(* template_vars convert_data jinja2_native variable_start_string variable_end_string
             comment_start_string comment_end_string trim_blocks)
-          password(* **) ini(* **) csvfile(* **)
+          password(* **) ini(* **) csvfile(* **) filetree(* exclude)
           url(* split_lines validate_certs use_proxy username password headers force timeout http_agent
             force_basic_auth follow_redirects use_netrc)
           """);
@@ -38,6 +38,9 @@ final class FileLookups {
   private static Object apply(String name, CallArgs args, Surroundings around) {
     if (name.equals("first_found")) {
       return firstFound(args, "", around);
+    }
+    if (name.equals("filetree")) {
+      return FileTreeLookup.entries(args, around);
     }
     return DataLookups.each(args.list(), term -> one(name, term, args, around));
   }

@@ -83,8 +83,23 @@ public interface ControllerAccess {
     throw new IllegalArgumentException("Passwords are not available here.");
   }
 
-  /** What a path names. */
-  record Status(PosixFileAttributes attributes, long device) {
+  /** Returns the names in a directory. */
+  default List<String> names(String directory) {
+    throw new IllegalArgumentException("Files are not available here.");
+  }
+
+  /**
+   * What a path names.
+   *
+   * @param unix the attributes of the JDK's view {@code unix}
+   * @param link the target of a symbolic link
+   */
+  record Status(PosixFileAttributes attributes, Map<String, Object> unix, Optional<String> link) {
+    /** Returns {@code dev}, {@code uid}, {@code gid} or {@code mode}. */
+    public long number(String name) {
+      return ((Number) Objects.requireNonNull(unix.get(name), name)).longValue();
+    }
+
     public boolean isSame(Status other) {
       return Objects.equals(attributes.fileKey(), other.attributes.fileKey());
     }
