@@ -44,6 +44,9 @@ public final class Argument {
   private static final Pattern FIRST_WORD =
       Pattern.compile("(?s)^\\s*(?:'([^']*)'|\"([^\"]*)\"|(\\S+)).*");
 
+  private static final String VARIABLE_PATH =
+      "[A-Za-z_]\\w*+(?:\\.\\w++|\\[(?:\\w++|'[^'\\\\]*+'|\"[^\"\\\\]*+\")\\])*+";
+
   private static final Pattern CAPITAL = Pattern.compile("[A-Z]");
 
   private final String name;
@@ -259,29 +262,19 @@ public final class Argument {
   /**
    * @throws IllegalArgumentException with a sentence that starts with "must"
    */
-  Object read(Value raw, ArgContext context) {
+  @Nullable Object read(Value raw, ArgContext context) {
     if (unwrapped() == Condition.class) {
       return asDeclared(conditions(raw, context));
     }
     if (unwrapped() == Expression.class) {
-      String text = text(raw);
-      // Ansible prints the same text for what is not defined.
-      Language language = raw.place().language();
-      String named =
-          language == Language.JINJA2 && language.hasInterpolation(text)
-              ? text(context.render(raw))
-              : text;
-      String orMissing = language == Language.JINJA2 ? "(%s) | default('%s')" : "(%s)!'%s'";
-      Value.Text template =
-          new Value.Text(
-              language.interpolate(orMissing.formatted(named, "VARIABLE IS NOT DEFINED!")),
-              true,
-              raw.place());
-      return asDeclared(List.of(new Expression(named, context.render(template))));
+      return asDeclared(List.of(expression(raw, context)));
     }
     if (unwrapped() instanceof Class<?> c && ArgReader.isGroup(c)) {
       // Its parts are rendered one by one: files and templates may be among them.
       Value whole = raw instanceof Value.Text ? context.render(raw) : raw;
+      if (isUnset(whole, raw)) {
+        return unsetValue(raw, context);
+      }
       List<Value> items =
           isA(List.class) && whole instanceof Value.Items list ? list.list() : List.of(whole);
       return asDeclared(each(items, one -> ArgReader.group(c, one, context)));
@@ -291,6 +284,13 @@ public final class Argument {
           List.of(ArgContext.WithFiles.read(context.render(raw), raw.place(), context)));
     }
     Value value = withPythonsBooleans(withoutFoldedEnd(context.render(raw)), raw.place());
+    if (isUnset(value, raw)) {
+      // Tags that print nothing yield null since Ansible 2.19, and an empty string before it.
+      if (unwrapped() != Content.class || !raw.toString().contains("{%")) {
+        return unsetValue(raw, context);
+      }
+      value = Value.text("");
+    }
     if (unwrapped() == Secret.class && value instanceof Value.Text text) {
       context.registerSecret(Secret.of(text.text()));
     }
@@ -356,6 +356,36 @@ public final class Argument {
     };
   }
 
+  /** Ansible treats an optional argument that is null or omitted as absent. */
+  private boolean isUnset(Value value, Value raw) {
+    return value instanceof Value.Null
+        && raw.place().language() == Language.JINJA2
+        && !required()
+        && unwrapped() != Value.class;
+  }
+
+  private @Nullable Object unsetValue(Value raw, ArgContext context) {
+    Optional<Value> substitute = substitute(raw.place(), context);
+    return substitute.isPresent() ? read(substitute.get(), context) : absentValue(context);
+  }
+
+  private static Expression expression(Value raw, ArgContext context) {
+    Language language = raw.place().language();
+    String text = text(raw);
+    if (language == Language.JINJA2 && language.hasInterpolation(text)) {
+      Value named = context.render(raw);
+      // It may come from a host, so it can name a variable, but is never code.
+      if (!(named instanceof Value.Text) || !named.toString().matches(VARIABLE_PATH)) {
+        return new Expression(text, named);
+      }
+      text = named.toString();
+    }
+    // Ansible prints the same text for what is not defined.
+    String orMissing = language == Language.JINJA2 ? "(%s) | default('%s')" : "(%s)!'%s'";
+    String template = language.interpolate(orMissing.formatted(text, "VARIABLE IS NOT DEFINED!"));
+    return new Expression(text, context.render(new Value.Text(template, true, raw.place())));
+  }
+
   /** Removes the line end that YAML adds to a folded text of one line. */
   private Value withoutFoldedEnd(Value value) {
     return value instanceof Value.Text text
@@ -370,8 +400,11 @@ public final class Argument {
   }
 
   /** As {@link #read}, for a {@link FileSource} on the host itself. */
-  Object readOnHost(Value raw, ArgContext context) {
+  @Nullable Object readOnHost(Value raw, ArgContext context) {
     Value value = withoutFoldedEnd(context.render(raw));
+    if (isUnset(value, raw)) {
+      return unsetValue(raw, context);
+    }
     if (text(value).matches("[A-Za-z][A-Za-z0-9+.-]*://.*")) {
       return asDeclared(List.of(new FileSource.Url(text(value))));
     }

@@ -2,6 +2,7 @@ package dev.plumb.template;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.value.JinjaExpression;
@@ -102,10 +103,14 @@ record TemplateSource(String text, Kind kind, Place place) {
   }
 
   /** Returns the start of the interpolation, directive or line that contains the offset. */
-  private static int pieceStart(String line, int offset) {
+  private int pieceStart(String line, int offset) {
     int end = Math.min(line.length(), offset + 2);
     String before = line.substring(0, end);
-    int start = Math.max(before.lastIndexOf("${"), Math.max(before.lastIndexOf("<#"), -1));
+    int start = -1;
+    for (String opening :
+        place.language() == Language.JINJA2 ? List.of("{{", "{%") : List.of("${", "<#")) {
+      start = Math.max(start, before.lastIndexOf(opening));
+    }
     return start >= 0 && start <= offset ? start : line.length() - line.stripLeading().length();
   }
 

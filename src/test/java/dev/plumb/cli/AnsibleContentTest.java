@@ -75,6 +75,21 @@ class AnsibleContentTest {
   }
 
   @Test
+  void treatsANullArgumentAsAbsentAndRunsNoOutputAsCode() {
+    applies(
+        """
+        - copy: {content: a, dest: "{{ playbook_dir }}/a", owner: "{{ optional }}", group: "{{ blank }}", mode: }
+          vars: {optional: "{{ unset | default(omit) }}", blank: }
+        - copy: {content: "{% for x in [] %}x{% endfor %}", dest: "{{ playbook_dir }}/empty"}
+        - {command: echo 600 + 66, register: sum}
+        - debug: {var: "{{ sum.stdout }}"}
+        - {debug: {var: "sum.{{ item }}"}, loop: [rc]}
+        """);
+
+    assertThat(project.output()).contains("600 + 66", "sum.rc").doesNotContain(": 666");
+  }
+
+  @Test
   void failsWhatItCannotRunWhereAHostReachesIt() {
     project.write("broken.yml", "- debug: [\n");
 

@@ -178,13 +178,13 @@ class JinjaTest {
 
   @Test
   void placesErrorsInTheFileOfTheUser() throws IOException {
-    define("port: 80\nurl: \"http://a:{{ prot }}/\"", Language.JINJA2);
+    define("port: 80\nurl: >\n  {{ port }}\n  and {{ prot }}", Language.JINJA2);
     Path part = Files.writeString(folder.resolve("part.j2"), "a\r\n  {{ port | join }}\r\n");
 
     Diagnostic undefined = problem(() -> render("{{ url | upper }}"));
     Diagnostic included = problem(() -> render("{% include '" + part + "' %}"));
 
-    assertThat(undefined.place()).hasToString("site.yml:2:19");
+    assertThat(undefined.place()).hasToString("site.yml:4:10");
     assertThat(undefined.detail())
         .startsWith("There is no variable \"prot\".\nDid you mean \"port\"?");
     assertThat(included.place()).hasToString(part + ":2:13");

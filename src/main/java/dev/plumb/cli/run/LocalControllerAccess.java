@@ -1,6 +1,5 @@
 package dev.plumb.cli.run;
 
-import java.util.stream.Stream;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Ciphertext;
 import dev.plumb.diagnostic.InputFile;
@@ -34,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Gives expressions access to the control machine. */
 public final class LocalControllerAccess implements ControllerAccess {
@@ -236,7 +236,10 @@ public final class LocalControllerAccess implements ControllerAccess {
           ? Optional.of(
               new Status(
                   Files.readAttributes(file, PosixFileAttributes.class, options),
-                  Files.readAttributes(file, "unix:*", options), Files.isSymbolicLink(file) ? Optional.of(Files.readSymbolicLink(file).toString()) : Optional.empty()))
+                  Files.readAttributes(file, "unix:*", options),
+                  Files.isSymbolicLink(file)
+                      ? Optional.of(Files.readSymbolicLink(file).toString())
+                      : Optional.empty()))
           : Optional.empty();
     } catch (IOException e) {
       throw unreadable(file, e);
@@ -248,7 +251,8 @@ public final class LocalControllerAccess implements ControllerAccess {
     try (Stream<Path> files = Files.list(Path.of(directory))) {
       return files.map(file -> String.valueOf(file.getFileName())).toList();
     } catch (IOException e) {
-      throw new IllegalArgumentException("The directory \"%s\" is not readable.".formatted(directory), e);
+      throw new IllegalArgumentException(
+          "The directory \"%s\" is not readable.".formatted(directory), e);
     }
   }
 

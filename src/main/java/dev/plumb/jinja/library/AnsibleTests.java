@@ -147,7 +147,8 @@ final class AnsibleTests {
                   .status(path + "/..", true)
                   .filter(
                       parent ->
-                          parent.number("dev") != status.get().number("dev") || parent.isSame(status.get()))
+                          parent.number("dev") != status.get().number("dev")
+                              || parent.isSame(status.get()))
                   .isPresent();
       case "same_file" ->
           required(status, path)

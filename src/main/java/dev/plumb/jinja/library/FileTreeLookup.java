@@ -1,19 +1,19 @@
 package dev.plumb.jinja.library;
 
-import java.util.ArrayList;
 import dev.plumb.jinja.python.CallArgs;
-import java.util.regex.Matcher;
-import java.util.stream.Stream;
+import dev.plumb.jinja.python.Py;
 import dev.plumb.template.function.ControllerAccess;
 import java.nio.file.Path;
-import java.util.Map;
-import dev.plumb.jinja.python.Py;
-import java.util.TreeMap;
-import java.util.Objects;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.FileTime;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.stream.Stream;
 
 /** The lookup {@code filetree}: everything below directories. The first with a path wins. */
 final class FileTreeLookup {
@@ -31,8 +31,17 @@ final class FileTreeLookup {
     FileTreeLookup tree = new FileTreeLookup(args, around.controller());
     for (Object term : SequenceFilters.flatten(args.list(), 1, true)) {
       around.folders("files").stream()
-          .map(folder -> PathFilters.join(Path.of(folder).toAbsolutePath().normalize().toString(), FileLookups.expanded(Py.string(term), around)))
-          .filter(root -> tree.controller.status(root, true).filter(status -> status.attributes().isDirectory()).isPresent())
+          .map(
+              folder ->
+                  PathFilters.join(
+                      Path.of(folder).toAbsolutePath().normalize().toString(),
+                      FileLookups.expanded(Py.string(term), around)))
+          .filter(
+              root ->
+                  tree.controller
+                      .status(root, true)
+                      .filter(status -> status.attributes().isDirectory())
+                      .isPresent())
           .findFirst()
           .ifPresent(root -> tree.walk(root, ""));
     }
@@ -44,20 +53,37 @@ final class FileTreeLookup {
     Map<String, ControllerAccess.Status> children = new TreeMap<>();
     for (String name : controller.names(PathFilters.join(root, folder))) {
       String path = PathFilters.join(folder, name);
-      if (!args.flag("exclude") || !RegexFilters.search(args.string("exclude"), name, CallArgs.of(), Matcher::lookingAt)) {
-        controller.status(PathFilters.join(root, path), false).filter(status -> !status.attributes().isOther()).ifPresent(status -> children.put(path, status));
+      if (!args.flag("exclude")
+          || !RegexFilters.search(
+              args.string("exclude"), name, CallArgs.of(), Matcher::lookingAt)) {
+        controller
+            .status(PathFilters.join(root, path), false)
+            .filter(status -> !status.attributes().isOther())
+            .ifPresent(status -> children.put(path, status));
       }
     }
-    List<String> folders = children.keySet().stream().filter(path -> children.get(path).attributes().isDirectory()).toList();
+    List<String> folders =
+        children.keySet().stream()
+            .filter(path -> children.get(path).attributes().isDirectory())
+            .toList();
     Stream.concat(folders.stream(), children.keySet().stream())
-        .forEach(path -> found.computeIfAbsent(path, _ -> entry(root, path, Objects.requireNonNull(children.get(path)))));
+        .forEach(
+            path ->
+                found.computeIfAbsent(
+                    path, _ -> entry(root, path, Objects.requireNonNull(children.get(path)))));
     folders.forEach(path -> walk(root, path));
   }
 
   private static Object entry(String root, String path, ControllerAccess.Status status) {
     PosixFileAttributes attributes = status.attributes();
     Map<Object, Object> entry =
-        Py.dict("root", root, "path", path, "state", attributes.isDirectory() ? "directory" : attributes.isSymbolicLink() ? "link" : "file");
+        Py.dict(
+            "root",
+            root,
+            "path",
+            path,
+            "state",
+            attributes.isDirectory() ? "directory" : attributes.isSymbolicLink() ? "link" : "file");
     if (!attributes.isDirectory()) {
       entry.put("src", status.link().orElse(PathFilters.join(root, path)));
     }
