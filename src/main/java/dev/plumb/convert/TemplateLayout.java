@@ -48,7 +48,7 @@ final class TemplateLayout {
     int start = 0;
     for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
       line.add(piece(text.substring(start, end)));
-      boolean omitted = isOmitted();
+      boolean omitted = !raw && isOmitted();
       endLine(omitted ? KEEP : "");
       afterSilent &= !omitted;
       writtenBreak = writtenBreak < 0 ? out.length() : writtenBreak;

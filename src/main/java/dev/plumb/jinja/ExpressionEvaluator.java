@@ -2,7 +2,7 @@ package dev.plumb.jinja;
 
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.jinja.library.Globals;
-import dev.plumb.jinja.library.Library;
+import dev.plumb.jinja.library.JinjaLibrary;
 import dev.plumb.jinja.python.CallArgs;
 import dev.plumb.jinja.python.Py;
 import dev.plumb.jinja.python.PyCallable;
@@ -42,7 +42,7 @@ final class ExpressionEvaluator {
   /** Returns the value, which may be a {@link PyError}; throws one that an operator uses. */
   Object evaluate(Expr expression, LocalVariables variables) {
     try {
-      Object value = Library.guarded(() -> compute(expression, variables));
+      Object value = JinjaLibrary.guarded(() -> compute(expression, variables));
       return value instanceof PyError error ? placed(error, expression) : value;
     } catch (PyError error) {
       throw placed(error, expression);
@@ -83,9 +83,11 @@ final class ExpressionEvaluator {
           PyOperators.slice(evaluate(of, in), bound(from, in), bound(to, in), bound(step, in));
       case Expr.Call call -> call(call, Map.of(), in);
       case Expr.Filter(Expr of, String name, Expr.Args args) ->
-          Library.filter(name, evaluate(of, in), arguments(args, part -> evaluate(part, in)), host);
+          JinjaLibrary.filter(
+              name, evaluate(of, in), arguments(args, part -> evaluate(part, in)), host);
       case Expr.Test(Expr of, String name, Expr.Args args) ->
-          Library.test(name, evaluate(of, in), arguments(args, part -> evaluate(part, in)), host);
+          JinjaLibrary.test(
+              name, evaluate(of, in), arguments(args, part -> evaluate(part, in)), host);
       case Expr.Not(Expr of) -> !holds(of, in);
       case Expr.Negative(Expr of) -> with(of, in, ExpressionEvaluator::negated);
       case Expr.Binary(String operator, Expr left, Expr right)
@@ -189,7 +191,8 @@ final class ExpressionEvaluator {
       return args.error().get();
     }
     try {
-      return Library.derived(List.of(self), Library.guarded(() -> callable.call(args)), host);
+      return JinjaLibrary.derived(
+          List.of(self), JinjaLibrary.guarded(() -> callable.call(args)), host);
     } catch (PyError error) {
       return error;
     }

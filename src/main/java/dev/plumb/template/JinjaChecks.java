@@ -4,8 +4,8 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.jinja.LoadedTemplate;
 import dev.plumb.jinja.library.Globals;
+import dev.plumb.jinja.library.JinjaLibrary;
 import dev.plumb.jinja.library.JinjaPlugins;
-import dev.plumb.jinja.library.Library;
 import dev.plumb.jinja.python.PyError;
 import dev.plumb.jinja.syntax.Expr;
 import dev.plumb.jinja.syntax.Statement;
@@ -68,13 +68,13 @@ final class JinjaChecks {
             default -> null;
           };
       if (called != null
-          && !Library.has(called.getKey(), called.getValue())
+          && !JinjaLibrary.has(called.getKey(), called.getValue())
           && plugins.filter(each -> each.mayHave(called.getKey(), called.getValue())).isEmpty()) {
         problems.add(
             Diagnostic.warning(
                 "Unknown " + called.getKey().word(),
                 template.place(expression),
-                Library.unknown(called.getKey(), called.getValue(), plugins)));
+                JinjaLibrary.unknown(called.getKey(), called.getValue(), plugins)));
       }
     }
     return problems;

@@ -4,7 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.jinja.NativeOutput;
-import dev.plumb.jinja.library.Library;
+import dev.plumb.jinja.library.JinjaLibrary;
 import dev.plumb.jinja.python.Py;
 import dev.plumb.jinja.python.PyError;
 import dev.plumb.jinja.python.SizeLimit;
@@ -87,7 +87,7 @@ final class JinjaRendering {
         terms.place(),
         () -> {
           Object items =
-              Library.loop(
+              JinjaLibrary.loop(
                   name, variables.adapt(terms, "the loop"), kind, new JinjaHost(variables));
           return ((Value.Items) variables.toValue(Py.items(items), terms.place())).list();
         });

@@ -227,14 +227,14 @@ public final class LocalControllerAccess implements ControllerAccess {
   }
 
   @Override
-  public Optional<Status> status(String path, boolean follow) {
+  public Optional<PathStatus> status(String path, boolean follow) {
     Path file = Path.of(path);
     LinkOption[] options =
         follow ? new LinkOption[0] : new LinkOption[] {LinkOption.NOFOLLOW_LINKS};
     try {
       return Files.exists(file, options)
           ? Optional.of(
-              new Status(
+              new PathStatus(
                   Files.readAttributes(file, PosixFileAttributes.class, options),
                   Files.readAttributes(file, "unix:*", options),
                   Files.isSymbolicLink(file)
@@ -271,7 +271,7 @@ public final class LocalControllerAccess implements ControllerAccess {
   }
 
   @Override
-  public String download(Download request) {
+  public String download(UrlRequest request) {
     return UrlReader.read(request, environment.variables());
   }
 

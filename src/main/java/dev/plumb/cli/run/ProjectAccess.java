@@ -75,12 +75,12 @@ final class ProjectAccess implements ControllerAccess {
   }
 
   @Override
-  public String download(Download request) {
+  public String download(UrlRequest request) {
     throw unavailable("URLs");
   }
 
   @Override
-  public Optional<Status> status(String path, boolean follow) {
+  public Optional<PathStatus> status(String path, boolean follow) {
     return machine.status(checked(path), follow);
   }
 

@@ -26,7 +26,7 @@ final class UrlReader {
    * @param variables the environment, which may name a proxy
    * @throws IllegalArgumentException with a full sentence that describes the problem
    */
-  static String read(ControllerAccess.Download request, Map<String, String> variables) {
+  static String read(ControllerAccess.UrlRequest request, Map<String, String> variables) {
     try {
       URI first = URI.create(request.url());
       URI uri = first;

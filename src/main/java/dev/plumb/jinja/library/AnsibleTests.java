@@ -134,7 +134,7 @@ final class AnsibleTests {
 
   private static boolean isFile(
       String name, String path, CallArgs args, ControllerAccess controller) {
-    Optional<ControllerAccess.Status> status =
+    Optional<ControllerAccess.PathStatus> status =
         path.isEmpty() ? Optional.empty() : controller.status(path, !name.matches("link.*|mount"));
     return switch (name) {
       case "exists", "link_exists" -> status.isPresent();
@@ -159,8 +159,8 @@ final class AnsibleTests {
     };
   }
 
-  private static ControllerAccess.Status required(
-      Optional<ControllerAccess.Status> status, String path) {
+  private static ControllerAccess.PathStatus required(
+      Optional<ControllerAccess.PathStatus> status, String path) {
     return status.orElseThrow(() -> PyError.failure("The file \"" + path + "\" does not exist."));
   }
 }

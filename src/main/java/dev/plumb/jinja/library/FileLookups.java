@@ -161,7 +161,7 @@ final class FileLookups {
         .toList();
   }
 
-  private static ControllerAccess.Download request(String url, CallArgs args) {
+  private static ControllerAccess.UrlRequest request(String url, CallArgs args) {
     Map<String, String> headers = new LinkedHashMap<>();
     headers.put("User-Agent", args.string("http_agent", "ansible-httpget"));
     if (args.has("username")) {
@@ -172,7 +172,7 @@ final class FileLookups {
     }
     Py.mapping(args.get("headers", Map.of()))
         .forEach((key, value) -> headers.put(Py.str(key), Py.str(value)));
-    return new ControllerAccess.Download(
+    return new ControllerAccess.UrlRequest(
         url,
         headers,
         Duration.ofMillis((long) (1000 * PyNumbers.toFloat(args.get("timeout", 10L)).orElse(10.0))),

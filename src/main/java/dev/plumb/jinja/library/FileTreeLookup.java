@@ -50,7 +50,7 @@ final class FileTreeLookup {
 
   /** Adds the directories in a directory, then its files, then the contents of the former. */
   private void walk(String root, String folder) {
-    Map<String, ControllerAccess.Status> children = new TreeMap<>();
+    Map<String, ControllerAccess.PathStatus> children = new TreeMap<>();
     for (String name : controller.names(PathFilters.join(root, folder))) {
       String path = PathFilters.join(folder, name);
       if (!args.flag("exclude")
@@ -64,7 +64,7 @@ final class FileTreeLookup {
     }
     List<String> folders =
         children.keySet().stream()
-            .filter(path -> children.get(path).attributes().isDirectory())
+            .filter(path -> Objects.requireNonNull(children.get(path)).attributes().isDirectory())
             .toList();
     Stream.concat(folders.stream(), children.keySet().stream())
         .forEach(
@@ -74,7 +74,7 @@ final class FileTreeLookup {
     folders.forEach(path -> walk(root, path));
   }
 
-  private static Object entry(String root, String path, ControllerAccess.Status status) {
+  private static Object entry(String root, String path, ControllerAccess.PathStatus status) {
     PosixFileAttributes attributes = status.attributes();
     Map<Object, Object> entry =
         Py.dict(
@@ -100,7 +100,7 @@ final class FileTreeLookup {
     return entry;
   }
 
-  private static double seconds(ControllerAccess.Status status, String name) {
+  private static double seconds(ControllerAccess.PathStatus status, String name) {
     return ((FileTime) Objects.requireNonNull(status.unix().get(name))).toMillis() / 1e3;
   }
 }

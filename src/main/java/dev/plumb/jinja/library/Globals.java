@@ -148,11 +148,11 @@ public final class Globals {
     Map<String, Object> options = new LinkedHashMap<>(args.named());
     options.keySet().removeAll(List.of("wantlist", "errors"));
     String name = Py.string(args.list().getFirst());
-    Object found = Library.lookup(name, new CallArgs(args.from(1).list(), options), around);
+    Object found = JinjaLibrary.lookup(name, new CallArgs(args.from(1).list(), options), around);
     if (found instanceof PyError error) {
       boolean ignored =
           !error.isUndefined()
-              && Library.has(JinjaPlugins.Kind.LOOKUP, name)
+              && JinjaLibrary.has(JinjaPlugins.Kind.LOOKUP, name)
               && args.string("errors", "strict").matches("ignore|warn");
       return !ignored ? error : wantsList ? new ArrayList<>() : Py.NONE;
     }

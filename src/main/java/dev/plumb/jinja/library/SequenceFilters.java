@@ -139,7 +139,7 @@ final class SequenceFilters {
       mapped.add(
           args.list().isEmpty()
               ? attributeOrDefault(item, args.bind("attribute", "default"))
-              : Library.filter(Py.string(args.list().getFirst()), item, args.from(1), around));
+              : JinjaLibrary.filter(Py.string(args.list().getFirst()), item, args.from(1), around));
     }
     return mapped;
   }
@@ -157,7 +157,8 @@ final class SequenceFilters {
       Object answer =
           args.list().size() == test
               ? value
-              : Library.test(Py.string(args.list().get(test)), value, args.from(test + 1), around);
+              : JinjaLibrary.test(
+                  Py.string(args.list().get(test)), value, args.from(test + 1), around);
       if (Py.truth(answer) == name.startsWith("select")) {
         selected.add(item);
       }

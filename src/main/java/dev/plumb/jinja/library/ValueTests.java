@@ -71,8 +71,8 @@ final class ValueTests {
       case "sameas" ->
           Py.isHashable(value) ? value.equals(args.get("other")) : value == args.get("other");
       case "in" -> Py.contains(args.get("seq"), value);
-      case "filter" -> Library.has(JinjaPlugins.Kind.FILTER, Py.str(value));
-      case "test" -> Library.has(JinjaPlugins.Kind.TEST, Py.str(value));
+      case "filter" -> JinjaLibrary.has(JinjaPlugins.Kind.FILTER, Py.str(value));
+      case "test" -> JinjaLibrary.has(JinjaPlugins.Kind.TEST, Py.str(value));
       default -> PyOperators.holds(name, value, args.get("other"));
     };
   }

@@ -1,6 +1,6 @@
 /**
  * The filters, tests, lookups and global functions of Jinja2 and ansible-core. {@link
- * dev.plumb.jinja.library.Library} finds them by name. Each family declares its names and
+ * dev.plumb.jinja.library.JinjaLibrary} finds them by name. Each family declares its names and
  * parameters in one table; the first parameter of a filter or test is its input.
  */
 @NullMarked

@@ -94,13 +94,14 @@ public interface ControllerAccess {
    * @param unix the attributes of the JDK's view {@code unix}
    * @param link the target of a symbolic link
    */
-  record Status(PosixFileAttributes attributes, Map<String, Object> unix, Optional<String> link) {
+  record PathStatus(
+      PosixFileAttributes attributes, Map<String, Object> unix, Optional<String> link) {
     /** Returns {@code dev}, {@code uid}, {@code gid} or {@code mode}. */
     public long number(String name) {
       return ((Number) Objects.requireNonNull(unix.get(name), name)).longValue();
     }
 
-    public boolean isSame(Status other) {
+    public boolean isSame(PathStatus other) {
       return Objects.equals(attributes.fileKey(), other.attributes.fileKey());
     }
   }
@@ -111,7 +112,7 @@ public interface ControllerAccess {
    * @param follow whether a symbolic link is followed
    * @throws IllegalArgumentException with a full sentence that describes the problem
    */
-  default Optional<Status> status(String path, boolean follow) {
+  default Optional<PathStatus> status(String path, boolean follow) {
     throw new IllegalArgumentException("Files are not available here.");
   }
 
@@ -126,7 +127,7 @@ public interface ControllerAccess {
    * @param proxy whether a proxy that the environment names is used
    * @param redirects whether redirects are followed
    */
-  record Download(
+  record UrlRequest(
       String url,
       Map<String, String> headers,
       Duration timeout,
@@ -138,7 +139,7 @@ public interface ControllerAccess {
    *
    * @throws IllegalArgumentException with a full sentence that describes the problem
    */
-  default String download(Download request) {
+  default String download(UrlRequest request) {
     throw new IllegalArgumentException("URLs are not available here.");
   }
 

@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** Calls filters, tests and lookups by name. A failure is returned as a {@link PyError}. */
-public final class Library {
+public final class JinjaLibrary {
 
   private static final List<FunctionFamily> FILTERS =
       List.of(
@@ -64,7 +64,7 @@ public final class Library {
           "first",
           "last");
 
-  private Library() {}
+  private JinjaLibrary() {}
 
   private static List<FunctionFamily> families(Kind kind) {
     return switch (kind) {
@@ -157,7 +157,7 @@ public final class Library {
       case List<?> list ->
           list.stream()
               .filter(item -> !(item instanceof PyError error && error.isUndefined()))
-              .map(Library::defined)
+              .map(JinjaLibrary::defined)
               .toList();
       case Map<?, ?> map -> {
         Map<Object, Object> copy = new LinkedHashMap<>(map);
