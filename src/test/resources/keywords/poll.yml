@@ -14,10 +14,11 @@
 # Play "a" on a
 # changed      a  command  [command playbook.yml:3:7]
 #     command: not run -> run
-# ok           a  async_status  [async_status playbook.yml:7:7]
+# changed      a  async_status  [async_status playbook.yml:7:7]
+#     job: started -> finished
 # ok           a  debug  [debug playbook.yml:12:7]
 #     done
 #
 # Applied in N s: 1 host changed.
-# a : ok=2 changed=1 unknown=0 skipped=0 failed=0
+# a : ok=1 changed=2 unknown=0 skipped=0 failed=0
 # status 0
