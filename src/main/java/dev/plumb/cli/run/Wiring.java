@@ -88,7 +88,7 @@ public final class Wiring {
   }
 
   public static Templates templates(ControllerAccess access, ProjectOptions project) {
-    Templates templates = new Templates(access, Converter::condition);
+    Templates templates = new Templates(access, Wiring::translated);
     return project.ansible().isPresent()
         ? templates.with(project.ansible().get().jinjaPlugins())
         : templates;
@@ -299,5 +299,10 @@ public final class Wiring {
     if (!Files.exists(file)) {
       throw new BadInputException("Playbook not found", "The file " + file + " does not exist.");
     }
+  }
+
+  /** A reference to the converter itself would load classes of Jinja2 in every run. */
+  private static Optional<String> translated(String condition) {
+    return Converter.condition(condition);
   }
 }
