@@ -13,7 +13,8 @@ differences:
   - In a directory, the file gets the name in Content-Disposition, or else the name in the URL. The name that a redirect leads to counts only if the name in the URL has no extension. A server cannot choose a hidden name.
   - A list of checksums on another server gets neither the login nor the headers.
   - "`unredirected_headers` can name only Authorization and Cookie."
-  - The result has no `src` and no `secontext`.
+unsupported:
+  src, secontext: "These returned keys are missing: the temporary file is gone, and stat reports the context."
 examples: |
   - name: download a program and verify it
     get_url:

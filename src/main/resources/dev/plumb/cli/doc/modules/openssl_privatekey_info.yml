@@ -9,8 +9,8 @@ returns:
   public_data.p, public_data.q, public_data.g: Of a DSA key, which has size and y too.
 differences:
   - The fingerprints lack BLAKE2 and SHAKE.
-  - The result has no `private_data`.
 unsupported:
+  private_data: "This returned key is missing: the private key stays on the host."
   return_private_key_data=true: The private key stays on the host; to read it, use slurp with no_log.
 examples: |
   - name: read the public key

@@ -4,8 +4,9 @@ returns:
   start, stop, delta: When the pause began and ended, and its seconds.
 differences:
   - A check neither waits nor asks.
-  - The result has no `stdout`.
   - A negative time is an error.
+unsupported:
+  stdout: "This returned key repeats delta in words."
 examples: |
   - name: ask before a deletion
     pause:

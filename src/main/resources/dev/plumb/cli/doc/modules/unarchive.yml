@@ -6,9 +6,9 @@ differences:
   - The host keeps a list of what was unpacked, and the task is in sync while the files match it. So the first run unpacks even if the files are there.
   - A URL is downloaded in each run to compare it, unless `creates` exists.
   - "Options in `extra_opts` that depend on existing files, such as `--skip-old-files`, are refused: use `keep_newer` or `creates`."
-  - The result has no `handler`.
   - The task is `ok`, not `skipped`, if the path in `creates` exists.
 unsupported:
+  handler: "This returned key names a class of Ansible."
   attributes: Set them with the module file.
 examples: |
   - name: unpack an archive that is beside the playbook
