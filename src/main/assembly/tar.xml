@@ -40,6 +40,11 @@
       <includes>
         <include>lab/**</include>
       </includes>
+      <!-- Links into system-tests, which is not shipped. The build of the image fails on a dangling link. -->
+      <excludes>
+        <exclude>lab/accept*</exclude>
+        <exclude>lab/attack</exclude>
+      </excludes>
       <useDefaultExcludes>true</useDefaultExcludes>
     </fileSet>
   </fileSets>
