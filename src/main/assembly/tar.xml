@@ -44,6 +44,8 @@
       <excludes>
         <exclude>lab/accept*</exclude>
         <exclude>lab/attack</exclude>
+        <exclude>lab/calico-environment</exclude>
+        <exclude>lab/stand-in-contract</exclude>
       </excludes>
       <useDefaultExcludes>true</useDefaultExcludes>
     </fileSet>
