@@ -98,7 +98,7 @@ public final class Notification {
   }
 
   /** Notifies the handlers or removes their markers. */
-  public void settle(Status judged) {
+  public void notifyHandlers(Status judged) {
     if (judged == Status.CHANGED) {
       handlers.forEach(handler -> host.handlers().notify(handler, as, cause));
     } else if ((judged == Status.OK || !kept) && !newMarkers.isEmpty()) {

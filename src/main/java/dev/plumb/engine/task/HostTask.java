@@ -132,7 +132,7 @@ public final class HostTask {
     if (withheld && evaluated.status() == Status.CHANGED) {
       return Outcome.skipped("no drift to repair");
     }
-    notification.settle(evaluated.status());
+    notification.notifyHandlers(evaluated.status());
     if (evaluated.status() == Status.CHANGED && notification.unknownHandler().isPresent()) {
       return Outcome.failed(notification.unknownHandler().get())
           .with(evaluated.result())
