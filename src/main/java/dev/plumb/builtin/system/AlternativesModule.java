@@ -227,7 +227,10 @@ public final class AlternativesModule
           "There is no %s on the host. Install it in an earlier task.".formatted(path));
     }
     Alternative wanted = spec.wanted(now);
-    if (!now.equals(Optional.of(wanted))) {
+    boolean selects = spec.state() == Selection.SELECTED;
+    boolean sets = selects && !state.current().equals(path);
+    boolean installs = !now.equals(Optional.of(wanted));
+    if (installs) {
       Optional<String> link =
           spec.link().map(RemotePath::value).or(() -> Optional.ofNullable(state.links().get(name)));
       if (link.isEmpty()) {
@@ -236,22 +239,22 @@ public final class AlternativesModule
             "The host has no alternatives for %s. To add the first one, set its \"link\"."
                 .formatted(name));
       }
+      Command install = install(spec, link.get(), wanted, state.links());
       changes.add(
           Change.of(
               path,
               now.map(AlternativesModule::inWords).orElse("absent"),
               inWords(wanted),
-              install(spec, link.get(), wanted, state.links())));
+              new Step.Run(sets ? andSelect(install) : install)));
       paths.put(path, wanted);
     }
-    boolean selects = spec.state() == Selection.SELECTED;
-    if (selects && !state.current().equals(path)) {
+    if (sets) {
+      String before = state.current().isEmpty() ? "none" : state.current();
       changes.add(
-          Change.of(
-              "selected",
-              state.current().isEmpty() ? "none" : state.current(),
-              path,
-              Step.run("update-alternatives", "--set", name, path)));
+          installs
+              ? Change.of("selected", before, path)
+              : Change.of(
+                  "selected", before, path, Step.run("update-alternatives", "--set", name, path)));
     }
     if (spec.state() == Selection.AUTO && !state.automatic()) {
       changes.add(auto);
@@ -278,8 +281,19 @@ public final class AlternativesModule
             .collect(Collectors.joining());
   }
 
+  /**
+   * The installation alone can select the path automatically, which a later run cannot distinguish
+   * from the finished change. So nothing must come between the two commands.
+   */
+  private static Command andSelect(Command install) {
+    return Command.shell(
+            "# install and select\n\"$@\" && \"$1\" --set \"$4\" \"$5\"",
+            install.words().toArray(String[]::new))
+        .uninterrupted();
+  }
+
   /** An installation without the followers would remove them. */
-  private static Step install(
+  private static Command install(
       Spec spec, String link, Alternative wanted, Map<String, String> links) {
     CommandBuilder install =
         new CommandBuilder("update-alternatives", "--install", link, spec.name())
@@ -288,6 +302,6 @@ public final class AlternativesModule
     spec.subcommands().forEach(each -> all.put(each.name(), each.link().value()));
     new TreeMap<>(wanted.followers())
         .forEach((name, path) -> install.add("--slave", all.getOrDefault(name, ""), name, path));
-    return install.step();
+    return install.build();
   }
 }

@@ -7,7 +7,13 @@
 unlock() {
   for process in /proc/[0-9]*; do
     { [ "$process/cwd" -ef . ] && read -r program <"$process/comm"; } 2>/dev/null || continue
-    [ "$program" != git ] || no "git still runs in $dest, as process ${process#/proc/}; run plumb again when it has ended"
+    [ "$program" = git ] || continue
+    # A git that got a signal removes its partial clone before it ends.
+    for _ in 1 2 3 4 5 6 7 8 9 10; do
+      [ "$process/cwd" -ef . ] || continue 2
+      sleep 1
+    done
+    no "git still runs in $dest, as process ${process#/proc/}; run plumb again when it has ended"
   done
   find "$1" -type f '(' -name '*.lock' -o -path '*/objects/*/tmp_*' ')' -exec rm -f -- {} +
 }

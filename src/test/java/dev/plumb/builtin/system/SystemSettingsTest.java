@@ -149,9 +149,8 @@ class SystemSettingsTest {
         .needs(
             """
             /bin/vi: absent -> priority 50
-              run update-alternatives --install /usr/bin/editor editor /bin/vi 50
+              run install and select update-alternatives --install /usr/bin/editor editor /bin/vi 50
             selected: /bin/nano -> /bin/vi
-              run update-alternatives --set editor /bin/vi
             """);
     alternatives
         .plan("{name: editor, state: auto}", NANO)
