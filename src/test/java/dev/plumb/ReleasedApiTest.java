@@ -60,7 +60,7 @@ class ReleasedApiTest {
       type.getInterfaces().forEach(each -> add(name, each, breaks));
       type.getConstructors().forEach(each -> add(name + " constructor", each, breaks));
       type.getMethods().stream()
-          .filter(each -> !isNewDefault(type, each))
+          .filter(each -> !isNewDefault(type, each) && !isNewElementWithDefault(each))
           .forEach(each -> add(name + "." + each.getName(), each, breaks));
       type.getFields().forEach(each -> add(name + "." + each.getName(), each, breaks));
     }
@@ -77,6 +77,15 @@ class ReleasedApiTest {
             .getAbstractModifier()
             .getNewModifier()
             .equals(Optional.of(AbstractModifier.NON_ABSTRACT));
+  }
+
+  /** Existing uses of an annotation stay valid, but japicmp sees an abstract method. */
+  private static boolean isNewElementWithDefault(JApiMethod method) {
+    return method.getChangeStatus() == JApiChangeStatus.NEW
+        && method
+            .getNewMethod()
+            .map(element -> element.getMethodInfo2().getAttribute("AnnotationDefault"))
+            .isPresent();
   }
 
   private static void add(String name, JApiCompatibility part, List<String> breaks) {

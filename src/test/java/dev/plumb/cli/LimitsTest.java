@@ -250,7 +250,7 @@ class LimitsTest {
 
     assertWorks(project.run("apply", task.replace("N", "" + (255 << 20))));
     assertRefused(
-        project.run("apply", "- {command: 'yes', changed_when: false}"), "it printed", "too much");
+        project.run("apply", "- {command: 'yes', changed_when: false}"), "printed", " MiB");
   }
 
   /** Runs a command with a file of zeros. */

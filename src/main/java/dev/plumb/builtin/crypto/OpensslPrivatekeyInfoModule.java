@@ -1,9 +1,9 @@
 package dev.plumb.builtin.crypto;
 
+import dev.plumb.builtin.crypto.x509.PublicKeyInfo;
 import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileErrors;
 import dev.plumb.host.files.FileProblems;
-import dev.plumb.host.x509.PublicKeyInfo;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;

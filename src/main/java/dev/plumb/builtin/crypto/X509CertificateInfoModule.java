@@ -1,10 +1,10 @@
 package dev.plumb.builtin.crypto;
 
+import dev.plumb.builtin.crypto.x509.CertificateFields;
+import dev.plumb.builtin.crypto.x509.CertificateTime;
 import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileProblems;
 import dev.plumb.host.files.TextFile;
-import dev.plumb.host.x509.CertificateFields;
-import dev.plumb.host.x509.CertificateTime;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;

@@ -137,19 +137,19 @@ public final class ChangeGroup {
   private <S extends Record, T> boolean add(
       ModuleCall<S, T> call, TaskModule<S, T> module, T state) {
     T later = module.withPendingTexts(call.spec(), state, pending::text);
-    boolean onTexts = !later.equals(state);
+    boolean onPendingContent = !later.equals(state);
     Plan<T> plan = module.plan(call.spec(), later);
     Impact impact = Impact.of(call, module, later, plan);
-    if (pending.mayAffect(impact, onTexts)) {
+    if (pending.mayAffect(impact, onPendingContent)) {
       return false;
     }
     return switch (plan) {
       case Plan.InSync<T> _ -> {
-        add(call, later, impact, onTexts);
+        add(call, later, impact, onPendingContent);
         yield true;
       }
       case Plan.Needed<T>(List<Change> changes, T _) when changes.stream().allMatch(this::fits) -> {
-        add(call, later, impact, onTexts);
+        add(call, later, impact, onPendingContent);
         yield planned.stream().allMatch(this::lasts) && addSteps(call, later, changes);
       }
       case Plan.Needed<T> _,
@@ -163,8 +163,8 @@ public final class ChangeGroup {
 
   /** Its task probes after the whole group: no later change may affect what it finds. */
   private <S extends Record, T> void add(
-      ModuleCall<S, T> call, T state, Impact impact, boolean onTexts) {
-    pending.add(impact, onTexts);
+      ModuleCall<S, T> call, T state, Impact impact, boolean onPendingContent) {
+    pending.add(impact, onPendingContent);
     pending.addRead(impact);
     planned.add(new EarlyChange<>(call, state, CallSteps.withoutMarkers(List.of())));
   }

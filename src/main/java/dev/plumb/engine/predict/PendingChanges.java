@@ -62,13 +62,13 @@ public final class PendingChanges {
   /**
    * Adds what a task would or may change.
    *
-   * @param onTexts whether it was planned on the texts of earlier tasks
+   * @param onPendingContent whether it was planned on the texts of earlier tasks
    */
-  public synchronized void add(Impact impact, boolean onTexts) {
+  public synchronized void add(Impact impact, boolean onPendingContent) {
     resources.add(impact);
     Set<RemotePath> outdated = new HashSet<>();
     for (PathUse use : impact.footprint().paths()) {
-      if (use.access() == PathUse.Access.EDITS && !onTexts && changesText(use.path())) {
+      if (use.access() == PathUse.Access.EDITS && !onPendingContent && changesText(use.path())) {
         outdated.add(use.path());
       }
     }
@@ -222,20 +222,20 @@ public final class PendingChanges {
   /**
    * Returns the pending change after which a task may no longer be in sync.
    *
-   * @param onTexts as in {@link #add}
+   * @param onPendingContent as in {@link #add}
    */
-  public synchronized Optional<Dependency> findForInSync(Impact impact, boolean onTexts) {
-    return findForAction(impact, onTexts).or(() -> resources.findForInSync(impact));
+  public synchronized Optional<Dependency> findForInSync(Impact impact, boolean onPendingContent) {
+    return findForAction(impact, onPendingContent).or(() -> resources.findForInSync(impact));
   }
 
   /** As {@link #findForInSync}, for a task that acts in every state of its resources: a restart. */
-  public synchronized Optional<Dependency> findForAction(Impact impact, boolean onTexts) {
+  public synchronized Optional<Dependency> findForAction(Impact impact, boolean onPendingContent) {
     for (PathUse use : dependencies(impact)) {
       boolean readsBelow = impact.foundNothing(use) || impact.readsBelow(use);
       boolean mayBeBrought =
           impact.foundNothing(use) || (readsBelow && use.access() == PathUse.Access.READS);
       Optional<Dependency> found =
-          find(use, onTexts, readsBelow, Set.of())
+          find(use, onPendingContent, readsBelow, Set.of())
               .or(() -> resources.installer(use.path()).filter(_ -> mayBeBrought));
       if (found.isPresent()) {
         return found;
@@ -245,13 +245,13 @@ public final class PendingChanges {
   }
 
   /** Returns the pending change that may make the changes of a task unnecessary. */
-  public synchronized Optional<Dependency> findForChanges(Impact impact, boolean onTexts) {
-    return resources.findForChanges(impact).or(() -> findForChangedPaths(impact, onTexts));
+  public synchronized Optional<Dependency> findForChanges(Impact impact, boolean onPendingContent) {
+    return resources.findForChanges(impact).or(() -> findForChangedPaths(impact, onPendingContent));
   }
 
-  private Optional<Dependency> findForChangedPaths(Impact impact, boolean onTexts) {
+  private Optional<Dependency> findForChangedPaths(Impact impact, boolean onPendingContent) {
     List<PathUse> uses = dependencies(impact);
-    if (uses.stream().anyMatch(use -> staysNeeded(impact, use, onTexts))) {
+    if (uses.stream().anyMatch(use -> staysNeeded(impact, use, onPendingContent))) {
       return Optional.empty();
     }
     for (PathUse use : uses) {
@@ -264,7 +264,7 @@ public final class PendingChanges {
       Optional<Dependency> found =
           find(
                   use,
-                  onTexts,
+                  onPendingContent,
                   impact.createsDirectory(use) || impact.readsBelow(use),
                   needsMore ? emptyDirectories : Set.of())
               .or(
@@ -294,20 +294,20 @@ public final class PendingChanges {
    * Returns whether a new text of a file is reported, with its diff, whatever is pending. That an
    * archive, for example, brings exactly the text of a template is too unlikely.
    */
-  private boolean staysNeeded(Impact impact, PathUse use, boolean onTexts) {
+  private boolean staysNeeded(Impact impact, PathUse use, boolean onPendingContent) {
     if (use.tree() || impact.texts().stream().noneMatch(text -> text.path().equals(use.path()))) {
       return false;
     }
     return switch (use.access()) {
-      case EDITS -> onTexts;
+      case EDITS -> onPendingContent;
       case WRITES -> !paths.containsKey(use.path().value());
       default -> false;
     };
   }
 
   private Optional<Dependency> find(
-      PathUse use, boolean onTexts, boolean readsBelow, Set<RemotePath> ignored) {
-    Set<Aspect> relevant = relevant(use, onTexts, readsBelow);
+      PathUse use, boolean onPendingContent, boolean readsBelow, Set<RemotePath> ignored) {
+    Set<Aspect> relevant = relevant(use, onPendingContent, readsBelow);
     for (Map.Entry<String, Map<Aspect, TaskInstance>> pending :
         related(use.path().value(), readsBelow)) {
       RemotePath changed = RemotePath.of(pending.getKey());
@@ -329,12 +329,12 @@ public final class PendingChanges {
   }
 
   /** Returns the aspects of a path on which a use of it depends. */
-  private static Set<Aspect> relevant(PathUse use, boolean onTexts, boolean readsBelow) {
+  private static Set<Aspect> relevant(PathUse use, boolean onPendingContent, boolean readsBelow) {
     Set<Aspect> relevant = EnumSet.of(Aspect.EXISTENCE);
     switch (use.access()) {
       case READS, WRITES -> relevant.addAll(EDITS);
       case EDITS -> {
-        if (!onTexts) {
+        if (!onPendingContent) {
           relevant.add(Aspect.CONTENT);
         } else if (use.permissions().isEmpty()) {
           relevant.remove(Aspect.EXISTENCE);
@@ -377,14 +377,14 @@ public final class PendingChanges {
   /**
    * Returns whether a change affects a path that a task uses, one above it or one below it.
    *
-   * @param onTexts as in {@link #add}
+   * @param onPendingContent as in {@link #add}
    */
-  public synchronized boolean mayAffect(Impact impact, boolean onTexts) {
+  public synchronized boolean mayAffect(Impact impact, boolean onPendingContent) {
     for (PathUse use : impact.footprint().paths()) {
       String path = use.path().value();
       for (Map.Entry<String, Map<Aspect, TaskInstance>> changed : related(path, true)) {
         if (!path.equals(changed.getKey())
-            || !onTexts
+            || !onPendingContent
             || !EDITS.containsAll(changed.getValue().keySet())) {
           return true;
         }

@@ -30,9 +30,8 @@ import java.util.function.Supplier;
 /**
  * The session with one host: sends probes and steps, many in one round trip, and caches the probes
  * of upcoming tasks. Any thread may call it, and waits while another does: tasks of several hosts
- * may be delegated to one. It takes only prepared calls, so nothing renders a task or gathers
- * facts while others wait. It does run the pure functions of modules that build
- * and read a probe.
+ * may be delegated to one. It takes only prepared calls, so nothing renders a task or gathers facts
+ * while others wait. It does run the pure functions of modules that build and read a probe.
  */
 public final class HostSession {
 

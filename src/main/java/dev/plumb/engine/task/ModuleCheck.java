@@ -122,28 +122,31 @@ final class ModuleCheck<S extends Record, T> {
   }
 
   /**
-   * @param onTexts whether the state has the texts that earlier tasks would write
+   * @param onPendingContent whether the state has the texts that earlier tasks would write
    */
-  private Outcome predict(Plan<T> plan, T state, boolean onTexts) {
+  private Outcome predict(Plan<T> plan, T state, boolean onPendingContent) {
     Impact impact = Impact.of(call, module, state, plan);
     return switch (plan) {
       case Plan.InSync<T> _ ->
           pending
-              .findForInSync(impact, onTexts)
+              .findForInSync(impact, onPendingContent)
               .map(dependency -> preview(unknownAfter(dependency), assuming(possible(), state)))
               .orElseGet(() -> onHost.inSync(state, List.of()));
       case Plan.Needed<T> _ ->
           pending
-              .findForChanges(impact, onTexts)
+              .findForChanges(impact, onPendingContent)
               .map(dependency -> preview(unknownAfter(dependency), impact))
-              .orElseGet(() -> wouldChange(impact, true, onTexts));
+              .orElseGet(() -> recordPending(impact, true, onPendingContent));
       case Plan.Action<T>(_, var verdict) ->
           verdict == Plan.CheckVerdict.UNKNOWN
               ? Outcome.unknown("not run in a check")
               : pending
-                  .findForAction(impact, onTexts)
+                  .findForAction(impact, onPendingContent)
                   .map(dependency -> preview(unknownAfter(dependency), impact))
-                  .orElseGet(() -> wouldChange(impact, verdict == Plan.CheckVerdict.DUE, onTexts));
+                  .orElseGet(
+                      () ->
+                          recordPending(
+                              impact, verdict == Plan.CheckVerdict.DUE, onPendingContent));
       // A change on another host may bring what the plan waits for.
       case Plan.Waiting<T>(Step until, Diagnostic timeoutReason, boolean holdsNow) ->
           holdsNow && !isAwaited(until)
@@ -222,7 +225,7 @@ final class ModuleCheck<S extends Record, T> {
   /**
    * @param found whether a probe found the differences; otherwise the task always acts
    */
-  private Outcome wouldChange(Impact impact, boolean found, boolean onTexts) {
+  private Outcome recordPending(Impact impact, boolean found, boolean onPendingContent) {
     List<Change> changes = onHost.withFileTexts(impact.changes());
     task.context()
         .applied()
@@ -234,7 +237,7 @@ final class ModuleCheck<S extends Record, T> {
             warning -> task.context().events().publish(new Event.Warned(warning)));
     if (task.context().mode().check()) {
       // In an apply, nothing is pending after a task that only checks.
-      pending.add(impact, onTexts);
+      pending.add(impact, onPendingContent);
     }
     return Outcome.of(Status.CHANGED, true).with(changes);
   }

@@ -1,4 +1,4 @@
-package dev.plumb.host.x509;
+package dev.plumb.builtin.crypto.x509;
 
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Value;

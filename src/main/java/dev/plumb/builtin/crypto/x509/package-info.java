@@ -1,8 +1,8 @@
 /**
  * Certificates and public keys as modules report them. Read {@link
- * dev.plumb.host.x509.CertificateFields} first.
+ * dev.plumb.builtin.crypto.x509.CertificateFields} first.
  */
 @NullMarked
-package dev.plumb.host.x509;
+package dev.plumb.builtin.crypto.x509;
 
 import org.jspecify.annotations.NullMarked;
