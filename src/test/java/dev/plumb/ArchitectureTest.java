@@ -600,7 +600,7 @@ class ArchitectureTest {
           .dependOnClassesThat(
               resideInAnyPackage("java.nio.file..", "java.nio.channels..", "java.net.http..")
                   .or(named("java.lang.ProcessBuilder", "java.lang.Process", "java.lang.Runtime"))
-                  .or(resideInAPackage("java.net").and(not(named("java.net.URI"))))
+                  .or(resideInAPackage("java.net").and(not(named("java.net.URI", "java.net.IDN"))))
                   // What only moves bytes in memory reaches nothing.
                   .or(
                       resideInAPackage("java.io")
@@ -608,6 +608,7 @@ class ArchitectureTest {
                               not(
                                   named(
                                       "java.io.Serializable",
+                                      "java.io.IOException",
                                       "java.io.ByteArrayInputStream",
                                       "java.io.ByteArrayOutputStream")))));
 

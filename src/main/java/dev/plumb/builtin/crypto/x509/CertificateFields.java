@@ -1,12 +1,12 @@
 package dev.plumb.builtin.crypto.x509;
 
 import dev.plumb.value.Bytes;
+import dev.plumb.value.IpNetwork;
 import dev.plumb.value.Value;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.IDN;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.time.Instant;
@@ -260,20 +260,12 @@ public record CertificateFields(Certificate certificate, NameEncoding nameEncodi
     };
   }
 
-  /** Returns the short form of RFC 5952: the longest run of zeros is left out. */
   private static String address(byte[] octets) {
-    try {
-      String full = InetAddress.getByAddress(octets).getHostAddress();
-      for (int zeros = 8; zeros > 1; zeros--) {
-        String shorter = full.replaceFirst("(^|:)0(:0){%d}(:|$)".formatted(zeros - 1), "::");
-        if (!shorter.equals(full)) {
-          return shorter;
-        }
-      }
-      return full;
-    } catch (UnknownHostException e) {
-      throw new IllegalArgumentException(e);
+    if (octets.length != 4 && octets.length != 16) {
+      throw new IllegalArgumentException("an IP address has 4 or 16 bytes");
     }
+    int bits = octets.length * Byte.SIZE;
+    return new IpNetwork(new BigInteger(1, octets), bits, bits).addressText();
   }
 
   private void addKeyIdentifiers(Map<String, Value> fields) {
