@@ -54,7 +54,10 @@ take_back() (
     (
       visit "$(pwd -P)/$path" :
       if [ -f .git ] && "$git" rev-parse --git-dir >/dev/null 2>&1; then take_back "$commit" "$first" || exit; fi
-      [ -z "$first" ] || { rm -f .git && rm -rf -- "$module_dir"; }
+      [ "$first" ] || exit 0
+      # git clones only into an empty directory, and the removed files leave their directories.
+      find . -depth -type d ! -name . -exec rmdir -- {} + 2>/dev/null
+      rm -f .git && rm -rf -- "$module_dir"
     ) </dev/null || exit
   done
 )
