@@ -207,7 +207,7 @@ class LockingTest {
         .containsExactly(
             """
             node is being changed by anna@ws1, process 7.
-            To wait for that run, use --lock-timeout SECONDS. If it no longer exists, remove its lock:
+            To wait for that run, set or raise --lock-timeout SECONDS. If it no longer exists, remove its lock:
                 plumb unlock node\
             """);
   }

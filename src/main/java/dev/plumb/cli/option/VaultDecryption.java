@@ -34,7 +34,7 @@ public final class VaultDecryption implements Decryption {
     Flags.values(
         spec,
         "[ID@]FILE",
-        "The same for one vault ID; \"prompt\" instead of FILE asks for the password.",
+        "A file with the password of one vault ID; \"prompt\" instead of FILE asks for the password.",
         "--vault-id");
     Flags.flag(
         spec, "Ask for the vault password.", "-J", "--ask-vault-pass", "--ask-vault-password");

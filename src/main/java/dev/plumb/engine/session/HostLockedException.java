@@ -20,7 +20,7 @@ public class HostLockedException extends RuntimeException {
             "Host locked by another run",
             """
             %s is being changed by %s.
-            To wait for that run, use --lock-timeout SECONDS. If it no longer exists, remove its lock:
+            To wait for that run, set or raise --lock-timeout SECONDS. If it no longer exists, remove its lock:
                 plumb unlock %s\
             """
                 .formatted(host, holder, host)));
