@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -67,6 +68,11 @@ record FleetSubmitter(
           "--warm");
 
   private static final Set<String> OWN = Set.of("--check", "--drift-only", "--ask-vault-pass");
+
+  /** The JVM would load the fleet's classes to verify a caller that did this itself. */
+  RunExecutor executor(EventSink events, Consumer<String> note) {
+    return new FleetExecutor(this, events, note);
+  }
 
   @Override
   public RunExecutor relayedEngine(RelayedRun relay, LiveInventory inventory, EventSink events) {

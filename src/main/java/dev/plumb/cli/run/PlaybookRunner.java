@@ -10,7 +10,6 @@ import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
-import dev.plumb.fleet.FleetExecutor;
 import dev.plumb.history.LateQuestions;
 import dev.plumb.history.NotedHosts;
 import dev.plumb.history.RunRecorder;
@@ -155,10 +154,8 @@ public record PlaybookRunner(
 
   private RunExecutor executor(EventSink events, Consumer<String> note, ProcessEnvironment asking) {
     return hosts.fleet().isPresent()
-        ? new FleetExecutor(
-            new FleetSubmitter(hosts, modules, environment.prompter().answers(), asking),
-            events,
-            note)
+        ? new FleetSubmitter(hosts, modules, environment.prompter().answers(), asking)
+            .executor(events, note)
         : Wiring.engine(modules, events, asking, hosts.vault(), hosts.project());
   }
 }
