@@ -17,7 +17,8 @@ import org.apache.sshd.common.session.Session;
 import org.apache.sshd.common.util.buffer.Buffer;
 import org.apache.sshd.core.CoreModuleProperties;
 import org.apache.sshd.server.SshServer;
-import org.apache.sshd.server.shell.ProcessShellFactory;
+import org.apache.sshd.server.shell.InvertedShellWrapper;
+import org.apache.sshd.server.shell.ProcessShell;
 
 /**
  * An SSH server on the loopback interface for {@link TrainingRun}, with temporary keys. It is a
@@ -108,9 +109,9 @@ final class TrainingSshServer implements AutoCloseable {
       server.setCommandFactory(
           (channel, line) -> {
             sendHostKeys(channel.getSession());
-            return new ProcessShellFactory(
-                    line, "/bin/sh", "-c", HOST_ENVIRONMENT, "sh", programs, line)
-                .createShell(channel);
+            // ProcessShellFactory would run the line alone.
+            return new InvertedShellWrapper(
+                new ProcessShell("/bin/sh", "-c", HOST_ENVIRONMENT, "sh", programs, line));
           });
       server.start();
       Path key = folder.resolve(KEY);

@@ -1,8 +1,16 @@
 package dev.plumb.cli.startup;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.plumb.cli.Cli;
+import dev.plumb.process.ExitStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TrainingRunTest {
@@ -12,5 +20,20 @@ class TrainingRunTest {
   void aTrainingRunReachesItsHostsAndLeavesNothingBehind() {
     assertThatCode(() -> TrainingRun.run((environment, args) -> new Cli(environment).run(args)))
         .doesNotThrowAnyException();
+  }
+
+  /** A task that fails ends the check, and the cache then lacks the classes of the later ones. */
+  @Test
+  void noTaskOfTheCheckFails() throws IOException {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/apt-get")), "apt is not installed");
+    List<Integer> statuses = new ArrayList<>();
+
+    TrainingRun.run(
+        (environment, args) -> {
+          statuses.add(new Cli(environment).run(args));
+          return statuses.getLast();
+        });
+
+    assertThat(statuses).startsWith(ExitStatus.DIFFERS.number(), ExitStatus.DONE.number());
   }
 }
