@@ -11,7 +11,15 @@ esac
 shown=$(systemctl $scope show --property="$1" -- "$2") || exit
 if [ "$3" ]; then
   # systemd caches the state of a unit file, while is-enabled reads the links. The first value counts.
-  case $shown in *UnitFileState=enabled* | *UnitFileState=disabled*) systemctl $scope is-enabled -- "$2" | sed -n 's/^\(en\|dis\)abled$/UnitFileState=&/p' ;; esac
+  # A link of a system unit that systemd takes for enabled saves that process.
+  linked=
+  for link in /etc/systemd/system/*.wants/"$2"; do [ ! -e "$link" ] || linked=yes; done
+  case $scope:$linked:$shown in
+    :yes:*UnitFileState=enabled*) ;;
+    *UnitFileState=enabled* | *UnitFileState=disabled*)
+      file=$(systemctl $scope is-enabled -- "$2")
+      case $file in enabled | disabled) echo "UnitFileState=$file" ;; esac ;;
+  esac
 fi
 printf '%s\n' "$shown"
 script=${2%.service}

@@ -17,7 +17,7 @@ unexport() {
   unset found_digest has_validation into_mount_point kept_line last_word link_hops link_target made move_error
   unset noted_boot noted_kind noted_path noted_pid old_digest old_file old_mode open_status parent_dir parent_id
   unset path_left path_part place_backup place_follow place_group place_id place_mode place_owner stage_dir
-  unset stage_mode stage_name staged_file work_dir
+  unset access_list old_permissions stage_mode stage_name staged_file work_dir
 }
 received() {
   # shellcheck disable=SC2086,SC2154
