@@ -265,7 +265,6 @@
             <configuration>
               <compileSourceRoots>
                 <compileSourceRoot>${project.build.directory}/picocli</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/src/build/startup/absent</compileSourceRoot>
               </compileSourceRoots>
               <compilerArgs combine.self="override"/>
               <annotationProcessorPaths combine.self="override"/>

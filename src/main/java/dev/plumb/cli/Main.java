@@ -18,10 +18,6 @@ public final class Main {
     Locale.setDefault(Locale.US);
     URL.setURLStreamHandlerFactory(Main::handler); // startup: no-http-handler
     int status = new Cli(ProcessEnvironment.ofProcess()).run(args);
-    // Nothing is left to do. But the JVM writes the start-up cache at a regular exit only.
-    if (args.length == 0 || !args[0].equals("train")) { // startup: halt
-      Runtime.getRuntime().halt(status);
-    }
     System.exit(status);
   }
 

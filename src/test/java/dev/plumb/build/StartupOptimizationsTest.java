@@ -39,9 +39,11 @@ class StartupOptimizationsTest {
                   .toList());
     }
     marked.addAll(matches("<id>startup-([\\w-]+?)(?:-sources)?</id>", List.of(Path.of("pom.xml"))));
-    // Parts of the compilation, which have no separate execution.
-    marked.addAll(Set.of("absent-groovy", "inline-concatenation"));
+    // A part of the compilation, which has no separate execution.
+    marked.add("inline-concatenation");
 
-    assertThat(matches("^\\| `([\\w-]+)` \\|", List.of(RECORD))).isEqualTo(marked);
+    // Each with its gain.
+    assertThat(matches("^\\| `([\\w-]+)` \\|.*\\| \\d+ ms.*\\|$", List.of(RECORD)))
+        .isEqualTo(marked);
   }
 }
