@@ -147,6 +147,7 @@ public final class DocCommand implements Subcommand<Optional<String>> {
   }
 
   private static void describe(ModuleManual manual, PrintStream out) {
+    section("Notes", manual.notes(), out);
     if (!manual.returns().isEmpty()) {
       out.println();
       out.println("Returned keys");
@@ -159,13 +160,17 @@ public final class DocCommand implements Subcommand<Optional<String>> {
               wrap(keys, "  ", out);
               wrap(doc, "      ", out);
             });
-    if (!manual.allDifferences().isEmpty()) {
+    section("Differences from Ansible", manual.allDifferences(), out);
+  }
+
+  private static void section(String heading, List<String> paragraphs, PrintStream out) {
+    if (!paragraphs.isEmpty()) {
       out.println();
-      out.println("Differences from Ansible");
+      out.println(heading);
     }
-    for (String difference : manual.allDifferences()) {
+    for (String paragraph : paragraphs) {
       out.println();
-      wrap(difference, "  ", out);
+      wrap(paragraph, "  ", out);
     }
   }
 

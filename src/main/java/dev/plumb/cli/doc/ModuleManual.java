@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The documentation of a module beside its arguments, from the resource {@code modules/NAME.yml}.
  *
+ * @param notes paragraphs on behaviour that the arguments do not explain
  * @param returns descriptions by returned key; several keys are separated by commas, and a dot
  *     leads to a nested key
  * @param differences sentences on where the module behaves differently from Ansible's
@@ -25,22 +26,22 @@ import org.jspecify.annotations.Nullable;
  * @param examples tasks, the simplest first
  */
 record ModuleManual(
+    List<String> notes,
     Map<String, String> returns,
     List<String> differences,
     Map<String, String> unsupported,
     List<String> examples) {
 
   private static final Set<String> SECTIONS =
-      Set.of("returns", "differences", "unsupported", "examples");
+      Set.of("notes", "returns", "differences", "unsupported", "examples");
 
   /** Returns the manual, which is empty for a module without a resource. */
   static ModuleManual of(String module) {
     Map<String, Value> sections = read("modules/" + module + ".yml");
     return new ModuleManual(
+        paragraphs(sections.get("notes")),
         texts(sections.get("returns")),
-        sections.get("differences") instanceof Value.Items list
-            ? list.list().stream().map(ModuleManual::text).toList()
-            : List.of(),
+        paragraphs(sections.get("differences")),
         texts(sections.get("unsupported")),
         sections.get("examples") instanceof Value.Text tasks
             ? Stream.of(tasks.text().split("\n\n(?=- )")).map(task -> task.strip() + "\n").toList()
@@ -80,6 +81,12 @@ record ModuleManual(
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static List<String> paragraphs(@Nullable Value section) {
+    return section instanceof Value.Items list
+        ? list.list().stream().map(ModuleManual::text).toList()
+        : List.of();
   }
 
   private static Map<String, String> texts(@Nullable Value section) {

@@ -33,6 +33,7 @@ final class ModulePage {
                           cell(arg.doc()))));
     }
     ModuleManual manual = ModuleManual.of(module.name());
+    list("Notes", manual.notes(), page);
     if (!manual.returns().isEmpty()) {
       page.append("\n## Returned keys\n\n| key | |\n| --- | --- |\n");
       manual
@@ -41,10 +42,7 @@ final class ModulePage {
               (keys, doc) ->
                   page.append("| %s | %s |\n".formatted(ModuleManual.code(keys), cell(doc))));
     }
-    if (!manual.allDifferences().isEmpty()) {
-      page.append("\n## Differences from Ansible\n\n");
-      manual.allDifferences().forEach(sentence -> page.append("- ").append(sentence).append('\n'));
-    }
+    list("Differences from Ansible", manual.allDifferences(), page);
     return page.append("\n## Examples\n\n```yaml\n")
         .append(String.join("\n", ModuleExamples.of(module)))
         .append("```\n")
@@ -59,6 +57,13 @@ final class ModulePage {
             page.append(
                 "| [%s](%1$s.md) | %s |\n".formatted(module.name(), cell(module.info().doc()))));
     return page.toString();
+  }
+
+  private static void list(String heading, List<String> items, StringBuilder page) {
+    if (!items.isEmpty()) {
+      page.append("\n## ").append(heading).append("\n\n");
+      items.forEach(item -> page.append("- ").append(item).append('\n'));
+    }
   }
 
   private static String cell(String text) {

@@ -1,3 +1,8 @@
+notes:
+  - >-
+    After an interruption of dpkg, any task of `apt` reports `dpkg: interrupted -> finished`. It configures unpacked packages, installs missing dependencies, and installs a half-unpacked package again; only a package whose removal had begun is removed. A package whose own script keeps failing is not an interruption.
+  - >-
+    If dpkg stopped while it unpacked the file of a task with `deb`, only that task can finish it, and an earlier task of `apt` fails once.
 returns:
   cache_updated: Whether the task had `update_cache` and ran apt-get.
   stdout, stderr: What apt-get printed; also as `stdout_lines` and `stderr_lines`.

@@ -1,3 +1,10 @@
+notes:
+  - >-
+    Removing a whole argument from a task does not change the container: declare the default instead, such as `restart_policy: no`. Removing one entry of an argument, such as a variable of `env`, is a change, unless the image provides the same value.
+  - >-
+    Networks, the restart policy, and the limits of memory and processors change in place. Any other difference replaces the container. plumb creates the new one first, so the old one keeps running if docker rejects it.
+  - >-
+    Values of environment variables are never shown, and are not passed as arguments.
 returns:
   container: "What `docker inspect` shows, without `Config.Env`. With `detach: false`, `container.Output` is the output."
   status: "With `detach: false`: the exit status."

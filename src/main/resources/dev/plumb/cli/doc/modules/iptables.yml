@@ -1,3 +1,6 @@
+notes:
+  - >-
+    Single rules do not survive a boot, because their position among other programs' rules could not be restored. Use `iptables_chain`, or run `netfilter-persistent save` in a handler.
 differences:
   - "`source` and `destination` are one address or network, not a host name or a list: plumb must know whether a rule cuts its own connection."
 unsupported:

@@ -1,3 +1,6 @@
+notes:
+  - >-
+    A host without systemd has OpenRC if it has `rc-service`, and otherwise System V init. A script that does not report its status fails the task, unless `pattern` names its process: otherwise plumb could start a second daemon. Both are tested with Debian's packages, not on Alpine.
 returns:
   name, state, enabled: As the task has them; a restart gives the state `started`.
   status: All properties of the unit that `systemctl show` prints, after the changes.

@@ -1,3 +1,6 @@
+notes:
+  - >-
+    The list of unpacked files is in `/var/lib/plumb/archives` (`~/.local/state/plumb/archives` for users other than root), so a check transfers no archive. Changed and deleted files, and deleted directories and links, are drift. Changed modes, owners and link targets, and additional files, are not.
 returns:
   dest, state, mode, owner, group, uid, gid, size: The directory and its permissions.
   src: The archive.

@@ -1,0 +1,7 @@
+notes:
+  - >-
+    Built-in chains are shared with docker and other programs. So `chain: INPUT` manages the chain `plumb-INPUT` and one rule that jumps to it; with `name`, the chain is `plumb-NAME`. Other rules stay as they are. A difference refills the chain atomically.
+  - >-
+    At boot, the unit `plumb-iptables` restores the chain from `/etc/plumb/iptables`. The running rules and that file are compared separately.
+  - >-
+    Packets pass both nft and legacy rules. If the backend that `iptables` does not use has rules other than Calico's and Weave's, the task fails until `backend` is set.
