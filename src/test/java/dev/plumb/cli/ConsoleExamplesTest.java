@@ -17,6 +17,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,10 +32,13 @@ class ConsoleExamplesTest {
       Pattern.compile(
           "```(yaml|ftl|console)\n(?:# (\\S+\\.(?:yml|ftl))\n)?(.*?)```\n", Pattern.DOTALL);
 
+  /** The JVM cannot change its working directory, so these arguments become absolute paths. */
+  private static final Pattern FILE = Pattern.compile(".*\\.(yml|plan)|vault-password");
+
   @TempDir Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"README.md", "docs/tutorial.md"})
+  @ValueSource(strings = {"docs/tutorial.md", "docs/variables.md", "docs/templates.md"})
   void printWhatThePageShows(String name) throws IOException {
     String page = Files.readString(Path.of(name));
     Matcher blocks = BLOCK.matcher(page);
@@ -44,6 +48,12 @@ class ConsoleExamplesTest {
     }
     assertThat(Files.readString(Path.of(name))).isEqualTo(actual);
     assertThat(actual).contains("```console\n$ plumb ");
+  }
+
+  @Test
+  void readmeShowsTheExampleAsItIs() throws IOException {
+    assertThat(Files.readString(Path.of("README.md")))
+        .contains("```yaml\n" + Files.readString(Path.of("examples/motd.yml")) + "```");
   }
 
   private String run(MatchResult block) {
@@ -56,7 +66,12 @@ class ConsoleExamplesTest {
         .group(3)
         .lines()
         .filter(line -> line.startsWith("$ "))
-        .forEach(line -> console.append(line).append('\n').append(plumb(line)));
+        .forEach(
+            line ->
+                console
+                    .append(line)
+                    .append('\n')
+                    .append(line.startsWith("$ plumb ") ? plumb(line) : shell(line)));
     return console + "```\n";
   }
 
@@ -66,19 +81,29 @@ class ConsoleExamplesTest {
         Path file = folder.resolve(name);
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
-        if (name.startsWith("examples/")) {
-          assertThat(Path.of(name)).hasContent("# " + name + "\n" + text);
-        }
       } catch (IOException e) {
         throw new AssertionError(e);
       }
     }
   }
 
+  private String shell(String line) {
+    try {
+      Process process =
+          new ProcessBuilder("sh", "-c", line.substring("$ ".length()))
+              .directory(folder.toFile())
+              .redirectErrorStream(true)
+              .start();
+      return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+  }
+
   private String plumb(String line) {
     List<String> words = new ArrayList<>(List.of(line.substring("$ plumb ".length()).split(" ")));
-    words.replaceAll(word -> word.endsWith(".yml") ? folder.resolve(word).toString() : word);
-    if (!words.getFirst().equals("lint")) {
+    words.replaceAll(word -> FILE.matcher(word).matches() ? folder.resolve(word).toString() : word);
+    if (words.getFirst().equals("apply")) {
       // Another build may change this machine as well.
       words.addAll(List.of("--lock-timeout", "600"));
     }
@@ -88,8 +113,9 @@ class ConsoleExamplesTest {
     new Cli(TestEnvironments.of(stream, stream, false, variables, folder, Optional.empty()))
         .run(words.toArray(String[]::new));
     return out.toString(StandardCharsets.UTF_8)
-        .replaceAll(folder + "/(notes|motd)\\b(?!\\.yml)", "/home/ann/$1")
+        .replaceAll(folder + "/(notes|site\\.conf)\\b(?!\\.yml)", "/home/ann/$1")
         .replace(folder + "/", "")
-        .replaceAll("ed in [0-9.]+ s", "ed in 0.4 s");
+        .replaceAll("ed in [0-9.]+ s", "ed in 0.4 s")
+        .replaceAll("\\b[0-9a-f]{64}\\b", "5d41c0de...");
   }
 }

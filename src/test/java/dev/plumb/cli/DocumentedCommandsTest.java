@@ -78,6 +78,7 @@ class DocumentedCommandsTest {
                       "CONTRIBUTING.md",
                       "SECURITY.md",
                       "lab/README.md",
+                      "lab/reference.md",
                       "system-tests/README.md",
                       "bench/README.md")
                   .map(Path::of),

@@ -218,8 +218,8 @@ class FunctionsTest {
                     "# Functions in expressions\n\n"
                         + "The functions that plumb adds to FreeMarker's built-ins. They are"
                         + " available in every expression: in `${...}`, in `when` and in\n"
-                        + "template files. A variable of the same name hides a function. Generated"
-                        + " by FunctionsTest.\n\n",
+                        + "template files. A variable of the same name hides a function.\n\n"
+                        + "<!-- Generated from the declarations of the functions. -->\n\n",
                     ""));
     if (Boolean.getBoolean("plumb.record")) {
       Files.writeString(DOC, doc);

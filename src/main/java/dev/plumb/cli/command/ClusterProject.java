@@ -28,7 +28,9 @@ final class ClusterProject {
           }
         }
       }
-      project.add(Path.of("cluster.md"), Files.readAllBytes(home.resolve("docs/cluster.md")));
+      for (String page : List.of("cluster.md", "cluster-reference.md")) {
+        project.add(Path.of(page), Files.readAllBytes(home.resolve("docs").resolve(page)));
+      }
     } catch (IOException e) {
       throw incomplete(e.getMessage() + " cannot be read");
     }

@@ -1,0 +1,114 @@
+package dev.plumb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The documentation is a short manual of the present product. */
+class ManualTest {
+
+  /** An hour, at 240 words a minute. */
+  private static final int GUIDE_WORDS = 14_400;
+
+  private static final List<String> GUIDE =
+      List.of(
+          "docs/tutorial.md",
+          "docs/variables.md",
+          "docs/templates.md",
+          "docs/check-and-plans.md",
+          "docs/secrets.md",
+          "docs/connections.md",
+          "docs/ci/README.md",
+          "docs/watching.md",
+          "docs/testing-roles.md",
+          "docs/coming-from-ansible.md",
+          "docs/cluster.md",
+          "lab/README.md",
+          "docs/fleet.md",
+          "docs/upgrading.md",
+          "docs/troubleshooting.md");
+
+  private static final Pattern WORD = Pattern.compile("\\S*[\\p{L}\\p{N}]\\S*");
+  private static final Pattern INTERNALS =
+      Pattern.compile("\\badr/|\\bADRs?\\b|\\b[A-Z]\\w+Test\\b");
+
+  /** "No longer" and "now" count only where they describe plumb, not the state of a host. */
+  private static final Pattern HISTORY =
+      Pattern.compile(
+          "(?i)\\b(?:plumb (?:now|no longer|used to)|(?:is|are|has|have) now|for now|formerly"
+              + "|in an earlier (?:run|series|version)|an earlier version|on commit [0-9a-f]{7,})\\b");
+
+  @Test
+  void hasAGuideThatCanBeReadInAnHour() throws IOException {
+    long words = 0;
+    for (String page : GUIDE) {
+      words += WORD.matcher(Files.readString(Path.of(page))).results().count();
+    }
+
+    assertThat(words).isBetween(1L, (long) GUIDE_WORDS);
+  }
+
+  @Test
+  void sendsUsersToNoDesignRecordOrTest() throws IOException {
+    List<Path> pages = pages("docs", "lab");
+    pages.removeIf(page -> page.startsWith("docs/adr"));
+    pages.removeAll(paths("CONTRIBUTING.md", "docs/architecture.md", "docs/writing-modules.md"));
+
+    assertThat(matches(INTERNALS, pages)).isEmpty();
+  }
+
+  @Test
+  void tellsHistoryOnlyInTheChangelogAndInUpgrading() throws IOException {
+    List<Path> pages = pages("docs", "lab", "bench", "system-tests", "examples");
+    pages.removeAll(paths("CHANGELOG.md", "docs/upgrading.md"));
+
+    assertThat(matches(HISTORY, pages)).isEmpty();
+  }
+
+  @Test
+  void listsEveryDesignRecordInTheIndex() throws IOException {
+    Path index = Path.of("docs/adr/README.md");
+    try (Stream<Path> files = Files.list(index.getParent())) {
+      assertThat(Files.readString(index))
+          .contains(
+              files
+                  .filter(file -> !file.equals(index))
+                  .map(file -> "(" + file.getFileName() + ")")
+                  .toList());
+    }
+  }
+
+  private static List<String> matches(Pattern pattern, List<Path> pages) throws IOException {
+    assertThat(pages).contains(Path.of("README.md"), Path.of("docs/modules/copy.md"));
+    List<String> found = new ArrayList<>();
+    for (Path page : pages) {
+      pattern
+          .matcher(Files.readString(page).replaceAll("\\s+", " "))
+          .results()
+          .forEach(match -> found.add(page + ": " + match.group()));
+    }
+    return found;
+  }
+
+  /** Returns the pages at the top and below these directories. */
+  private static List<Path> pages(String... directories) throws IOException {
+    List<Path> pages = new ArrayList<>();
+    for (Path root : Stream.concat(Stream.of(""), Stream.of(directories)).map(Path::of).toList()) {
+      try (Stream<Path> files = Files.walk(root, root.toString().isEmpty() ? 1 : 5)) {
+        files.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
+      }
+    }
+    return pages;
+  }
+
+  private static List<Path> paths(String... names) {
+    return Stream.of(names).map(Path::of).toList();
+  }
+}
