@@ -1,5 +1,5 @@
 - shell: cd ${dir} && mkdir -p shared/sub && chmod 1777 shared shared/sub && echo a >f && echo b >g && chmod 600 g
-- name: existing directories keep their mode
+- name: an existing destination keeps its mode
   copy: {src: tree/, dest: "${dir}/shared/", directory_mode: "0750"}
 - copy: {src: tree/sub/a, dest: "${dir}/new/deep/", directory_mode: "0750"}
 - copy: {dest: "${dir}/a.json", content: {debug: true, names: [é, 1]}}
@@ -15,11 +15,11 @@
 - shell: |
     set -ex
     cd ${dir}
-    test "$(stat -c %a shared shared/sub new new/deep | xargs)" = '1777 1777 750 750'
+    test "$(stat -c %a shared shared/sub new new/deep | xargs)" = '1777 750 755 755'
     test "$(cat shared/sub/a a.json sum | tr -d '\n')" = 'a{"debug": true, "names": ["\u00e9", 1]}a'
     test "$(stat -c '%.19y %.10x' f)" = '2020-01-02 15:30:45 2019-12-31'
     test "$(stat -c %.19y touched)" = '2020-01-02 15:30:45'
-- stat: {path: "${dir}/f", get_md5: true}
+- stat: {path: "${dir}/f", get_md5: true, get_mime: true, get_attributes: true}
   register: file
 - find: {paths: ["${dir}", "${dir}/missing"], mode: u=rw, get_checksum: true, checksum_algorithm: md5}
   register: private

@@ -22,7 +22,7 @@
   register: euro
   ignore_errors: true
 - ini_file: {path: "${dir}/peers.ini", section: peer, section_has_values: [{option: key, value: b}], option: ip, value: "1", state: absent, exclusive: false}
-- ini_file: {path: "${dir}/peers.ini", section: peer, option: key, value: z, exclusive: false}
+- ini_file: {path: "${dir}/peers.ini", section: peer, option: key, values: [z], exclusive: false}
 - ini_file: {path: "${dir}/peers.ini", section: peer, section_has_values: [{option: key, value: c}], option: ip, value: "3"}
 - blockinfile: {path: "${dir}/block", block: x, marker: "{mark}", insertafter: ^a, prepend_newline: true, append_newline: true}
   loop: [1, 2]

@@ -2,6 +2,12 @@ package dev.plumb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.TreeMap;
+import java.util.Map;
+import java.lang.reflect.AccessFlag;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.Attributes;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -43,6 +49,52 @@ class ReleasedApiTest {
   void findsARemovedClass() throws IOException {
     assertThat(breaks(RELEASED.resolve("plumb-api.jar"), "dev/plumb/value/Wildcards.class"))
         .contains("dev.plumb.value.Wildcards: CLASS_REMOVED");
+  }
+
+  /** An exhaustive switch or a record pattern breaks on a new case, which japicmp accepts. */
+  @ParameterizedTest
+  @ValueSource(strings = {"plumb-api.jar", "plumb-testkit.jar"})
+  void keepsTheCasesAndComponentsOfEveryPublishedType(String jar) throws IOException {
+    Path released = RELEASED.resolve(jar);
+    Map<String, List<String>> expected = shapes(released);
+    Map<String, List<String>> today = shapes(current(released, ""));
+
+    assertThat(expected).isNotEmpty();
+    expected.entrySet().removeIf(type -> type.getValue().equals(today.get(type.getKey())));
+    today.keySet().retainAll(expected.keySet());
+    assertThat(today).isEqualTo(expected);
+  }
+
+  /** Returns the permitted subclasses, enum constants and record components of public types. */
+  private static Map<String, List<String>> shapes(Path jar) throws IOException {
+    Map<String, List<String>> shapes = new TreeMap<>();
+    try (ZipFile classes = new ZipFile(jar.toFile())) {
+      for (ZipEntry entry : classes.stream().toList()) {
+        if (entry.getName().endsWith(".class")) {
+          ClassModel type = ClassFile.of().parse(classes.getInputStream(entry).readAllBytes());
+          if (type.flags().has(AccessFlag.PUBLIC)) {
+            shapes.put(entry.getName(), shape(type));
+          }
+        }
+      }
+    }
+    return shapes;
+  }
+
+  private static List<String> shape(ClassModel type) {
+    List<String> parts = new ArrayList<>();
+    type.findAttribute(Attributes.permittedSubclasses()).stream()
+        .flatMap(permits -> permits.permittedSubclasses().stream())
+        .map(subclass -> "permits " + subclass.asInternalName())
+        .sorted()
+        .forEach(parts::add);
+    type.fields().stream()
+        .filter(field -> field.flags().has(AccessFlag.ENUM))
+        .forEach(constant -> parts.add("constant " + constant.fieldName()));
+    type.findAttribute(Attributes.record()).stream()
+        .flatMap(structure -> structure.components().stream())
+        .forEach(part -> parts.add("component " + part.name() + " " + part.descriptor()));
+    return parts;
   }
 
   private List<String> breaks(Path released, String leftOut) throws IOException {

@@ -44,7 +44,7 @@ record PluginModule(String name, ModuleProgram program, String defaultPython)
       @Arg(
               doc = "The Python on the host.",
               example = "/usr/bin/python3",
-              from = Arg.Source.VARIABLE)
+              orVariable = true)
           Optional<String> ansiblePythonInterpreter) {}
 
   /** What the module has printed. */

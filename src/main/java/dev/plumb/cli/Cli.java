@@ -164,7 +164,8 @@ public final class Cli {
     CommandSpec spec = innermost.commandSpec();
     if (innermost.isUsageHelpRequested() || args.length == 0) {
       environment.out().println(spec.commandLine().getUsageMessage(Ansi.OFF).stripTrailing());
-      return ExitStatus.DONE.number();
+      // A script whose command is an empty variable must not succeed.
+      return (args.length == 0 ? ExitStatus.BAD_INPUT : ExitStatus.DONE).number();
     }
     if (spec.userObject() instanceof Subcommand<?> command) {
       List<String> defaults = command.defaults(innermost, environment);

@@ -25,6 +25,11 @@ import java.util.Optional;
  */
 record SealedUnit(Unit unit, RunKey key, Map<String, Value> keys) {
 
+  /** The format of messages; those of plumb 0.1.0 have no number, and the format 1. */
+  private static final int FORMAT = 2;
+
+  private static final String FORMAT_FIELD = "plumb_fleet";
+
   /** Returns the body of a message. */
   byte[] body() {
     byte[] encrypted = key.encrypt(Bytes.utf8(unit.toJson()).toArray(), "unit");
@@ -32,6 +37,8 @@ record SealedUnit(Unit unit, RunKey key, Map<String, Value> keys) {
             JsonWriter.write(
                 Value.map(
                     Map.of(
+                        FORMAT_FIELD,
+                        Value.number(FORMAT),
                         "keys",
                         Value.map(keys),
                         "unit",
@@ -65,6 +72,12 @@ record SealedUnit(Unit unit, RunKey key, Map<String, Value> keys) {
   static SealedUnit decrypt(byte[] body, FleetKey worker) {
     Optional<Value.Entries> fields =
         JsonReader.readObject(new String(body, StandardCharsets.UTF_8));
+    String format = fields.flatMap(all -> all.get(FORMAT_FIELD)).map(Value::toString).orElse("1");
+    if (!format.matches("\\d{1,9}") || Integer.parseInt(format) > FORMAT) {
+      throw refused(
+          "It has the format %s of a newer plumb; this one reads formats up to %d. Upgrade plumb."
+              .formatted(format, FORMAT));
+    }
     Map<String, Value> keys =
         fields
             .flatMap(all -> all.get("keys"))

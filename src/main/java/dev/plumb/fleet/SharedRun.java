@@ -88,11 +88,6 @@ final class SharedRun {
           "You would sign its tasks, but the key of its submitter is not in the file %s. If you trust %s, add it:\n    %s"
               .formatted(member.file(SUBMITTERS), text(entry, "name"), submitter));
     }
-    if (!member.version().equals(text(entry, "version"))) {
-      throw refused(
-          run,
-          "It needs plumb %s, this is %s.".formatted(text(entry, "version"), member.version()));
-    }
     SharedRun found =
         new SharedRun(
             bus,

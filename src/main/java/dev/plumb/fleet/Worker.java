@@ -297,11 +297,6 @@ public final class Worker implements AutoCloseable {
     if (unit.number() == Unit.PLAN || !name.equals(unit.run() + "." + unit.number())) {
       throw refused("It was sent under the name of another one");
     }
-    if (!unit.version().equals(settings.member().version())) {
-      throw refused(
-          "The submitter has plumb %s, the worker %s"
-              .formatted(unit.version(), settings.member().version()));
-    }
     if (unit.expires().isBefore(InstantSource.system().instant())) {
       throw refused("It was sent too long ago");
     }

@@ -31,6 +31,9 @@ public @interface Arg {
   /** The value when Ansible content lacks it, if Ansible's default is another than plumb's. */
   String ansibleDefault() default "";
 
+  /** Whether the variable of the same name is the value when the argument is absent. */
+  boolean orVariable() default false;
+
   /** Whether it receives the module's value when that is a plain text: {@code command: uptime}. */
   boolean freeForm() default false;
 
@@ -78,9 +81,7 @@ public @interface Arg {
     /**
      * A text is a path on the host that may stay relative: only {@code ~} and $HOME are expanded.
      */
-    HOST_PATH,
-    /** Without the argument, the variable of the same name counts. */
-    VARIABLE
+    HOST_PATH
   }
 
   /** An argument that is described at run time. */
@@ -99,6 +100,11 @@ public @interface Arg {
     @Override
     public String[] keywords() {
       return new String[0];
+    }
+
+    @Override
+    public boolean orVariable() {
+      return false;
     }
 
     @Override

@@ -5,6 +5,7 @@ import static dev.plumb.module.ArgConversion.describe;
 import static dev.plumb.module.ArgConversion.each;
 import static dev.plumb.module.ArgConversion.text;
 
+import dev.plumb.value.FileOrUrl;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Content;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Supported types: String, boolean, int, long, Duration (seconds, or a number with s, m or h),
  * enums (their names in lower case, with {@code -} or {@code _}), {@link Value}, {@link
- * Value.Entries}, {@link Content}, {@link FileSource}, {@link FileTree}, {@link LocalDestination},
+ * Value.Entries}, {@link Content}, {@link FileSource}, {@link FileOrUrl}, {@link FileTree}, {@link LocalDestination},
  * {@link Condition}, {@link Expression}, {@link Secret}, {@link FileMode}, {@link ModeChange},
  * {@link ArgContext.ByVariable}, {@link ArgContext.WithFiles}, every class with a public static
  * {@code of(String)}, records whose components are arguments again, and Optional, List and
@@ -87,7 +88,7 @@ public final class Argument {
     this.rest = arg.rest();
     this.onHostWhen = arg.onHostWhen();
     this.asStoredWhen = arg.asStoredWhen();
-    this.fromVariable = arg.from() == Arg.Source.VARIABLE;
+    this.fromVariable = arg.orVariable();
     this.hostPath = unwrapped() instanceof Class<?> c && isHostPath(c);
   }
 
@@ -294,6 +295,9 @@ public final class Argument {
     if (unwrapped() == Secret.class && value instanceof Value.Text text) {
       context.registerSecret(Secret.of(text.text()));
     }
+    if (unwrapped() == FileOrUrl.class) {
+      return asDeclared(List.of(FileOrUrl.ofFile(context.source(text(value), raw.place()))));
+    }
     if (unwrapped() == FileSource.class) {
       String named = text(value);
       if (arg.from() == Arg.Source.PROGRAM) {
@@ -405,11 +409,17 @@ public final class Argument {
     if (isUnset(value, raw)) {
       return unsetValue(raw, context);
     }
+    boolean downloads = unwrapped() == FileOrUrl.class;
     if (text(value).matches("[A-Za-z][A-Za-z0-9+.-]*://.*")) {
-      return asDeclared(List.of(new FileSource.Url(text(value))));
+      if (!downloads) {
+        throw new IllegalArgumentException(
+            "must be a path on the host, but was a URL; to download a file, use get_url");
+      }
+      return asDeclared(List.of(FileOrUrl.ofUrl(text(value))));
     }
     String path = text(HostPaths.absolute(value, raw, context));
-    return asDeclared(List.of(new FileSource.OnHost(RemotePath.of(path), path.endsWith("/"))));
+    FileSource file = new FileSource.OnHost(RemotePath.of(path), path.endsWith("/"));
+    return asDeclared(List.of(downloads ? FileOrUrl.ofFile(file) : file));
   }
 
   /** The type within Optional or List. */

@@ -25,17 +25,6 @@ public sealed interface FileSource {
     }
   }
 
-  /** A URL in place of a path on the host, which the host can download. */
-  record Url(String name) implements FileSource {}
-
-  /** Throws for a {@link Url}, in the constructor of a spec whose module cannot download. */
-  default void rejectUrl() {
-    if (this instanceof Url) {
-      throw new IllegalArgumentException(
-          "takes no URL as \"src\"; to download a file, use get_url");
-    }
-  }
-
   /**
    * A directory that plumb uploads.
    *

@@ -34,7 +34,6 @@ class CliTest {
 
   @ParameterizedTest
   @CsvSource({
-    "'', --help",
     "help, --help",
     "help apply, apply --help",
     "help runs show, runs --help",
@@ -47,9 +46,15 @@ class CliTest {
     String expected = out();
     out.reset();
 
-    assertThat(plumb(habit.isEmpty() ? new String[0] : habit.split(" "))).isZero();
+    assertThat(plumb(habit.split(" "))).isZero();
 
     assertThat(out()).isEqualTo(expected);
+  }
+
+  @Test
+  void listsTheCommandsAndFailsWithoutACommand() {
+    assertThat(plumb()).isEqualTo(5);
+    assertThat(out()).contains("Commands:", "apply");
   }
 
   @ParameterizedTest

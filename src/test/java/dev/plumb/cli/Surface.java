@@ -105,6 +105,10 @@ final class Surface {
   private void arguments(String prefix, List<Argument> arguments) {
     for (Argument argument : arguments) {
       argument.names().forEach(name -> lines.add("argument " + prefix + name));
+      argument
+          .defaultValue()
+          .ifPresent(
+              value -> lines.add("default %s%s [%s]".formatted(prefix, argument.name(), value)));
       if (argument.typeDescription().startsWith("one of ")) {
         for (String choice : argument.typeDescription().substring(7).split(", ")) {
           lines.add("choice " + prefix + argument.name() + " " + choice);
@@ -136,7 +140,9 @@ final class Surface {
     for (var component : record.getRecordComponents()) {
       if (Arrays.stream(component.getAnnotations()).noneMatch(mark -> is(mark, "Added"))) {
         String inner = shape(component.getGenericType(), path);
-        boolean isInline = component.getType().isRecord() && name(component.getType()).isEmpty();
+        // The records of the package "value" are single values, with the name of their component.
+        boolean isInline = component.getType().isRecord() && name(component.getType()).isEmpty()
+            && !component.getType().getPackageName().equals("dev.plumb.value");
         // A record without a name around a single value has the text of that value.
         boolean isPlain = inner.matches("\\w*");
         parts.add(isInline ? inner : component.getName() + (isPlain ? "" : ":" + inner));

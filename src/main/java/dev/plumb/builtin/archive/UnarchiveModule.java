@@ -1,5 +1,6 @@
 package dev.plumb.builtin.archive;
 
+import dev.plumb.value.FileOrUrl;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileEntry;
@@ -43,7 +44,7 @@ public final class UnarchiveModule
               from = Arg.Source.FILE,
               onHostWhen = "remote_src !copy",
               asStoredWhen = "!decrypt")
-          FileSource src,
+          FileOrUrl src,
       @Arg(doc = "The directory to unpack into. It must exist.", example = "/opt") RemotePath dest,
       @Arg(doc = "Whether src is a path on the host.") boolean remoteSrc,
       @Arg(doc = "The opposite of remote_src.", defaultValue = "true") boolean copy,
@@ -80,7 +81,7 @@ public final class UnarchiveModule
       @Canonical.Added FileLabels labels) {
 
     Spec {
-      if (src instanceof FileSource.Folder folder) {
+      if (src.file().orElse(null) instanceof FileSource.Folder folder) {
         throw new IllegalArgumentException(
             "needs an archive in \"src\", but \"%s\" is a directory".formatted(folder.name()));
       }
@@ -108,9 +109,23 @@ public final class UnarchiveModule
                       (mode.isPresent() ? "%a " : "")
                           + (owner.isPresent() ? "%u " : "")
                           + (group.isPresent() ? "%g" : "")));
-      return src instanceof FileSource.Url(String url)
-          ? HostDownload.of(url, validateCerts.orElse(true)).applyTo(command)
-          : command;
+      return src.url()
+          .map(url -> HostDownload.of(url, validateCerts.orElse(true)).applyTo(command))
+          .orElse(command);
+    }
+
+    /** Returns the path of an archive that is on the host. */
+    Optional<RemotePath> onHost() {
+      return src.file().orElse(null) instanceof FileSource.OnHost archive
+          ? Optional.of(archive.path())
+          : Optional.empty();
+    }
+
+    /** Returns the URL, the path on the host, or the name of the uploaded file. */
+    String shownSource() {
+      return src.url()
+          .or(() -> onHost().map(RemotePath::value))
+          .orElseGet(() -> src.file().orElseThrow().name());
     }
 
     /** All that decides about the files, for comparison with the last run. */
@@ -171,18 +186,16 @@ public final class UnarchiveModule
         Footprint.NONE
             .writesTree(spec.dest())
             .with(PathUse.Access.CREATES, spec.creates().stream());
-    return spec.src() instanceof FileSource.OnHost archive
-        ? footprint.reads(archive.path())
-        : footprint;
+    return spec.onHost().map(footprint::reads).orElse(footprint);
   }
 
   @Override
   public Probe<Found> probe(Spec spec) {
     String archive =
-        switch (spec.src()) {
+        switch (spec.src().file().orElse(null)) {
           case FileSource.Upload(String _, var content, var _) -> content.sha256().hex();
           case FileSource.OnHost(RemotePath path, boolean _) -> path.value();
-          case FileSource.Url _ -> "url";
+          case null -> "url";
           case FileSource.Folder folder -> throw new IllegalStateException(folder.name());
         };
     return Probe.of(
@@ -217,12 +230,12 @@ public final class UnarchiveModule
           Plan.blocked(
               "File does not exist",
               "There is no archive %s on the host."
-                  .formatted(((FileSource.OnHost) spec.src()).path()));
+                  .formatted(spec.shownSource()));
       case UNKNOWN_FORMAT ->
           Plan.blocked(
               "Archive cannot be read",
               "Neither tar nor unzip can list %s on the host. Check the file, and install the program for its compression."
-                  .formatted(((FileSource.OnHost) spec.src()).path()));
+                  .formatted(spec.shownSource()));
       case DIFFERENT ->
           Plan.of(
               List.of(Change.of("files", "absent or different", "as in the archive", unpack(spec))),
@@ -231,16 +244,13 @@ public final class UnarchiveModule
   }
 
   private static Step unpack(Spec spec) {
-    boolean sent = spec.src() instanceof FileSource.Upload;
     String owner =
         spec.owner().map(UserName::value).orElse("")
             + spec.group().map(name -> ":" + name).orElse("");
     List<String> words = new ArrayList<>();
     words.add(spec.dest().value());
     words.add(
-        spec.src() instanceof FileSource.OnHost(RemotePath path, boolean _)
-            ? path.value()
-            : sent ? "" : "url");
+        spec.src().url().isPresent() ? "url" : spec.onHost().map(RemotePath::value).orElse(""));
     words.add(spec.options());
     words.add(spec.mode().orElse(""));
     words.add(owner);
@@ -251,26 +261,22 @@ public final class UnarchiveModule
     Command unpack =
         spec.applyTo(UNPACK.command(words.toArray(String[]::new)))
             .withTimeout(Duration.ofMinutes(30));
-    return sent
+    return spec.src().file().orElse(null) instanceof FileSource.Upload sent
         ? new Step.Pipe(
             unpack,
             new StreamSource.Archive(
                 new FileTree(
-                    spec.src().name(),
+sent.name(),
                     List.of(
                         new FileTree.Entry.File(
-                            "archive", ((FileSource.Upload) spec.src()).content(), false)))))
+                            "archive", sent.content(), false)))))
         : new Step.Run(unpack);
   }
 
   @Override
   public Map<String, Value> result(Spec spec, Found found, List<Exec> ran) {
-    String src =
-        spec.src() instanceof FileSource.OnHost(RemotePath path, boolean _)
-            ? path.value()
-            : spec.src().name();
     Map<String, Value> result = found.dest().result(spec.dest());
-    result.put("src", Value.text(src));
+    result.put("src", Value.text(spec.shownSource()));
     if (spec.listFiles()) {
       result.put("files", Value.texts(found.files()));
     }

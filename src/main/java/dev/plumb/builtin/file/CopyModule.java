@@ -49,7 +49,6 @@ public final class CopyModule implements TaskModule<CopySpec, CopyFound>, Change
       case FileSource.Folder folder ->
           access.footprint(
               PathUse.of(use, folder.contents() ? dest : dest.child(folder.name())).withTree(true));
-      case FileSource.Url url -> throw new IllegalStateException(url.name());
       case FileSource.OnHost source ->
           access.footprint(PathUse.of(use, dest).withTree(true)).readsTree(source.path());
     };
@@ -137,14 +136,13 @@ public final class CopyModule implements TaskModule<CopySpec, CopyFound>, Change
         new FilePlacement(
             spec.options(path, sourceMode(spec, found)),
             supply.get(),
-            spec.force(),
-            spec.newParents());
+            spec.force());
     return path.equals(spec.dest().path())
         ? placing
-            .plan(found.at())
+            .plan(found.at(), spec.newParents())
             .map(at -> new CopyFound(at, found.isFolder(), found.inside(), found.source()))
         : placing
-            .plan(found.inside().orElseThrow())
+            .plan(found.inside().orElseThrow(), spec.newParents())
             .map(
                 inside ->
                     new CopyFound(

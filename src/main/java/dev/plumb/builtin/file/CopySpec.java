@@ -1,5 +1,6 @@
 package dev.plumb.builtin.file;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.CopiedPermissions;
 import dev.plumb.host.files.Destination;
 import dev.plumb.host.files.FileLabels;
@@ -47,7 +48,7 @@ record CopySpec(
     CopiedPermissions access,
     @Arg(
             doc =
-                "The mode of directories that the task creates. Existing ones keep their mode and owner.",
+                "For a directory in src: the mode of the directories in it. A dest that exists keeps its mode and owner. In Ansible content, only new directories get it, including the parents of a file.",
             example = "'0755'")
         Optional<ModeChange> directoryMode,
     @Arg(
@@ -70,7 +71,8 @@ record CopySpec(
         Optional<String> checksum,
     WriteOptions write,
     ValidationCommand.Option validation,
-    FileLabels labels)
+    FileLabels labels,
+    @Canonical.Added Language language)
     implements LabelledModule.Labelled {
 
   // Arguments: the file, its digest, a further validation.
@@ -82,7 +84,6 @@ record CopySpec(
       """;
 
   CopySpec {
-    src.ifPresent(FileSource::rejectUrl);
     if (src.isPresent() == content.isPresent()) {
       throw new IllegalArgumentException("needs either \"src\" or \"content\"");
     }
@@ -117,7 +118,7 @@ record CopySpec(
 
   /** Returns the permissions of directories that are created for a file. */
   Permissions newParents() {
-    return new Permissions(directoryMode, access.owner(), access.group());
+    return language == Language.JINJA2 ? new Permissions(directoryMode, access.owner(), access.group()) : Permissions.NONE;
   }
 
   private Optional<ValidationCommand> validator() {

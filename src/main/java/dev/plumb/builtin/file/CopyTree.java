@@ -1,5 +1,6 @@
 package dev.plumb.builtin.file;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileAttributes;
@@ -127,9 +128,8 @@ record CopyTree(CopySpec spec, FileSource.Folder source, boolean existingOnly) {
 
   private Plan<TargetFile> plan(FileTree.Entry entry, TargetFile now) {
     return switch (entry) {
-      // It may be /etc or /tmp, whose owner and mode the task does not mean.
-      case FileTree.Entry.Folder _
-          when now.entry() instanceof FileEntry.Directory && !existingOnly ->
+      case FileTree.Entry.Folder folder
+          when now.entry() instanceof FileEntry.Directory && keepsPermissions(folder) ->
           Plan.inSync();
       case FileTree.Entry.Folder folder ->
           place(
@@ -138,6 +138,13 @@ record CopyTree(CopySpec spec, FileSource.Folder source, boolean existingOnly) {
       case FileTree.Entry.Link link ->
           place(path(link), FileSpec.State.LINK, Optional.empty(), Optional.of(link.target()), now);
     };
+  }
+
+  /** Returns whether a directory that exists keeps its owner and mode. In Ansible, all do. */
+  private boolean keepsPermissions(FileTree.Entry.Folder folder) {
+    // It may be /etc or /tmp, and is no copy of anything in the source.
+    boolean isDest = source.contents() && folder.path().isEmpty();
+    return !existingOnly && (isDest || spec.language() == Language.JINJA2);
   }
 
   /** Plans a directory or a link as module {@code file} does. */

@@ -23,13 +23,13 @@ record StatSpec(
         DigestAlgorithm checksumAlgorithm,
     @Arg(
             doc =
-                "Whether to return mimetype and charset. They are \"unknown\" without the program file.",
-            defaultValue = "true",
+                "Whether to return mimetype and charset. They are \"unknown\" without the program file. In Ansible content, the default is true.",
+            ansibleDefault = "true",
             aliases = {"mime", "mime_type", "mime-type"})
         boolean getMime,
     @Arg(
-            doc = "Whether to return attr_flags, attributes and version, as lsattr prints them.",
-            defaultValue = "true",
+            doc = "Whether to return attr_flags, attributes and version, as lsattr prints them. In Ansible content, the default is true.",
+            ansibleDefault = "true",
             aliases = {"attr", "attributes"})
         boolean getAttributes,
     @Canonical.Added

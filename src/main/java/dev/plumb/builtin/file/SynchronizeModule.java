@@ -1,5 +1,6 @@
 package dev.plumb.builtin.file;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.files.CopiedPermissions;
@@ -121,7 +122,8 @@ public final class SynchronizeModule
           Optional.empty(),
           new WriteOptions(false, false),
           new ValidationCommand.Option(Optional.empty()),
-          FileLabels.NONE);
+          FileLabels.NONE,
+          Language.FREEMARKER);
     }
 
     /** The directory whose other files are removed, if any. */

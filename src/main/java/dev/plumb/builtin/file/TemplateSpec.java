@@ -1,5 +1,6 @@
 package dev.plumb.builtin.file;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.CopiedPermissions;
 import dev.plumb.host.files.Destination;
 import dev.plumb.host.files.FileLabels;
@@ -50,7 +51,8 @@ record TemplateSpec(
     @Canonical.Added JinjaOptions jinja,
     WriteOptions write,
     ValidationCommand.Option validation,
-    FileLabels labels)
+    FileLabels labels,
+    @Canonical.Added Language language)
     implements LabelledModule.Labelled {
 
   private static final Pattern ENDING = Pattern.compile("\\.ftlh?$");
@@ -108,7 +110,7 @@ record TemplateSpec(
         switch (src) {
           case FileSource.Upload(String name, var content, var mode) ->
               FileSource.upload(ENDING.matcher(name).replaceFirst(""), content, mode);
-          case FileSource.OnHost _, FileSource.Folder _, FileSource.Url _ -> src;
+          case FileSource.OnHost _, FileSource.Folder _ -> src;
         };
     return new CopySpec(
         dest,
@@ -124,6 +126,7 @@ record TemplateSpec(
         Optional.empty(),
         write,
         validation,
-        labels);
+        labels,
+        language);
   }
 }

@@ -132,7 +132,7 @@ final class CurlCommand {
         .option("key", spec.clientKey())
         .option("unix-socket", spec.unixSocket())
         .request(spec.headers(), spec.urlUsername(), spec.urlPassword(), spec.http())
-        .flag("anyauth", spec.urlUsername().isPresent() && !spec.forceBasicAuth())
+        .flag("anyauth", spec.negotiatesLogin())
         // Only then: curl would fail on encodings that it does not know.
         .flag("compressed", hasHeader("accept-encoding") && spec.http().decompresses())
         // curl would wait for "100 Continue", which small servers do not send.

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.net;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
@@ -91,7 +92,7 @@ public final class UriModule
           Optional<Secret> urlPassword,
       @Arg(
               doc =
-                  "Whether the first request contains the user. With false, the server chooses the method, which can also be Digest.",
+                  "In Ansible content, false is the same as negotiate_auth. Otherwise it is ignored.",
               example = "true",
               defaultValue = "true")
           boolean forceBasicAuth,
@@ -129,10 +130,18 @@ public final class UriModule
           boolean force,
       @Canonical.Added @Arg(doc = "Whether to write into a dest that is a mount point.")
           boolean unsafeWrites,
+      @Canonical.Added @Arg(doc = "Whether the server chooses the method of the login, which can also be Digest. By default, the first request contains the user.")
+          boolean negotiateAuth,
       @Canonical.Added HttpOptions http,
       @Canonical.Added Permissions access,
-      @Canonical.Added FileLabels labels)
+      @Canonical.Added FileLabels labels,
+      @Canonical.Added Language language)
       implements LabelledModule.Labelled {
+
+    boolean negotiatesLogin() {
+      return urlUsername.isPresent()
+          && (negotiateAuth || (language == Language.JINJA2 && !forceBasicAuth));
+    }
 
     @Canonical.StoredAs("")
     record Method(String method) {

@@ -30,7 +30,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Keeps a service running or stopped, enabled or not, masked or not, and up to date. */
-public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
+public final class ServiceModule implements TaskModule<ServiceSpec, ServiceState> {
 
   @Override
   public ModuleInfo<ServiceSpec> info() {
@@ -73,8 +73,8 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
   }
 
   @Override
-  public Findings findings(ServiceSpec spec, UnitState found) {
-    if (!(found instanceof UnitState.Found state)
+  public Findings findings(ServiceSpec spec, ServiceState found) {
+    if (!(found.unit() instanceof UnitState.Found state)
         || spec.unit().isEmpty()
         || state.changedSinceStart().isPresent()) {
       return Findings.NONE;
@@ -87,18 +87,18 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
   }
 
   @Override
-  public Probe<UnitState> probe(ServiceSpec spec) {
-    Probe<UnitState> state = probeWithoutResult(spec);
+  public Probe<ServiceState> probe(ServiceSpec spec) {
     return spec.unit()
-        .map(
-            unit ->
-                state.<Map<String, String>, UnitState>and(
-                    UnitProbe.properties(spec, unit), UnitState.Described::new))
-        .orElse(state);
+        .map(unit -> probeUnit(spec).and(UnitProbe.properties(spec, unit), ServiceState::new))
+        .orElseGet(() -> probeWithoutResult(spec));
   }
 
   @Override
-  public Probe<UnitState> probeWithoutResult(ServiceSpec spec) {
+  public Probe<ServiceState> probeWithoutResult(ServiceSpec spec) {
+    return probeUnit(spec).map(ServiceState::new);
+  }
+
+  private static Probe<UnitState> probeUnit(ServiceSpec spec) {
     Probe<UnitState> unit = UnitProbe.of(spec);
     return spec.name().isEmpty()
         ? unit
@@ -108,24 +108,28 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
   }
 
   @Override
-  public UnitState withPrerequisites(ServiceSpec spec, UnitState found, EarlierTasks earlier) {
-    if (!(found instanceof UnitState.NotFound) || !earlier.mayProvideAnything()) {
+  public ServiceState withPrerequisites(ServiceSpec spec, ServiceState found, EarlierTasks earlier) {
+    if (!(found.unit() instanceof UnitState.NotFound) || !earlier.mayProvideAnything()) {
       return found;
     }
     // A package may or may not start and enable its service: assume what leaves the most to do.
     boolean starts = spec.state().equals(Optional.of(ServiceSpec.State.STARTED));
-    return new UnitState.Found(
+    return new ServiceState(new UnitState.Found(
         LoadState.LOADED,
         starts ? ActiveState.INACTIVE : ActiveState.ACTIVE,
         starts ? "dead" : "running",
         spec.enabled().orElse(true) ? UnitFileState.DISABLED : UnitFileState.ENABLED,
         false,
         false,
-        Optional.empty());
+        Optional.empty()));
   }
 
   @Override
-  public Plan<UnitState> plan(ServiceSpec spec, UnitState state) {
+  public Plan<ServiceState> plan(ServiceSpec spec, ServiceState state) {
+    return planWithManager(spec, state.unit()).map(ServiceState::new);
+  }
+
+  private static Plan<UnitState> planWithManager(ServiceSpec spec, UnitState state) {
     Plan<UnitState> plan = planUnit(spec, state);
     if (!spec.daemonReexec()) {
       return plan;
@@ -150,15 +154,12 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
   }
 
   @Override
-  public Plan<UnitState> recheck(ServiceSpec spec, UnitState after) {
-    if (after instanceof UnitState.Described(UnitState unit, var _)) {
-      return recheck(spec, unit);
-    }
+  public Plan<ServiceState> recheck(ServiceSpec spec, ServiceState after) {
     // Disabling a unit removes its aliases.
-    if (after instanceof UnitState.NotFound && spec.enabled().equals(Optional.of(false))) {
+    if (after.unit() instanceof UnitState.NotFound && spec.enabled().equals(Optional.of(false))) {
       return Plan.inSync();
     }
-    if (!(after instanceof UnitState.Found found)) {
+    if (!(after.unit() instanceof UnitState.Found found)) {
       return plan(spec, after);
     }
     ActiveState active = found.active();
@@ -171,19 +172,18 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
     // Enabling a unit changes files, and so can a service at its start.
     return plan(
         spec,
-        new UnitState.Found(
+        new ServiceState(new UnitState.Found(
             found.load(),
             active,
             found.subState(),
             found.file(),
             false,
             found.runsOnce(),
-            found.changedSinceStart()));
+            found.changedSinceStart())));
   }
 
   private static Plan<UnitState> planUnit(ServiceSpec spec, UnitState state) {
     return switch (state) {
-      case UnitState.Described described -> planUnit(spec, described.unit());
       case UnitState.NoSystemd none ->
           Plan.failed(
               "Host is not run by systemd",
@@ -232,26 +232,19 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
   }
 
   @Override
-  public Map<String, Value> result(ServiceSpec spec, UnitState state, List<Exec> ran) {
-    if (state instanceof UnitState.Described(UnitState unit, Map<String, String> properties)) {
-      Map<String, Value> described = new LinkedHashMap<>(result(spec, unit, ran));
-      if (!properties.isEmpty()) {
-        described.put("status", Value.of(new TreeMap<>(properties)));
-      }
-      return described;
-    }
+  public Map<String, Value> result(ServiceSpec spec, ServiceState state, List<Exec> ran) {
     Map<String, Value> result = new LinkedHashMap<>();
     spec.name().ifPresent(name -> result.put("name", Value.text(name.written())));
     spec.state()
         .map(s -> s == ServiceSpec.State.STOPPED ? s : ServiceSpec.State.STARTED)
         .ifPresent(s -> result.put("state", Value.text(word(s))));
     spec.enabled().ifPresent(enabled -> result.put("enabled", Value.bool(enabled)));
-    if (state instanceof UnitState.NotFound) {
+    if (state.unit() instanceof UnitState.NotFound) {
       result.put(
           "status",
           Value.object("LoadState", "not-found", "ActiveState", "inactive", "SubState", "dead"));
     }
-    if (state instanceof UnitState.Found found) {
+    if (state.unit() instanceof UnitState.Found found) {
       // The names are systemd's, as in Ansible.
       result.put(
           "status",
@@ -262,6 +255,9 @@ public final class ServiceModule implements TaskModule<ServiceSpec, UnitState> {
                   "SubState", Value.text(found.subState()),
                   "UnitFileState",
                       Value.text(found.file() == UnitFileState.NONE ? "" : word(found.file())))));
+    }
+    if (!state.properties().isEmpty()) {
+      result.put("status", Value.of(new TreeMap<>(state.properties())));
     }
     return result;
   }

@@ -1,5 +1,6 @@
 package dev.plumb.cli.command;
 
+import java.util.Optional;
 import dev.plumb.catalog.ReplacedCommands;
 import dev.plumb.cli.option.ExtraVars;
 import dev.plumb.cli.option.Flags;
@@ -180,8 +181,13 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
           .print(annotations(sorted, options.format()));
     }
     boolean failed =
-        sorted.stream().anyMatch(d -> d.severity() == Severity.ERROR || options.strict());
+        sorted.stream().anyMatch(d -> d.severity() == Severity.ERROR || (options.strict() && !isAdvice(d)));
     return (failed ? ExitStatus.BAD_INPUT : ExitStatus.DONE).number();
+  }
+
+  /** A changed meaning is no mistake in a playbook that was written for today's meaning. */
+  private static boolean isAdvice(Diagnostic finding) {
+    return LintRule.of(finding).equals(Optional.of(LintRule.CHANGED_MEANING));
   }
 
   private static <T> T collectProblems(Supplier<T> work, T otherwise, Set<Diagnostic> found) {

@@ -16,14 +16,8 @@ import java.util.Optional;
  * How a file gets its content, mode and owner: what copy, template and lineinfile have in common.
  *
  * @param overwrite whether a file that holds something else is changed
- * @param newParents the permissions of directories that are created for the file
  */
-public record FilePlacement(
-    FileOptions options, ContentSource source, boolean overwrite, Permissions newParents) {
-
-  public FilePlacement(FileOptions options, ContentSource source, boolean overwrite) {
-    this(options, source, overwrite, Permissions.NONE);
-  }
+public record FilePlacement(FileOptions options, ContentSource source, boolean overwrite) {
 
   private static final String COPY =
       """
@@ -60,12 +54,19 @@ public record FilePlacement(
   }
 
   public Plan<TargetFile> plan(TargetFile spot) {
+    return plan(spot, Permissions.NONE);
+  }
+
+  /**
+   * @param newParents the permissions of directories that are created for the file
+   */
+  public Plan<TargetFile> plan(TargetFile spot, Permissions newParents) {
     return switch (spot.entry()) {
       case FileEntry.Obstructed _ -> Plan.failed(FileProblems.obstructed(path()));
       case FileEntry.Missing _
           when spot.folder() instanceof FileEntry.Missing && !options.create() ->
           Plan.blocked(FileProblems.missingFolder(path()));
-      case FileEntry.Missing _ -> create(spot);
+      case FileEntry.Missing _ -> create(spot, newParents);
       case FileEntry.Regular found -> {
         Sha256 now = spot.digest().orElse(Content.utf8("").sha256());
         yield !overwrite
@@ -88,7 +89,7 @@ public record FilePlacement(
     };
   }
 
-  private Plan<TargetFile> create(TargetFile spot) {
+  private Plan<TargetFile> create(TargetFile spot, Permissions newParents) {
     List<Change> changes = new ArrayList<>();
     FileEntry folder = spot.folder();
     if (!(folder instanceof FileEntry.Present)) {

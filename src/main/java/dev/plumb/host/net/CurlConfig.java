@@ -50,7 +50,7 @@ public final class CurlConfig {
             user.map(name -> name + ":" + password.map(Secret::reveal).orElse(""))
                 .or(() -> Optional.of(":").filter(_ -> http.useGssapi())))
         .flag("negotiate", http.useGssapi())
-        .flag("netrc-optional", http.useNetrc().orElse(true) && !authorizes)
+        .flag("netrc-optional", http.useNetrc().orElse(false) && !authorizes)
         .option("noproxy", Optional.of("*").filter(_ -> !http.useProxy().orElse(true)))
         .option("user-agent", http.httpAgent())
         .option("ciphers", http.cipherList());

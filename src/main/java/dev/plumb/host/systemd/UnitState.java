@@ -29,9 +29,6 @@ public sealed interface UnitState {
    */
   record InitScript(InitSystem init, String state, boolean enabled) implements UnitState {}
 
-  /** A unit with all properties that {@code systemctl show} prints. */
-  record Described(UnitState unit, Map<String, String> properties) implements UnitState {}
-
   /** The host has no unit or init script of that name. */
   record NotFound() implements UnitState {}
 

@@ -358,7 +358,7 @@ final class ImportReader {
   }
 
   /**
-   * Resolves a file beside the importing one (variables in the role first), else in the role, else
+   * Resolves a file beside the importing one (variables of Ansible content in the role first), else in the role, else
    * beside the playbook: in the folder of its kind first.
    */
   private Path resolve(String name, String kind, InheritedKeywords around) {
@@ -366,9 +366,14 @@ final class ImportReader {
     Path beside = folder.resolve(name).normalize();
     Path role = around.role().map(inner -> Path.of(inner.folder())).orElse(folder);
     Path inRole = role.resolve(kind).resolve(name);
+    // A role may have files of tasks and of variables with the same name.
+    boolean roleFirst =
+        kind.equals("vars")
+            && around.role().isPresent()
+            && Files.exists(inRole)
+            && (loading.layout().language(beside) == Language.JINJA2 || isTaskFile(beside));
     return Stream.of(
-            // A role may have files of tasks and of variables with the same name.
-            kind.equals("vars") && around.role().isPresent() ? inRole : beside,
+            roleFirst ? inRole : beside,
             beside,
             inRole,
             role.resolve(name),
@@ -378,6 +383,15 @@ final class ImportReader {
         .filter(Files::exists)
         .findFirst()
         .orElse(beside);
+  }
+
+  private boolean isTaskFile(Path file) {
+    return Files.isRegularFile(file)
+        && loading
+            .attempt(() -> loading.file(file, Place.NONE))
+            .result()
+            .filter(Value.Entries.class::isInstance)
+            .isEmpty();
   }
 
   /**

@@ -73,7 +73,7 @@ class StatModuleTest {
     Path file = Files.writeString(folder.resolve("-f"), "text\n");
     Path link = Files.createSymbolicLink(folder.resolve("link"), file);
 
-    assertThat(look(file, ", get_mime: false, get_attributes: false"))
+    assertThat(look(file, ""))
         .doesNotContainKeys("mimetype", "attr_flags");
     assertThat(look(link, ", get_mime: true, follow: true"))
         .containsEntry("mimetype", Value.text("text/plain"))
@@ -85,7 +85,7 @@ class StatModuleTest {
 
   @Test
   void readsAttributes() {
-    var probe = StatDetails.probe(stat.read("{path: /a, get_mime: false}"));
+    var probe = StatDetails.probe(stat.read("{path: /a, get_attributes: true}"));
 
     assertThat(
             probe.read(

@@ -18,14 +18,19 @@ class InitScriptsTest {
   private static final InitScript NO_STATUS =
       new InitScript(InitSystem.SYSVINIT, "unknown: Usage: start|stop", false);
 
-  private final ModuleHarness<ServiceSpec, UnitState> service =
+  private final ModuleHarness<ServiceSpec, ServiceState> service =
       ModuleHarness.of(new ServiceModule());
+
+  private ModuleHarness.Planned<ServiceState> plan(String yaml, UnitState unit) {
+    return service.plan(yaml, new ServiceState(unit));
+  }
 
   private Reading<UnitState> read(String printed) {
     return service
         .module()
         .probeWithoutResult(service.read("{name: cron}"))
-        .read(List.of(Exec.Exited.of(127, "", "no systemctl"), Exec.Exited.of(0, printed, "")));
+        .read(List.of(Exec.Exited.of(127, "", "no systemctl"), Exec.Exited.of(0, printed, "")))
+.map(ServiceState::unit);
   }
 
   @Test
@@ -38,8 +43,7 @@ class InitScriptsTest {
 
   @Test
   void enablesBeforeItStarts() {
-    service
-        .plan(
+    plan(
             "{name: cron.service, state: started, enabled: true}",
             new InitScript(InitSystem.SYSVINIT, "stopped", false))
         .needs(
@@ -55,8 +59,7 @@ class InitScriptsTest {
 
   @Test
   void restartsAServiceThatCrashed() {
-    service
-        .plan(
+    plan(
             "{name: cron, state: started, enabled: false, runlevel: boot}",
             new InitScript(InitSystem.OPENRC, "crashed", true))
         .needs(
@@ -71,23 +74,20 @@ class InitScriptsTest {
 
   @Test
   void doesNotReadAnUnknownStateAsStopped() {
-    service
-        .plan("{name: a, state: stopped}", NO_STATUS)
+    plan("{name: a, state: stopped}", NO_STATUS)
         .isBlocked("State of the service is unknown");
   }
 
   @Test
   void restartsAServiceWhoseStateIsUnknown() {
-    service
-        .plan("{name: a, state: restarted}", NO_STATUS)
+    plan("{name: a, state: restarted}", NO_STATUS)
         .acts(CheckVerdict.CHANGES, "state: unknown -> restarted\n  run service a restart\n");
   }
 
   @Test
   void refusesWhatNeedsSystemd() {
     for (String argument : List.of("masked: true", "restart_when_newer: [/etc/a]")) {
-      service
-          .plan("{name: a, " + argument + "}", NO_STATUS)
+      plan("{name: a, " + argument + "}", NO_STATUS)
           .isBlocked("Host is not run by systemd");
     }
   }

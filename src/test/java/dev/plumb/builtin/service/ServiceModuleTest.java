@@ -21,8 +21,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class ServiceModuleTest {
 
-  private final ModuleHarness<ServiceSpec, UnitState> service =
+  private final ModuleHarness<ServiceSpec, ServiceState> service =
       ModuleHarness.of(new ServiceModule());
+
+  private ModuleHarness.Planned<ServiceState> plan(String yaml, UnitState unit) {
+    return service.plan(yaml, new ServiceState(unit));
+  }
 
   private static UnitState.Found unit(ActiveState active, UnitFileState file) {
     return new UnitState.Found(
@@ -61,8 +65,7 @@ class ServiceModuleTest {
 
     @Test
     void enablesBeforeItStarts() {
-      service
-          .plan(
+      plan(
               "{name: etcd, state: started, enabled: true}",
               unit(ActiveState.INACTIVE, UnitFileState.DISABLED))
           .needs(
@@ -76,15 +79,13 @@ class ServiceModuleTest {
 
     @Test
     void leavesBootStateAloneWhenNotAsked() {
-      service
-          .plan("{name: etcd, state: started}", unit(ActiveState.ACTIVE, UnitFileState.DISABLED))
+      plan("{name: etcd, state: started}", unit(ActiveState.ACTIVE, UnitFileState.DISABLED))
           .isInSync();
     }
 
     @Test
     void resetsFailuresBeforeStarting() {
-      service
-          .plan("{name: etcd, state: started}", unit(ActiveState.FAILED, UnitFileState.ENABLED))
+      plan("{name: etcd, state: started}", unit(ActiveState.FAILED, UnitFileState.ENABLED))
           .needs(
               """
               running: failed -> yes
@@ -95,15 +96,13 @@ class ServiceModuleTest {
 
     @Test
     void waitsForAUnitThatIsStarting() {
-      service
-          .plan("{name: etcd, state: started}", unit(ActiveState.ACTIVATING, UnitFileState.ENABLED))
+      plan("{name: etcd, state: started}", unit(ActiveState.ACTIVATING, UnitFileState.ENABLED))
           .waits("wait until systemctl is-active --quiet -- etcd.service");
     }
 
     @Test
     void waitsAfterItsChanges() {
-      service
-          .plan(
+      plan(
               "{name: etcd, state: started, enabled: true}",
               unit(ActiveState.ACTIVATING, UnitFileState.DISABLED))
           .needs(
@@ -121,45 +120,40 @@ class ServiceModuleTest {
         names = {"ACTIVE", "RELOADING", "REFRESHING", "ACTIVATING", "DEACTIVATING", "MAINTENANCE"})
     void stopsWhatIsNotDown(ActiveState active) {
       assertThat(
-              service
-                  .plan("{name: etcd, state: stopped}", unit(active, UnitFileState.ENABLED))
+              plan("{name: etcd, state: stopped}", unit(active, UnitFileState.ENABLED))
                   .plan())
           .isInstanceOf(dev.plumb.change.Plan.Needed.class);
     }
 
     @Test
     void treatsAFailedUnitAsStopped() {
-      service
-          .plan("{name: etcd, state: stopped}", unit(ActiveState.FAILED, UnitFileState.ENABLED))
+      plan("{name: etcd, state: stopped}", unit(ActiveState.FAILED, UnitFileState.ENABLED))
           .isInSync();
     }
 
     @ParameterizedTest
     @EnumSource(value = UnitFileState.class)
     void findsAnAnswerForEachFileState(UnitFileState file) {
-      service.plan("{name: x, enabled: true}", unit(ActiveState.ACTIVE, file));
-      service.plan("{name: x, enabled: false}", unit(ActiveState.ACTIVE, file));
-      service.plan("{name: x, masked: false, enabled: true}", unit(ActiveState.ACTIVE, file));
+      plan("{name: x, enabled: true}", unit(ActiveState.ACTIVE, file));
+      plan("{name: x, enabled: false}", unit(ActiveState.ACTIVE, file));
+      plan("{name: x, masked: false, enabled: true}", unit(ActiveState.ACTIVE, file));
     }
 
     @Test
     void treatsAStaticUnitAsEnabled() {
-      service
-          .plan("{name: dbus, enabled: true}", unit(ActiveState.ACTIVE, UnitFileState.STATIC))
+      plan("{name: dbus, enabled: true}", unit(ActiveState.ACTIVE, UnitFileState.STATIC))
           .isInSync();
     }
 
     @Test
     void cannotDisableAGeneratedUnit() {
-      service
-          .plan("{name: x, enabled: false}", unit(ActiveState.ACTIVE, UnitFileState.GENERATED))
+      plan("{name: x, enabled: false}", unit(ActiveState.ACTIVE, UnitFileState.GENERATED))
           .isBlocked("Unit cannot be disabled");
     }
 
     @Test
     void persistsARuntimeEnablement() {
-      service
-          .plan("{name: x, enabled: true}", unit(ActiveState.ACTIVE, UnitFileState.ENABLED_RUNTIME))
+      plan("{name: x, enabled: true}", unit(ActiveState.ACTIVE, UnitFileState.ENABLED_RUNTIME))
           .needs(
               """
               enabled: no -> yes
@@ -169,16 +163,14 @@ class ServiceModuleTest {
 
     @Test
     void isBlockedByAMask() {
-      service
-          .plan("{name: x, state: started}", masked())
+      plan("{name: x, state: started}", masked())
           .isBlocked("Unit is masked")
           .fixableByEarlierTask();
     }
 
     @Test
     void unmasksFirst() {
-      service
-          .plan("{name: x, state: started, enabled: true, masked: false}", masked())
+      plan("{name: x, state: started, enabled: true, masked: false}", masked())
           .needs(
               """
               masked: yes -> no
@@ -192,8 +184,7 @@ class ServiceModuleTest {
 
     @Test
     void masksAUnitThatIsNotThere() {
-      service
-          .plan("{name: x, masked: true}", new UnitState.NotFound())
+      plan("{name: x, masked: true}", new UnitState.NotFound())
           .needs(
               """
               masked: no -> yes
@@ -203,8 +194,7 @@ class ServiceModuleTest {
 
     @Test
     void reloadsUnitFilesBeforeAStart() {
-      service
-          .plan("{name: etcd, state: started}", outdated(ActiveState.INACTIVE))
+      plan("{name: etcd, state: started}", outdated(ActiveState.INACTIVE))
           .needs(
               """
               daemon_reload: outdated -> current
@@ -216,24 +206,21 @@ class ServiceModuleTest {
 
     @Test
     void reloadsUnitFilesOnRequest() {
-      service
-          .plan("{name: etcd, daemon_reload: true}", outdated(ActiveState.ACTIVE))
+      plan("{name: etcd, daemon_reload: true}", outdated(ActiveState.ACTIVE))
           .needs(
               """
               daemon_reload: outdated -> current
                 run systemctl daemon-reload
               """);
-      service
-          .plan(
+      plan(
               "{name: etcd, daemon_reload: true}", unit(ActiveState.ACTIVE, UnitFileState.ENABLED))
           .isInSync();
-      service.plan("daemon_reload: true", new UnitState.Manager(false)).isInSync();
+      plan("daemon_reload: true", new UnitState.Manager(false)).isInSync();
     }
 
     @Test
     void restartsAUnitThatIsOlderThanItsFiles() {
-      service
-          .plan("{name: etcd, state: started, restart_when_newer: [/etc/etcd.conf]}", newer())
+      plan("{name: etcd, state: started, restart_when_newer: [/etc/etcd.conf]}", newer())
           .needs(
               """
               daemon_reload: outdated -> current
@@ -245,8 +232,7 @@ class ServiceModuleTest {
 
     @Test
     void waitsBetweenStoppingAndStarting() {
-      service
-          .plan(
+      plan(
               "{name: etcd, state: restarted, sleep: 5}",
               unit(ActiveState.ACTIVE, UnitFileState.ENABLED))
           .acts(
@@ -261,8 +247,7 @@ class ServiceModuleTest {
 
     @Test
     void restartsOnEveryRun() {
-      service
-          .plan("{name: etcd, state: restarted}", unit(ActiveState.ACTIVE, UnitFileState.ENABLED))
+      plan("{name: etcd, state: restarted}", unit(ActiveState.ACTIVE, UnitFileState.ENABLED))
           .acts(
               CheckVerdict.CHANGES,
               """
@@ -273,8 +258,7 @@ class ServiceModuleTest {
 
     @Test
     void startsWhatCannotBeReloadedAsItIsDown() {
-      service
-          .plan("{name: etcd, state: reloaded}", unit(ActiveState.INACTIVE, UnitFileState.ENABLED))
+      plan("{name: etcd, state: reloaded}", unit(ActiveState.INACTIVE, UnitFileState.ENABLED))
           .acts(
               CheckVerdict.CHANGES,
               """
@@ -294,8 +278,7 @@ class ServiceModuleTest {
               false,
               true,
               Optional.empty());
-      service
-          .plan("{name: backup, state: started}", oneshot)
+      plan("{name: backup, state: started}", oneshot)
           .acts(
               CheckVerdict.CHANGES,
               """
@@ -306,8 +289,7 @@ class ServiceModuleTest {
 
     @Test
     void isBlockedByAUnitThatIsNotThere() {
-      service
-          .plan("{name: etcd, state: stopped}", new UnitState.NotFound())
+      plan("{name: etcd, state: stopped}", new UnitState.NotFound())
           .isBlocked("Unit not found")
           .fixableByEarlierTask();
     }
@@ -408,7 +390,7 @@ class ServiceModuleTest {
           new ServiceModule()
               .probeWithoutResult(
                   service.read("{name: cron, restart_when_newer: [/etc/a, /etc/b]}"));
-      return probe.read(
+      return probe.map(ServiceState::unit).read(
                   List.of(
                       Exec.Exited.of(0, CRON, ""),
                       Exec.Exited.of(0, "t " + started + "\n", ""),
@@ -459,7 +441,7 @@ class ServiceModuleTest {
 
     @Test
     void acceptsANameAloneToReturnItsStatus() {
-      service.plan("name: etcd", new UnitState.NotFound()).isInSync();
+      plan("name: etcd", new UnitState.NotFound()).isInSync();
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.file.download;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.Destination;
 import dev.plumb.host.files.DigestAlgorithm;
 import dev.plumb.host.files.FileLabels;
@@ -25,7 +26,7 @@ record GetUrlSpec(
         DownloadUrl url,
     @Arg(
             doc =
-                "Where the file goes. When it ends with a slash or is a directory, the file goes into it, under the name that the server gives or else the name that ends the URL. Other users of the host can see this name.",
+                "Where the file goes. When it ends with a slash or is a directory, the file goes into it, under the name that ends the URL. If that name has no extension and a query follows it, or in Ansible content, the server can give another name. Other users of the host can see this name.",
             example = "/opt/etcd.tar.gz")
         Destination dest,
     @Arg(
@@ -89,7 +90,8 @@ record GetUrlSpec(
         Optional<String> tmpDest,
     @Canonical.Added HttpOptions http,
     WriteOptions write,
-    FileLabels labels)
+    FileLabels labels,
+    @Canonical.Added Language language)
     implements LabelledModule.Labelled {
 
   GetUrlSpec {
@@ -122,7 +124,17 @@ record GetUrlSpec(
         urlPassword,
         clientCert,
         clientKey,
-        http);
+        // Some servers declare a .tar.gz to be an encoded .tar.
+        http.withDecompressDefault(!url.fileName().endsWith("gz")));
+  }
+
+  /**
+   * Returns whether the server names a file in a directory. Outside Ansible content it does so only
+   * for a URL such as {@code download?id=7}, whose name is the same for all files.
+   */
+  boolean takesNameFromServer() {
+    return language == Language.JINJA2
+        || (url.text().contains("?") && !url.fileName().contains("."));
   }
 
   /** Returns the kind of digest by which an existing file is compared, if any. */

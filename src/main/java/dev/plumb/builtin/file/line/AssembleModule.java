@@ -73,7 +73,6 @@ public final class AssembleModule
       implements LabelledModule.Labelled {
 
     Spec {
-      src.rejectUrl();
     }
 
     FileOptions options() {
@@ -135,7 +134,7 @@ public final class AssembleModule
       case FileSource.OnHost(RemotePath path, boolean _) ->
           Probe.of(FRAGMENTS.command(path.value()), AssembleModule::parse);
       case FileSource.Folder folder -> Probe.constant(Optional.of(fragments(folder.tree())));
-      case FileSource.Upload _, FileSource.Url _ -> Probe.constant(Optional.empty());
+      case FileSource.Upload _ -> Probe.constant(Optional.empty());
     };
   }
 

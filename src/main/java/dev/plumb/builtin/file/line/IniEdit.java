@@ -1,5 +1,6 @@
 package dev.plumb.builtin.file.line;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.module.Presence;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +76,8 @@ record IniEdit(IniFileModule.Spec spec) {
       remove(section, others);
       return;
     }
-    if (!spec.exclusive() && !spec.wanted().isEmpty()) {
+    boolean replacesOther = spec.value().isPresent() && spec.language() != Language.JINJA2;
+    if (!spec.exclusive() && !spec.wanted().isEmpty() && !replacesOther) {
       // Lines with other values stay; those with a desired value get the desired spaces.
       others.removeIf(i -> !assigns(line(section, i), spec.option().orElseThrow(), spec.wanted()));
     }

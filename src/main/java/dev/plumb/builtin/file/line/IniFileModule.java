@@ -1,5 +1,6 @@
 package dev.plumb.builtin.file.line;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.LabelledModule;
@@ -29,7 +30,7 @@ public final class IniFileModule implements TextFileModule<IniFileModule.Spec> {
               doc = "The name of the option. Without it the task is about the section itself.",
               example = "max_connections")
           Optional<String> option,
-      @Arg(doc = "The value of the option.", example = "200") Optional<String> value,
+      @Arg(doc = "The value of the option. It replaces the first line with the option; in Ansible content, only with exclusive.", example = "200") Optional<String> value,
       @Arg(
               doc =
                   "Several values of the option, one on each line; exclusive decides about other"
@@ -66,7 +67,8 @@ public final class IniFileModule implements TextFileModule<IniFileModule.Spec> {
           boolean follow,
       Permissions access,
       WriteOptions write,
-      FileLabels labels)
+      FileLabels labels,
+      @Canonical.Added Language language)
       implements LabelledModule.Labelled {
 
     Spec {

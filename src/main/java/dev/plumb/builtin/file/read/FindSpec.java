@@ -1,5 +1,6 @@
 package dev.plumb.builtin.file.read;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.DigestAlgorithm;
 import dev.plumb.host.text.TextEncoding;
 import dev.plumb.module.Arg;
@@ -91,7 +92,8 @@ record FindSpec(
             example = "false")
         Optional<Boolean> exactMode,
     @Canonical.Added @Arg(doc = "The maximum number of entries to list.", example = "1")
-        Optional<Integer> limit) {
+        Optional<Integer> limit,
+    @Canonical.Added Language language) {
 
   /** The kind of entries to list. */
   enum FileType {

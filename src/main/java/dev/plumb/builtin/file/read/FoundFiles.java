@@ -1,5 +1,6 @@
 package dev.plumb.builtin.file.read;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.builtin.file.read.FindSpec.FileType;
 import dev.plumb.host.files.DigestAlgorithm;
 import dev.plumb.host.files.FileAttributes;
@@ -104,7 +105,7 @@ record FoundFiles(
       contents.add(2, spec.encoding().map(TextEncoding::name).orElse(""));
       probe =
           probe.and(
-              Probe.of(shell(GREP, contents), FoundFiles::records),
+              Probe.of(shell(GREP, contents), answer -> records(spec, answer)),
               (found, files) ->
                   new FoundFiles(
                       spec,
@@ -118,7 +119,7 @@ record FoundFiles(
     contents.addFirst(spec.checksumAlgorithm().orElse(DigestAlgorithm.SHA1).program());
     return spec.getChecksum()
         ? probe.and(
-            Probe.of(shell(DIGESTS, contents), FoundFiles::records),
+            Probe.of(shell(DIGESTS, contents), answer -> records(spec, answer)),
             (found, sums) ->
                 new FoundFiles(
                     spec,
@@ -138,14 +139,17 @@ record FoundFiles(
     return Command.shell(script, words.toArray(String[]::new)).inEnglish();
   }
 
-  private static Reading<List<String>> records(Exec.Exited answer) {
-    return isComplete(answer)
+  private static Reading<List<String>> records(FindSpec spec, Exec.Exited answer) {
+    return isComplete(spec, answer)
         ? Reading.of(Stream.of(answer.out().split("\0")).filter(r -> !r.isEmpty()).toList())
         : Reading.unreadable("Not all files could be read:\n" + answer.err().strip());
   }
 
-  /** As in Ansible, what is missing or closed to the user is skipped; the result names it. */
-  private static boolean isComplete(Exec.Exited answer) {
+  /** What is missing is skipped; in Ansible content, also what is closed to the user. */
+  private static boolean isComplete(FindSpec spec, Exec.Exited answer) {
+    if (spec.language() != Language.JINJA2 && answer.err().contains(": " + DENIED)) {
+      return false;
+    }
     return answer.err().lines().allMatch(line -> line.matches("(find|grep|\\w+sum): .*"))
         && FileErrors.reportsOnly(
             Exec.Exited.of(answer.status(), "", LOOP.matcher(answer.err()).replaceAll("")),
@@ -157,7 +161,7 @@ record FoundFiles(
 
   static Reading<FoundFiles> parse(FindSpec spec, Exec.Exited find) {
     String[] records = find.out().split("\0");
-    if (!isComplete(find) || records[0].isEmpty()) {
+    if (!isComplete(spec, find) || records[0].isEmpty()) {
       return Reading.unreadable("find could not read everything:\n" + find.err().strip());
     }
     List<Entry> files = new ArrayList<>();

@@ -10,7 +10,7 @@ returns:
   msg: What was done.
 differences:
   - An existing file is kept without a request, unless `force` or `checksum` is set. Ansible asks whether the server has a newer one.
-  - In a directory, the file gets the name in Content-Disposition, or else the name in the URL. The name that a redirect leads to counts only if the name in the URL has no extension. A server cannot choose a hidden name.
+  - Where the server can name a file in a directory, the file gets the name in Content-Disposition, or else the name in the URL. The name that a redirect leads to counts only if the name in the URL has no extension. A server cannot choose a hidden name.
   - A list of checksums on another server gets neither the login nor the headers.
   - "`unredirected_headers` can name only Authorization and Cookie."
 unsupported:

@@ -95,13 +95,15 @@ class FileReadingTest {
   }
 
   @Test
-  void namesTheDirectoriesThatItSkips() {
+  void skipsMissingDirectoriesButNotUnreadableOnes() {
     FindSpec spec = find.read("paths: /x");
 
     assertThat(
-            FoundFiles.parse(spec, Exec.Exited.of(1, "17\0", "find: '/x': Permission denied\n"))
+            FoundFiles.parse(spec, Exec.Exited.of(1, "17\0", "find: '/x': No such file or directory\n"))
                 .map(FoundFiles::skipped))
-        .isEqualTo(Reading.of(Map.of("/x", Value.text("Permission denied"))));
+        .isEqualTo(Reading.of(Map.of("/x", Value.text("No such file or directory"))));
+    assertThat(FoundFiles.parse(spec, Exec.Exited.of(1, "17\0", "find: '/x': Permission denied\n")))
+        .isInstanceOf(Reading.Unreadable.class);
     assertThat(
             FoundFiles.parse(spec, Exec.Exited.of(1, "17\0", "find: '/x': Input/output error\n")))
         .isInstanceOf(Reading.Unreadable.class);
