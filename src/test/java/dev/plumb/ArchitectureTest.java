@@ -500,6 +500,7 @@ class ArchitectureTest {
           row(
               "history",
               "Past runs, recorded below the working directory",
+              "transport.shell",
               "engine.hook",
               "engine.prepare",
               "module",

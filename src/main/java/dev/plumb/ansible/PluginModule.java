@@ -41,10 +41,7 @@ record PluginModule(String name, ModuleProgram program, String defaultPython)
   record Spec(
       @Arg(doc = "The arguments of the module.", example = "{name: a}", rest = true)
           Value.Entries arguments,
-      @Arg(
-              doc = "The Python on the host.",
-              example = "/usr/bin/python3",
-              orVariable = true)
+      @Arg(doc = "The Python on the host.", example = "/usr/bin/python3", orVariable = true)
           Optional<String> ansiblePythonInterpreter) {}
 
   /** What the module has printed. */

@@ -9,6 +9,7 @@ import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.process.ProjectDirectory;
 import dev.plumb.report.RecordedEvents;
+import dev.plumb.transport.shell.ShellQuote;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
 import java.io.IOException;
@@ -90,7 +91,7 @@ public final class RunHistory {
       throw new BadInputException(
           "Not a run of apply",
           "Only \"plumb apply\" resumes a run. Repeat this one:\n    plumb "
-              + String.join(" ", run.command()));
+              + ShellQuote.arguments(run.command()));
     }
     if (run.isCheck()
         || run.end().filter(end -> ExitStatus.of(end, Mode.APPLY) == ExitStatus.DONE).isPresent()) {

@@ -5,11 +5,11 @@ import static dev.plumb.module.ArgConversion.describe;
 import static dev.plumb.module.ArgConversion.each;
 import static dev.plumb.module.ArgConversion.text;
 
-import dev.plumb.value.FileOrUrl;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
+import dev.plumb.value.FileOrUrl;
 import dev.plumb.value.FileSource;
 import dev.plumb.value.FileTree;
 import dev.plumb.value.LocalDestination;
@@ -33,11 +33,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Supported types: String, boolean, int, long, Duration (seconds, or a number with s, m or h),
  * enums (their names in lower case, with {@code -} or {@code _}), {@link Value}, {@link
- * Value.Entries}, {@link Content}, {@link FileSource}, {@link FileOrUrl}, {@link FileTree}, {@link LocalDestination},
- * {@link Condition}, {@link Expression}, {@link Secret}, {@link FileMode}, {@link ModeChange},
- * {@link ArgContext.ByVariable}, {@link ArgContext.WithFiles}, every class with a public static
- * {@code of(String)}, records whose components are arguments again, and Optional, List and
- * Map&lt;String, X&gt; of these.
+ * Value.Entries}, {@link Content}, {@link FileSource}, {@link FileOrUrl}, {@link FileTree}, {@link
+ * LocalDestination}, {@link Condition}, {@link Expression}, {@link Secret}, {@link FileMode},
+ * {@link ModeChange}, {@link ArgContext.ByVariable}, {@link ArgContext.WithFiles}, every class with
+ * a public static {@code of(String)}, records whose components are arguments again, and Optional,
+ * List and Map&lt;String, X&gt; of these.
  */
 public final class Argument {
 

@@ -17,6 +17,13 @@ public final class RunSummary {
 
   /** Returns the sentence without a period; empty without hosts. */
   public static String of(Event.RunEnded run, boolean check) {
+    return of(run, check ? "would change" : "changed");
+  }
+
+  /**
+   * @param changed the words for hosts with changes
+   */
+  public static String of(Event.RunEnded run, String changed) {
     Map<Status, Integer> numbers = new EnumMap<>(Status.class);
     Set<HostName> unfinished = new HashSet<>(run.stopped());
     unfinished.addAll(run.notAttempted());
@@ -28,7 +35,7 @@ public final class RunSummary {
               numbers.merge(mayDiffer ? Status.SKIPPED : worst(counts), 1, Integer::sum);
             });
     StringBuilder sentence = new StringBuilder();
-    add(sentence, numbers, Status.CHANGED, check ? "would change" : "changed", ", ");
+    add(sentence, numbers, Status.CHANGED, changed, ", ");
     add(sentence, numbers, Status.UNKNOWN, "unknown", ", ");
     add(sentence, numbers, Status.OK, "in sync", ", ");
     add(sentence, numbers, Status.SKIPPED, "not finished", ", ");

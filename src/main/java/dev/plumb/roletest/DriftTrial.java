@@ -235,7 +235,7 @@ final class DriftTrial {
                   failure.title(),
                   failure.problem().map(p -> ": " + p.summary() + ": " + p.detail()).orElse(".")));
     } else if (isKnownToBeRepaired(caused)) {
-      report.passed(task, trial.subject());
+      report.repaired(task, trial.subject());
     } else {
       report.failed(
           task,

@@ -75,8 +75,10 @@ public final class TestReport {
         task.problem().or(() -> Optional.of(Diagnostic.error("Task failed", ""))));
   }
 
-  void passed(TaskResult task, String subject) {
-    add(task.host(), task.place(), name(task, subject), Status.OK, Optional.empty());
+  /** Adds a disturbance that a check has found and an apply has repaired. */
+  void repaired(TaskResult task, String subject) {
+    record(task.host(), task.place(), name(task, subject), Status.OK, Optional.empty());
+    print(Status.OK, task.host(), name(task, subject) + "; detected and repaired");
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.plumb.watch;
 
+import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.json.JsonWriter;
@@ -8,6 +9,7 @@ import dev.plumb.report.RunSummary;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -60,12 +62,29 @@ record WatchState(
     if (errors.isPresent() || check.isEmpty()) {
       return "The project has errors, so no host is checked";
     }
-    String hosts = RunSummary.of(check.get().ended(), true);
+    String hosts = RunSummary.of(check.get().ended(), kindOfChanges(check.get()));
     return (hosts.isEmpty() ? "No hosts" : hosts)
         + (suspended.isEmpty()
             ? ""
             : "; repair of %d %s suspended"
                 .formatted(suspended.size(), suspended.size() == 1 ? "task" : "tasks"));
+  }
+
+  private static String kindOfChanges(RunSnapshot run) {
+    Set<Origin> origins = EnumSet.noneOf(Origin.class);
+    run.results().stream()
+        .filter(result -> result.status() == Status.CHANGED)
+        .flatMap(result -> result.differences().stream())
+        .forEach(difference -> origins.add(difference.origin()));
+    if (origins.equals(Set.of(Origin.DRIFT))) {
+      return "with drift";
+    }
+    if (origins.equals(Set.of(Origin.PENDING))) {
+      return "with pending changes";
+    }
+    return origins.contains(Origin.DRIFT) || origins.contains(Origin.BOTH)
+        ? "with drift and other changes"
+        : "would change";
   }
 
   /** Returns a warning for each suspended task. */

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Where 0.1.0 and Ansible differ, a plumb project keeps the first and Ansible content gets the second. */
+/**
+ * Where 0.1.0 and Ansible differ, a plumb project keeps the first and Ansible content gets the
+ * second.
+ */
 class ReleasedBehaviourTest {
 
   private Project project;
@@ -142,8 +145,12 @@ class ReleasedBehaviourTest {
   @ValueSource(booleans = {false, true})
   void findsFilesPastAnUnreadableDirectory(boolean ansible) throws IOException {
     // For root, every directory is readable.
-    project.program("bin/find", Bytes.utf8("#!/bin/sh\necho \"find: '/x': Permission denied\" >&2\nexit 1\n").toArray());
-    String task = "- {find: {paths: /x}, environment: {PATH: '%s:/usr/bin:/bin'}}".formatted(project.path("bin"));
+    project.program(
+        "bin/find",
+        Bytes.utf8("#!/bin/sh\necho \"find: '/x': Permission denied\" >&2\nexit 1\n").toArray());
+    String task =
+        "- {find: {paths: /x}, environment: {PATH: '%s:/usr/bin:/bin'}}"
+            .formatted(project.path("bin"));
 
     int status = ansible ? project.run("check", task, "--ansible") : project.run("check", task);
 

@@ -141,8 +141,10 @@ final class Surface {
       if (Arrays.stream(component.getAnnotations()).noneMatch(mark -> is(mark, "Added"))) {
         String inner = shape(component.getGenericType(), path);
         // The records of the package "value" are single values, with the name of their component.
-        boolean isInline = component.getType().isRecord() && name(component.getType()).isEmpty()
-            && !component.getType().getPackageName().equals("dev.plumb.value");
+        boolean isInline =
+            component.getType().isRecord()
+                && name(component.getType()).isEmpty()
+                && !component.getType().getPackageName().equals("dev.plumb.value");
         // A record without a name around a single value has the text of that value.
         boolean isPlain = inner.matches("\\w*");
         parts.add(isInline ? inner : component.getName() + (isPlain ? "" : ":" + inner));

@@ -77,11 +77,11 @@ class TestCommandTest {
                   Not tested: plumb has no safe way to disturb what the task keeps.
               skipped  localhost  marker: done removed
                   Not tested: That is only safe on a lab host.
-              ok       localhost  conf: content of etc/conf changed
-              ok       localhost  line: edit of lines reverted
-              ok       localhost  conf: mode of etc/conf changed
-              ok       localhost  link: link current removed
-              ok       localhost  old: old created
+              ok       localhost  conf: content of etc/conf changed; detected and repaired
+              ok       localhost  line: edit of lines reverted; detected and repaired
+              ok       localhost  conf: mode of etc/conf changed; detected and repaired
+              ok       localhost  link: link current removed; detected and repaired
+              ok       localhost  old: old created; detected and repaired
 
             Test passed in 1 s: 11 passed, 0 failed, 2 not tested.
             """);

@@ -44,6 +44,13 @@ class RunsTest {
   }
 
   @Test
+  void quotesTheCommandLineOfARun() {
+    plumb("check", file("site.yml"), "-i", file("hosts.yml"), "-e", "text=1 other=2");
+
+    assertThat(output("runs")).contains("--extra-vars 'text=1 other=2'");
+  }
+
+  @Test
   void listsShowsAndComparesRuns() throws IOException {
     assertThat(apply("one")).isZero();
     assertThat(apply("two")).isZero();

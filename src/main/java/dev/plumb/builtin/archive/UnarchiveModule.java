@@ -1,6 +1,5 @@
 package dev.plumb.builtin.archive;
 
-import dev.plumb.value.FileOrUrl;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.files.FileEntry;
@@ -20,6 +19,7 @@ import dev.plumb.remote.StreamSource;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Canonical;
+import dev.plumb.value.FileOrUrl;
 import dev.plumb.value.FileSource;
 import dev.plumb.value.FileTree;
 import dev.plumb.value.RemotePath;
@@ -229,8 +229,7 @@ public final class UnarchiveModule
       case NO_ARCHIVE ->
           Plan.blocked(
               "File does not exist",
-              "There is no archive %s on the host."
-                  .formatted(spec.shownSource()));
+              "There is no archive %s on the host.".formatted(spec.shownSource()));
       case UNKNOWN_FORMAT ->
           Plan.blocked(
               "Archive cannot be read",
@@ -266,10 +265,8 @@ public final class UnarchiveModule
             unpack,
             new StreamSource.Archive(
                 new FileTree(
-sent.name(),
-                    List.of(
-                        new FileTree.Entry.File(
-                            "archive", sent.content(), false)))))
+                    sent.name(),
+                    List.of(new FileTree.Entry.File("archive", sent.content(), false)))))
         : new Step.Run(unpack);
   }
 

@@ -133,10 +133,7 @@ public final class CopyModule implements TaskModule<CopySpec, CopyFound>, Change
     }
     RemotePath path = path(spec, found);
     FilePlacement placing =
-        new FilePlacement(
-            spec.options(path, sourceMode(spec, found)),
-            supply.get(),
-            spec.force());
+        new FilePlacement(spec.options(path, sourceMode(spec, found)), supply.get(), spec.force());
     return path.equals(spec.dest().path())
         ? placing
             .plan(found.at(), spec.newParents())

@@ -118,7 +118,9 @@ record CopySpec(
 
   /** Returns the permissions of directories that are created for a file. */
   Permissions newParents() {
-    return language == Language.JINJA2 ? new Permissions(directoryMode, access.owner(), access.group()) : Permissions.NONE;
+    return language == Language.JINJA2
+        ? new Permissions(directoryMode, access.owner(), access.group())
+        : Permissions.NONE;
   }
 
   private Optional<ValidationCommand> validator() {

@@ -1,8 +1,8 @@
 package dev.plumb.builtin.file;
 
-import dev.plumb.diagnostic.Language;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileLabels;

@@ -28,7 +28,8 @@ record StatSpec(
             aliases = {"mime", "mime_type", "mime-type"})
         boolean getMime,
     @Arg(
-            doc = "Whether to return attr_flags, attributes and version, as lsattr prints them. In Ansible content, the default is true.",
+            doc =
+                "Whether to return attr_flags, attributes and version, as lsattr prints them. In Ansible content, the default is true.",
             ansibleDefault = "true",
             aliases = {"attr", "attributes"})
         boolean getAttributes,

@@ -1,8 +1,8 @@
 package dev.plumb.builtin.file;
 
-import dev.plumb.diagnostic.Language;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.CopiedPermissions;
 import dev.plumb.host.files.Destination;
 import dev.plumb.host.files.FileCommands;

@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.lockout.ConfirmedChange;
 import dev.plumb.module.Arg;
+import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
@@ -198,7 +199,13 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
    * @param policies by direction, and the level of {@code logging}
    * @param ruleIsSet whether the rule is as the task asks for
    */
-  record State(boolean enabled, Map<String, String> policies, boolean ruleIsSet) {}
+  record State(
+      boolean installed, boolean enabled, Map<String, String> policies, boolean ruleIsSet) {
+
+    State(boolean enabled, Map<String, String> policies, boolean ruleIsSet) {
+      this(true, enabled, policies, ruleIsSet);
+    }
+  }
 
   // A rule has no inverse: it replaces one with another verdict, and their order matters.
   private static final Command SAVE = Command.shell("cd /etc/ufw && tar -cf - user*.rules");
@@ -208,6 +215,7 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
   private static final String QUERY =
       """
       # ufw status
+      command -v ufw >/dev/null || { echo missing; exit 0; }
       s=$(ufw status) || exit
       printf '%s\\n' "$s" | head -n 1
       tr -d '"' </etc/ufw/ufw.conf | sed -n 's/^LOGLEVEL=/LOG /p'
@@ -218,6 +226,7 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
   private static final String TRY_RULE =
       """
       # ufw rule
+      command -v ufw >/dev/null || exit 0
       new=$("$@") || exit
       files=/dev/null
       case $new in *:ufw-user-input*) files="$files /etc/ufw/user.rules" ;; esac
@@ -234,7 +243,10 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
 
   @Override
   public Footprint footprint(Spec spec) {
-    Footprint footprint = Footprint.NONE.with(Footprint.Reach.OTHER_FILES);
+    Footprint footprint =
+        Footprint.NONE
+            .needs(Resource.of(Resource.PACKAGE, "ufw"))
+            .with(Footprint.Reach.OTHER_FILES);
     if (spec.rule().isPresent()) {
       Object rule =
           List.of(
@@ -287,12 +299,15 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
             Command.shell(TRY_RULE, spec.command("--dry-run").words().toArray(String[]::new))
                 .inEnglish(),
             UfwModule::parseRule),
-        (state, set) -> new State(state.enabled(), state.policies(), set));
+        (state, set) -> new State(state.installed(), state.enabled(), state.policies(), set));
   }
 
   static Reading<State> parse(Exec.Exited answer) {
     if (!answer.succeeded()) {
       return Reading.unreadable("ufw could not be asked: " + answer.err().strip());
+    }
+    if (answer.out().equals("missing\n")) {
+      return Reading.of(new State(false, false, Map.of(), true));
     }
     Map<String, String> policies = new TreeMap<>();
     Map<String, String> names =
@@ -319,7 +334,18 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
   }
 
   @Override
+  public State withPrerequisites(Spec spec, State found, EarlierTasks earlier) {
+    // A new ufw is disabled and has no rules.
+    return !found.installed() && earlier.mayProvideAnything()
+        ? new State(false, Map.of(), spec.rule().isEmpty() || spec.delete())
+        : found;
+  }
+
+  @Override
   public Plan<State> plan(Spec spec, State state) {
+    if (!state.installed()) {
+      return Plan.blocked("ufw not found", "The host has no program ufw. Install the package ufw.");
+    }
     if (spec.state().equals(Optional.of(Firewall.RESET))) {
       return new Plan.Action<>(
           List.of(Change.of("firewall", "as it is", "reset", Step.run("ufw", "--force", "reset"))),

@@ -1,9 +1,9 @@
 package dev.plumb.builtin.net;
 
-import dev.plumb.diagnostic.Language;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
@@ -130,7 +130,10 @@ public final class UriModule
           boolean force,
       @Canonical.Added @Arg(doc = "Whether to write into a dest that is a mount point.")
           boolean unsafeWrites,
-      @Canonical.Added @Arg(doc = "Whether the server chooses the method of the login, which can also be Digest. By default, the first request contains the user.")
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "Whether the server chooses the method of the login, which can also be Digest. By default, the first request contains the user.")
           boolean negotiateAuth,
       @Canonical.Added HttpOptions http,
       @Canonical.Added Permissions access,

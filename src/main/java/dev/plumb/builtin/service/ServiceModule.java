@@ -108,20 +108,22 @@ public final class ServiceModule implements TaskModule<ServiceSpec, ServiceState
   }
 
   @Override
-  public ServiceState withPrerequisites(ServiceSpec spec, ServiceState found, EarlierTasks earlier) {
+  public ServiceState withPrerequisites(
+      ServiceSpec spec, ServiceState found, EarlierTasks earlier) {
     if (!(found.unit() instanceof UnitState.NotFound) || !earlier.mayProvideAnything()) {
       return found;
     }
     // A package may or may not start and enable its service: assume what leaves the most to do.
     boolean starts = spec.state().equals(Optional.of(ServiceSpec.State.STARTED));
-    return new ServiceState(new UnitState.Found(
-        LoadState.LOADED,
-        starts ? ActiveState.INACTIVE : ActiveState.ACTIVE,
-        starts ? "dead" : "running",
-        spec.enabled().orElse(true) ? UnitFileState.DISABLED : UnitFileState.ENABLED,
-        false,
-        false,
-        Optional.empty()));
+    return new ServiceState(
+        new UnitState.Found(
+            LoadState.LOADED,
+            starts ? ActiveState.INACTIVE : ActiveState.ACTIVE,
+            starts ? "dead" : "running",
+            spec.enabled().orElse(true) ? UnitFileState.DISABLED : UnitFileState.ENABLED,
+            false,
+            false,
+            Optional.empty()));
   }
 
   @Override
@@ -172,14 +174,15 @@ public final class ServiceModule implements TaskModule<ServiceSpec, ServiceState
     // Enabling a unit changes files, and so can a service at its start.
     return plan(
         spec,
-        new ServiceState(new UnitState.Found(
-            found.load(),
-            active,
-            found.subState(),
-            found.file(),
-            false,
-            found.runsOnce(),
-            found.changedSinceStart())));
+        new ServiceState(
+            new UnitState.Found(
+                found.load(),
+                active,
+                found.subState(),
+                found.file(),
+                false,
+                found.runsOnce(),
+                found.changedSinceStart())));
   }
 
   private static Plan<UnitState> planUnit(ServiceSpec spec, UnitState state) {

@@ -10,6 +10,7 @@ import dev.plumb.host.files.PlacementScript;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.host.lockout.ConfirmedChange;
 import dev.plumb.module.Arg;
+import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
@@ -208,6 +209,21 @@ public final class AuthorizedKeyModule
                 lines.get(1),
                 lines.get(2).equals("true"),
                 Bytes.ofLines(lines.subList(3, lines.size()))));
+  }
+
+  @Override
+  public Found withPrerequisites(Spec spec, Found found, EarlierTasks earlier) {
+    // The home directory and the group of a new user are a guess, so the result is never certain.
+    if (found.path().isPresent()
+        || !earlier.provide(Resource.of(Resource.USER, spec.user()))
+        || !earlier.mayProvideAnything()) {
+      return found;
+    }
+    RemotePath path =
+        spec.path().orElse(RemotePath.of("/home/" + spec.user() + "/.ssh/authorized_keys"));
+    boolean hasFolder = !spec.manageDir();
+    return new Found(
+        Optional.of(path), spec.user().value(), hasFolder, Bytes.EMPTY, found.fetched());
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.plumb.cli.command;
 
-import java.util.Optional;
 import dev.plumb.catalog.ReplacedCommands;
 import dev.plumb.cli.option.ExtraVars;
 import dev.plumb.cli.option.Flags;
@@ -44,6 +43,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -181,7 +181,8 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
           .print(annotations(sorted, options.format()));
     }
     boolean failed =
-        sorted.stream().anyMatch(d -> d.severity() == Severity.ERROR || (options.strict() && !isAdvice(d)));
+        sorted.stream()
+            .anyMatch(d -> d.severity() == Severity.ERROR || (options.strict() && !isAdvice(d)));
     return (failed ? ExitStatus.BAD_INPUT : ExitStatus.DONE).number();
   }
 

@@ -11,6 +11,7 @@ import dev.plumb.history.Repetitions;
 import dev.plumb.history.RunHistory;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.transport.shell.ShellQuote;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,7 +97,7 @@ public final class RunsCommand implements Subcommand<RunsCommand.Options> {
     }
     for (RecordedRun run : runs) {
       out.println(
-          "%-20s  %-12s  %s".formatted(run.id(), ending(run), String.join(" ", run.command())));
+          "%-20s  %-12s  %s".formatted(run.id(), ending(run), ShellQuote.arguments(run.command())));
     }
     if (ids.size() > runs.size() + refused) {
       out.println("and " + (ids.size() - runs.size() - refused) + " earlier runs: --all");

@@ -30,7 +30,15 @@ public sealed interface Event {
   record TaskStarted(String task, String module, Place place) implements Event {}
 
   /** Work that may take time began on a host: the changes of a task, or a wait. */
-  record HostBusy(HostName host, String doing) implements Event {}
+  record HostBusy(HostName host, String doing) implements Event {
+
+    /** Begins the text of a wait for another run; the description of that run follows. */
+    public static final String WAITS_FOR_LOCK = "waiting for the lock of ";
+
+    public boolean waitsForLock() {
+      return doing.startsWith(WAITS_FOR_LOCK);
+    }
+  }
 
   /** A task, or an item of its loop, ended on a host. */
   record TaskEnded(TaskResult result, boolean isItem) implements Event {}

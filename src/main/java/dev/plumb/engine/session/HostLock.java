@@ -1,5 +1,6 @@
 package dev.plumb.engine.session;
 
+import dev.plumb.engine.event.Event;
 import dev.plumb.engine.vars.HostLeases;
 import dev.plumb.engine.vars.LockOptions;
 import dev.plumb.remote.Exec;
@@ -141,7 +142,7 @@ public final class HostLock {
       if (exited.out().compareTo(lock.run()) < 0) {
         runner.connections().releaseLocks();
       }
-      settings.waiting().accept(host, "waiting for the lock of " + holder);
+      settings.waiting().accept(host, Event.HostBusy.WAITS_FOR_LOCK + holder);
       runner.pause(RETRY_INTERVAL);
       Request again = new Request(as, List.of(lock), List.of());
       last = runner.send(remote, List.of(again)).getFirst().steps().getFirst();

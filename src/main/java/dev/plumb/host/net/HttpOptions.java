@@ -12,13 +12,15 @@ public record HttpOptions(
             example = "false")
         Optional<Boolean> useProxy,
     @Arg(
-            doc = "Whether a request without a login takes one from ~/.netrc. Default: only with wget; in Ansible content, true.",
+            doc =
+                "Whether a request without a login takes one from ~/.netrc. Default: only with wget; in Ansible content, true.",
             example = "true",
             ansibleDefault = "true")
         Optional<Boolean> useNetrc,
     @Arg(doc = "Whether to log in with Kerberos. The host needs curl.") boolean useGssapi,
     @Arg(
-            doc = "Whether a response with Content-Encoding: gzip is decompressed. Default: true, except that get_url outside Ansible content keeps a file whose name ends with gz as it is.",
+            doc =
+                "Whether a response with Content-Encoding: gzip is decompressed. Default: true, except that get_url outside Ansible content keeps a file whose name ends with gz as it is.",
             example = "false",
             ansibleDefault = "true")
         Optional<Boolean> decompress,
@@ -59,8 +61,15 @@ public record HttpOptions(
   }
 
   /** Returns the options with another default of {@code decompress}. */
-  public HttpOptions withDecompressDefault(boolean decompresses) {
-    return new HttpOptions(useProxy, useNetrc, useGssapi, Optional.of(decompress.orElse(decompresses)), httpAgent, ciphers, unredirectedHeaders);
+  public HttpOptions withDecompressDefault(boolean fallback) {
+    return new HttpOptions(
+        useProxy,
+        useNetrc,
+        useGssapi,
+        Optional.of(decompress.orElse(fallback)),
+        httpAgent,
+        ciphers,
+        unredirectedHeaders);
   }
 
   public boolean decompresses() {

@@ -2,7 +2,6 @@ package dev.plumb.host.systemd;
 
 import dev.plumb.host.init.InitSystem;
 import dev.plumb.value.RemotePath;
-import java.util.Map;
 import java.util.Optional;
 
 /** What can be found of a unit. */

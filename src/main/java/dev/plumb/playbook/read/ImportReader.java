@@ -358,8 +358,8 @@ final class ImportReader {
   }
 
   /**
-   * Resolves a file beside the importing one (variables of Ansible content in the role first), else in the role, else
-   * beside the playbook: in the folder of its kind first.
+   * Resolves a file beside the importing one (variables of Ansible content in the role first), else
+   * in the role, else beside the playbook: in the folder of its kind first.
    */
   private Path resolve(String name, String kind, InheritedKeywords around) {
     Path folder = Path.of(around.folder());

@@ -16,10 +16,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Prints the result of a task without a playbook for each host, in Ansible's format. */
 public final class AdHocReport implements EventSink {
@@ -36,6 +38,7 @@ public final class AdHocReport implements EventSink {
   private final TextStyle style;
   private final Format format;
   private final DiagnosticPrinter printer;
+  private final Set<Event.HostBusy> lockWaits = new HashSet<>();
   private boolean check;
 
   public AdHocReport(Screen screen, TextStyle style, Format format) {
@@ -62,7 +65,13 @@ public final class AdHocReport implements EventSink {
           screen.print(List.of("Interrupted after " + TextStyle.seconds(ended.duration()) + " s."));
         }
       }
-      case Event.PlayStarted _, Event.TaskStarted _, Event.HostBusy _ -> {}
+      case Event.HostBusy busy -> {
+        // With one line for each host, programs read the output.
+        if (busy.waitsForLock() && !format.oneLine() && lockWaits.add(busy)) {
+          screen.print(List.of(busy.host() + " | " + busy.doing()));
+        }
+      }
+      case Event.PlayStarted _, Event.TaskStarted _ -> {}
     }
   }
 

@@ -39,6 +39,9 @@ public final class TerminalReport implements EventSink {
   /** Hosts with items of the current task, whose summary of the items is not shown. */
   private final Set<HostName> withItems = new HashSet<>();
 
+  /** A wait is announced at each attempt, but printed once. */
+  private final Set<Event.HostBusy> lockWaits = new HashSet<>();
+
   private boolean check;
 
   /** Whether the last line is not empty. */
@@ -69,7 +72,7 @@ public final class TerminalReport implements EventSink {
         withItems.clear();
       }
       case Event.HostBusy busy -> {
-        if (verbose) {
+        if (busy.waitsForLock() ? lockWaits.add(busy) : verbose) {
           print(List.of(columns(Status.OK, "...", busy.host().value()) + busy.doing()));
         }
       }

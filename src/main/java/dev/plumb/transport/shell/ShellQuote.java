@@ -1,6 +1,7 @@
 package dev.plumb.transport.shell;
 
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Quotes words for a POSIX shell. */
 public final class ShellQuote {
@@ -27,6 +28,11 @@ public final class ShellQuote {
       line.append(' ').append(word(word));
     }
     return line.toString();
+  }
+
+  /** Joins the arguments of a program. */
+  public static String arguments(List<String> words) {
+    return words.stream().map(ShellQuote::word).collect(Collectors.joining(" "));
   }
 
   private static String quoted(String word) {

@@ -73,8 +73,7 @@ class StatModuleTest {
     Path file = Files.writeString(folder.resolve("-f"), "text\n");
     Path link = Files.createSymbolicLink(folder.resolve("link"), file);
 
-    assertThat(look(file, ""))
-        .doesNotContainKeys("mimetype", "attr_flags");
+    assertThat(look(file, "")).doesNotContainKeys("mimetype", "attr_flags");
     assertThat(look(link, ", get_mime: true, follow: true"))
         .containsEntry("mimetype", Value.text("text/plain"))
         .containsEntry("charset", Value.text("us-ascii"));

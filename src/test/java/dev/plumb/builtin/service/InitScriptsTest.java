@@ -30,7 +30,7 @@ class InitScriptsTest {
         .module()
         .probeWithoutResult(service.read("{name: cron}"))
         .read(List.of(Exec.Exited.of(127, "", "no systemctl"), Exec.Exited.of(0, printed, "")))
-.map(ServiceState::unit);
+        .map(ServiceState::unit);
   }
 
   @Test
@@ -74,8 +74,7 @@ class InitScriptsTest {
 
   @Test
   void doesNotReadAnUnknownStateAsStopped() {
-    plan("{name: a, state: stopped}", NO_STATUS)
-        .isBlocked("State of the service is unknown");
+    plan("{name: a, state: stopped}", NO_STATUS).isBlocked("State of the service is unknown");
   }
 
   @Test
@@ -87,8 +86,7 @@ class InitScriptsTest {
   @Test
   void refusesWhatNeedsSystemd() {
     for (String argument : List.of("masked: true", "restart_when_newer: [/etc/a]")) {
-      plan("{name: a, " + argument + "}", NO_STATUS)
-          .isBlocked("Host is not run by systemd");
+      plan("{name: a, " + argument + "}", NO_STATUS).isBlocked("Host is not run by systemd");
     }
   }
 }

@@ -119,9 +119,7 @@ class ServiceModuleTest {
         value = ActiveState.class,
         names = {"ACTIVE", "RELOADING", "REFRESHING", "ACTIVATING", "DEACTIVATING", "MAINTENANCE"})
     void stopsWhatIsNotDown(ActiveState active) {
-      assertThat(
-              plan("{name: etcd, state: stopped}", unit(active, UnitFileState.ENABLED))
-                  .plan())
+      assertThat(plan("{name: etcd, state: stopped}", unit(active, UnitFileState.ENABLED)).plan())
           .isInstanceOf(dev.plumb.change.Plan.Needed.class);
     }
 
@@ -212,8 +210,7 @@ class ServiceModuleTest {
               daemon_reload: outdated -> current
                 run systemctl daemon-reload
               """);
-      plan(
-              "{name: etcd, daemon_reload: true}", unit(ActiveState.ACTIVE, UnitFileState.ENABLED))
+      plan("{name: etcd, daemon_reload: true}", unit(ActiveState.ACTIVE, UnitFileState.ENABLED))
           .isInSync();
       plan("daemon_reload: true", new UnitState.Manager(false)).isInSync();
     }
@@ -390,14 +387,16 @@ class ServiceModuleTest {
           new ServiceModule()
               .probeWithoutResult(
                   service.read("{name: cron, restart_when_newer: [/etc/a, /etc/b]}"));
-      return probe.map(ServiceState::unit).read(
-                  List.of(
-                      Exec.Exited.of(0, CRON, ""),
-                      Exec.Exited.of(0, "t " + started + "\n", ""),
-                      Exec.Exited.of(0, changed + " /etc/a\0", ""),
-                      Exec.Exited.of(
-                          1, "", "stat: cannot statx '/etc/b': No such file or directory\n"),
-                      Exec.Exited.of(0, "", "")))
+      return probe
+                  .map(ServiceState::unit)
+                  .read(
+                      List.of(
+                          Exec.Exited.of(0, CRON, ""),
+                          Exec.Exited.of(0, "t " + started + "\n", ""),
+                          Exec.Exited.of(0, changed + " /etc/a\0", ""),
+                          Exec.Exited.of(
+                              1, "", "stat: cannot statx '/etc/b': No such file or directory\n"),
+                          Exec.Exited.of(0, "", "")))
               instanceof Reading.Observed<UnitState>(UnitState state)
           ? state
           : new UnitState.NotFound();

@@ -251,7 +251,7 @@ class WatchCommandTest {
     write("greeting", "hello");
     watcher.round();
 
-    assertThat(folder.resolve("states")).hasContent("1 host would change\n1 host in sync");
+    assertThat(folder.resolve("states")).hasContent("1 host with drift\n1 host in sync");
     assertThat(output()).contains("The command of --on-change exited with status 3.");
     assertThat(get(watcher, "/metrics")).contains("plumb_watch_on_change_failures_total 2.0");
   }

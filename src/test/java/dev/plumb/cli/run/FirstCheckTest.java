@@ -1,6 +1,7 @@
 package dev.plumb.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.plumb.cli.InProcess;
@@ -73,6 +74,33 @@ class FirstCheckTest {
             "known after apply: Directory does not exist: There is no directory DIR/opt on the"
                 + " host, so conf cannot be made. The earlier task \"unpack\" creates, replaces or"
                 + " removes DIR/opt.\n");
+  }
+
+  @Test
+  void showsTheKeysOfANewUser() throws IOException {
+    given(
+        """
+        - {name: account, user: {name: plumb-first-check}}
+        - authorized_key: {user: plumb-first-check, key: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIB a}
+        """);
+
+    assertThat(run("check"))
+        .contains("unknown=1", "keys: unknown -> 1", "earlier task \"account\"");
+  }
+
+  @Test
+  void showsTheRulesOfAFirewallThatIsNotInstalled() throws IOException {
+    assumeFalse(Files.exists(Path.of("/usr/sbin/ufw")), "ufw is installed");
+    given(
+        """
+        - {name: install, command: {cmd: "true", creates: DIR/installed}}
+        - ufw: {rule: allow, port: "22"}
+        - ufw: {policy: deny, state: enabled}
+        """);
+
+    assertThat(run("check"))
+        .contains(
+            "rule: unknown -> present", "policy: unknown -> deny", "firewall: unknown -> enabled");
   }
 
   @Test

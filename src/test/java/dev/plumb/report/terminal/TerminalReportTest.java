@@ -54,6 +54,14 @@ class TerminalReportTest {
   }
 
   @Test
+  void printsAWaitForALockOnce() {
+    Event waits = new Event.HostBusy(host("node0"), "waiting for the lock of anna@ws1");
+
+    assertThat(text("apply", false, play("node0"), INSTALL.starts(), waits, waits))
+        .containsOnlyOnce("node0  waiting for the lock of anna@ws1");
+  }
+
+  @Test
   void namesHostTaskAndPropertyOfEachChange() {
     assertThat(
             text(

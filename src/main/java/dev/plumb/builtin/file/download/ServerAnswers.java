@@ -51,7 +51,9 @@ record ServerAnswers(
                         answer -> Reading.of(Optional.of(answer))))
             .orElse(Probe.constant(Optional.empty())),
         // Labels are set by a name that is known before the probe.
-        spec.takesNameFromServer() && spec.labels().isUnspecified() ? probeName(spec) : Probe.constant(Optional.<Named>empty()),
+        spec.takesNameFromServer() && spec.labels().isUnspecified()
+            ? probeName(spec)
+            : Probe.constant(Optional.<Named>empty()),
         ServerAnswers::new);
   }
 

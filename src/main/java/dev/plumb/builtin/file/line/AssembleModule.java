@@ -72,8 +72,7 @@ public final class AssembleModule
       FileLabels labels)
       implements LabelledModule.Labelled {
 
-    Spec {
-    }
+    Spec {}
 
     FileOptions options() {
       // As in Ansible: as module copy does when the fragments are sent.

@@ -30,7 +30,11 @@ public final class IniFileModule implements TextFileModule<IniFileModule.Spec> {
               doc = "The name of the option. Without it the task is about the section itself.",
               example = "max_connections")
           Optional<String> option,
-      @Arg(doc = "The value of the option. It replaces the first line with the option; in Ansible content, only with exclusive.", example = "200") Optional<String> value,
+      @Arg(
+              doc =
+                  "The value of the option. It replaces the first line with the option; in Ansible content, only with exclusive.",
+              example = "200")
+          Optional<String> value,
       @Arg(
               doc =
                   "Several values of the option, one on each line; exclusive decides about other"

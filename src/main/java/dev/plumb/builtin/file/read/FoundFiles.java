@@ -1,7 +1,7 @@
 package dev.plumb.builtin.file.read;
 
-import dev.plumb.diagnostic.Language;
 import dev.plumb.builtin.file.read.FindSpec.FileType;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.DigestAlgorithm;
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileErrors;

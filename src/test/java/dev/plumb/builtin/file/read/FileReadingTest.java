@@ -99,7 +99,8 @@ class FileReadingTest {
     FindSpec spec = find.read("paths: /x");
 
     assertThat(
-            FoundFiles.parse(spec, Exec.Exited.of(1, "17\0", "find: '/x': No such file or directory\n"))
+            FoundFiles.parse(
+                    spec, Exec.Exited.of(1, "17\0", "find: '/x': No such file or directory\n"))
                 .map(FoundFiles::skipped))
         .isEqualTo(Reading.of(Map.of("/x", Value.text("No such file or directory"))));
     assertThat(FoundFiles.parse(spec, Exec.Exited.of(1, "17\0", "find: '/x': Permission denied\n")))
