@@ -188,7 +188,7 @@ public final class SynchronizeModule
             "synchronize",
             Spec.class,
             "Copies a directory to the host and keeps both identical, without rsync.")
-        .with(ModuleTrait.CREATES_FILES, ModuleTrait.USES_OWN_HOST);
+        .with(ModuleTrait.USES_OWN_HOST);
   }
 
   @Override
