@@ -3,19 +3,14 @@ package dev.plumb.cli.doc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.catalog.Modules;
-import dev.plumb.cli.option.ProjectOptions;
-import dev.plumb.cli.run.Wiring;
-import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.module.ModuleRegistry;
+import dev.plumb.cli.InProcess;
 import dev.plumb.module.PlumbModule;
-import dev.plumb.playbook.yaml.Decryption;
-import dev.plumb.process.TestEnvironments;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,14 +27,27 @@ class ModuleExamplesTest {
   @TempDir Path folder;
 
   @Test
-  void areValidTasks() throws IOException {
-    List<String> problems = new ArrayList<>();
+  void passLintWithoutWarnings() throws IOException {
+    StringBuilder plays = new StringBuilder();
     for (PlumbModule<?, ?> module : Modules.all()) {
       for (String example : ModuleExamples.of(module)) {
-        problems.addAll(problems(example));
+        plays.append("- hosts: all\n  tasks:\n").append(example.indent(4)).append(HANDLERS);
       }
     }
-    assertThat(problems).isEmpty();
+    Path playbook = Files.writeString(folder.resolve("site.yml"), plays);
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+    // An example does not show the tasks that use its result.
+    int status =
+        InProcess.run(
+            new PrintStream(out, true, StandardCharsets.UTF_8),
+            "lint",
+            playbook.toString(),
+            "--strict",
+            "--skip-rule",
+            "unused");
+
+    assertThat(status).as(out.toString(StandardCharsets.UTF_8)).isZero();
   }
 
   /** No page would show a manual whose name is misspelled. */
@@ -49,24 +57,5 @@ class ModuleExamplesTest {
       assertThat(files.map(file -> file.getFileName().toString()))
           .isSubsetOf(Modules.all().stream().map(module -> module.name() + ".yml").toList());
     }
-  }
-
-  private List<String> problems(String tasks) throws IOException {
-    Path playbook = folder.resolve("site.yml");
-    Files.writeString(playbook, "- hosts: all\n  tasks:\n" + tasks.indent(4) + HANDLERS);
-    ModuleRegistry modules = Wiring.modules();
-    return Wiring.engine(
-            modules,
-            _ -> {},
-            TestEnvironments.silent(folder),
-            Decryption.NONE,
-            ProjectOptions.DEFAULT)
-        .staticProblems(
-            Wiring.playbooks(
-                List.of(playbook), modules, Decryption.NONE, ProjectOptions.DEFAULT, Map.of()))
-        .stream()
-        .filter(Diagnostic::isError)
-        .map(problem -> problem.summary() + ": " + problem.detail() + tasks)
-        .toList();
   }
 }

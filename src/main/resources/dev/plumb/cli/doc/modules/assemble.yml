@@ -11,4 +11,5 @@ examples: |
     assemble:
       src: /etc/haproxy/conf.d
       dest: /etc/haproxy/haproxy.cfg
+      mode: "0644"
       validate: haproxy -c -f %s

@@ -20,3 +20,4 @@ examples: |
       cmd: uname -r
     register: kernel
     changed_when: false
+    check_mode: false

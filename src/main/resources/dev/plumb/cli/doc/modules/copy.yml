@@ -28,3 +28,4 @@ examples: |
     copy:
       content: {log-driver: journald, live-restore: true}
       dest: /etc/docker/daemon.json
+      mode: "0644"

@@ -9,3 +9,8 @@ notes:
     If dockerd rejects a reload, plumb restores the old file and reports dockerd's message.
   - >-
     Hosts restart one at a time, stopped ones first. Each must answer and be connected to its cluster store before the next one restarts; without `ss`, plumb does not wait for the store. A dockerd that runs but does not answer fails the task and is not restarted.
+examples: |
+  - docker_daemon:
+      settings:
+        log-driver: journald
+        max-concurrent-downloads: 5

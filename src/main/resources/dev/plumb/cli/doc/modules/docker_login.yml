@@ -3,3 +3,7 @@ differences:
 unsupported:
   tls_hostname: The program docker verifies the name in `docker_host`.
   login_result: This key is not returned.
+examples: |
+  - docker_login:
+      username: deploy
+      password: ${registry_password}

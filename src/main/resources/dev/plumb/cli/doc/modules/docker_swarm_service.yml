@@ -3,3 +3,8 @@ unsupported:
   timeout, debug: They belong to the API client of Ansible. Use the keyword `timeout`, and -vv.
   configs, secrets, dns_options, dns_search, env_files, hosts, sysctls, force_update, resolve_image, mode=replicated-job: They are not implemented. Use `docker service update`.
   changes, rebuilt, swarm_service: These keys are not returned.
+examples: |
+  - docker_swarm_service:
+      name: web
+      image: nginx:1.27
+      replicas: 2

@@ -17,3 +17,10 @@ notes:
     TLS between members is turned on in two passes: each member restarts with certificates, then each changes its URLs. In a cluster of one or two members, a restart is a short outage.
   - >-
     `allow_none` with `state: absent` on all hosts ends the cluster in one round. It is refused while a member's host is unreachable or excluded by `--limit`.
+examples: |
+  - etcd_member:
+      name: node0
+      peer_urls: ["http://192.168.199.108:2380"]
+      client_urls: ["http://192.168.199.108:2379"]
+      data_dir: /var/lib/etcd/cluster
+      token: ${cluster_name}

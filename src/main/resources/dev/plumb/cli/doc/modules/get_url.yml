@@ -27,4 +27,5 @@ examples: |
     get_url:
       url: https://example.com/1.4.2/tool.tar.gz
       dest: /var/cache/tool.tar.gz
+      mode: "0644"
       checksum: sha256:https://example.com/1.4.2/SHA256SUMS

@@ -1,2 +1,7 @@
 differences:
   - A name without a section is refused.
+examples: |
+  - name: default branch for all users
+    git_config:
+      name: init.defaultBranch
+      value: main

@@ -1,2 +1,7 @@
 differences:
   - All keys of the same type and marker are replaced. Ansible replaces the first one, even that of a `@cert-authority`.
+examples: |
+  - name: trust the key of a code host
+    known_hosts:
+      name: git.example.com
+      key: git.example.com ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAILdFsMinOwoc3cCB1eO+DYysqRRmbVXjKO1SVgNWAhEH

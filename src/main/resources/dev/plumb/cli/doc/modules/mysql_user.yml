@@ -6,3 +6,9 @@ differences:
 unsupported:
   attributes, salt: Only MySQL 8 has them; plumb compares a hash with its stored salt.
   update_password=on_new_username: Give each account its password, or its hash with `encrypted`.
+examples: |
+  - name: a user with all rights on one database
+    mysql_user:
+      name: app
+      password: ${db_password}
+      priv: "app.*:ALL"

@@ -8,4 +8,5 @@ examples: |
     postgresql_db:
       name: app
       owner: app
+    become: true
     become_user: postgres

@@ -11,5 +11,6 @@ differences:
 examples: |
   - name: a line with pipes and redirections
     shell:
-      cmd: pg_dump app | gzip >/var/backups/app.sql.gz
+      cmd: set -o pipefail; pg_dump app | gzip >/var/backups/app.sql.gz
+      executable: /bin/bash
       creates: /var/backups/app.sql.gz

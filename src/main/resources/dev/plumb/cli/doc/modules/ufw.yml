@@ -3,9 +3,13 @@ differences:
 unsupported:
   insert_relative_to=last-ipv4, insert_relative_to=first-ipv6, insert_relative_to=last-ipv6: "Leave out `insert` for the last position; `insert: 1` is the first one of either IP version."
 examples: |
-  - name: allow the web server and enable the firewall
+  - name: allow SSH and the web server
     ufw:
       rule: allow
-      port: "443"
+      port: ${item}
       proto: tcp
+    loop: ["22", "443"]
+
+  - name: enable the firewall
+    ufw:
       state: enabled

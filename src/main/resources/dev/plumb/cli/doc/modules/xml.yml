@@ -1,3 +1,10 @@
 differences:
   - The file keeps its encoding, text behind a removed element, and references to entities.
   - "`add_children` adds to each element that `xpath` selects, and `count` counts exactly those. A string in `xmlstring` is never a change."
+examples: |
+  - name: set an attribute
+    xml:
+      path: /etc/tomcat10/server.xml
+      xpath: /Server/Service/Connector[@port='8080']
+      attribute: connectionTimeout
+      value: "30000"

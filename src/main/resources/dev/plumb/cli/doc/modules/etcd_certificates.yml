@@ -1,0 +1,4 @@
+examples: |
+  - etcd_certificates:
+      addresses: [192.168.199.108]
+      data_dir: /var/lib/etcd/cluster

@@ -1,0 +1,4 @@
+examples: |
+  - include_role:
+      name: ${item}
+    loop: [common, web]

@@ -1,0 +1,3 @@
+pid /run/nginx.pid;
+events {}
+http { server { listen 80; } }
