@@ -11,8 +11,23 @@
 # no MESSAGE: ends the script with an error.
 no() { printf 'plumb: %s\n' "$1" >&2; exit 1; }
 
-# Sets "$work_dir". The kernel is asked, because bash keeps its own idea of it. The dot protects final newlines.
-here() { work_dir=$(readlink /proc/self/cwd && echo .) || no "/proc is not mounted"; work_dir=${work_dir%??}; }
+# Sets "$work_dir" to the kernel's answer. dash and BusyBox ask for it in cd -P; other shells keep their own
+# idea of it. The dot protects final newlines.
+here() {
+  # shellcheck disable=SC3013 # in POSIX since 2024
+  if { [ /proc/self/exe -ef /bin/dash ] || [ /proc/self/exe -ef /bin/busybox ]; } && cd -P . && [ "$PWD" ]; then
+    work_dir=$PWD
+    return
+  fi 2>/dev/null
+  work_dir=$(readlink /proc/self/cwd && echo .) || no "/proc is not mounted"
+  work_dir=${work_dir%??}
+}
+
+# Whether the working directory is empty.
+vacant() {
+  case $- in *f*) [ -z "$(ls -A)" ]; return ;; esac
+  for any_entry in ./* ./.[!.]* ./..?*; do [ ! -e "$any_entry" ] && [ ! -L "$any_entry" ] || return 1; done
+}
 
 # Whether only root and this user can create entries in the working directory.
 # shellcheck disable=SC2046 # split on purpose
@@ -73,7 +88,7 @@ walk() {
     here
     [ "$work_dir" = "$expected_path" ] || swapped "$expected_path"
     if [ "$made" ]; then
-      [ -z "$(ls -A)" ] || swapped "$expected_path"
+      vacant || swapped "$expected_path"
       "$2" || exit 1
     fi
   done

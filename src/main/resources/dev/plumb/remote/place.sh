@@ -15,11 +15,11 @@
 # include cleanup.sh
 # include journal.sh
 
-# note file|directory NAME: adds an entry of the working directory to the journal.
+# note file|directory NAME: adds an entry of "$work_dir" to the journal.
 note() {
   case $work_dir$2 in *[[:cntrl:]]*) return 0 ;; esac
   # The directory of another user exists since it has locked the host.
-  [ -e "$_journal" ] || ( umask 022; [ ! -O / ] || mkdir -p "${_journal%/*}"; umask 077; true >>"$_journal" )
+  [ -e "$_journal" ] || ( umask 022; [ ! -O / ] || [ -d "${_journal%/*}" ] || mkdir -p "${_journal%/*}"; umask 077; true >>"$_journal" )
   [ -O "$_journal" ] && read -r boot </proc/sys/kernel/random/boot_id &&
     printf '%s\n' "$boot $$ $1 ${work_dir%/}/$2" >>"$_journal" || true
 } 2>/dev/null
@@ -57,9 +57,6 @@ tidy() {
   [ -z "$stage_dir" ] || { cd .. && rmdir -- "$stage_dir"; } 2>/dev/null
   prune
 }
-
-# Whether the working directory is empty.
-vacant() { for any_entry in ./* ./.[!.]* ./..?*; do [ ! -e "$any_entry" ] && [ ! -L "$any_entry" ] || return 1; done; }
 
 # staged MODE ID PARENT_MODE PARENT_ID: whether the working directory is the one that stage created.
 staged() {

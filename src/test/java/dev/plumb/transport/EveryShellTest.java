@@ -126,7 +126,7 @@ class EveryShellTest {
     return host(shell, Map.of());
   }
 
-  private static ShellHost host(String shell, Map<String, String> environment) {
+  static ShellHost host(String shell, Map<String, String> environment) {
     List<String> words = List.of(shell.split(" "));
     assumeTrue(Files.isExecutable(Path.of(words.getFirst())), shell + " is not installed");
     Target target =
@@ -389,7 +389,7 @@ class EveryShellTest {
     Request request =
         new Request(RunAs.LOGIN, steps, List.of(Command.shell("cat \"$1\"/*", temp.toString())));
 
-    assertThat(Script.of(request, "0123", Timeouts.DEFAULT).payloads()).hasSize(3);
+    assertThat(Script.of(request, "0123", Timeouts.DEFAULT).payloads()).hasSize(1);
     try (ShellHost host = host(shell)) {
       assertThat(host.send(request).answers())
           .containsExactly(Exec.Exited.of(0, String.join("", texts), ""));

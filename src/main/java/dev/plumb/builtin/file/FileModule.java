@@ -223,7 +223,7 @@ public final class FileModule implements TaskModule<FileSpec, FileFound>, Change
             "state",
             "absent",
             "directory",
-            FileCommands.makeFolder(
+            FileCommands.makeManagedFolder(
                 spec.path(),
                 spec.access(),
                 spec.access().isUnspecified() ? Optional.empty() : Optional.of(mode))));

@@ -12,6 +12,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
+import dev.plumb.module.SharesState;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -27,7 +28,8 @@ import java.util.Optional;
  * reboot, because a restored rule might not end up in the same place; {@code iptables_chain}
  * manages a whole chain, also across reboots.
  */
-public final class IptablesModule implements TaskModule<IptablesSpec, ObservedTable> {
+public final class IptablesModule
+    implements TaskModule<IptablesSpec, ObservedTable>, SharesState<IptablesSpec, ObservedTable> {
 
   @Override
   public ModuleInfo<IptablesSpec> info() {
@@ -97,6 +99,19 @@ public final class IptablesModule implements TaskModule<IptablesSpec, ObservedTa
             : withLockoutGuard(spec, found, table, changes);
       }
     };
+  }
+
+  @Override
+  public Optional<ObservedTable> after(
+      IptablesSpec spec, ObservedTable found, IptablesSpec other, ObservedTable expected) {
+    // Only the host can tell whether two spellings are the same rule.
+    boolean isCertain =
+        spec.table().equals(other.table())
+            && found.spelling().equals(RuleSpelling.CERTAIN)
+            && spec.rule().toRule(spec.table().ipVersion()).hasNormalForm();
+    return isCertain
+        ? Optional.of(new ObservedTable(expected.table(), found.connection(), found.spelling()))
+        : Optional.empty();
   }
 
   /** A change to report, and the edits that make it. */

@@ -47,7 +47,7 @@ public final class AppliedTasks {
           + "! grep -qsE '"
           + NotesFile.OTHER_HEADER
           + "' \"$d/applied\" && "
-          + "(umask 022; mkdir -p \"$d\") && umask 077 && cat >>\"$d/applied\" && "
+          + "{ [ -d \"$d\" ] || (umask 022; mkdir -p \"$d\"); } && umask 077 && cat >>\"$d/applied\" && "
           + "if [ \"$(wc -c <\"$d/applied\")\" -gt 1000000 ]; then "
           + "tail -c 500000 \"$d/applied\" >\"$d/applied.new\" && "
           + "mv \"$d/applied.new\" \"$d/applied\"; fi";

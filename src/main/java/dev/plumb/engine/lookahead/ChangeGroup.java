@@ -4,8 +4,6 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.engine.login.LoginFiles;
-import dev.plumb.engine.predict.Impact;
-import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -23,17 +21,20 @@ import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Finds the changes of upcoming tasks that can be made in the same request as a change: those that
- * only concern files that no change before them affects. The order of the changes stays, and a
- * failure prevents those after it. Tasks are left out whose outcome, or the number of failed hosts,
- * may end the play in another way.
+ * a {@link Forecast} can plan before the earlier ones are made. The order of the changes stays, and
+ * a failure prevents those after it. Tasks are left out whose outcome, or the number of failed
+ * hosts, may end the play in another way.
  */
 public final class ChangeGroup {
 
-  /** Each call is compared with all before it. */
-  private static final int MAX_CALLS = 50;
+  private static final int MAX_CALLS = 1000;
+
+  /** Ctrl-C waits for all of them. Further edits of the same file take no time on the host. */
+  private static final int MAX_INDEPENDENT_CALLS = 50;
 
   private static final long MAX_BYTES = 1 << 20;
 
@@ -61,11 +62,16 @@ public final class ChangeGroup {
   /** The calls in the group, also those in sync, with what they were planned on. */
   private final List<EarlyChange<?, ?>> planned = new ArrayList<>();
 
-  private final PendingChanges pending = new PendingChanges();
-  private final List<EarlyChange<?, ?>> found = new ArrayList<>();
+  private final Forecast forecast;
+
+  /** So many of the first calls are in sync after the last of them. */
+  private int verifiedCalls = 1;
+
+  private int independent;
   private long bytes;
 
-  private ChangeGroup(Rules rules, HostSession session, ModuleCall<?, ?> first) {
+  private ChangeGroup(Rules rules, HostSession session, ModuleCall<?, ?> first, Forecast forecast) {
+    this.forecast = forecast;
     this.rules = rules;
     this.play = first.instance().play();
     this.session = session;
@@ -80,15 +86,15 @@ public final class ChangeGroup {
   public static <S extends Record, T> Batch.Group after(
       ModuleCall<S, T> call, TaskModule<S, T> module, T state, Lookahead lookahead, Rules rules) {
     int cacheVersion = lookahead.session().cacheVersion();
-    ChangeGroup group = new ChangeGroup(rules, lookahead.session(), call);
-    if (group.accepts(call.instance())
-        && Impact.canBeGrouped(call, module)
-        && module.plan(call.spec(), state) instanceof Plan.Needed<T> plan
-        && plan.changes().stream().allMatch(group::fits)) {
-      group.add(call, state, Impact.of(call, module, state, plan), false);
-      lookahead.visit(group::add);
+    ChangeGroup group =
+        Forecast.startingWith(call, module)
+            .map(forecast -> new ChangeGroup(rules, lookahead.session(), call, forecast))
+            .orElse(null);
+    if (group == null || !group.accepts(call.instance()) || !group.add(call, module, state)) {
+      return Batch.Group.NONE;
     }
-    return new Batch.Group(group.found, cacheVersion);
+    lookahead.visit(group::add);
+    return new Batch.Group(group.changes(), cacheVersion);
   }
 
   @SuppressWarnings("ReferenceEquality") // A playbook may import the same play twice.
@@ -127,57 +133,66 @@ public final class ChangeGroup {
   /** Returns whether later changes may be added as well. */
   private <S extends Record, T> boolean add(ModuleCall<S, T> call) {
     return planned.size() < MAX_CALLS
+        && independent < MAX_INDEPENDENT_CALLS
         && call.runAs().equals(runAs)
         && call.module() instanceof TaskModule<S, T> module
-        && Impact.canBeGrouped(call, module)
+        && forecast.covers(call, module)
         && rules.permits(call)
-        && session.cachedState(call).filter(state -> add(call, module, state)).isPresent();
+        && session.cachedState(call).filter(state -> add(call, module, state)).isPresent()
+        // Verifying after each call would take quadratic time.
+        && (planned.size() < 2 * verifiedCalls || verify());
   }
 
   private <S extends Record, T> boolean add(
-      ModuleCall<S, T> call, TaskModule<S, T> module, T state) {
-    T later = module.withPendingTexts(call.spec(), state, pending::text);
-    boolean onPendingContent = !later.equals(state);
-    Plan<T> plan = module.plan(call.spec(), later);
-    Impact impact = Impact.of(call, module, later, plan);
-    if (pending.mayAffect(impact, onPendingContent)) {
+      ModuleCall<S, T> call, TaskModule<S, T> module, T probed) {
+    T state = forecast.state(call, module, probed).orElse(null);
+    if (state == null) {
       return false;
     }
-    return switch (plan) {
-      case Plan.InSync<T> _ -> {
-        add(call, later, impact, onPendingContent);
-        yield true;
-      }
-      case Plan.Needed<T>(List<Change> changes, T _) when changes.stream().allMatch(this::fits) -> {
-        add(call, later, impact, onPendingContent);
-        yield planned.stream().allMatch(this::lasts) && addSteps(call, later, changes);
-      }
-      case Plan.Needed<T> _,
-          Plan.Action<T> _,
-          Plan.Waiting<T> _,
-          Plan.Blocked<T> _,
-          Plan.Refused<T> _ ->
-          false;
-    };
+    Plan<T> plan = module.plan(call.spec(), state);
+    Optional<CallSteps> steps =
+        switch (plan) {
+          case Plan.InSync<T> _ -> Optional.of(CallSteps.withoutMarkers(List.of()));
+          case Plan.Needed<T>(List<Change> changes, T _) -> steps(call, changes);
+          case Plan.Action<T> _, Plan.Waiting<T> _, Plan.Blocked<T> _, Plan.Refused<T> _ ->
+              Optional.empty();
+        };
+    boolean isForecast = !state.equals(probed);
+    if (steps.isEmpty() || !forecast.add(call, module, state, plan, isForecast)) {
+      return false;
+    }
+    independent += isForecast ? 0 : 1;
+    planned.add(new EarlyChange<>(call, state, steps.get()));
+    return true;
   }
 
-  /** Its task probes after the whole group: no later change may affect what it finds. */
-  private <S extends Record, T> void add(
-      ModuleCall<S, T> call, T state, Impact impact, boolean onPendingContent) {
-    pending.add(impact, onPendingContent);
-    pending.addRead(impact);
-    planned.add(new EarlyChange<>(call, state, CallSteps.withoutMarkers(List.of())));
+  /** Returns whether all calls are in sync after the last one, and if so keeps them. */
+  private boolean verify() {
+    if (planned.size() > verifiedCalls && planned.stream().allMatch(this::lasts)) {
+      verifiedCalls = planned.size();
+    }
+    return planned.size() == verifiedCalls;
   }
 
-  /** Returns whether an edit still holds after the later edits of the same file. */
+  /** Returns whether a change still holds after the later changes of the same file or state. */
   private <S extends Record, T> boolean lasts(EarlyChange<S, T> change) {
     ModuleCall<S, T> call = change.call();
-    if (!(call.module() instanceof TaskModule<S, T> module)) {
-      return false;
-    }
-    T later = module.withPendingTexts(call.spec(), change.state(), pending::text);
-    return later.equals(change.state())
-        || module.plan(call.spec(), later) instanceof Plan.InSync<T>;
+    return call.module() instanceof TaskModule<S, T> module
+        && forecast
+            .state(call, module, change.state())
+            .filter(
+                later ->
+                    later.equals(change.state())
+                        || module.plan(call.spec(), later) instanceof Plan.InSync<T>)
+            .isPresent();
+  }
+
+  /** Returns the changes that follow those of the first call. */
+  private List<EarlyChange<?, ?>> changes() {
+    boolean _ = verify();
+    return planned.subList(1, verifiedCalls).stream()
+        .filter(change -> !change.steps().own().isEmpty())
+        .toList();
   }
 
   private boolean fits(Change change) {
@@ -192,15 +207,14 @@ public final class ChangeGroup {
     return bytes <= MAX_BYTES;
   }
 
-  private <S extends Record, T> boolean addSteps(
-      ModuleCall<S, T> call, T state, List<Change> changes) {
+  private Optional<CallSteps> steps(ModuleCall<?, ?> call, List<Change> changes) {
     try {
-      CallSteps steps = new CallSteps(rules.markerSteps(call), call.steps(changes));
-      found.add(new EarlyChange<>(call, state, steps));
-      return true;
+      return changes.stream().allMatch(this::fits)
+          ? Optional.of(new CallSteps(rules.markerSteps(call), call.steps(changes)))
+          : Optional.empty();
     } catch (BadInputException _) {
       // The name of a handler is wrong, which the task itself reports.
-      return false;
+      return Optional.empty();
     }
   }
 }

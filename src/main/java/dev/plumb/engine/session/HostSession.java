@@ -303,18 +303,19 @@ public final class HostSession {
         batch.group().cacheVersion() == cached.version() ? batch.group().changes() : List.of();
     cached.invalidate(group.size());
     prefetched.invalidate();
-    List<Step> steps = batch.steps().all();
-    int ownCount = steps.size();
-    group.forEach(change -> steps.addAll(change.steps().all()));
+    List<CallSteps> ofCalls = new ArrayList<>(List.of(batch.steps()));
+    group.forEach(change -> ofCalls.add(change.steps()));
+    FoldedSteps steps = new FoldedSteps(ofCalls);
     ProbeBatch probes = new ProbeBatch();
     batch.probes().forEach(probes::add);
     List<Command> questions = probes.questions();
     // These steps count as run before the probes that follow them; steps of others that end
     // meanwhile do not.
     int asOf = globalStepCount.get() + 1;
-    Purpose purpose = purpose(batch, group, probes);
+    Purpose purpose = purpose(batch, group, steps, probes);
     Reply reply =
-        remote.within(purpose, () -> run(call, new Request(call.runAs(), steps, questions)));
+        remote.within(
+            purpose, () -> run(call, new Request(call.runAs(), steps.steps(), questions)));
     List<Exec> answers =
         QuestionSender.isLost(List.of(reply))
             ? sender.ask(purpose, call.runAs(), questions)
@@ -323,11 +324,12 @@ public final class HostSession {
     if (answers.size() == questions.size()) {
       probes.read(answers, cached, asOf);
     }
-    return new StepResults(
-        batch.steps(), early.add(group, reply.steps(), ownCount), !group.isEmpty());
+    List<Exec> own = early.add(group, steps.unfold(reply.steps()), batch.steps().all().size());
+    return new StepResults(batch.steps(), own, !group.isEmpty());
   }
 
-  private static Purpose purpose(Batch batch, List<EarlyChange<?, ?>> group, ProbeBatch probes) {
+  private static Purpose purpose(
+      Batch batch, List<EarlyChange<?, ?>> group, FoldedSteps steps, ProbeBatch probes) {
     ModuleCall<?, ?> call = batch.call();
     List<Step> own = batch.steps().own();
     Cause cause =
@@ -335,7 +337,10 @@ public final class HostSession {
             ? Cause.WAIT
             : call.hasQuestions() ? Cause.CHANGE : Cause.ACTION;
     IdentityHashMap<Step, ModuleCall<?, ?>> ofSteps = new IdentityHashMap<>();
-    group.forEach(change -> change.steps().all().forEach(step -> ofSteps.put(step, change.call())));
+    for (int i = 0; i < steps.steps().size(); i++) {
+      int position = steps.callOf(i);
+      ofSteps.put(steps.steps().get(i), position == 0 ? call : group.get(position - 1).call());
+    }
     return new Purpose(
         cause, Optional.of(call), ofSteps, Map.of(call.runAs(), probes.callsOfQuestions()));
   }

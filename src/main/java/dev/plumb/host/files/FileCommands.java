@@ -95,7 +95,17 @@ public final class FileCommands {
 
   /** Creates a directory and those above it; each new one gets the permissions. */
   public static Step makeFolder(RemotePath path, Permissions permissions, Optional<FileMode> mode) {
-    return folder("visit \"$1\" made\n", path, permissions, mode);
+    return folder("last_umask=\nvisit \"$1\" made\n", path, permissions, mode);
+  }
+
+  /**
+   * As {@link #makeFolder}, with fewer processes, for a task that also adjusts the directory if it
+   * exists. An interrupted step may leave it with fewer permissions.
+   */
+  public static Step makeManagedFolder(
+      RemotePath path, Permissions permissions, Optional<FileMode> mode) {
+    String umask = mode.map(to -> "0" + Integer.toOctalString((~to.bits() & 077) | 022)).orElse("");
+    return folder("last_umask=" + umask + "\nvisit \"$1\" made\n", path, permissions, mode);
   }
 
   /** Creates a directory and those above it if missing; it alone gets the permissions anyway. */
@@ -107,7 +117,7 @@ public final class FileCommands {
    * As {@link #keepFolder(RemotePath, Permissions, FileMode)}; without a mode, it keeps its own.
    */
   public static Step keepFolder(RemotePath path, Permissions permissions, Optional<FileMode> mode) {
-    return folder("visit \"$1\" :\nmade\n", path, permissions, mode);
+    return folder("last_umask=\nvisit \"$1\" :\nmade\n", path, permissions, mode);
   }
 
   private static Step folder(

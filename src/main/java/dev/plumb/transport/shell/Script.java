@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -38,6 +37,7 @@ public final class Script {
 
   private final String nonce;
   private final StringBuilder text = new StringBuilder();
+  private final ScriptTexts texts = new ScriptTexts();
   private final List<Content> payloads = new ArrayList<>();
   private final List<Job> jobs = new ArrayList<>();
   private final Set<Sha256> shared = new HashSet<>();
@@ -77,11 +77,17 @@ public final class Script {
     List<Step> steps = request.steps();
     int toCome = (int) steps.stream().filter(Script::hasPayload).count();
     toCome += (int) request.questions().stream().filter(Script::hasInput).distinct().count();
-    for (Step step : steps) {
+    NewFiles newFiles = NewFiles.at(steps, 0, nonce, script.texts);
+    for (int job = 0; job < steps.size(); job++) {
+      Step step = steps.get(job);
+      if (!newFiles.contains(job)) {
+        newFiles = NewFiles.at(steps, job, nonce, script.texts);
+      }
       toCome -= hasPayload(step) ? 1 : 0;
       // A failed write may have left its content unread.
       boolean outOfStep = toCome > 0 || step instanceof Step.Write;
-      script.add(step, outOfStep ? "{ finish bye; exit; }" : "{ finish stay; return; }");
+      script.add(step, newFiles, outOfStep ? "{ finish bye; exit; }" : "{ finish stay; return; }");
+      script.text.append(newFiles.after(job));
     }
     boolean writesLarge =
         steps.stream()
@@ -115,7 +121,7 @@ public final class Script {
 
   /** Returns the header line and the script, which are sent first. */
   public byte[] header() {
-    byte[] body = Bytes.utf8(text.toString()).toArray();
+    byte[] body = Bytes.utf8(texts.definitions() + text).toArray();
     byte[] line = (nonce + " " + body.length + "\n").getBytes(StandardCharsets.US_ASCII);
     byte[] all = new byte[line.length + body.length];
     System.arraycopy(line, 0, all, 0, line.length);
@@ -192,7 +198,7 @@ public final class Script {
     return alone || jobs.get(job) instanceof Job.StepJob;
   }
 
-  private void add(Step step, String otherwise) {
+  private void add(Step step, NewFiles newFiles, String otherwise) {
     int job = jobs.size();
     switch (step) {
       case Step.Run(Command command) -> {
@@ -201,9 +207,12 @@ public final class Script {
         jobs.add(new Job.StepJob(limit, limit));
       }
       case Step.Write write -> {
-        String input = send(write.content());
+        String input = hasPayload(write) ? send(write.content()) : " </dev/null";
         text.append("begin ").append(job).append("; ");
-        text.append(WriteScript.call(job, write, nonce))
+        text.append(
+                newFiles.contains(job)
+                    ? newFiles.call(job)
+                    : WriteScript.call(job, write, nonce, texts))
             .append(redirections(job, true))
             .append(input);
         text.append("; sent ").append(job).append(" $?");
@@ -285,12 +294,9 @@ public final class Script {
     return "input " + job + " " + command.input().size() + "; ";
   }
 
-  private static String body(int job, Command command, List<String> words, boolean atOnce) {
+  private String body(int job, Command command, List<String> words, boolean atOnce) {
     String input = hasInput(command) ? "\"$_dir/" + job + ".i\"" : "/dev/null";
-    return Subshell.text(command, words, Optional.empty())
-        + " <"
-        + input
-        + redirections(job, atOnce);
+    return Subshell.text(command, words, texts::word) + " <" + input + redirections(job, atOnce);
   }
 
   /** A daemon that a command leaves behind must not keep the lock, which is descriptor 9. */
@@ -302,7 +308,7 @@ public final class Script {
 
   private static boolean hasPayload(Step step) {
     return switch (step) {
-      case Step.Write _ -> true;
+      case Step.Write write -> WriteScript.text(write).isEmpty();
       case Step.Run(Command command) -> hasInput(command);
       case Step.Await await -> hasInput(await.condition());
       case Step.Pipe _, Step.Save _, Step.Ask _, Step.Reconnect _, Step.Lock _ -> false;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Renders a command as a subshell, so that it cannot affect the loop. */
@@ -37,6 +38,15 @@ final class Subshell {
    * @param inPlaceOfS shell text that stands wherever a word holds {@code %s}
    */
   static String text(Command command, List<String> words, Optional<String> inPlaceOfS) {
+    return text(command, words, word -> argument(word, inPlaceOfS));
+  }
+
+  /**
+   * Returns the subshell without redirections.
+   *
+   * @param argument returns the shell text of an argument
+   */
+  static String text(Command command, List<String> words, UnaryOperator<String> argument) {
     if (holdsNul(command, words)) {
       return "( echo 'plumb: the command contains a NUL character, which cannot be passed to a"
           + " program' >&2; exit 126 )";
@@ -66,7 +76,7 @@ final class Subshell {
     text.append(oddNames.isEmpty() ? "exec " : withOddNames(oddNames));
     text.append(ShellQuote.program(words.getFirst()));
     for (String word : words.subList(1, words.size())) {
-      text.append(' ').append(argument(word, inPlaceOfS));
+      text.append(' ').append(argument.apply(word));
     }
     return text.append(" )").toString();
   }

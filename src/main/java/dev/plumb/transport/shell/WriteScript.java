@@ -14,6 +14,9 @@ final class WriteScript {
 
   private static final int BLOCK = 64 * 1024;
 
+  /** In bytes. */
+  private static final int MAX_TEXT = 4095;
+
   private WriteScript() {}
 
   static final ShellScript FUNCTION =
@@ -21,12 +24,35 @@ final class WriteScript {
           .with("BLOCK", String.valueOf(BLOCK))
           .with("STATE", PlacementFunctions.STATE);
 
+  /** Returns the content if it is a short text, which is sent as a part of the script. */
+  static Optional<String> text(Step.Write write) {
+    if (!(write.content() instanceof Content.Inline(Bytes bytes)) || bytes.size() > MAX_TEXT) {
+      return Optional.empty();
+    }
+    String text = bytes.utf8();
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      // Shells cannot hold a NUL, and bash marks text with other control characters.
+      if ((c < ' ' && c != '\n' && c != '\t' && c != '\r') || c == 0x7f || c == '\uFFFD') {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(text);
+  }
+
+  /** Returns what makes the names of a job's temporary files unique. */
+  static String id(int job, String nonce) {
+    return nonce.substring(0, Math.min(12, nonce.length())) + job;
+  }
+
   /** Returns the call without redirections. */
-  static String call(int job, Step.Write write, String nonce) {
+  static String call(int job, Step.Write write, String nonce, ScriptTexts texts) {
     return "( unexport; "
         + write.validate().map(WriteScript::validation).orElse("has_validation=; ")
         + "content_size="
-        + size(write.content())
+        + text(write)
+            .map(text -> "; content_text=" + texts.variable(text))
+            .orElseGet(() -> size(write.content()))
         + "; old_digest="
         + write.replaces().map(Sha256::hex).orElse("")
         + (write.intoMountPoint() ? "; into_mount_point=yes" : "; into_mount_point=")
@@ -40,8 +66,7 @@ final class WriteScript {
         + ShellQuote.word(write.group().map(Object::toString).orElse(""))
         + (write.backup() ? " yes" : " ''")
         + (write.follow() ? " yes " : " '' ")
-        + nonce.substring(0, Math.min(12, nonce.length()))
-        + job
+        + id(job, nonce)
         + " )";
   }
 

@@ -5,7 +5,9 @@ rules=$("$2-save" -t "$1") || exit
 printf '%s\n' "$rules"
 case $rules in
   *'(nf_tables)'*)
-    grep -qx "$1" "/proc/net/$3_names" 2>/dev/null || exit 0
+    legacy=
+    while read -r table; do [ "$table" != "$1" ] || legacy=yes; done 2>/dev/null <"/proc/net/$3_names"
+    [ "$legacy" ] || exit 0
     echo '='
     "$4-legacy-save" -t "$1" 2>/dev/null ;;
   *)

@@ -8,7 +8,14 @@ made() {
 
 # A later run does not adjust an existing parent, so it gets its name only after its permissions.
 # Not with SELinux, which chooses the label by the first name.
+#
+# "$last_umask" is set if a later run does adjust the last directory of the path.
 new_directory() {
+  # shellcheck disable=SC2154 # set by the caller
+  if [ "$last_umask" ] && [ -z "$path_left" ]; then
+    umask "$last_umask" && mkdir -- "./$1"
+    return
+  fi
   if [ -z "$PLUMB_OWNER$PLUMB_GROUP$PLUMB_MODE" ] || [ -e /sys/fs/selinux/enforce ] || [ "${#1}" -gt 200 ]; then
     mkdir -- "./$1"
     return
@@ -16,7 +23,7 @@ new_directory() {
   # An interrupted run may have left it.
   [ ! -d "./.plumb-new.$1" ] || rmdir -- "./.plumb-new.$1" || return
   mkdir -- "./.plumb-new.$1" || return
-  ( into ".plumb-new.$1" && [ -z "$(ls -A)" ] && made && chmod u+rx /proc/self/cwd ) && mv -T -- "./.plumb-new.$1" "./$1" && return
+  ( into ".plumb-new.$1" && vacant && made && chmod u+rx /proc/self/cwd ) && mv -T -- "./.plumb-new.$1" "./$1" && return
   rmdir -- "./.plumb-new.$1"
   return 1
 }

@@ -20,7 +20,7 @@
 lock() {
   _run=
   if [ "$_held" ]; then read -r _pid _run _word <"$_lock"; [ "$_run" != "$1" ] || return 0; fi
-  ( umask 077; mkdir -p "${_lock%/*}" && true >>"$_lock" ) || return 0
+  [ -O "$_lock" ] && [ -w "$_lock" ] || ( umask 077; mkdir -p "${_lock%/*}" && true >>"$_lock" ) || return 0
   exec 9<>"$_lock"
   command -v flock >/dev/null || flock() {
     case $1 in

@@ -15,7 +15,7 @@ exec 2>/dev/null; set +aCefuvx; umask o-w;
 # exported, with the value that it has here.
 unset CDPATH ENV _before _block _blocks _boot _code _deadline _dir _end _flags _found _held _holder _init;
 unset _journal _late _left _locale _lock _mine _name _nonce _outputs _own _pid _place _places _run _script _seen _size;
-unset _untidy _word;
+unset _staged _untidy _word;
 # For the programs of users: see Command.LOCALE_OF_THE_LOGIN. sudo itself was started with LC_ALL=C.
 _locale=$LC_ALL; if [ "$2" ] && [ "$LC_ALL" = C ]; then _locale=${2#=}; fi;
 LC_ALL=C; export LC_ALL;
@@ -57,8 +57,14 @@ renew || {
   exit 1;
 };
 
+# Removes the files of "$_staged" that did not get their names: see write.sh.
+drop() {
+  # shellcheck disable=SC2086 # split on purpose
+  for _word in $_staged; do if [ -e "$_word" ]; then rm -f $_staged; fi; done; _staged=;
+};
+
 # A signal calls it, too: it may arrive while the shell exits.
-quit() { rm -rf "$_dir"; _dir=; }; trap quit EXIT; trap "quit; exit 1" HUP INT TERM PIPE;
+quit() { drop; rm -rf "$_dir"; _dir=; }; trap quit EXIT; trap "quit; exit 1" HUP INT TERM PIPE;
 full() { echo "$_nonce full"; exit 1; };
 
 # Replaces the directory if it is gone or full.
@@ -115,7 +121,7 @@ input() {
 # finish stay|bye: sends all outputs that were left on disk. The text between two of them is written only
 # now, so that no command can have read it.
 finish() {
-  echo "$_nonce data"; _end=lost;
+  drop; echo "$_nonce data"; _end=lost;
   # shellcheck disable=SC2086 # split on purpose
   if echo "$_nonce" >"$_dir/s"; then if [ -z "$_outputs" ] || cat $_outputs; then _end="done"; fi; fi;
   echo "$_nonce $_end $1"; rm -f "$_dir"/*;
