@@ -223,11 +223,12 @@ final class PlayTargets {
             new HostRun(
                 vars.host(name),
                 hasBegun ? sessions.session(name, play) : sessions.open(name, play),
-                preparer));
+                preparer,
+                hosts::addPendingChange));
   }
 
   /** A host of the play that takes no part in the run. */
   private HostRun hostOutside(HostName name, Play play) {
-    return new HostRun(vars.host(name), sessions.session(name, play), preparer);
+    return new HostRun(vars.host(name), sessions.session(name, play), preparer, () -> {});
   }
 }

@@ -24,6 +24,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ArgReader<S extends Record> {
 
+  /** Asked for each argument on each host, and reflection parses the annotations each time. */
+  private static final ClassValue<Boolean> IS_GROUP =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          return type.isRecord()
+              && Stream.of(type.getRecordComponents())
+                  .allMatch(component -> component.isAnnotationPresent(Arg.class));
+        }
+      };
+
   private final String owner;
   private final SpecConstructor<S> constructor;
   private final List<Part> parts;
@@ -116,8 +127,7 @@ public final class ArgReader<S extends Record> {
 
   /** Whether values are read into it argument by argument, as into a spec. */
   static boolean isGroup(Class<?> type) {
-    return type.isRecord()
-        && Stream.of(type.getRecordComponents()).allMatch(c -> c.isAnnotationPresent(Arg.class));
+    return IS_GROUP.get(type);
   }
 
   /** Reads a mapping that is the value of an argument. */

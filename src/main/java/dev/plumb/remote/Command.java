@@ -3,11 +3,9 @@ package dev.plumb.remote;
 import dev.plumb.value.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * A program to run on a host, as words and never as a shell line. Only the transport quotes.
@@ -46,15 +44,15 @@ public record Command(
   /** The variable that marks a command as {@link #uninterrupted}. */
   private static final String UNINTERRUPTED = "PLUMB_UNINTERRUPTED";
 
+  private static final Map<String, String> ENGLISH =
+      SortedVariables.of(Map.of("LC_ALL", "C", "LANG", "C", "LANGUAGE", ""));
+
   public Command {
     words = List.copyOf(words);
     if (words.isEmpty()) {
       throw new IllegalArgumentException("must have a program");
     }
-    environment =
-        environment.size() < 2
-            ? Map.copyOf(environment)
-            : Collections.unmodifiableMap(new TreeMap<>(environment));
+    environment = SortedVariables.of(environment);
   }
 
   public static Command of(String... words) {
@@ -88,9 +86,8 @@ public record Command(
   }
 
   public Command withEnvironment(Map<String, String> more) {
-    Map<String, String> all = new TreeMap<>(environment);
-    all.putAll(more);
-    return new Command(words, mergeable, all, folder, input, timeout);
+    return new Command(
+        words, mergeable, SortedVariables.of(environment).with(more), folder, input, timeout);
   }
 
   /**
@@ -98,7 +95,7 @@ public record Command(
    * Python's gettext prefers {@code LANGUAGE}, and uutils read only {@code LANG}.
    */
   public Command inEnglish() {
-    return withEnvironment(Map.of("LC_ALL", "C", "LANG", "C", "LANGUAGE", ""));
+    return withEnvironment(ENGLISH);
   }
 
   /**

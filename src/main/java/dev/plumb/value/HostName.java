@@ -23,10 +23,12 @@ public record HostName(String value) implements Comparable<HostName> {
 
   /** Returns whether a host may have this name, which commands and file names contain. */
   public static boolean isValid(String name) {
-    return !name.isEmpty()
-        && !name.startsWith("-")
-        && !name.startsWith(".")
-        && name.chars().noneMatch(HostName::isForbidden);
+    for (int i = 0; i < name.length(); i++) {
+      if (isForbidden(name.charAt(i))) {
+        return false;
+      }
+    }
+    return !name.isEmpty() && !name.startsWith("-") && !name.startsWith(".");
   }
 
   private static boolean isForbidden(int c) {

@@ -1,5 +1,6 @@
 package dev.plumb.value;
 
+import java.util.Locale;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -35,6 +36,10 @@ public final class Redaction {
       Pattern.compile(
           "(?i)(?:.*_)?(?:pass(?:word|wd|phrase)?|secret|(?<!cluster_)token|api_?key|private_key)");
 
+  /** The last two letters of each name that {@link #SECRET_NAME} matches. */
+  private static final Set<String> SECRET_ENDINGS =
+      Set.of("ss", "rd", "wd", "se", "et", "en", "ey");
+
   /** All but tabs and ends of lines, and those that reverse the direction of text. */
   private static final Pattern CONTROL =
       Pattern.compile(
@@ -47,7 +52,10 @@ public final class Redaction {
 
   /** Returns whether the value of a variable with this name is expected to be secret. */
   public static boolean isSecretName(String name) {
-    return SECRET_NAME.matcher(name).matches();
+    // Templates ask for each variable that they read, and the pattern backtracks.
+    return name.length() > 2
+        && SECRET_ENDINGS.contains(name.substring(name.length() - 2).toLowerCase(Locale.ROOT))
+        && SECRET_NAME.matcher(name).matches();
   }
 
   /** Returns whether a variable is a secret by its name: a text, but no template. */
@@ -155,9 +163,15 @@ public final class Redaction {
    * the terminal.
    */
   public static String withoutControls(String text) {
-    return CONTROL
-        .matcher(text)
-        .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if ((c < ' ' && c != '\n') || c > '~') {
+        return CONTROL
+            .matcher(text)
+            .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
+      }
+    }
+    return text;
   }
 
   /** Returns the text with every known secret masked. */

@@ -15,7 +15,11 @@ final class NotesFile {
   /** Matches the header of any other format, in Java and for {@code grep -E}. */
   static final String OTHER_HEADER = "^plumb_applied ([2-9]|[0-9][0-9]+)$";
 
-  private static final Pattern OTHER = Pattern.compile(OTHER_HEADER, Pattern.MULTILINE);
+  /** Begins with a literal, which is found many times as fast as the beginning of a line. */
+  private static final Pattern OTHER =
+      Pattern.compile(
+          OTHER_HEADER.replace("^plumb_applied ", "plumb_applied (?<=^plumb_applied )"),
+          Pattern.MULTILINE);
 
   private NotesFile() {}
 

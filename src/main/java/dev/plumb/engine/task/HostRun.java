@@ -35,6 +35,7 @@ public final class HostRun implements HandlerHost {
   private final HostHandlers handlers = new HostHandlers();
   private final LoginGuard login = new LoginGuard();
   private final StatusCounts counts = new StatusCounts();
+  private final Runnable onPendingChange;
   private HostSession session;
 
   private BlockState blockState = new BlockState();
@@ -43,7 +44,11 @@ public final class HostRun implements HandlerHost {
   private boolean playEnded;
   private boolean hasPendingChange;
 
-  public HostRun(HostVars vars, HostSession session, Preparer preparer) {
+  /**
+   * @param onPendingChange called when a task of a check would change the host
+   */
+  public HostRun(HostVars vars, HostSession session, Preparer preparer, Runnable onPendingChange) {
+    this.onPendingChange = onPendingChange;
     this.vars = vars;
     this.session = session;
     this.prepared = new PreparedTasks(preparer, vars);
@@ -187,6 +192,7 @@ public final class HostRun implements HandlerHost {
 
   void addPendingChange() {
     hasPendingChange = true;
+    onPendingChange.run();
   }
 
   /** Returns whether an apply would have changed this host before, or might have. */

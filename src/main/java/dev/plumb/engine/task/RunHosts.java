@@ -11,6 +11,7 @@ import java.util.function.Function;
 public final class RunHosts {
 
   private final SortedMap<HostName, HostRun> hosts = new ConcurrentSkipListMap<>();
+  private volatile boolean havePendingChange;
 
   public HostRun computeIfAbsent(HostName name, Function<HostName, HostRun> added) {
     return hosts.computeIfAbsent(name, added);
@@ -26,7 +27,12 @@ public final class RunHosts {
 
   /** Returns whether an earlier task would change any host. */
   public boolean havePendingChange() {
-    return hosts.values().stream().anyMatch(HostRun::hasPendingChange);
+    return havePendingChange;
+  }
+
+  /** Records that a task would change one of the hosts. */
+  public void addPendingChange() {
+    havePendingChange = true;
   }
 
   /** Discards what was probed ahead on every host. */

@@ -304,12 +304,15 @@ public final class HostScope implements Scope {
   /** Completes the variables of hosts in {@code hostvars} by facts when they are used. */
   @Override
   public Value.Entries complete(Value.Entries known, String path, Optional<String> member) {
-    if ((path + ".").equals(HOSTVARS) && member.equals(Optional.of(LOCALHOST))) {
+    if (path.equals("hostvars") && member.equals(Optional.of(LOCALHOST))) {
       // As in Ansible, it has variables even if no inventory lists it.
       HostVars local = run.host(new HostName(LOCALHOST));
       return Value.map(Map.of(LOCALHOST, run.varsOf(local, notYetSet)));
     }
-    if (!path.startsWith(HOSTVARS)) {
+    if (!path.startsWith(HOSTVARS)
+        || (member.isPresent()
+            && !OF_OTHER_HOSTS.contains(member.get())
+            && !run.isFact(member.get()))) {
       return known;
     }
     Optional<HostVars> other = run.knownHost(path.substring(HOSTVARS.length()));
@@ -317,9 +320,6 @@ public final class HostScope implements Scope {
       return run.magic(member.get(), other.get(), play, task, notYetSet)
           .map(value -> known.overriddenBy(Value.map(Map.of(member.get(), value))))
           .orElse(known);
-    }
-    if (member.filter(name -> !run.isFact(name)).isPresent()) {
-      return known;
     }
     if (other.isEmpty()) {
       return known;

@@ -1,5 +1,6 @@
 package dev.plumb.engine.vars;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import dev.plumb.playbook.WhenCondition;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
@@ -23,6 +24,7 @@ public final class HostVars {
   private final Map<String, Value> set = new ConcurrentHashMap<>();
   private final Map<String, String> homes = new ConcurrentHashMap<>();
   private final Map<WhenCondition, Boolean> decisions = new ConcurrentHashMap<>();
+  private final AtomicInteger version = new AtomicInteger();
   private volatile Map<String, Value> inventory;
   private volatile Map<String, Value> facts = Map.of();
   private volatile boolean factsGathered;
@@ -41,6 +43,11 @@ public final class HostVars {
     return host;
   }
 
+  /** Returns a number that grows after each change of the variables or of {@link #awaitsFacts}. */
+  int version() {
+    return version.get();
+  }
+
   Map<String, Value> inventory() {
     return inventory;
   }
@@ -48,6 +55,7 @@ public final class HostVars {
   /** Replaces the inventory after tasks have changed it. */
   void inventory(Map<String, Value> changed) {
     inventory = changed;
+    version.incrementAndGet();
   }
 
   /** Registered results and variables set by tasks. */
@@ -57,6 +65,7 @@ public final class HostVars {
 
   public void set(String name, Value value) {
     set.put(name, value);
+    version.incrementAndGet();
   }
 
   /** Copies a variable that a task set to other hosts. */
@@ -87,6 +96,7 @@ public final class HostVars {
                         ? before.overriddenBy(after)
                         : other));
     facts = all;
+    version.incrementAndGet();
   }
 
   /** Gathers all facts unless they are gathered. */
@@ -96,6 +106,7 @@ public final class HostVars {
       factsGathered = true;
       factsExpired = false;
       changedSinceFacts = false;
+      version.incrementAndGet();
     }
   }
 
@@ -113,6 +124,7 @@ public final class HostVars {
   public synchronized boolean expireFacts(boolean otherConnection) {
     factsExpired |= factsGathered && (changedSinceFacts || otherConnection);
     factsGathered &= !factsExpired;
+    version.incrementAndGet();
     return factsExpired;
   }
 
@@ -123,6 +135,7 @@ public final class HostVars {
   public synchronized void clearFacts() {
     facts = Map.of();
     factsGathered = false;
+    version.incrementAndGet();
   }
 
   /** Returns whether the condition of an include held when the include began; empty before. */
@@ -153,6 +166,7 @@ public final class HostVars {
   /** Sets whether a play that gathers facts has begun on this host. */
   public void factsDue(boolean due) {
     factsDue = due;
+    version.incrementAndGet();
   }
 
   /** Returns whether the host has facts that are still to be gathered. */

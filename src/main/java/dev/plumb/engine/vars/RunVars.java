@@ -60,6 +60,11 @@ public final class RunVars {
   private final Map<HostName, HostVars> hosts = new LinkedHashMap<>();
   private final Set<String> setByTasks = ConcurrentHashMap.newKeySet();
 
+  /** What {@link #varsOf} last returned for a host. Each host may read those of all others. */
+  private record Visible(int version, List<String> unset, Value.Entries variables) {}
+
+  private final Map<HostVars, Visible> visible = new ConcurrentHashMap<>();
+
   /** With those of included roles, by the place of the play. */
   private final Map<Place, Value.Entries> roleDefaults = new ConcurrentHashMap<>();
 
@@ -345,25 +350,41 @@ public final class RunVars {
 
   /** Most uses need one host, so building all of them would make a loop over hosts quadratic. */
   private Value hostVars(Predicate<String> notYetSet) {
-    return Value.lazyMap(index.hostNames(), name -> varsOf(host(new HostName(name)), notYetSet));
+    List<String> unset = unset(notYetSet);
+    return Value.lazyMap(index.hostNames(), name -> varsOf(host(new HostName(name)), unset));
   }
 
   /** Returns the variables of a host that tasks of other hosts see. */
   Value.Entries varsOf(HostVars host, Predicate<String> notYetSet) {
+    return varsOf(host, unset(notYetSet));
+  }
+
+  private List<String> unset(Predicate<String> notYetSet) {
+    return setByTasks.isEmpty() ? List.of() : setByTasks.stream().filter(notYetSet).toList();
+  }
+
+  private Value.Entries varsOf(HostVars host, List<String> unset) {
+    // Read before the variables, so that a change meanwhile outdates the result.
+    int version = host.version();
+    Visible last = visible.get(host);
+    if (last == null || last.version() != version || !last.unset().equals(unset)) {
+      last = new Visible(version, unset, collect(host, unset));
+      visible.put(host, last);
+    }
+    return last.variables();
+  }
+
+  private Value.Entries collect(HostVars host, List<String> unset) {
     Map<String, Value> all = new LinkedHashMap<>(host.inventory());
     if (host.awaitsFacts()) {
       // Facts override the inventory, also those that are not gathered yet.
       all.keySet().removeIf(this::isFact);
     }
     all.putAll(host.facts());
-    setByTasks.stream()
-        .filter(notYetSet)
-        .forEach(
-            unset ->
-                all.put(
-                    unset,
-                    new Value.Unknown(
-                        "\"" + unset + "\" is set by a task that has not run", Place.NONE)));
+    for (String name : unset) {
+      all.put(
+          name, new Value.Unknown("\"" + name + "\" is set by a task that has not run", Place.NONE));
+    }
     all.putAll(host.set());
     all.putAll(extra);
     all.put("inventory_hostname", Value.text(host.host().value()));

@@ -153,11 +153,7 @@ public sealed interface FileEntry {
   }
 
   private static Probe<FileEntry> ask(List<String> stat, String path) {
-    // The one style for %N that GNU and uutils share; uutils warn of "literal".
-    Command question =
-        Command.ofMergeable(stat, path)
-            .inEnglish()
-            .withEnvironment(Map.of("QUOTING_STYLE", "shell-escape-always"));
+    Command question = Command.ofMergeable(stat, path).withEnvironment(FileErrors.OF_STAT);
     return Probe.of(question, answer -> parse(path, answer));
   }
 

@@ -1,5 +1,7 @@
 package dev.plumb.host.files;
 
+import java.util.Map;
+import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import java.util.List;
@@ -24,6 +26,13 @@ public final class FileErrors {
 
   /** The text of ENOTDIR. */
   public static final String NO_DIRECTORY = "Not a directory";
+
+  /** The environment of stat. GNU and uutils share only this style for %N. */
+  static final Map<String, String> OF_STAT =
+      Command.of("stat")
+          .inEnglish()
+          .withEnvironment(Map.of("QUOTING_STYLE", "shell-escape-always"))
+          .environment();
 
   private FileErrors() {}
 

@@ -38,7 +38,7 @@ public record FileLabels(
         throw new IllegalArgumentException(
             "does not support the SELinux context \"_default\"; to restore it, run restorecon");
       }
-      if (!part.orElse("x").matches("\\w[\\w.:,-]*")) {
+      if (part.isPresent() && !part.get().matches("\\w[\\w.:,-]*")) {
         throw new IllegalArgumentException(
             "must have parts of an SELinux context such as httpd_sys_content_t, but was given \""
                 + part.get()

@@ -1,5 +1,6 @@
 package dev.plumb.transport.shell;
 
+import java.util.regex.Pattern;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Reply;
 import dev.plumb.value.Bytes;
@@ -43,6 +44,8 @@ public final class ReplyParser {
   private static final int MAX_SIGNAL = 64;
   private static final int NOT_EXECUTABLE = 126;
   private static final int NOT_FOUND = 127;
+
+  private static final Pattern STATUS = Pattern.compile("[0-9]{1,3}");
 
   /** The status of a step that timed out waiting. */
   private static final String LATE = "late";
@@ -178,7 +181,7 @@ public final class ReplyParser {
   }
 
   private boolean isStatus(String word) {
-    return word.matches("[0-9]{1,3}")
+    return STATUS.matcher(word).matches()
         || (word.equals(LATE) && script.jobs().get(endings.size()) instanceof Job.StepJob);
   }
 

@@ -49,7 +49,7 @@ final class HostKeyCheck implements HostKeyVerifier {
   private volatile @Nullable Diagnostic refusal;
 
   /** Reads the known keys of a host. */
-  HostKeyCheck(SshSettings settings) {
+  HostKeyCheck(SshSettings settings, KnownHosts knownHosts) {
     this.settings = settings;
     this.mode = settings.hostKeys();
     this.files = settings.knownHosts();
@@ -61,9 +61,9 @@ final class HostKeyCheck implements HostKeyVerifier {
     }
     for (Path file : files) {
       try {
-        entries.addAll(KnownHosts.read(file, name));
+        entries.addAll(knownHosts.read(file, name));
         if (alias.isEmpty() && settings.port() != 22) {
-          defaultPortEntries.addAll(KnownHosts.read(file, KnownHosts.name(settings.address(), 22)));
+          defaultPortEntries.addAll(knownHosts.read(file, KnownHosts.name(settings.address(), 22)));
         }
       } catch (IOException e) {
         refusal = unusable(file, e);

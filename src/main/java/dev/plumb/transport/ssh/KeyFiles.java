@@ -23,9 +23,15 @@ final class KeyFiles {
   private final Set<List<Object>> triedPassphrases = new HashSet<>();
   private final Map<String, ReentrantLock> turns = new ConcurrentHashMap<>();
   private final Set<String> entered = ConcurrentHashMap.newKeySet();
+  private final KnownHosts knownHosts = new KnownHosts();
 
   KeyFiles(ControlMachine control) {
     this.control = control;
+  }
+
+  /** Returns the reader of the files with the keys of hosts. */
+  KnownHosts knownHosts() {
+    return knownHosts;
   }
 
   /**

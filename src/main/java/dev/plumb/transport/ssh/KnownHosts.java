@@ -1,5 +1,11 @@
 package dev.plumb.transport.ssh;
 
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import dev.plumb.remote.ssh.SshPatterns;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,7 +28,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A file of host keys in OpenSSH's format (sshd(8), SSH_KNOWN_HOSTS FILE FORMAT).
+ * Files of host keys in OpenSSH's format (sshd(8), SSH_KNOWN_HOSTS FILE FORMAT).
  *
  * <p>Only the lines of one host are read: the keys of others are not even decoded. Unlike sshj's
  * own reader, a negated name ("*,!bad") excludes a host from a line and adds none.
@@ -54,7 +60,7 @@ final class KnownHosts {
 
   private static final Pattern BLANKS = Pattern.compile("[ \t]+");
 
-  private KnownHosts() {}
+  private final Map<Path, Index> indexes = new ConcurrentHashMap<>();
 
   /** Returns a host's name in the file. */
   static String name(String address, int port) {
@@ -63,26 +69,72 @@ final class KnownHosts {
   }
 
   /** Reads the entries of a host; none if the file does not exist. */
-  static List<Entry> read(Path file, String name) throws IOException {
-    List<Entry> entries = new ArrayList<>();
+  List<Entry> read(Path file, String name) throws IOException {
+    byte[] content;
     try {
-      // Not decoded as a whole: ssh and plumb append ASCII, also to a file in UTF-16.
-      String raw = Files.readString(file, StandardCharsets.ISO_8859_1);
-      int number = 0;
-      for (String line : raw.replace("\0", "").replaceFirst(MARK, "").split("\n", -1)) {
-        number++;
-        read(line.strip(), file, number, name, entries);
-      }
+      content = Files.readAllBytes(file);
     } catch (NoSuchFileException _) {
-      // Same as an empty file.
+      return List.of();
+    }
+    Index index = indexes.get(file);
+    if (index == null || !Arrays.equals(index.content, content)) {
+      index = new Index(content);
+      indexes.put(file, index);
+    }
+    List<Entry> entries = new ArrayList<>();
+    for (int position : index.linesFor(name)) {
+      read(index.lines[position].strip(), file, position + 1, name, entries);
     }
     return entries;
   }
 
-  private static void read(String line, Path file, int number, String name, List<Entry> entries) {
-    if (line.isEmpty() || line.startsWith("#") || isForOthers(line, name)) {
-      return;
+  /** The lines of a file by the names in them: a run looks up each of its hosts. */
+  private static final class Index {
+
+    private final byte[] content;
+    private final String[] lines;
+    private final Map<String, List<Integer>> byName = new HashMap<>();
+
+    /** The lines with a marker, a hash or a pattern. */
+    private final List<Integer> others = new ArrayList<>();
+
+    Index(byte[] content) {
+      this.content = content;
+      // Not decoded as a whole: ssh and plumb append ASCII, also to a file in UTF-16.
+      String raw = new String(content, StandardCharsets.ISO_8859_1);
+      lines = raw.replace("\0", "").replaceFirst(MARK, "").split("\n", -1);
+      for (int position = 0; position < lines.length; position++) {
+        add(lines[position].strip(), position);
+      }
     }
+
+    private void add(String line, int position) {
+      for (int i = 0; i < line.length() && line.charAt(0) != '#'; i++) {
+        switch (line.charAt(i)) {
+          case '@', '|', '*', '?', '!' -> {
+            others.add(position);
+            return;
+          }
+          case ' ', '\t' -> {
+            for (String name : line.substring(0, i).toLowerCase(Locale.ROOT).split(",")) {
+              byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(position);
+            }
+            return;
+          }
+          default -> {}
+        }
+      }
+    }
+
+    /** Returns the positions of the lines that may be about a host. */
+    SortedSet<Integer> linesFor(String name) {
+      SortedSet<Integer> positions = new TreeSet<>(others);
+      positions.addAll(byName.getOrDefault(name, List.of()));
+      return positions;
+    }
+  }
+
+  private static void read(String line, Path file, int number, String name, List<Entry> entries) {
     String[] words = BLANKS.split(line);
     int first = words[0].startsWith("@") ? 1 : 0;
     Marker marker =
@@ -97,22 +149,6 @@ final class KnownHosts {
     if (matchesHost(words[first], name)) {
       entries.add(new Entry(file, number, marker, words[first + 1], words[first + 2]));
     }
-  }
-
-  /** Finds most lines of other hosts fast: a run reads the file once for each host. */
-  private static boolean isForOthers(String line, String name) {
-    for (int i = 0; i < line.length(); i++) {
-      switch (line.charAt(i)) {
-        case '@', '|', '*', '?', '!' -> {
-          return false;
-        }
-        case ' ', '\t' -> {
-          return !line.substring(0, i).toLowerCase(Locale.ROOT).contains(name);
-        }
-        default -> {}
-      }
-    }
-    return true;
   }
 
   private static boolean matchesHost(String patterns, String name) {

@@ -157,7 +157,7 @@ final class SshConnection implements HostConnection {
    */
   private @Nullable Connected logIn(
       SshSettings host, EarlyLogin.@Nullable FirstProcess first, int attempt) {
-    HostKeyCheck check = new HostKeyCheck(host);
+    HostKeyCheck check = new HostKeyCheck(host, keyFiles.knownHosts());
     Config algorithms = Algorithms.config(host.options(), check.acceptsCertificates());
     SessionProof session = new SessionProof(algorithms);
     SmallClient fresh = new SmallClient(algorithms, host.aliveInterval());

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KnownHostsTest {
 
   private static List<Integer> lines(Path file, String address, int port) throws IOException {
-    return KnownHosts.read(file, KnownHosts.name(address, port)).stream()
+    return new KnownHosts().read(file, KnownHosts.name(address, port)).stream()
         .map(KnownHosts.Entry::line)
         .toList();
   }
@@ -77,7 +77,7 @@ class KnownHostsTest {
             "@revoked * ssh-ed25519 AAAA",
             "@cert-authority * ssh-ed25519 BBBB",
             "node0 ssh-ed25519 CCCC");
-    assertThat(KnownHosts.read(file, "node0"))
+    assertThat(new KnownHosts().read(file, "node0"))
         .containsExactly(
             new KnownHosts.Entry(file, 1, KnownHosts.Marker.REVOKED, "ssh-ed25519", "AAAA"),
             new KnownHosts.Entry(file, 2, KnownHosts.Marker.AUTHORITY, "ssh-ed25519", "BBBB"),

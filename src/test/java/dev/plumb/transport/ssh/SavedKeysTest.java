@@ -40,8 +40,8 @@ class SavedKeysTest {
     assertThat(new KeyFile(key).publicKey()).isEqualTo(expected);
     assertThat(new KeyFile(key).sign("ssh-ed25519", new byte[1])).isNotEmpty();
     assertThat(KeyFile.readPublicKey(pub)).isEqualTo(expected);
-    assertThat(KnownHosts.read(known, "first")).hasSize(1);
-    assertThat(KnownHosts.read(known, "second")).hasSize(1);
+    assertThat(new KnownHosts().read(known, "first")).hasSize(1);
+    assertThat(new KnownHosts().read(known, "second")).hasSize(1);
     assertThat(ssh.of("any", List.of()).text("port")).contains("2222");
   }
 }
