@@ -138,59 +138,19 @@ import dev.plumb.builtin.xml.XmlModule;
 import dev.plumb.host.files.LabelledModule;
 import dev.plumb.module.PlumbModule;
 import java.util.List;
-import java.util.Set;
 
 /** Every module there is. A list by hand: shorter than any mechanism that would find them. */
 public final class Modules {
 
-  /**
-   * Their probes only inspect the host with its standard programs: they run no program that a task
-   * names, log in nowhere, and start nothing.
-   */
-  private static final Set<String> WITH_INERT_PROBES =
-      Set.of(
-          "acl",
-          "alternatives",
-          "apt",
-          "apt_repository",
-          "assemble",
-          "blockinfile",
-          "copy",
-          "cron",
-          "deb822_repository",
-          "debconf",
-          "dpkg_selections",
-          "file",
-          "find",
-          "getent",
-          "group",
-          "hostname",
-          "ini_file",
-          "lineinfile",
-          "locale_gen",
-          "modprobe",
-          "mount",
-          "package",
-          "package_facts",
-          "pam_limits",
-          "replace",
-          "service",
-          "service_facts",
-          "slurp",
-          "stat",
-          "sudoers",
-          "sysctl",
-          "template",
-          "timezone",
-          "user",
-          "yum_repository");
-
   private Modules() {}
 
-  /** Returns whether the probe of a module is harmless even if no task asks for it. */
+  /**
+   * Returns whether a module is built in, and its probe is harmless even if no task asks for it.
+   */
   public static boolean hasInertProbe(PlumbModule<?, ?> module) {
-    // No module of a project can have the name of one of these.
-    return WITH_INERT_PROBES.contains(module.name());
+    // Only plumb's own probes are sent for a task that the playbook may no longer contain.
+    return module.hasInertProbe()
+        && module.info().spec().getPackageName().startsWith("dev.plumb.builtin.");
   }
 
   public static List<PlumbModule<?, ?>> all() {

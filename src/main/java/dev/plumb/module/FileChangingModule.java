@@ -42,6 +42,11 @@ final class FileChangingModule<S extends Record, T>
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return module.hasInertProbe();
+  }
+
+  @Override
   public ArgReader<S> argReader() {
     return module.argReader();
   }

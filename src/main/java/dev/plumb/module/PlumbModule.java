@@ -24,6 +24,15 @@ public sealed interface PlumbModule<S extends Record, T> permits TaskModule, Clu
    */
   Probe<T> probe(S spec);
 
+  /**
+   * Returns whether the probe only inspects the host with its standard programs: it runs no program
+   * that a task names, logs in nowhere, and starts nothing. The next run may then repeat it before
+   * a task asks for it. This is done only for built-in modules.
+   */
+  default boolean hasInertProbe() {
+    return false;
+  }
+
   /** Reads the arguments of a task; made once for each module and run. */
   default ArgReader<S> argReader() {
     return new ArgReader<>(info().name(), info().spec());

@@ -4,6 +4,7 @@ import java.util.AbstractMap;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,7 @@ final class SortedVariables extends AbstractMap<String, String> {
   private final Map<String, String> variables;
   private final int hash;
 
-  private SortedVariables(TreeMap<String, String> variables) {
+  private SortedVariables(SortedMap<String, String> variables) {
     this.variables = Collections.unmodifiableMap(variables);
     this.hash = variables.hashCode();
   }

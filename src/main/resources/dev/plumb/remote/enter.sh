@@ -14,7 +14,6 @@ no() { printf 'plumb: %s\n' "$1" >&2; exit 1; }
 # Sets "$work_dir" to the kernel's answer. dash and BusyBox ask for it in cd -P; other shells keep their own
 # idea of it. The dot protects final newlines.
 here() {
-  # shellcheck disable=SC3013 # in POSIX since 2024
   if { [ /proc/self/exe -ef /bin/dash ] || [ /proc/self/exe -ef /bin/busybox ]; } && cd -P . && [ "$PWD" ]; then
     work_dir=$PWD
     return

@@ -144,6 +144,11 @@ public final class MountModule
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(Spec spec) {
     boolean present = spec.state() != State.ABSENT && spec.state() != State.ABSENT_FROM_FSTAB;
     return Footprint.NONE

@@ -56,6 +56,11 @@ public final class GetentModule implements TaskModule<GetentModule.Spec, List<St
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(Spec spec) {
     // The databases of users and groups have other names than their resources.
     Optional<String> kind =

@@ -160,6 +160,11 @@ public final class AclModule implements TaskModule<AclModule.Spec, AclModule.Fou
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(Spec spec) {
     return Footprint.NONE.with(
         PathUse.of(

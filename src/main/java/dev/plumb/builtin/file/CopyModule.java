@@ -38,6 +38,11 @@ public final class CopyModule implements TaskModule<CopySpec, CopyFound>, Change
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(CopySpec spec) {
     RemotePath dest = spec.dest().path();
     Permissions access = spec.access().ofSource(Permissions.NEW_FILE);

@@ -42,6 +42,11 @@ public final class FileModule implements TaskModule<FileSpec, FileFound>, Change
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Set<ModuleTrait> traits(Value args) {
     boolean creates =
         args instanceof Value.Entries entries

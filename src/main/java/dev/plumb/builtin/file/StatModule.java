@@ -41,6 +41,11 @@ public final class StatModule implements ReadOnlyModule<StatSpec, StatFound> {
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(StatSpec spec) {
     return Footprint.NONE.with(
         PathUse.of(PathUse.Access.READS, spec.path())

@@ -28,6 +28,11 @@ public final class TemplateModule
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(TemplateSpec spec) {
     return copy.footprint(spec.asCopy());
   }

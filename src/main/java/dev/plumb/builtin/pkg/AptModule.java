@@ -41,6 +41,11 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(AptSpec spec) {
     boolean present = spec.state() != AptSpec.State.ABSENT;
     boolean installs =

@@ -111,6 +111,11 @@ public final class AptRepositoryModule
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(Spec spec) {
     return Footprint.NONE
         .manages(Resource.of("apt source", spec.repo()), spec.state())

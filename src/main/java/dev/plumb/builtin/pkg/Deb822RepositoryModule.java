@@ -177,6 +177,11 @@ public final class Deb822RepositoryModule
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(Spec spec) {
     return Footprint.NONE.writes(spec.sources(), spec.state()).affects(spec.keyring());
   }

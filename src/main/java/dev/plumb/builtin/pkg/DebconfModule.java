@@ -79,6 +79,11 @@ public final class DebconfModule implements TaskModule<DebconfModule.Spec, Debco
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(Spec spec) {
     return Footprint.NONE
         .with(

@@ -56,6 +56,11 @@ public final class DpkgSelectionsModule implements TaskModule<DpkgSelectionsModu
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(Spec spec) {
     return Footprint.NONE
         .with(

@@ -200,6 +200,11 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(Spec spec) {
     boolean present = !spec.state().isAbsent();
     return Footprint.NONE

@@ -131,6 +131,11 @@ public final class YumRepositoryModule implements TextFileModule<YumRepositoryMo
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public FileOptions options(Spec spec) {
     String file = spec.file().orElse(spec.name()).replaceFirst("[.]repo$", "");
     return new FileOptions(

@@ -42,6 +42,11 @@ public final class ServiceModule implements TaskModule<ServiceSpec, ServiceState
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(ServiceSpec spec) {
     Footprint footprint =
         Footprint.NONE

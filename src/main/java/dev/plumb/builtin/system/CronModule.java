@@ -169,6 +169,11 @@ public final class CronModule
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(Spec spec) {
     Resource entry = Resource.of("cron entry", List.of(spec.user(), spec.cronFile(), spec.name()));
     return spec.location().footprint(ResourceUse.of(entry, spec.state()).with("arguments", spec));

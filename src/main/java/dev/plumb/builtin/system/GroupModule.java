@@ -74,6 +74,11 @@ public final class GroupModule implements TaskModule<GroupModule.Spec, GroupModu
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(Spec spec) {
     return Footprint.NONE
         .with(

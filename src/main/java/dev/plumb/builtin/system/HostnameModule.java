@@ -52,6 +52,11 @@ public final class HostnameModule
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(Spec spec) {
     return Footprint.NONE
         .with(ResourceUse.of(Resource.of("host name"), true).with("name", spec.name()))

@@ -62,6 +62,11 @@ public final class LocaleGenModule
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(Spec spec) {
     return Footprint.NONE
         .with(

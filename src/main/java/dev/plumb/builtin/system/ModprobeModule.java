@@ -94,6 +94,11 @@ public final class ModprobeModule
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(Spec spec) {
     return Footprint.NONE
         .with(

@@ -108,6 +108,11 @@ public final class PamLimitsModule implements TextFileModule<PamLimitsModule.Spe
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public FileOptions options(Spec spec) {
     return new FileOptions(
         spec.dest(), Permissions.NONE, spec.write(), Optional.empty(), true, true);

@@ -106,6 +106,11 @@ public final class SudoersModule
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(Spec spec) {
     return spec.placement().options().footprint(PathUse.Access.WRITES, spec.state());
   }

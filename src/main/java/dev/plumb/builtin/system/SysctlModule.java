@@ -115,6 +115,11 @@ public final class SysctlModule
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(Spec spec) {
     return Footprint.NONE
         .with(

@@ -55,6 +55,11 @@ public final class TimezoneModule
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(Spec spec) {
     return Footprint.NONE
         .with(ResourceUse.of(Resource.of("time zone"), true).with("name", spec.name()))

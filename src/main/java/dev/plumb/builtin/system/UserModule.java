@@ -53,6 +53,11 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(UserSpec spec) {
     boolean present = spec.state() == Presence.PRESENT;
     ResourceUse user =

@@ -1,6 +1,5 @@
 package dev.plumb.engine.vars;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import dev.plumb.playbook.WhenCondition;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**

@@ -383,7 +383,8 @@ public final class RunVars {
     all.putAll(host.facts());
     for (String name : unset) {
       all.put(
-          name, new Value.Unknown("\"" + name + "\" is set by a task that has not run", Place.NONE));
+          name,
+          new Value.Unknown("\"" + name + "\" is set by a task that has not run", Place.NONE));
     }
     all.putAll(host.set());
     all.putAll(extra);

@@ -1,10 +1,10 @@
 package dev.plumb.host.files;
 
-import java.util.Map;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What the programs of GNU coreutils, uutils and BusyBox print about paths, in English. An exit

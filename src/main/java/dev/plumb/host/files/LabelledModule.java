@@ -104,6 +104,11 @@ public final class LabelledModule<S extends Record & LabelledModule.Labelled, T>
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return module.hasInertProbe();
+  }
+
+  @Override
   public ArgReader<S> argReader() {
     return module.argReader();
   }

@@ -1,6 +1,5 @@
 package dev.plumb.transport.shell;
 
-import java.util.regex.Pattern;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Reply;
 import dev.plumb.value.Bytes;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**

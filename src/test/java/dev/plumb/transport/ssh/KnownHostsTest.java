@@ -14,9 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 class KnownHostsTest {
 
   private static List<Integer> lines(Path file, String address, int port) throws IOException {
-    return new KnownHosts().read(file, KnownHosts.name(address, port)).stream()
-        .map(KnownHosts.Entry::line)
-        .toList();
+    return new KnownHosts()
+        .read(file, KnownHosts.name(address, port)).stream().map(KnownHosts.Entry::line).toList();
   }
 
   private static Path file(Path temp, String... lines) throws IOException {

@@ -100,6 +100,11 @@ public final class AssembleModule
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(Spec spec) {
     Footprint file = spec.options().footprint(PathUse.Access.WRITES);
     return spec.src() instanceof FileSource.OnHost source ? file.readsTree(source.path()) : file;

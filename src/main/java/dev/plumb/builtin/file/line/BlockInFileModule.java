@@ -96,6 +96,11 @@ public final class BlockInFileModule implements TextFileModule<BlockInFileModule
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public FileOptions options(Spec spec) {
     return new FileOptions(
         spec.path(),

@@ -119,6 +119,11 @@ public final class IniFileModule implements TextFileModule<IniFileModule.Spec> {
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public FileOptions options(Spec spec) {
     return new FileOptions(
         spec.path(), spec.access(), spec.write(), Optional.empty(), spec.create(), true);

@@ -21,6 +21,11 @@ public final class LineInFileModule implements TextFileModule<LineInFileSpec> {
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public FileOptions options(LineInFileSpec spec) {
     return new FileOptions(
         spec.path(),

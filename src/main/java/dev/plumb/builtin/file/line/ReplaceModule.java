@@ -73,6 +73,11 @@ public final class ReplaceModule implements TextFileModule<ReplaceModule.Spec> {
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public FileOptions options(Spec spec) {
     return new FileOptions(
         spec.path(), spec.access(), spec.write(), spec.validation().validate(), false, true);

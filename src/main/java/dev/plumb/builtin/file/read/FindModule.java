@@ -22,6 +22,11 @@ public final class FindModule implements ReadOnlyModule<FindSpec, FoundFiles> {
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(FindSpec spec) {
     Footprint footprint = Footprint.NONE;
     for (RemotePath path : spec.paths()) {

@@ -30,6 +30,11 @@ public final class SlurpModule implements TaskModule<SlurpModule.Spec, TextFile>
   }
 
   @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
+
+  @Override
   public Footprint footprint(Spec spec) {
     return Footprint.NONE.reads(spec.src());
   }
