@@ -39,7 +39,7 @@ public record ServiceState(
       "# systemctl show\nunit=$1\n"
           + DaemonReload.OF_UNIT
           // systemd caches the state of a unit file, while is-enabled reads the links.
-          + "systemctl is-enabled -- \"$1\" 2>/dev/null | sed -n 's/^\\(en\\|dis\\)abled$/UnitFileState=&/p'\n"
+          + "systemctl is-enabled -- \"$1\" 2>/dev/null | sed 's/^/UnitFileState=/'\n"
           + "exec systemctl show --property=LoadState,ActiveState,UnitFileState,NeedDaemonReload -- \"$1\"";
 
   public ServiceState {
@@ -52,13 +52,6 @@ public record ServiceState(
    */
   public static Probe<ServiceState> probe(
       UnitName unit, List<RemotePath> kept, List<RemotePath> watched) {
-    Probe<Map<String, String>> shown =
-        Probe.of(
-            Command.shell(SHOW, unit.value()),
-            systemctl ->
-                systemctl.succeeded()
-                    ? Reading.of(properties(systemctl.out()))
-                    : Reading.unreadable("systemctl printed: " + systemctl.err().strip()));
     Probe<Map<RemotePath, TextFile>> texts =
         Probe.all(kept.stream().map(path -> TextFile.probe(path)).toList())
             .map(
@@ -70,17 +63,32 @@ public record ServiceState(
                   return byPath;
                 });
     return Probe.combine(
-        shown,
+        probe(unit),
         UnitAge.changedSinceStart(unit, watched),
         texts,
-        (properties, newer, files) ->
+        (shown, newer, files) ->
             new ServiceState(
-                !"not-found".equals(properties.get("LoadState")),
-                properties.getOrDefault("ActiveState", "unknown"),
-                "enabled".equals(properties.get("UnitFileState")),
-                "yes".equals(properties.get("NeedDaemonReload")),
-                newer,
-                files));
+                shown.exists, shown.active, shown.enabled, shown.needsReload, newer, files));
+  }
+
+  /** Probes only the unit, without any file that it reads. */
+  public static Probe<ServiceState> probe(UnitName unit) {
+    return Probe.of(
+        Command.shell(SHOW, unit.value()),
+        systemctl ->
+            systemctl.succeeded()
+                ? Reading.of(of(properties(systemctl.out())))
+                : Reading.unreadable("systemctl printed: " + systemctl.err().strip()));
+  }
+
+  private static ServiceState of(Map<String, String> properties) {
+    return new ServiceState(
+        !"not-found".equals(properties.get("LoadState")),
+        properties.getOrDefault("ActiveState", "unknown"),
+        "enabled".equals(properties.get("UnitFileState")),
+        "yes".equals(properties.get("NeedDaemonReload")),
+        Optional.empty(),
+        Map.of());
   }
 
   /**

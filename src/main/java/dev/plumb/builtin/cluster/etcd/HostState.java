@@ -13,6 +13,7 @@ import java.util.TreeMap;
  * @param version the installed version of etcd, if any
  * @param active whether systemd runs or starts the unit
  * @param enabled whether it starts at boot
+ * @param needsReload whether the files of the unit changed since systemd read them
  * @param unitFile the text of the unit file, if any
  * @param settings the text of the settings file, if any
  * @param environment the settings of the running process; empty if none runs
@@ -23,6 +24,7 @@ record HostState(
     Optional<EtcdVersion> version,
     boolean active,
     boolean enabled,
+    boolean needsReload,
     Optional<String> unitFile,
     Optional<String> settings,
     Map<String, String> environment,
@@ -35,11 +37,12 @@ record HostState(
   }
 
   /** Returns the state of a host on which nothing but the unit was probed. */
-  static HostState ofUnit(boolean active, boolean enabled) {
+  static HostState ofUnit(boolean active, boolean enabled, boolean needsReload) {
     return new HostState(
         Optional.empty(),
         active,
         enabled,
+        needsReload,
         Optional.empty(),
         Optional.empty(),
         Map.of(),
@@ -146,17 +149,44 @@ record HostState(
 
   HostState withVersion(Optional<EtcdVersion> installed) {
     return new HostState(
-        installed, active, enabled, unitFile, settings, environment, binaryReplaced, data, status);
+        installed,
+        active,
+        enabled,
+        needsReload,
+        unitFile,
+        settings,
+        environment,
+        binaryReplaced,
+        data,
+        status);
   }
 
   HostState withUnitFile(Optional<String> text) {
     return new HostState(
-        version, active, enabled, text, settings, environment, binaryReplaced, data, status);
+        version,
+        active,
+        enabled,
+        needsReload,
+        text,
+        settings,
+        environment,
+        binaryReplaced,
+        data,
+        status);
   }
 
   HostState withSettings(Optional<String> text) {
     return new HostState(
-        version, active, enabled, unitFile, text, environment, binaryReplaced, data, status);
+        version,
+        active,
+        enabled,
+        needsReload,
+        unitFile,
+        text,
+        environment,
+        binaryReplaced,
+        data,
+        status);
   }
 
   HostState withFiles(String unit, String newSettings) {
@@ -165,17 +195,58 @@ record HostState(
 
   HostState withEnabled(boolean atBoot) {
     return new HostState(
-        version, active, atBoot, unitFile, settings, environment, binaryReplaced, data, status);
+        version,
+        active,
+        atBoot,
+        needsReload,
+        unitFile,
+        settings,
+        environment,
+        binaryReplaced,
+        data,
+        status);
+  }
+
+  HostState withNeedsReload(boolean outdated) {
+    return new HostState(
+        version,
+        active,
+        enabled,
+        outdated,
+        unitFile,
+        settings,
+        environment,
+        binaryReplaced,
+        data,
+        status);
   }
 
   HostState withData(Data newData) {
     return new HostState(
-        version, active, enabled, unitFile, settings, environment, binaryReplaced, newData, status);
+        version,
+        active,
+        enabled,
+        needsReload,
+        unitFile,
+        settings,
+        environment,
+        binaryReplaced,
+        newData,
+        status);
   }
 
   HostState withStatus(Optional<MemberStatus> newStatus) {
     return new HostState(
-        version, active, enabled, unitFile, settings, environment, binaryReplaced, data, newStatus);
+        version,
+        active,
+        enabled,
+        needsReload,
+        unitFile,
+        settings,
+        environment,
+        binaryReplaced,
+        data,
+        newStatus);
   }
 
   HostState with(MemberReport r) {
@@ -183,6 +254,7 @@ record HostState(
         version,
         active,
         enabled,
+        needsReload,
         unitFile,
         settings,
         r.environment(),
@@ -192,11 +264,21 @@ record HostState(
   }
 
   HostState started(Map<String, String> with) {
-    return new HostState(version, true, enabled, unitFile, settings, with, false, data, status);
+    return new HostState(
+        version, true, enabled, needsReload, unitFile, settings, with, false, data, status);
   }
 
   HostState stopped() {
     return new HostState(
-        version, false, enabled, unitFile, settings, Map.of(), false, data, Optional.empty());
+        version,
+        false,
+        enabled,
+        needsReload,
+        unitFile,
+        settings,
+        Map.of(),
+        false,
+        data,
+        Optional.empty());
   }
 }

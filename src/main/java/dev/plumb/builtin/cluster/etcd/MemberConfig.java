@@ -117,6 +117,7 @@ final class MemberConfig {
         found.version(),
         found.active(),
         found.enabled(),
+        found.needsReload(),
         unit,
         found.settings().map(EarlierWording::updated),
         running,

@@ -1,6 +1,8 @@
 package dev.plumb.builtin.cluster.etcd;
 
 import dev.plumb.host.files.TextFile;
+import dev.plumb.host.systemd.ServiceState;
+import dev.plumb.host.systemd.UnitName;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -8,7 +10,6 @@ import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
-import java.util.List;
 import java.util.Optional;
 
 /** Probes a host's member: installation, files, process, data and status. */
@@ -47,22 +48,13 @@ final class MemberProbe {
   }
 
   private static Probe<HostState> unit(EtcdSpec spec) {
-    return Probe.of(
-        Command.of(
-            "systemctl", "show", "--property=ActiveState,UnitFileState", "--", spec.service()),
-        ended -> {
-          if (!ended.succeeded()) {
-            return Reading.unreadable(
-                "systemctl show ended with status %d:\n    %s"
-                    .formatted(ended.status(), output(ended)));
-          }
-          List<String> lines = ended.out().lines().toList();
-          return Reading.of(
-              HostState.ofUnit(
-                  lines.stream()
-                      .anyMatch(l -> l.matches("ActiveState=(active|reloading|activating)")),
-                  lines.contains("UnitFileState=enabled")));
-        });
+    return ServiceState.probe(UnitName.of(spec.service()))
+        .map(
+            unit ->
+                HostState.ofUnit(
+                    unit.running() || unit.active().equals("activating"),
+                    unit.enabled(),
+                    unit.needsReload()));
   }
 
   private static Probe<Optional<String>> text(RemotePath path) {

@@ -99,7 +99,10 @@ final class RoundBuilder {
     if (!state.enabled()) {
       change(host, "enabled", "no", "yes", systemctl("enable", host));
     }
-    expected.set(host, state.withFiles(unit, settings).withEnabled(true));
+    // Writing the unit includes a reload.
+    boolean needsReload = state.needsReload() && state.unitFile().equals(Optional.of(unit));
+    expected.set(
+        host, state.withFiles(unit, settings).withEnabled(true).withNeedsReload(needsReload));
     return this;
   }
 
@@ -135,7 +138,16 @@ final class RoundBuilder {
         .collect(Collectors.joining("; "));
   }
 
+  /** Precedes each start: a run may have been interrupted right after it wrote the unit. */
+  private void loadUnit(HostName host) {
+    if (expected.state(host).needsReload()) {
+      change(host, "daemon_reload", "outdated", "current", Step.run("systemctl", "daemon-reload"));
+      expected.set(host, expected.state(host).withNeedsReload(false));
+    }
+  }
+
   private void start(HostName host, Step... steps) {
+    loadUnit(host);
     HostState state = view.state(host);
     boolean runs = state.isRunning() || state.active();
     change(host, "running", runs ? "yes" : "no", runs ? "restarted" : "yes", steps);
@@ -174,6 +186,7 @@ final class RoundBuilder {
   /** Restarts a working member and waits until it works again. */
   RoundBuilder restart(HostName host) {
     Step healthy = Etcdctl.healthy(view.spec(host));
+    loadUnit(host);
     change(host, "up to date", "no", "yes", systemctl("restart", host), healthy);
     expected.started(host, view.state(host).status().orElseThrow().ids());
     return this;
@@ -306,6 +319,7 @@ final class RoundBuilder {
   /** Starts a member as a cluster of one. */
   RoundBuilder startAlone(HostName host, Ids ids) {
     Step healthy = Etcdctl.healthy(view.spec(host));
+    loadUnit(host);
     change(host, "running", "without a quorum", "as a single member", restartStep(host), healthy);
     expected.startedAlone(host, ids);
     return this;

@@ -100,6 +100,20 @@ class DecisionTableTest {
   }
 
   @Test
+  void hasSystemdReadAUnitThatAnInterruptedRunWrote() {
+    cluster(1, 2, 3);
+    hosts.stop(name(3));
+    Map<HostName, HostState> states = new TreeMap<>(hosts.look());
+    states.replaceAll((_, state) -> state.withNeedsReload(true));
+
+    assertThat(planOf(states))
+        .containsExactly(
+            "node3: daemon_reload: outdated -> current",
+            "node3: running: no -> yes",
+            "node3: healthy: no -> yes");
+  }
+
+  @Test
   void resumesAnInterruptedBootstrap() {
     wanted(1, 2, 3);
     EtcdSpec one = hosts.specs.get(new HostName("node1"));
@@ -745,6 +759,7 @@ class DecisionTableTest {
         (_, s) ->
             new HostState(
                 Optional.empty(),
+                false,
                 false,
                 false,
                 s.unitFile(),

@@ -26,7 +26,7 @@ class ReleasedMemberFilesTest {
     String wanted = MemberConfig.render(spec, new EtcdVersion(3, 4, 23), Map.of(), false);
     Iterator<String> comments = sample("etcd-comments").lines().iterator();
     String settings = Pattern.compile("(?m)^#.*").matcher(wanted).replaceAll(_ -> comments.next());
-    HostState plain = HostState.ofUnit(true, true);
+    HostState plain = HostState.ofUnit(true, true, false);
     Function<String, HostState> probed =
         text ->
             MemberConfig.reworded(
@@ -34,6 +34,7 @@ class ReleasedMemberFilesTest {
                     plain.version(),
                     true,
                     true,
+                    false,
                     Optional.of(text),
                     Optional.of(settings),
                     MemberConfig.environment(settings, text),

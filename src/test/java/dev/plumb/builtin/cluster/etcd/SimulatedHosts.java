@@ -213,6 +213,7 @@ final class SimulatedHosts {
         Optional.of(host.version),
         host.runs() || host.dies,
         host.enabled,
+        false,
         Optional.of(host.unit).filter(text -> !text.isEmpty()),
         Optional.of(host.settings).filter(text -> !text.isEmpty()),
         host.runsWith,
