@@ -164,7 +164,7 @@ public final class CalicoNodeModule implements TaskModule<CalicoNodeSpec, Calico
               "container",
               found.container().get().running() ? "running" : "stopped",
               "absent",
-              Step.run("docker", "rm", "--force", NodeContainer.NAME),
+              Step.run("docker", "stop", "-t", "0", NodeContainer.NAME),
               // Docker waits for the server of each socket file.
               Step.run(
                   "rm",
@@ -172,7 +172,9 @@ public final class CalicoNodeModule implements TaskModule<CalicoNodeSpec, Calico
                   "/run/docker/plugins/calico.sock",
                   "/run/docker/plugins/calico-ipam.sock"),
               // Its routes outlive it, and another network may reuse the addresses.
-              Step.run("ip", "route", "flush", "proto", "bird")));
+              Step.run("ip", "route", "flush", "proto", "bird"),
+              // Last, because the container shows the next run that these steps are unfinished.
+              Step.run("docker", "rm", "--force", NodeContainer.NAME)));
     }
     if (found.registration() instanceof Registration.Registered) {
       String name = spec.name().orElse(found.hostname());

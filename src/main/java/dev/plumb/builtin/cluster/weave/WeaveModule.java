@@ -118,6 +118,9 @@ public final class WeaveModule implements TaskModule<WeaveSpec, WeaveState> {
     addDifference(changes, "default subnet", found.subnet(), spec.subnet());
     addDifference(
         changes, "trusted subnets", list(found.trusted()), list(Set.copyOf(spec.trustedSubnets())));
+    if (!found.proxy() && !found.plugin()) {
+      changes.add(Change.of("launch", "unfinished", "finished"));
+    }
     if (changes.isEmpty()) {
       planPeers(spec, found, changes);
       if (!found.plugin()) {
@@ -179,6 +182,7 @@ public final class WeaveModule implements TaskModule<WeaveSpec, WeaveState> {
         spec.targets(),
         exposed,
         active,
+        true,
         true,
         false);
   }

@@ -34,8 +34,8 @@ final class WeaveProbe {
   }
 
   static Reading<WeaveState> read(Exec.Exited ended) {
-    String[] parts = ended.out().split("(?m)^=== report\n", 2);
-    List<String> lines = parts[0].strip().lines().toList();
+    String[] sections = ended.out().split("(?m)^=== report\n", 2);
+    List<String> lines = sections[0].strip().lines().toList();
     if (lines.contains("no program")) {
       return Reading.of(new NoProgram());
     }
@@ -48,11 +48,11 @@ final class WeaveProbe {
       boolean answered =
           ended.err().lines().allMatch(line -> line.matches("(?i).*no such (object|container).*"));
       return answered && !(containers.isEmpty() && ended.err().isEmpty())
-          ? Reading.of(new Down(names(containers)))
+          ? Reading.of(new Down(parts(lines)))
           : Reading.unreadable("docker did not list weave's containers: " + ended.err().strip());
     }
     Optional<JsonView> report =
-        parts.length > 1 ? JsonView.parseObject(parts[1]) : Optional.empty();
+        sections.length > 1 ? JsonView.parseObject(sections[1]) : Optional.empty();
     if (report.isEmpty()) {
       return Reading.unreadable(
           "weave gave no report of its router. Output:\n    "
@@ -72,12 +72,15 @@ final class WeaveProbe {
             lines.stream().anyMatch(line -> line.matches("weave:expose \\S+ \\S+/\\d+.*")),
             (int) addresses.number("ActiveIPs"),
             containers.contains("/weaveplugin true"),
+            containers.contains("/weaveproxy true"),
             lines.contains("checks for updates")));
   }
 
-  private static Set<String> names(List<String> containers) {
-    return containers.stream()
-        .map(line -> line.substring(1, line.indexOf(' ')))
+  /** Returns the containers and links that exist. */
+  private static Set<String> parts(List<String> lines) {
+    return lines.stream()
+        .filter(line -> line.startsWith("/") || line.startsWith("link "))
+        .map(line -> line.replaceFirst("^/(\\S+) .*", "$1"))
         .collect(Collectors.toSet());
   }
 }

@@ -15,7 +15,8 @@ sealed interface WeaveState {
   /**
    * The router does not run.
    *
-   * @param left the containers of weave that exist: weave launches none while another one runs
+   * @param left the containers and links of weave that exist: weave launches no container while
+   *     another one runs
    */
   record Down(Set<String> left) implements WeaveState {
     public Down {
@@ -30,6 +31,7 @@ sealed interface WeaveState {
    * @param targets the peers it connects to, without the default port
    * @param active the number of addresses in use on this host, including the host's own
    * @param plugin whether the container runs through which docker uses weave
+   * @param proxy whether the container runs that a launch starts between the router and the plugin
    * @param updateCheck whether it contacts Weaveworks to check for updates
    */
   record Router(
@@ -43,6 +45,7 @@ sealed interface WeaveState {
       boolean exposed,
       int active,
       boolean plugin,
+      boolean proxy,
       boolean updateCheck)
       implements WeaveState {}
 }

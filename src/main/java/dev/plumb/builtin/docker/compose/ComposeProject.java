@@ -1,17 +1,20 @@
 package dev.plumb.builtin.docker.compose;
 
 import dev.plumb.host.docker.DockerInspection;
+import dev.plumb.host.text.JsonView;
 import dev.plumb.json.JsonReader;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** A project as its files describe it and as docker has it, or why it cannot be compared. */
 sealed interface ComposeProject {
@@ -55,8 +58,15 @@ sealed interface ComposeProject {
    *
    * @param services by name
    * @param networks the number of its networks
+   * @param volumes the number of its volumes that {@code down --volumes} removes
+   * @param unrenamed the services of containers that still have their temporary name, by that name
    */
-  record Known(SortedMap<String, Service> services, List<Container> containers, int networks)
+  record Known(
+      SortedMap<String, Service> services,
+      List<Container> containers,
+      int networks,
+      int volumes,
+      SortedMap<String, String> unrenamed)
       implements ComposeProject {}
 
   /** The separator of the four parts of the answer. */
@@ -116,8 +126,44 @@ sealed interface ComposeProject {
         containers.add(new Container(words[1], words[2], words[3], status));
       }
     }
+    List<String> others = parts[3].lines().toList();
     return Reading.of(
-        new Known(services, containers, (int) parts[3].lines().filter(name::equals).count()));
+        new Known(
+            services,
+            containers,
+            Collections.frequency(others, name),
+            (int)
+                ownVolumes(config.get())
+                    .filter(volume -> others.contains(name + " " + volume))
+                    .count(),
+            unrenamed(config.get(), others)));
+  }
+
+  /**
+   * Compose creates a replacement as OLD-ID_NAME, and renames it once the old container is gone.
+   */
+  private static SortedMap<String, String> unrenamed(Value.Entries config, List<String> lines) {
+    SortedMap<String, String> services = new TreeMap<>();
+    for (String line : lines) {
+      String[] words = line.split(" ");
+      if (words.length == 3 && words[2].matches("[0-9a-f]{12}_.+")) {
+        String declared =
+            new JsonView(config).object("services").object(words[1]).text("container_name");
+        if (!words[2].equals(declared) && !words[2].startsWith(words[0] + "_")) {
+          services.put(words[2], words[1]);
+        }
+      }
+    }
+    return services;
+  }
+
+  /** Returns docker's names of the volumes that the files declare, except external ones. */
+  private static Stream<String> ownVolumes(Value.Entries config) {
+    Value.Entries volumes = entries(config, "volumes");
+    return volumes.map().keySet().stream()
+        .map(key -> new JsonView(entries(volumes, key)))
+        .filter(volume -> !volume.isTrue("external"))
+        .map(volume -> volume.text("name"));
   }
 
   private static SortedMap<String, Service> services(Value.Entries config, String hashes) {

@@ -34,6 +34,13 @@ public final class DockerComposeModule implements TaskModule<ComposeSpec, Compos
 
   private static final Duration LIMIT = Duration.ofMinutes(30);
 
+  // "up" does not finish an interrupted replacement, but may have replaced the container again.
+  private static final String RENAME =
+      """
+      # restore the name of
+      ! docker container inspect -- "$1" >/dev/null 2>&1 || exec docker rename -- "$1" "${1#*_}"
+      """;
+
   @Override
   public ModuleInfo<ComposeSpec> info() {
     return ModuleInfo.of(
@@ -118,11 +125,18 @@ public final class DockerComposeModule implements TaskModule<ComposeSpec, Compos
       ComposeSpec spec, Known project, Predicate<Container> runs) {
     return switch (spec.state()) {
       case ABSENT ->
-          project.containers().isEmpty() && project.networks() == 0
+          project.containers().isEmpty()
+                  && project.networks() == 0
+                  && !(spec.removeVolumes() && project.volumes() > 0)
               ? Plan.inSync()
               : Plan.of(
                   List.of(Change.of("project", "present", "absent", step(spec, spec.down()))),
-                  new Known(project.services(), List.of(), 0));
+                  new Known(
+                      project.services(),
+                      List.of(),
+                      0,
+                      spec.removeVolumes() ? 0 : project.volumes(),
+                      new TreeMap<>()));
       case PRESENT -> up(spec, project, differences(spec, project, runs, "running"), true);
       case STOPPED -> {
         SortedMap<String, String> running =
@@ -172,6 +186,9 @@ public final class DockerComposeModule implements TaskModule<ComposeSpec, Compos
                 }
               }
             });
+    unrenamed(spec, project)
+        .values()
+        .forEach(name -> differences.putIfAbsent(name, "half replaced"));
     if (spec.removeOrphans()) {
       project.containers().stream()
           .filter(container -> !project.services().containsKey(container.service()))
@@ -180,12 +197,23 @@ public final class DockerComposeModule implements TaskModule<ComposeSpec, Compos
     return differences;
   }
 
+  private static SortedMap<String, String> unrenamed(ComposeSpec spec, Known project) {
+    SortedMap<String, String> chosen = new TreeMap<>(project.unrenamed());
+    chosen
+        .values()
+        .retainAll(spec.services().isEmpty() ? project.services().keySet() : spec.services());
+    return chosen;
+  }
+
   private static Plan<ComposeProject> up(
       ComposeSpec spec, Known project, SortedMap<String, String> differences, boolean starts) {
     if (differences.isEmpty() && !spec.alwaysActs()) {
       return Plan.inSync();
     }
     List<Step> steps = new ArrayList<>(List.of(step(spec, spec.up(starts))));
+    for (String name : unrenamed(spec, project).keySet()) {
+      steps.add(new Step.Run(Command.shell(RENAME, name)));
+    }
     if (!starts) {
       steps.add(step(spec, command(spec, "stop")));
     }
@@ -222,7 +250,12 @@ public final class DockerComposeModule implements TaskModule<ComposeSpec, Compos
                 "", service.getKey(), service.getValue().hash(), starts ? "Up" : "Exited"));
       }
     }
-    return new Known(project.services(), containers, Math.max(1, project.networks()));
+    return new Known(
+        project.services(),
+        containers,
+        Math.max(1, project.networks()),
+        project.volumes(),
+        new TreeMap<>());
   }
 
   /** Returns a command for the chosen services, which may get a time to stop. */

@@ -1,6 +1,7 @@
 # title: inspect calico/node
 # A socket's file may outlive its server: only the kernel knows whether a process listens.
 
+# include process-stays.sh
 ! test -x "$1" || echo calicoctl yes
 echo "hostname $(uname -n)"
 echo "now $(date +%s)"
@@ -8,7 +9,8 @@ for plugin in calico calico-ipam; do
   socket=/run/docker/plugins/$plugin.sock
   if test -S "$socket" && grep -q " $socket\$" /proc/net/unix; then echo "socket $plugin"; fi
 done
-cat /proc/[0-9]*/comm 2>/dev/null | grep -xE 'calico-felix|bird|calico-bgp-daem' | sort -u | sed 's/^/process /'
+cat /proc/[0-9]*/comm 2>/dev/null | grep -xE 'bird|calico-bgp-daem' | sort -u | sed 's/^/process /'
+! stays calico-felix || echo process calico-felix
 # A mount keeps the file that was replaced on the host.
 if test -n "$ETCD_CA_CERT_FILE$ETCD_CERT_FILE"; then
   felix=$(grep -lsx calico-felix /proc/[0-9]*/comm | head -n 1)

@@ -6,6 +6,8 @@ test -x "$1" || { echo 'no program'; exit 0; }
 # include host/docker/fail-if-stopped.sh
 containers=$(docker inspect --type container --format '{{.Name}} {{.State.Running}}' weave weaveplugin weaveproxy weavedb)
 printf '%s\n' "$containers"
+# "weave reset" removes these after the containers.
+for link in weave vxlan-6784; do test ! -e /sys/class/net/$link || echo "link $link"; done
 printf '%s\n' "$containers" | grep -qx '/weave true' || exit 0
 IFS= read -r password
 variables=$(docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' weave)

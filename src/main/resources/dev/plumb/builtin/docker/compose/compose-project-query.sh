@@ -1,5 +1,6 @@
 # title: docker compose config
 # Arguments: the options that select the project.
+# The last part of the output has "project" for a network, "project name" for a volume, and "project service name" for a container.
 
 # include host/docker/fail-if-stopped.sh
 docker compose version >/dev/null 2>&1 || exit 126
@@ -27,4 +28,6 @@ for alone in 0 1; do
     docker compose "$@" config --no-normalize --no-consistency --hash '*' 2>/dev/null)
 done
 printf '%s\0%s\0%s\0' "$config" "$hashes" "$containers"
-docker network ls --filter label=PROJECT --format '{{.Label "PROJECT"}}'
+docker network ls --filter label=PROJECT --format '{{.Label "PROJECT"}}' || exit
+docker volume ls --filter label=PROJECT --format '{{.Label "PROJECT"}} {{.Name}}' || exit
+list '{{.Label "PROJECT"}} {{.Label "com.docker.compose.service"}} {{.Names}}'

@@ -44,6 +44,7 @@ class WeaveModuleTest {
         false,
         active,
         true,
+        true,
         false);
   }
 
@@ -88,6 +89,7 @@ class WeaveModuleTest {
                   false,
                   0,
                   false,
+                  true,
                   false))
           .needs(
               """
@@ -250,6 +252,7 @@ class WeaveModuleTest {
                       true,
                       1,
                       true,
+                      false,
                       false)));
     }
 
@@ -259,6 +262,24 @@ class WeaveModuleTest {
       weave
           .plan(ARGS, seen.state())
           .needs("update check: on -> off\n  run /usr/local/bin/weave stop\n" + LAUNCH);
+    }
+
+    @Test
+    void finishesALaunchThatStartedOnlyTheRouter() {
+      var seen = (Reading.Observed<WeaveState>) read(REPORT.replace("/weaveplugin true\n", ""));
+      weave
+          .plan(ARGS, seen.state())
+          .needs("launch: unfinished -> finished\n  run /usr/local/bin/weave stop\n" + LAUNCH);
+    }
+
+    @Test
+    void finishesAResetThatRemovedOnlyTheContainers() {
+      var seen =
+          (Reading.Observed<WeaveState>)
+              read(0, "\nlink weave\n", "Error: No such container: weave\n");
+      weave
+          .plan(with("state: absent"), seen.state())
+          .needs("router: stopped -> absent\n  run /usr/local/bin/weave reset --force\n");
     }
 
     @Test

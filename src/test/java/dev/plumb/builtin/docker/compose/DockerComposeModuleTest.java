@@ -25,7 +25,9 @@ class DockerComposeModuleTest {
     return new Known(
         new TreeMap<>(Map.of("web", new Service("a1", 1), "job", new Service("b2", 1))),
         List.of(containers),
-        containers.length == 0 ? 0 : 1);
+        containers.length == 0 ? 0 : 1,
+        0,
+        new TreeMap<>());
   }
 
   @Test
@@ -89,6 +91,56 @@ class DockerComposeModuleTest {
   }
 
   @Test
+  void removesTheVolumesThatAnInterruptedRemovalLeft() {
+    String answer =
+        """
+        {"name": "web", "volumes": {"data": {"name": "web_data"}, "old": {"name": "web_old", "external": true}}}
+        \0\0\0web web_old
+        web web_undeclared
+        """;
+    String args = "{project_src: /srv/web, state: absent, remove_volumes: true}";
+
+    compose.plan(args, read(answer)).isInSync();
+    compose.plan(args.replace("true", "false"), read(answer + "web web_data\n")).isInSync();
+    compose
+        .plan(args, read(answer + "web web_data\n"))
+        .needs(
+            """
+            project: present -> absent
+              run docker compose --project-directory /srv/web down --volumes
+            """);
+  }
+
+  @Test
+  void renamesTheContainerOfAnInterruptedReplacement() {
+    String answer =
+        """
+        {"name": "web", "services": {"app": {}, "db": {"container_name": "0123456789ab_db"}}}
+        \0app a1
+        db b2
+        \0web 1 app a1 Up 3 seconds
+        web 2 db b2 Up 3 seconds
+        \0web app 2597baabdef7_web-app-1
+        web db 0123456789ab_db
+        """;
+
+    compose
+        .plan("project_src: /srv/web", read(answer))
+        .needs(
+            """
+            app: half replaced -> running
+              run docker compose --project-directory /srv/web up --detach --
+              run restore the name of 2597baabdef7_web-app-1
+            """);
+    compose.plan("{project_src: /srv/web, services: [db]}", read(answer)).isInSync();
+  }
+
+  private static ComposeProject read(String answer) {
+    return ((Reading.Observed<ComposeProject>) ComposeProject.parse(Exec.Exited.of(0, answer, "")))
+        .state();
+  }
+
+  @Test
   void needsComposeAndReadableFiles() {
     compose
         .plan("project_src: /srv/web", new ComposeProject.NoCompose())
@@ -124,7 +176,9 @@ class DockerComposeModuleTest {
                 new Known(
                     new TreeMap<>(Map.of("web", new Service("a1", 1), "job", new Service("b2", 2))),
                     List.of(WEB, JOB),
-                    1)));
+                    1,
+                    0,
+                    new TreeMap<>())));
     assertThat(ComposeProject.parse(Exec.Exited.of(126, "", "")))
         .isEqualTo(Reading.of(new ComposeProject.NoCompose()));
   }
