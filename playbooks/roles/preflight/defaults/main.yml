@@ -64,7 +64,7 @@ preflight_ports: >-
   ${combine(
   preflight_groups?seq_contains("etcd")?then({"" + (etcd_client_port!2379): (etcd_unit!"etcd"), "" + (etcd_peer_port!2380): (etcd_unit!"etcd")}, {}),
   preflight_store?then((preflight_network == "weave")?then({"6783": "docker"}, {"179": "docker"}), {}),
-  (preflight_swarm && preflight_groups?seq_contains("docker"))?then({"2377": "docker", "7946": "docker"}, {}),
+  preflight_groups?seq_contains("docker")?then({"7946": "docker"} + preflight_swarm?then({"2377": "docker"}, {}), {}),
   preflight_groups?seq_contains("zookeeper")?then({"" + (zookeeper_client_port!2181): "zookeeper",
   "" + (zookeeper_peer_port!2888): "zookeeper", "" + (zookeeper_election_port!3888): "zookeeper"}, {}),
   preflight_groups?seq_contains("mesos_master")?then({"" + (mesos_master_port!5050): "mesos-master"}, {}),
