@@ -99,8 +99,8 @@ public record Command(
   }
 
   /**
-   * Returns a command that ignores the signals of a shutdown, which then waits for it. For short
-   * programs that change several files and start no daemon.
+   * Returns a command that ignores the signals of a shutdown, which then waits for it. For programs
+   * that start no daemon, and whose half-done work a later run cannot finish.
    */
   public Command uninterrupted() {
     return withEnvironment(Map.of(UNINTERRUPTED, "yes"));

@@ -149,7 +149,8 @@ public final class FilesystemModule implements TaskModule<FilesystemModule.Spec,
       Step grow =
           new Step.Run(
               Command.of(type == Type.XFS ? "xfs_growfs" : "resize2fs", spec.dev().value())
-                  .withTimeout(Duration.ofHours(1)));
+                  .withTimeout(Duration.ofHours(1))
+                  .uninterrupted());
       return Plan.of(
           List.of(Change.of("size", "smaller than the device", "the whole device", grow)), wanted);
     }
@@ -176,7 +177,10 @@ public final class FilesystemModule implements TaskModule<FilesystemModule.Spec,
                 "file system",
                 found.isEmpty() ? "none" : found,
                 wanted,
-                make.addIf(ext, "-F").addIf(forces, "-f").add(spec.dev().value()).step())),
+                make.addIf(ext, "-F")
+                    .addIf(forces, "-f")
+                    .add(spec.dev().value())
+                    .uninterruptedStep())),
         wanted);
   }
 

@@ -85,7 +85,7 @@ public final class LvolModule implements TaskModule<LvolModule.Spec, Lvm> {
       } else {
         create.add("-n", name()).add(volumeSize.option()).add("--", vg).add(devices());
       }
-      return create.step();
+      return create.uninterruptedStep();
     }
 
     private Step resize(String program, String... size) {
@@ -95,7 +95,7 @@ public final class LvolModule implements TaskModule<LvolModule.Spec, Lvm> {
           .add(size)
           .add("--", path())
           .add(program.equals("lvextend") ? devices() : new String[0])
-          .step();
+          .uninterruptedStep();
     }
   }
 

@@ -275,7 +275,7 @@ public final class FirewalldModule
               "permanent",
               state.permanent(),
               spec.enabled(),
-              List.of(new Step.Run(spec.command(verb, true)))));
+              List.of(new Step.Run(spec.command(verb, true).uninterrupted()))));
     }
     return Plan.of(changes, new State(spec.enabled(), spec.enabled()));
   }

@@ -348,7 +348,9 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
     }
     if (spec.state().equals(Optional.of(Firewall.RESET))) {
       return new Plan.Action<>(
-          List.of(Change.of("firewall", "as it is", "reset", Step.run("ufw", "--force", "reset"))),
+          List.of(
+              Change.of(
+                  "firewall", "as it is", "reset", whole(Command.of("ufw", "--force", "reset")))),
           Plan.CheckVerdict.CHANGES);
     }
     List<Change> changes = new ArrayList<>();
@@ -391,7 +393,8 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
     String logging = spec.logging().orElse(level);
     if (logging.equals("on") ? level.equals("off") : !logging.equals(level)) {
       policies.put("logging", logging);
-      changes.add(Change.of("logging", level, logging, Step.run("ufw", "logging", logging)));
+      changes.add(
+          Change.of("logging", level, logging, whole(Command.of("ufw", "logging", logging))));
     }
     boolean enabled =
         spec.state()
@@ -401,7 +404,7 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
     if (enabled != state.enabled()) {
       Command enable = Command.of("ufw", "--force", "enable");
       Command disable = Command.of("ufw", "disable");
-      List<Step> steps = enabled ? confirmed(enable, disable) : List.of(new Step.Run(disable));
+      List<Step> steps = enabled ? confirmed(enable, disable) : List.of(whole(disable));
       changes.add(
           Change.of(
               "firewall",
@@ -410,7 +413,7 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
               steps.toArray(Step[]::new)));
     }
     if (enabled && spec.state().equals(Optional.of(Firewall.RELOADED))) {
-      changes.add(Change.of("firewall", "enabled", "reloaded", Step.run("ufw", "reload")));
+      changes.add(Change.of("firewall", "enabled", "reloaded", whole(Command.of("ufw", "reload"))));
       return new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES);
     }
     return Plan.of(changes, new State(enabled, policies, true));
@@ -419,8 +422,13 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
   /** A change that may block packets is taken back unless plumb can still connect. */
   private static Step[] guarded(State state, boolean harmless, Command change, Command undo) {
     return harmless || !state.enabled()
-        ? new Step[] {new Step.Run(change)}
+        ? new Step[] {whole(change)}
         : confirmed(change, undo).toArray(Step[]::new);
+  }
+
+  /** ufw changes its files before the kernel, and the probe reads only one of them. */
+  private static Step whole(Command ufw) {
+    return new Step.Run(ufw.uninterrupted());
   }
 
   private static List<Step> confirmed(Command change, Command undo) {

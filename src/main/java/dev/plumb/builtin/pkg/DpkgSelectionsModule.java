@@ -103,7 +103,8 @@ public final class DpkgSelectionsModule implements TaskModule<DpkgSelectionsModu
         spec.word(),
         new Step.Run(
             Command.of("dpkg", "--set-selections")
-                .withInput(Bytes.utf8(spec.name() + " " + spec.word() + "\n"))));
+                .withInput(Bytes.utf8(spec.name() + " " + spec.word() + "\n"))
+                .uninterrupted()));
   }
 
   @Override

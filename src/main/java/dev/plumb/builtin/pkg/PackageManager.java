@@ -172,7 +172,9 @@ enum PackageManager {
   /** dnf5 before 5.4.3 refuses "--". The spec accepts no name that begins with a dash. */
   private Step run(CommandBuilder command, List<String> names) {
     boolean separated = !names.isEmpty() && this != DNF;
-    return run(command.addIf(separated, "--").add(names.toArray(String[]::new)));
+    command.addIf(separated, "--").add(names.toArray(String[]::new));
+    // Unlike dpkg, these cannot finish a transaction that was cut off.
+    return new Step.Run(command.build().withTimeout(LIMIT).uninterrupted());
   }
 
   private static Step run(CommandBuilder command) {

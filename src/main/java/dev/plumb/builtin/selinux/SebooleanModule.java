@@ -95,13 +95,14 @@ public final class SebooleanModule
   public Plan<State> plan(Spec spec, State state) {
     if (spec.ignoreSelinuxState()) {
       Step store =
-          Step.run(
-              "semanage",
-              "boolean",
-              "--modify",
-              "--noreload",
-              spec.state() ? "--on" : "--off",
-              spec.name());
+          new CommandBuilder(
+                  "semanage",
+                  "boolean",
+                  "--modify",
+                  "--noreload",
+                  spec.state() ? "--on" : "--off",
+                  spec.name())
+              .uninterruptedStep();
       return Plan.converge("at boot", state.atBoot(), spec.state(), store)
           .map(value -> new State(value, value));
     }
@@ -116,6 +117,6 @@ public final class SebooleanModule
     return new CommandBuilder("setsebool")
         .addIf(atBoot, "-P")
         .add(spec.name(), spec.state() ? "on" : "off")
-        .step();
+        .uninterruptedStep();
   }
 }

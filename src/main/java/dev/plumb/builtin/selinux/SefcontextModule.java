@@ -168,7 +168,7 @@ public final class SefcontextModule implements TaskModule<SefcontextModule.Spec,
                       "as " + wanted,
                       spec.semanage(substitute.isPresent() ? "-m" : "-a")
                           .add("-e", wanted, "--", spec.target())
-                          .step())),
+                          .uninterruptedStep())),
               with(records, spec.target() + " = " + wanted));
     }
     String type = spec.setype().orElseThrow();
@@ -194,7 +194,7 @@ public final class SefcontextModule implements TaskModule<SefcontextModule.Spec,
                         .option("-s", spec.seuser())
                         .option("-r", spec.selevel())
                         .add("--", spec.target())
-                        .step())),
+                        .uninterruptedStep())),
             with(
                 records,
                 "%s %s %s"
@@ -213,7 +213,9 @@ public final class SefcontextModule implements TaskModule<SefcontextModule.Spec,
                   "contexts",
                   "as " + substitute.get(),
                   "own",
-                  spec.semanage("-d").add("-e", substitute.get(), "--", spec.target()).step())),
+                  spec.semanage("-d")
+                      .add("-e", substitute.get(), "--", spec.target())
+                      .uninterruptedStep())),
           new Semanage.Records(records.enabled(), List.of(), List.of()));
     }
     if (rule.isEmpty()) {
@@ -230,7 +232,7 @@ public final class SefcontextModule implements TaskModule<SefcontextModule.Spec,
                     "context",
                     rule.get().text(),
                     "absent",
-                    spec.semanage("-d").add("--", spec.target()).step())),
+                    spec.semanage("-d").add("--", spec.target()).uninterruptedStep())),
             new Semanage.Records(records.enabled(), List.of(), List.of()));
   }
 

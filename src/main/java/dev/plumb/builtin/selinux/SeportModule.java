@@ -61,7 +61,7 @@ public final class SeportModule implements TaskModule<SeportModule.Spec, Semanag
           .add(action)
           .addIf(withType, "-t", setype)
           .add("-p", protocol(), port)
-          .step();
+          .uninterruptedStep();
     }
   }
 

@@ -77,6 +77,6 @@ public final class Apache2ModuleModule implements TaskModule<Apache2ModuleModule
         new CommandBuilder(wanted ? "a2enmod" : "a2dismod")
             .addIf(spec.force(), "--force")
             .add("--quiet", spec.name())
-            .step());
+            .uninterruptedStep());
   }
 }
