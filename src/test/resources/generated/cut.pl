@@ -1,9 +1,10 @@
-# Signals the shell that has the host's lock together with its children, as a shutdown does: cut.pl SIGNAL MOMENT
-# A moment is a sample that finds the shell at work. Prints "cut", or the number of moments if the run had fewer.
+# Signals the shell that has the host's lock together with its children, as a shutdown does: cut.pl SIGNAL MOMENT KIND
+# A moment is a sample that finds the shell at work; with the kind "processes", one that finds a new process.
+# Prints "cut", or the number of moments if the run had fewer.
 use strict;
 use warnings;
 
-my ($signal, $moment) = @ARGV;
+my ($signal, $moment, $kind) = @ARGV;
 
 sub content {
     open(my $file, '<', $_[0]) or return '';
@@ -12,6 +13,8 @@ sub content {
 
 sub children { return map { split ' ', content($_) } glob "/proc/$_[0]/task/*/children" }
 
+sub descendants { return map { ($_, descendants($_)) } children($_[0]) }
+
 # A stopped process starts no further child.
 sub stop_tree {
     my ($process) = @_;
@@ -19,16 +22,22 @@ sub stop_tree {
     return $process, map { stop_tree($_) } children($process);
 }
 
-sub pause { select undef, undef, undef, 0.002 }
+# On a busy machine the task is slower, and frequent samples would take its share of the processors.
+my ($load) = content('/proc/loadavg') =~ /^(\d+)/;
+my $interval = 0.002 * (1 + int($load / 5));
+
+sub pause { select undef, undef, undef, $interval }
 
 alarm 900;
 my $holder;
 pause until ($holder) = content('/run/plumb/lock') =~ /^(\d+) /;
 my $moments = 0;
+my %seen;
 while (content("/proc/$holder/cmdline")) {
     # A step that reads a stream has a separate shell.
     my @shells = grep { content("/proc/$_/cmdline") } map { /plumb\.(\d+)\./ } glob '/dev/shm/plumb.*';
-    if (grep({ children($_) } @shells) && ++$moments == $moment) {
+    my $counts = $kind eq 'processes' ? grep({ !$seen{$_}++ } map { descendants($_) } @shells) : grep({ children($_) } @shells);
+    if ($counts && ++$moments == $moment) {
         my @all = map { stop_tree($_) } @shells;
         kill $signal, @all;
         kill 'CONT', @all;

@@ -1,13 +1,11 @@
 package dev.plumb.lab;
 
+import static dev.plumb.lab.InterruptionCase.FILES;
 import static dev.plumb.lab.LabHosts.output;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.plumb.cli.InProcess;
-import dev.plumb.diagnostic.Diagnostics;
-import dev.plumb.diagnostic.SourceText;
-import dev.plumb.playbook.yaml.YamlReader;
-import dev.plumb.value.Value;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -38,16 +36,16 @@ import org.junit.jupiter.api.io.TempDir;
 class InterruptionsLabTest {
 
   private static final String HOST = System.getProperty("plumb.host", "node1");
-  private static final Path FILES = Path.of("src/test/resources/generated");
   private static final int MOMENTS = Integer.getInteger("plumb.moments", 10);
   private static final String SIGNAL = System.getProperty("plumb.signal", "TERM");
-  private static final String FUNCTIONS = ". /root/interruptions.sh; ";
+  private static final String FUNCTIONS =
+      ". /root/interruptions.sh; . /root/interruptions-programs.sh; ";
 
   @TempDir static Path folder;
 
   @BeforeAll
   static void prepare() throws Exception {
-    for (String name : List.of("interruptions.sh", "cut.pl")) {
+    for (String name : List.of("interruptions.sh", "interruptions-programs.sh", "cut.pl")) {
       output(
           HOST,
           "cat >/root/" + name + " <<'END'\n" + Files.readString(FILES.resolve(name)) + "END");
@@ -74,23 +72,47 @@ class InterruptionsLabTest {
 
   @TestFactory
   Stream<DynamicTest> finishesWhatWasCutOff() throws IOException {
-    SourceText text = new SourceText("cases", Files.readString(FILES.resolve("interruptions.yml")));
-    Value.Entries cases = (Value.Entries) YamlReader.read(text, new Diagnostics()).orElseThrow();
     Path inventory = LabHosts.inventory();
-    return cases.map().entrySet().stream()
-        .filter(entry -> entry.getKey().matches(System.getProperty("plumb.cases", ".*")))
-        .map(entry -> new Case(entry.getKey(), (Value.Entries) entry.getValue(), inventory))
-        .map(one -> DynamicTest.dynamicTest(one.name(), one::interrupt));
+    return InterruptionCase.all().stream()
+        .filter(one -> one.name().matches(System.getProperty("plumb.cases", ".*")))
+        .map(one -> DynamicTest.dynamicTest(one.name(), () -> run(one, inventory)));
   }
 
-  private record Case(String name, Value.Entries fields, Path inventory) {
+  private static void run(InterruptionCase one, Path inventory) throws IOException {
+    one.field("skip").ifPresent(reason -> abort(one.name() + ": " + reason));
+    try (LabShell shell = new LabShell(HOST)) {
+      new Campaign(one, inventory, shell).run();
+    }
+  }
 
-    void interrupt() throws IOException {
+  private record Campaign(InterruptionCase of, Path inventory, LabShell shell) {
+
+    void run() throws IOException {
+      try {
+        onHost("set -e; rm -f /run/cut-given.tar; need " + field("needs", ""));
+        if (of.field("given").isPresent()) {
+          writePlaybook(field("given", ""));
+          apply().endedWith(0);
+        }
+        writePlaybook(of.task());
+        interrupt(of.name());
+      } catch (AssertionError failure) {
+        // The summary comes only after all cases.
+        System.out.println(of.name() + " failed: " + failure.getMessage());
+        throw failure;
+      } finally {
+        shell.run(FUNCTIONS + field("after", ":"));
+      }
+    }
+
+    private static void writePlaybook(String task) throws IOException {
       Files.writeString(
           folder.resolve("play.yml"),
-          "- hosts: %s\n  gather_facts: false\n  tasks:\n    - %s\n"
-              .formatted(HOST, field("task", "")));
-      output(HOST, begin(0));
+          "- hosts: %s\n  gather_facts: false\n  tasks:\n    - %s\n".formatted(HOST, task));
+    }
+
+    private void interrupt(String name) throws IOException {
+      onHost(begin(0));
       apply().endedWith(0);
       List<String> expected = state();
       int length = Integer.parseInt(expected.removeFirst());
@@ -100,7 +122,7 @@ class InterruptionsLabTest {
         assertThat(attempts).as("attempts to interrupt %s", name).isLessThan(4 * MOMENTS + 4);
         // One moment in each equal part of the task.
         int moment = 1 + (int) ((i + random.nextDouble()) * length / MOMENTS);
-        output(HOST, begin(moment));
+        onHost(begin(moment));
         LabHosts.Ran first = apply();
         LabHosts.Ran second = apply("--lock-timeout", "120");
         List<String> found = state();
@@ -108,10 +130,6 @@ class InterruptionsLabTest {
         String story =
             "%s, %s at %d of %d:%n%s%nThen:%n%s"
                 .formatted(name, SIGNAL, moment, length, first.out(), second.out());
-        if (!second.succeeded() || !expected.equals(found)) {
-          // The summary comes only after all cases.
-          System.out.println(story + differences(expected, found));
-        }
         assertThat(second.status()).as(story).isZero();
         assertThat(differences(expected, found)).as(story).isEmpty();
         if (cut.equals("cut")) {
@@ -140,24 +158,27 @@ class InterruptionsLabTest {
     }
 
     private String begin(int moment) {
-      return FUNCTIONS
-          + """
+      return """
           rm -rf /srv/cut /run/plumb/lock; mkdir /srv/cut; cd /srv/cut
           { %s; } >/dev/null 2>&1
-          cd /; setsid perl /root/cut.pl %s %d </dev/null >/run/cut 2>&1 &
+          cd /; setsid perl /root/cut.pl %s %d %s </dev/null >/run/cut 2>&1 &
           """
-              .formatted(field("before", ":"), SIGNAL, moment);
+          .formatted(field("before", ":"), SIGNAL, moment, field("moments", "time"));
     }
 
     /** Returns the output of cut.pl, and the state of the host. */
-    private List<String> state() {
+    private List<String> state() throws IOException {
       String line =
           """
           timeout 60 sh -c 'until [ -s /run/cut ]; do sleep 0.1; done' || echo 'no change was made'
           cat /run/cut; state '%s'; cd /srv/cut; { %s; } 2>&1; :
           """
               .formatted(field("random", "^$"), field("state", ":"));
-      return new ArrayList<>(output(HOST, FUNCTIONS + line).lines().toList());
+      return new ArrayList<>(onHost(line).lines().toList());
+    }
+
+    private String onHost(String text) throws IOException {
+      return shell.run(FUNCTIONS + text).endedWith(0).out();
     }
 
     private LabHosts.Ran apply(String... more) {
@@ -172,7 +193,7 @@ class InterruptionsLabTest {
     }
 
     private String field(String key, String otherwise) {
-      return fields.get(key).map(Value::toString).orElse(otherwise);
+      return of.field(key).orElse(otherwise);
     }
   }
 }

@@ -80,6 +80,11 @@ public final class LabHosts {
     return run(process(Path.of("lab/lab"), words));
   }
 
+  /** Starts a command of {@code plumb lab}, with both outputs in one stream. */
+  static Process start(String... words) throws IOException {
+    return process(Path.of("lab/lab"), words).redirectErrorStream(true).start();
+  }
+
   /** Runs the launcher in a directory. */
   static Ran launch(Path directory, String... words) {
     return run(process(Path.of("plumb").toAbsolutePath(), words).directory(directory.toFile()));
