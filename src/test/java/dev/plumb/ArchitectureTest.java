@@ -684,10 +684,8 @@ class ArchitectureTest {
                   named(
                       "dev.plumb.process.ProcessEnvironment",
                       "dev.plumb.process.ProcessEnvironment$ConsolePrompter",
-                      // The main classes of other processes.
-                      "dev.plumb.cli.startup.TrainingSshServer",
-                      // It passes on what the warm process has masked.
-                      "dev.plumb.warm.WarmClient")))
+                      // The main class of another process.
+                      "dev.plumb.cli.startup.TrainingSshServer")))
           .should()
           .accessField(System.class, "in")
           .orShould()

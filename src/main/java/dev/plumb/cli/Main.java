@@ -18,6 +18,10 @@ public final class Main {
     Locale.setDefault(Locale.US);
     URL.setURLStreamHandlerFactory(Main::handler); // startup: no-http-handler
     int status = new Cli(ProcessEnvironment.ofProcess()).run(args);
+    // System.exit searches all jars for a logger, but only it writes the start-up cache.
+    if (args.length == 0 || !args[0].equals("train")) { // startup: halt
+      Runtime.getRuntime().halt(status);
+    }
     System.exit(status);
   }
 

@@ -283,7 +283,7 @@ final class Shell implements AutoCloseable {
           case BackgroundReader.ReadResult.TimedOut() -> {
             if (looksFirst) {
               killer.kill(this, inFlight, true);
-              untilLook = untilLook.multipliedBy(2);
+              untilLook = untilLook.plus(untilLook);
               look = System.nanoTime() + untilLook.toNanos();
             } else if (late == inFlight || inFlight == script.size()) {
               broken = Optional.of("another command on the same shell did not end in time");

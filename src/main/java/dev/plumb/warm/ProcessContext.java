@@ -1,18 +1,22 @@
 package dev.plumb.warm;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * What a process inherits beyond its variables and descriptors, and cannot take over from another
- * one. The client uses this class, so it needs few others.
+ * one. Two processes have equal descriptions if a run does the same in both.
  */
 final class ProcessContext {
+
+  private static final Path SELF = Path.of("/proc/self");
+  private static final boolean HAS_PROC = Files.exists(SELF.resolve("status"));
 
   private static final List<String> STATUS =
       List.of("Umask", "Uid", "Gid", "Groups", "CapEff", "NoNewPrivs", "Seccomp");
@@ -22,39 +26,78 @@ final class ProcessContext {
 
   private ProcessContext() {}
 
-  /** Returns a text that is equal for two processes if a run does the same in both. */
-  static String describe() throws IOException {
+  /** Describes this process. */
+  static String ofThis() throws IOException {
+    Path jar = Path.of(System.getProperty("java.class.path"));
+    String build = build(Path.of(System.getProperty("java.home")), jar);
+    if (HAS_PROC) {
+      return build + describe(SELF);
+    }
+    // As in the launcher.
+    Process shell =
+        new ProcessBuilder("/bin/sh", "-c", "umask; id; ulimit -Ha; ls -di . /").start();
+    return build + new String(shell.getInputStream().readAllBytes(), WarmRequest.ENCODING).strip();
+  }
+
+  /** Describes the process that a launcher would become. */
+  static String ofLauncher(long processId, WarmRequest request) throws IOException {
+    return build(request.jdk(), request.jar())
+        + (HAS_PROC ? describe(directory(processId)) : request.context().strip());
+  }
+
+  /** Returns whether a process has a file open, or the system does not tell. */
+  static boolean hasOpen(long processId, Path file) {
+    if (!HAS_PROC) {
+      return true;
+    }
+    String wanted = identity(file);
+    try (Stream<Path> open = Files.list(directory(processId).resolve("fd"))) {
+      return open.anyMatch(each -> identity(each).equals(wanted));
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  private static Path directory(long processId) {
+    return SELF.resolveSibling(Long.toString(processId));
+  }
+
+  private static String build(Path jdk, Path jar) throws IOException {
+    return jdk.resolve("bin/java").toRealPath() + " " + jar + " " + jar.toFile().lastModified();
+  }
+
+  private static String describe(Path process) throws IOException {
     StringBuilder text = new StringBuilder();
     // Not only by name: another directory may have that by now.
-    text.append(Path.of("").toAbsolutePath()).append(identity(".")).append(identity("/"));
-    text.append(System.getProperty("java.home"));
-    for (String jar : System.getProperty("java.class.path").split(File.pathSeparator)) {
-      text.append(jar).append(new File(jar).lastModified());
+    for (String name : List.of("cwd", "root")) {
+      Path link = process.resolve(name);
+      text.append(Files.readSymbolicLink(link)).append(identity(link));
     }
-    if (!Files.exists(Path.of("/proc/self/status"))) {
-      Process shell = new ProcessBuilder("/bin/sh", "-c", "umask; id; ulimit -a").start();
-      return text + new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    }
-    for (String line : proc("status").split("\n")) {
+    for (String line : read(process, "status").split("\n")) {
       if (STATUS.contains(line.substring(0, Math.max(0, line.indexOf(':'))))) {
         text.append(line);
       }
     }
-    String stat = proc("stat");
-    text.append(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[NICE]).append(proc("limits"));
+    String stat = read(process, "stat");
+    text.append(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[NICE]);
+    // Every JVM raises the soft limit of open files to the hard one.
+    text.append(read(process, "limits").replaceFirst("Max open files +\\w+ +", ""));
     for (String namespace : List.of("mnt", "net", "pid", "user", "uts")) {
-      Path link = Path.of("/proc/self/ns", namespace);
+      Path link = process.resolve("ns").resolve(namespace);
       text.append(Files.isSymbolicLink(link) ? Files.readSymbolicLink(link) : "");
     }
     return text.toString();
   }
 
-  private static String identity(String directory) throws IOException {
-    return String.valueOf(
-        Files.readAttributes(Path.of(directory), BasicFileAttributes.class).fileKey());
+  private static String identity(Path file) {
+    try {
+      return Objects.toString(Files.readAttributes(file, BasicFileAttributes.class).fileKey());
+    } catch (IOException _) {
+      return file.toString();
+    }
   }
 
-  private static String proc(String name) throws IOException {
-    return Files.readString(Path.of("/proc/self", name), StandardCharsets.ISO_8859_1);
+  private static String read(Path process, String name) throws IOException {
+    return Files.readString(process.resolve(name), StandardCharsets.ISO_8859_1);
   }
 }

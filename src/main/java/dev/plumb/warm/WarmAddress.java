@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Where the server of a working directory listens: a file whose path contains that of the directory
- * and whose text is the path of a socket, which must be short. The launcher reads the file.
+ * and whose text is the stem of the server's named pipes. The launcher reads the file.
  *
  * @param folder only for this user
  */
@@ -44,23 +44,49 @@ record WarmAddress(Path folder, Path file) {
     }
   }
 
-  Path newSocket() throws IOException {
+  /** Returns the pipe on which launchers write their process ids, each as a line. */
+  static Path calls(Path stem) {
+    return Path.of(stem + ".calls");
+  }
+
+  /** Returns the pipe that the server only keeps open: its end tells launchers of the server's. */
+  static Path alive(Path stem) {
+    return Path.of(stem + ".alive");
+  }
+
+  /** Creates the pipes of this process, and returns their stem. */
+  Path createPipes() throws IOException {
     Files.createDirectories(file.resolveSibling(""), PRIVATE);
-    return folder.resolve(ProcessHandle.current().pid() + ".socket");
+    Path stem = folder.resolve(Long.toString(ProcessHandle.current().pid()));
+    removePipes(stem);
+    Process mkfifo =
+        new ProcessBuilder("mkfifo", "-m", "600", calls(stem).toString(), alive(stem).toString())
+            .redirectErrorStream(true)
+            .start();
+    String problem = new String(mkfifo.getInputStream().readAllBytes(), WarmRequest.ENCODING);
+    if (mkfifo.onExit().join().exitValue() != 0) {
+      throw new IOException(problem.strip());
+    }
+    return stem;
   }
 
   /** Replaces the file of an earlier server. */
-  void publish(Path socket) throws IOException {
-    Path complete = Path.of(socket + ".new");
-    Files.writeString(complete, socket.toString());
+  void publish(Path stem) throws IOException {
+    Path complete = Path.of(stem + ".new");
+    Files.writeString(complete, stem.toString());
     Files.move(complete, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /** Removes the file unless it is that of a later server. */
-  void remove(Path socket) throws IOException {
-    if (Files.exists(file) && Files.readString(file).equals(socket.toString())) {
+  /** Removes the pipes, and the file unless a later server has replaced it. */
+  void remove(Path stem) throws IOException {
+    if (Files.exists(file) && Files.readString(file).equals(stem.toString())) {
       Files.deleteIfExists(file);
     }
-    Files.deleteIfExists(socket);
+    removePipes(stem);
+  }
+
+  private static void removePipes(Path stem) throws IOException {
+    Files.deleteIfExists(calls(stem));
+    Files.deleteIfExists(alive(stem));
   }
 }

@@ -1,7 +1,9 @@
 package dev.plumb.warm;
 
+import dev.plumb.process.ProcessEnvironment.Terminals;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -9,39 +11,59 @@ import java.util.TreeMap;
 /**
  * What a command gets from its caller.
  *
- * @param terminals four numbers: 1 if standard output is a terminal, the same for standard error,
- *     and the rows and columns of the terminal or 0
- * @param context what {@link ProcessContext} describes
+ * @param isInteractive whether standard input and output are a terminal
+ * @param hasOneOutput whether standard output and standard error are the same file
+ * @param context on a system without /proc, what the launcher says of itself
  */
 record WarmRequest(
-    List<String> command, Map<String, String> variables, String terminals, String context) {
+    Terminals terminals,
+    boolean isInteractive,
+    boolean hasOneOutput,
+    Path jdk,
+    Path jar,
+    String context,
+    List<String> command,
+    Map<String, String> variables) {
 
-  private static final String END = "\0";
+  /** By which the JVM decodes its own arguments and variables. */
+  static final Charset ENCODING = Charset.forName(System.getProperty("sun.jnu.encoding"));
 
-  /** Neither words nor variables contain a NUL. */
-  void send(WarmChannel channel) throws IOException {
-    StringBuilder all = new StringBuilder(terminals);
-    all.append(END).append(context).append(END).append(command.size());
-    command.forEach(word -> all.append(END).append(word));
-    variables.forEach((name, value) -> all.append(END).append(name).append('=').append(value));
-    channel.send(WarmChannel.COMMAND, all.toString());
-  }
+  private static final int HEADER = 6;
 
-  /** Reads what follows {@link WarmChannel#COMMAND}. */
-  static WarmRequest receive(WarmChannel channel) throws IOException {
-    List<String> all = List.of(channel.text().split(END, -1));
-    int variables = 3 + Integer.parseInt(all.get(2));
-    Map<String, String> byName = new TreeMap<>();
-    for (String variable : all.subList(variables, all.size())) {
+  /**
+   * Reads fields that each end in a NUL: the kinds of the streams as letters, the rows and columns
+   * of the terminal, the JDK, the jar, the context, the number of words, the words, the variables.
+   *
+   * @throws IOException if the launcher was killed while it wrote
+   */
+  static WarmRequest parse(byte[] bytes) throws IOException {
+    List<String> fields = List.of(new String(bytes, ENCODING).split("\0", -1));
+    int words = fields.size() > HEADER ? HEADER + Integer.parseInt(fields.get(HEADER - 1)) : -1;
+    if (words < 0 || fields.size() <= words) {
+      throw new IOException("The request is incomplete");
+    }
+    Map<String, String> variables = new TreeMap<>();
+    for (String variable : fields.subList(words, fields.size() - 1)) {
       // The first character belongs to the name.
       int end = variable.indexOf('=', 1);
-      byName.put(variable.substring(0, end), variable.substring(end + 1));
+      if (end > 0) {
+        variables.put(variable.substring(0, end), variable.substring(end + 1));
+      }
     }
+    String streams = fields.get(0);
+    String[] size = fields.get(1).split(" ");
     return new WarmRequest(
-        new ArrayList<>(all.subList(3, variables)), byName, all.getFirst(), all.get(1));
-  }
-
-  int terminal(int index) {
-    return Integer.parseInt(terminals.split(" ")[index]);
+        new Terminals(
+            streams.contains("o"),
+            streams.contains("e"),
+            Integer.parseInt(size[1]),
+            Integer.parseInt(size[0])),
+        streams.contains("i") && streams.contains("o"),
+        streams.contains("s"),
+        Path.of(fields.get(2)),
+        Path.of(fields.get(3)),
+        fields.get(4),
+        fields.subList(HEADER, words),
+        variables);
   }
 }

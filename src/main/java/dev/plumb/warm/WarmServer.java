@@ -2,31 +2,30 @@ package dev.plumb.warm;
 
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.process.Prompter;
-import dev.plumb.process.Signals;
+import java.io.BufferedReader;
+import java.io.FileReader;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.StandardProtocolFamily;
+import java.io.RandomAccessFile;
 import java.net.UnixDomainSocketAddress;
-import java.nio.channels.ClosedChannelException;
-import java.nio.channels.ServerSocketChannel;
+import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.ToIntBiFunction;
-import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the commands of {@link WarmClient}, one at a time, until it was idle for a while. */
+/** Runs the commands of launchers, one at a time, until it was idle for a while. */
 public final class WarmServer implements Prompter {
 
   /** Variables that differ between terminals and runs, and that programs of a run do not need. */
@@ -48,14 +47,20 @@ public final class WarmServer implements Prompter {
           "WINDOWID",
           "XDG_SESSION_ID");
 
+  /** A line among the calls. */
+  private static final String STOP = "stop";
+
+  /** What ends a server of plumb 0.1.0, which listens on a socket. */
+  private static final byte[] STOP_OF_SOCKETS = {10, 0, 0, 0, 0};
+
   private final ProcessEnvironment own;
   private final ToIntBiFunction<ProcessEnvironment, String[]> plumb;
   private final KeptHosts hosts = KeptHosts.ofUser();
   private final Semaphore free = new Semaphore(1);
-  private final BlockingQueue<Optional<String>> answers = new LinkedBlockingQueue<>();
+  private final CountDownLatch ending = new CountDownLatch(1);
 
-  /** The client whose command runs. Connections of earlier runs ask it for passwords, too. */
-  private volatile @Nullable WarmChannel client;
+  /** The call whose command runs. Connections of earlier runs ask it for passwords, too. */
+  private volatile @Nullable WarmCall client;
 
   private volatile long lastUse = System.nanoTime();
 
@@ -82,87 +87,114 @@ public final class WarmServer implements Prompter {
   }
 
   private static void stop(Path address) throws IOException {
-    try (SocketChannel server =
-        SocketChannel.open(UnixDomainSocketAddress.of(Files.readString(address)))) {
-      new WarmChannel(server).send(WarmChannel.STOP, "");
-    } catch (IOException _) {
-      // It was killed.
-      Files.deleteIfExists(address);
+    Path stem = Path.of(Files.readString(address));
+    if (Files.exists(WarmAddress.calls(stem))) {
+      // Opened also for reading, it does not wait for a server that was killed.
+      try (RandomAccessFile calls = new RandomAccessFile(WarmAddress.calls(stem).toFile(), "rw")) {
+        calls.write((STOP + "\n").getBytes(StandardCharsets.UTF_8));
+      }
+    } else {
+      try (SocketChannel server = SocketChannel.open(UnixDomainSocketAddress.of(stem))) {
+        server.write(ByteBuffer.wrap(STOP_OF_SOCKETS));
+      } catch (IOException _) {
+        // It was killed.
+      }
     }
+    Files.deleteIfExists(address);
   }
 
   /**
    * Serves the working directory until no command came for some time.
    *
-   * @throws IOException if the socket cannot be created
+   * @throws IOException if the pipes cannot be created
    */
   public void serve(Duration idle) throws IOException {
     WarmAddress address = WarmAddress.of(own);
-    String context = ProcessContext.describe();
-    Path socket = address.newSocket();
-    try (ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-      listener.bind(UnixDomainSocketAddress.of(socket));
-      Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-------"));
-      address.publish(socket);
-      Thread.ofPlatform().daemon().start(() -> closeWhenIdle(listener, idle));
-      while (true) {
-        SocketChannel next = listener.accept();
-        Thread.ofPlatform().daemon().start(() -> answer(next, listener, context));
+    String context = ProcessContext.ofThis();
+    Path stem = address.createPipes();
+    try (RandomAccessFile _ = new RandomAccessFile(WarmAddress.alive(stem).toFile(), "rw");
+        RandomAccessFile calls = new RandomAccessFile(WarmAddress.calls(stem).toFile(), "rw")) {
+      BufferedReader lines = new BufferedReader(new FileReader(calls.getFD()));
+      Thread.ofPlatform().daemon().start(() -> listen(lines, stem, context));
+      address.publish(stem);
+      try {
+        awaitEnd(idle);
+      } finally {
+        // Before the launchers learn of the end: they may leave a new server.
+        address.remove(stem);
       }
-    } catch (ClosedChannelException _) {
       hosts.closeAll();
-    } finally {
-      address.remove(socket);
     }
   }
 
-  private void closeWhenIdle(ServerSocketChannel listener, Duration idle) {
+  /** Returns when the server must end; no command runs or begins afterwards. */
+  private void awaitEnd(Duration idle) {
     try {
       while (true) {
-        TimeUnit.SECONDS.sleep(1);
-        // No command begins between the test and the close.
+        boolean ends = ending.await(1, TimeUnit.SECONDS);
         free.acquire();
-        if (System.nanoTime() - lastUse >= idle.toNanos()) {
-          listener.close();
+        if (ends || System.nanoTime() - lastUse >= idle.toNanos()) {
           return;
         }
         free.release();
       }
-    } catch (IOException | InterruptedException e) {
-      throw new IllegalStateException(e);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
     }
   }
 
-  /** Runs the command of a client. Another one that comes meanwhile runs without this server. */
-  private void answer(SocketChannel socket, ServerSocketChannel listener, String context) {
-    try (socket) {
-      String user = socket.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
-      if (!user.equals(System.getProperty("user.name"))) {
-        return;
-      }
-      WarmChannel channel = new WarmChannel(socket);
-      int message = channel.receive();
-      if (message == WarmChannel.STOP) {
-        // After the current command.
-        free.acquireUninterruptibly();
-        listener.close();
-      } else if (message == WarmChannel.COMMAND && free.tryAcquire()) {
-        try {
-          WarmRequest request = WarmRequest.receive(channel);
-          if (!request.context().equals(context)
-              || !relevant(request.variables()).equals(relevant(own.variables()))) {
-            listener.close();
-          } else if (!CallerFiles.areNeeded(request, own.workingDirectory())) {
-            hosts.closeIfOutdated();
-            run(request, channel);
-          }
-        } finally {
-          lastUse = System.nanoTime();
-          free.release();
+  private void listen(BufferedReader calls, Path stem, String context) {
+    try {
+      for (String line = calls.readLine(); line != null; line = calls.readLine()) {
+        if (line.equals(STOP)) {
+          break;
         }
+        long caller = Long.parseLong(line);
+        Thread.ofPlatform().daemon().start(() -> answer(stem, caller, context));
       }
     } catch (IOException _) {
-      // The client has ended.
+      // The server is ending.
+    } finally {
+      ending.countDown();
+    }
+  }
+
+  /** Runs the command of a launcher. Another one that comes meanwhile runs without this server. */
+  private void answer(Path stem, long caller, String context) {
+    try (WarmCall call = new WarmCall(Path.of(stem + "." + caller), caller)) {
+      if (ending.getCount() == 0 || !free.tryAcquire()) {
+        call.refuse();
+        return;
+      }
+      try {
+        if (accepts(call, caller, context)) {
+          hosts.closeIfOutdated();
+          run(call);
+        } else {
+          call.refuse();
+        }
+      } finally {
+        lastUse = System.nanoTime();
+        free.release();
+      }
+    } catch (IOException _) {
+      // The launcher has ended.
+    }
+  }
+
+  /** A command that inherits something else also ends this server, and leaves a new one. */
+  private boolean accepts(WarmCall call, long caller, String context) {
+    WarmRequest request = call.request();
+    try {
+      if (!call.hasProcessId()
+          || !ProcessContext.ofLauncher(caller, request).equals(context)
+          || !relevant(request.variables()).equals(relevant(own.variables()))) {
+        ending.countDown();
+        return false;
+      }
+      return !CallerFiles.areNeeded(request, own.workingDirectory());
+    } catch (IOException _) {
+      return false;
     }
   }
 
@@ -172,56 +204,30 @@ public final class WarmServer implements Prompter {
     return relevant;
   }
 
-  private void run(WarmRequest request, WarmChannel channel) throws IOException {
-    client = channel;
-    answers.clear();
-    channel.send(WarmChannel.STARTED, "");
-    // Until the socket is closed.
-    Thread.ofPlatform().daemon().start(() -> listen(channel));
+  private void run(WarmCall call) throws IOException {
+    WarmRequest request = call.request();
+    ProcessEnvironment environment =
+        ProcessEnvironment.of(
+                output(WarmCall::out),
+                output(WarmCall::err),
+                request.terminals(),
+                request.variables(),
+                own.workingDirectory(),
+                own.home(),
+                this)
+            .withConnections(hosts);
+    call.start();
+    int status;
+    client = call;
     try {
-      ProcessEnvironment environment =
-          ProcessEnvironment.of(
-                  output(WarmChannel.OUT),
-                  output(WarmChannel.ERR),
-                  new ProcessEnvironment.Terminals(
-                      request.terminal(0) == 1,
-                      request.terminal(1) == 1,
-                      request.terminal(3),
-                      request.terminal(2)),
-                  request.variables(),
-                  own.workingDirectory(),
-                  own.home(),
-                  this)
-              .withConnections(hosts);
-      int status = plumb.applyAsInt(environment, request.command().toArray(String[]::new));
-      client = null;
-      channel.send(WarmChannel.ENDED, Integer.toString(status));
+      status = plumb.applyAsInt(environment, request.command().toArray(String[]::new));
     } finally {
       client = null;
     }
+    call.end(status);
   }
 
-  /** Receives signals and answers while a command runs. */
-  private void listen(WarmChannel channel) {
-    try {
-      for (int message = channel.receive(); message >= 0; message = channel.receive()) {
-        String text = channel.text();
-        switch (message) {
-          case WarmChannel.INTERRUPT -> Signals.raise("INT");
-          case WarmChannel.ANSWER -> answers.add(Optional.of(text));
-          default -> answers.add(Optional.empty());
-        }
-      }
-    } catch (IOException _) {
-      // As at the end of the messages.
-    }
-    if (client == channel) {
-      answers.add(Optional.empty());
-      Signals.raise("INT");
-    }
-  }
-
-  private OutputStream output(int message) {
+  private OutputStream output(Function<WarmCall, OutputStream> stream) {
     return new OutputStream() {
       @Override
       public void write(int one) throws IOException {
@@ -230,34 +236,23 @@ public final class WarmServer implements Prompter {
 
       @Override
       public void write(byte[] bytes, int offset, int length) throws IOException {
-        WarmChannel to = client;
+        WarmCall to = client;
         if (to != null) {
-          to.send(message, bytes, offset, length);
+          stream.apply(to).write(bytes, offset, length);
         }
       }
     };
   }
 
   @Override
-  public synchronized Optional<String> prompt(String text, boolean hidden) {
-    WarmChannel to = client;
-    if (to == null) {
-      return Optional.empty();
-    }
-    try {
-      to.send(hidden ? WarmChannel.PROMPT_HIDDEN : WarmChannel.PROMPT, text);
-      return answers.take();
-    } catch (IOException _) {
-      return Optional.empty();
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      return Optional.empty();
-    }
+  public Optional<String> prompt(String text, boolean hidden) {
+    WarmCall to = client;
+    return to == null ? Optional.empty() : to.prompt(text, hidden);
   }
 
-  /** An empty question only asks whether there is a terminal. */
   @Override
   public boolean isInteractive() {
-    return prompt("", false).isPresent();
+    WarmCall to = client;
+    return to != null && to.isInteractive();
   }
 }

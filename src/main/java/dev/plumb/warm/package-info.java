@@ -1,7 +1,6 @@
 /**
  * A process that stays after a run with {@code --warm} and does the next ones for it. The launcher
- * starts {@link dev.plumb.warm.WarmClient}, which passes a command to {@link
- * dev.plumb.warm.WarmServer} ({@code docs/adr/0151-warm-process.md}).
+ * passes a command to {@link dev.plumb.warm.WarmServer} ({@code docs/adr/0151-warm-process.md}).
  */
 @NullMarked
 package dev.plumb.warm;

@@ -1,230 +1,287 @@
 package dev.plumb.warm;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.plumb.cli.Main;
-import dev.plumb.process.PlumbProcess;
+import dev.plumb.process.UnpackedPlumb;
 import dev.plumb.transport.ssh.OpenSshServer;
-import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Separate processes, as a launcher starts them. */
+/** The launcher with a warm process. */
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WarmProcessTest {
 
+  private static final String PLAIN = "exec \"$@\"";
+
   @TempDir private Path folder;
+  @TempDir private Path home;
+  private UnpackedPlumb plumb;
   private Path address;
   private OpenSshServer sshd;
   private Process server;
-  private String[] options = {};
+  private List<String> options = List.of();
 
   @BeforeEach
   void start() throws Exception {
+    plumb = UnpackedPlumb.in(home);
     sshd = OpenSshServer.start(Files.createDirectory(folder.resolve("sshd")));
     Path key = OpenSshServer.keygen(folder, "key", "-t", "ed25519", "-N", "");
     sshd.authorize(Files.readString(folder.resolve("key.pub")).strip());
     options =
-        new String[] {
-          "-i",
-          "127.0.0.1,",
-          "--host-keys",
-          "off",
-          "--private-key",
-          key.toString(),
-          "-e",
-          "ansible_port=" + sshd.port()
-        };
-    address = Path.of(folder + "/plumb-warm" + folder, "address");
-    server = process(Main.class, "warm", "serve", "1m");
-    for (int i = 0; i < 600 && !Files.exists(address); i++) {
-      Thread.sleep(100);
-    }
+        List.of(
+            "-i",
+            "127.0.0.1,",
+            "--host-keys",
+            "off",
+            "--private-key",
+            key.toString(),
+            "-e",
+            "ansible_port=" + sshd.port());
+    address = Path.of(home + "/plumb-warm" + folder, "address");
+    server = shell(PLAIN, List.of("warm", "serve", "5m")).start();
+    await(address);
   }
 
   @AfterEach
-  void stop() {
+  void stop() throws IOException {
     server.destroyForcibly();
     sshd.close();
+    Files.delete(home.resolve("runtime"));
   }
 
-  private Process process(Class<?> main, String... args) throws IOException {
-    ProcessBuilder builder = PlumbProcess.of(main, folder, List.of(), args);
-    builder.environment().put("XDG_RUNTIME_DIR", folder.toString());
-    return builder.start();
+  private static void await(Path file) throws InterruptedException {
+    while (!Files.exists(file)) {
+      Thread.sleep(50);
+    }
   }
 
-  private Process client(String... args) throws IOException {
-    List<String> all = new ArrayList<>(List.of("" + address, folder + "/launcher", "0 0 0 0"));
-    all.addAll(List.of(args));
-    all.addAll(List.of(options));
-    return process(WarmClient.class, all.toArray(String[]::new));
+  private ProcessBuilder shell(String script, List<String> args) {
+    ProcessBuilder builder = plumb.inShell(script, folder, args);
+    builder.environment().put("XDG_RUNTIME_DIR", home.toString());
+    builder.environment().remove("PLUMB_WARM");
+    return builder;
+  }
+
+  private ProcessBuilder client(String script, String... args) {
+    List<String> all = new ArrayList<>(List.of(args));
+    all.addAll(options);
+    return shell(script, all);
   }
 
   private static String output(Process process) throws IOException {
     return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
   }
 
+  private static void readUntil(String text, Process process) throws IOException {
+    StringBuilder read = new StringBuilder();
+    while (read.indexOf(text) < 0) {
+      int next = process.getInputStream().read();
+      assertThat(next).as("%s", read).isNotNegative();
+      read.append((char) next);
+    }
+  }
+
   private void playbook(String task) throws IOException {
     Files.writeString(folder.resolve("site.yml"), "- hosts: all\n  tasks:\n    - " + task + "\n");
   }
 
-  @Test
-  void runsCommandsWithOneLogin() throws Exception {
-    playbook("{file: {path: /, state: directory}}");
+  /** Returns whether the launcher starts a JVM for a check, which prints its ancestors. */
+  private boolean runsCold(String script, String... more) throws Exception {
+    Files.writeString(
+        folder.resolve("local.yml"),
+        """
+        - hosts: localhost
+          connection: local
+          tasks:
+            - shell: 'p=$$; while [ $p -gt 1 ]; do p=$(sed -n "s/^PPid:.//p" /proc/$p/status); echo "<$p>"; done'
+              changed_when: false
+              check_mode: false
+              register: parents
+            - debug: {var: parents.stdout}
+        """);
+    List<String> args = new ArrayList<>(List.of("check", "local.yml", "-i", "localhost,"));
+    args.addAll(List.of(more));
+    Process run = shell(script, args).start();
+    String text = output(run);
+    assertThat(run.waitFor()).as(text).isZero();
+    assertThat(text).containsAnyOf("<" + run.pid() + ">", "<" + server.pid() + ">");
+    return !text.contains("<" + server.pid() + ">");
+  }
 
-    for (int i = 0; i < 3; i++) {
-      Process run = client("check", "site.yml");
+  @ParameterizedTest
+  @ValueSource(strings = {"sh", "bash --posix", "busybox sh"})
+  void runsCommandsWithOneLoginAndLeavesNoPipes(String shell) throws Exception {
+    assumeTrue(
+        shell(shell + " -c :", List.of()).start().waitFor() == 0, shell + " is not installed");
+    playbook("{debug: {msg: '${word}'}}\n    - {file: {path: /, state: directory}}");
 
-      assertThat(output(run)).contains("1 host in sync");
+    for (int i = 0; i < 2; i++) {
+      Process run =
+          client("exec " + shell + " \"$@\"", "check", "site.yml", "-e", "word='%s $x'").start();
+
+      assertThat(output(run)).contains("1 host in sync", "%s $x");
       assertThat(run.waitFor()).isZero();
     }
 
     assertThat(Files.readString(folder.resolve("sshd/log")).split("Accepted publickey")).hasSize(2);
+    try (Stream<Path> files = Files.list(home.resolve("plumb-warm"))) {
+      assertThat(files.map(Path::toString)).noneMatch(name -> name.matches(".*[.]\\d+[.]\\w+"));
+    }
   }
 
   @Test
-  void reportsTheExitStatus() throws Exception {
+  void keepsTheStreamsApartWritesBehindEarlierOutputAndReportsTheStatus() throws Exception {
     playbook("{file: {path: /no/such, state: file}}");
 
-    Process run = client("apply", "site.yml");
+    Process run =
+        client("{ echo before; \"$@\"; echo after $?; } >out 2>err", "apply", "site.yml").start();
 
-    assertThat(output(run)).contains("/no/such");
-    assertThat(run.waitFor()).isEqualTo(3);
+    assertThat(output(run)).isEmpty();
+    assertThat(Files.readString(folder.resolve("out")))
+        .startsWith("before\n")
+        .contains("/no/such")
+        .endsWith("\nafter 3\n");
+    assertThat(folder.resolve("err")).content().contains("Warning").doesNotContain("/no/such");
+    assertThat(runsCold(PLAIN)).isFalse();
   }
 
   /** Starts a run whose command waits for the file {@code end}. */
   private Process startLongCommand() throws Exception {
     playbook(
-        "{shell: 'touch started; until [ -e end ]; do sleep 0.1; done', args: {chdir: "
-            + folder
-            + "}}");
-    Process run = client("apply", "site.yml");
-    for (int i = 0; i < 600 && !Files.exists(folder.resolve("started")); i++) {
-      Thread.sleep(100);
-    }
+        "{shell: 'touch started; until [ -e end ]; do sleep 0.1; done', args: {chdir: %s}}\n    - {file: {path: %s/later, state: touch}}"
+            .formatted(folder, folder));
+    // Through cat: Java closes its pipe when the process ends.
+    String script = "{ sh -c 'echo $$ >pid; exec \"$@\"' sh \"$@\"; echo status $?; } 2>&1 | cat";
+    Process run = client(script, "apply", "site.yml").start();
+    await(folder.resolve("started"));
     return run;
   }
 
-  @Test
-  void passesAnInterruptionOn() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"TERM", "KILL"})
+  void passesAnInterruptionOn(String signal) throws Exception {
     Process run = startLongCommand();
 
-    // Without closing its output.
-    run.toHandle().destroy();
+    assertThat(shell("kill -s " + signal + " $(cat pid)", List.of()).start().waitFor()).isZero();
 
-    BufferedReader lines = run.inputReader();
-    String line = lines.readLine();
-    while (line != null && !line.startsWith("Interrupted: no further steps are started")) {
-      line = lines.readLine();
-    }
-    assertThat(line).isNotNull();
+    readUntil("Interrupted: no further steps are started", run);
     Files.createFile(folder.resolve("end"));
-    assertThat(run.waitFor()).isEqualTo(130);
+    String rest = output(run);
+    if (signal.equals("TERM")) {
+      assertThat(rest).endsWith("status 130\n");
+    }
+    assertThat(folder.resolve("later")).doesNotExist();
   }
 
-  /** Creates a launcher that only shows how it was called. */
-  private void launcher() throws IOException {
-    Path launcher = folder.resolve("launcher");
-    Files.writeString(launcher, "#!/bin/sh\necho \"$PLUMB_WARM $1\"\nexit 2\n");
-    Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
+  @Test
+  void reportsAServerThatIsKilledDuringTheRun() throws Exception {
+    Process run = startLongCommand();
+
+    server.destroyForcibly().waitFor();
+
+    assertThat(output(run)).contains("the warm process was killed").endsWith("status 1\n");
+    Files.createFile(folder.resolve("end"));
+    assertThat(address).doesNotExist();
   }
 
   @Test
   void runsASecondCommandWithoutTheServer() throws Exception {
-    launcher();
     Process first = startLongCommand();
 
-    Process second = client("check", "site.yml");
+    assertThat(runsCold(PLAIN)).isTrue();
 
-    assertThat(output(second)).isEqualTo("no check\n");
     Files.createFile(folder.resolve("end"));
     assertThat(output(first)).contains("1 host changed");
-    assertThat(address).exists();
+    assertThat(runsCold(PLAIN)).isFalse();
+  }
+
+  @Test
+  void runsWithoutTheServerIfItNeedsFilesOfItsCaller() throws Exception {
+    Files.createSymbolicLink(folder.resolve("link"), Path.of("/dev/stderr"));
+    Path program = Files.writeString(folder.resolve("password"), "#!/bin/sh\necho secret\n");
+    Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+
+    for (String option :
+        List.of("-e=file=/dev/stdin", "-e=file=link", "--vault-password-file=password")) {
+      assertThat(runsCold(PLAIN, option)).as(option).isTrue();
+    }
+    assertThat(runsCold(PLAIN)).isFalse();
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "-e=@/dev/stdin",
-        "--report=json=/dev/stdout",
-        "--report=json=link",
-        "--vault-password-file=launcher"
+        "umask 0077",
+        "ulimit -f 1000000",
+        "export OTHER=1",
+        "d=$PWD; mv $d $d.old; mkdir $d; mv $d.old/* $d; rmdir $d.old; cd $d"
       })
-  void runsWithoutTheServerIfItNeedsFilesOfItsCaller(String option) throws Exception {
-    launcher();
-    Files.createSymbolicLink(folder.resolve("link"), Path.of("/dev/stderr"));
-
-    assertThat(output(client("check", "site.yml", option))).isEqualTo("no check\n");
-    assertThat(address).exists();
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"umask 0137", "ulimit -f 1000000", "cd sshd"})
   void endsIfACommandInheritsSomethingElse(String change) throws Exception {
-    launcher();
-    ProcessBuilder client =
-        PlumbProcess.of(
-            WarmClient.class,
-            folder,
-            List.of(),
-            "" + address,
-            folder + "/launcher",
-            "0 0 0 0",
-            "check");
-    client.environment().put("XDG_RUNTIME_DIR", folder.toString());
-    List<String> words =
-        new ArrayList<>(List.of("sh", "-c", change + "; exec env \"$@\"", "sh", "-u", "PWD"));
-    // The variables must not be what differs.
-    Optional.ofNullable(client.environment().get("PWD")).ifPresent(old -> words.add("PWD=" + old));
-    words.addAll(client.command());
+    assertThat(runsCold(change + "; " + PLAIN)).isTrue();
 
-    assertThat(output(client.command(words).start())).isEqualTo("no check\n");
     assertThat(server.waitFor(60, TimeUnit.SECONDS)).isTrue();
   }
 
   @Test
-  void runsWithoutTheServerInANewDirectoryOfTheSameName(@TempDir Path other) throws Exception {
-    launcher();
-    Path old = Files.move(folder, other.resolve("old"));
-    Files.createDirectory(folder);
-    for (String name : List.of("plumb-warm", "launcher")) {
-      Files.move(old.resolve(name), folder.resolve(name));
-    }
-    playbook("{debug: {msg: new}}");
-
-    assertThat(output(client("check", "site.yml"))).isEqualTo("no check\n");
-  }
-
-  @Test
   void runsWithoutAServerThatHasEnded() throws Exception {
-    launcher();
     server.destroyForcibly().waitFor();
 
-    Process run = client("check", "site.yml");
-
-    assertThat(output(run)).isEqualTo("no check\n");
-    assertThat(run.waitFor()).isEqualTo(2);
+    assertThat(runsCold(PLAIN)).isTrue();
     assertThat(address).doesNotExist();
   }
 
   @Test
-  void endsWhenTheUserStopsIt() throws Exception {
-    assertThat(process(Main.class, "warm", "stop").waitFor()).isZero();
+  void asksOnTheTerminalOfItsCallerWithoutShowingASecret() throws Exception {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")), "script is not installed");
+    Files.writeString(
+        folder.resolve("site.yml"),
+        """
+        - hosts: all
+          vars_prompt: [{name: hidden, prompt: First}, {name: shown, prompt: Second, private: false}]
+          tasks: [{copy: {dest: %s/typed, content: "${hidden}|${shown}"}}]
+        """
+            .formatted(folder));
+    Process run =
+        client("exec script -qec \"$*\" /dev/null", "apply", "site.yml")
+            .redirectInput(Redirect.PIPE)
+            .start();
+    try (OutputStream keys = run.getOutputStream()) {
+      readUntil("First", run);
+      keys.write(" a\\b %s\n".getBytes(StandardCharsets.UTF_8));
+      keys.flush();
+      assertThat(run.getInputStream().readNBytes(10)).asString().doesNotContain("a\\b");
+      keys.write("visible\n".getBytes(StandardCharsets.UTF_8));
+      keys.flush();
+      readUntil("visible", run);
+      assertThat(output(run)).contains("1 host changed");
+    }
 
-    assertThat(server.waitFor(30, TimeUnit.SECONDS)).isTrue();
+    assertThat(folder.resolve("typed")).hasContent(" a\\b %s|visible");
+    assertThat(server.isAlive()).isTrue();
+  }
+
+  @Test
+  void endsWhenTheUserStopsIt() throws Exception {
+    assertThat(shell(PLAIN, List.of("warm", "stop")).start().waitFor()).isZero();
+
+    assertThat(server.waitFor(60, TimeUnit.SECONDS)).isTrue();
     assertThat(address).doesNotExist();
   }
 }

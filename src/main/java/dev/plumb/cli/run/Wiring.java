@@ -29,6 +29,7 @@ import dev.plumb.transport.ShellHost;
 import dev.plumb.transport.local.LocalHost;
 import dev.plumb.transport.shell.Timeouts;
 import dev.plumb.transport.ssh.SshHosts;
+import dev.plumb.transport.ssh.algorithm.HeadStart;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
@@ -51,6 +52,11 @@ import java.util.function.Function;
 public final class Wiring {
 
   private Wiring() {}
+
+  /** Starts to load what every SSH connection needs. It contacts no host. */
+  public static void prepareConnections() {
+    HeadStart.begin();
+  }
 
   public static Engine engine(
       ModuleRegistry modules,

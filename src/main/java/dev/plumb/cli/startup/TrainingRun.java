@@ -53,7 +53,7 @@ final class TrainingRun {
               nowhere,
               nowhere,
               ProcessEnvironment.Terminals.NONE,
-              Map.of(),
+              Map.of("XDG_CACHE_HOME", folder.resolve("cache").toString()),
               folder,
               Optional.empty(),
               (_, _) -> Optional.empty());

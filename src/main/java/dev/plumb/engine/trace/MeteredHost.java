@@ -224,7 +224,9 @@ public final class MeteredHost implements RemoteHost {
       }
     }
     Duration connecting = hasSent ? Duration.ZERO : time.minus(commands);
-    corrections.merge(current.get(), ofOthers.plus(connecting).negated(), Duration::plus);
+    // Not negated(), which initializes BigDecimal.
+    corrections.merge(
+        current.get(), Duration.ZERO.minus(ofOthers).minus(connecting), Duration::plus);
   }
 
   private void publish(Purpose why, int count, Duration time, List<Ran> ran) {

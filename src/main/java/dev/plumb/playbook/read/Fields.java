@@ -156,9 +156,11 @@ final class Fields {
                 switch (value.toString().toLowerCase(Locale.ROOT)) {
                   case "true", "yes" -> Optional.of(true);
                   case "false", "no" -> Optional.of(false);
-                  case String word when isAnsible() && word.matches("on|off|[ynft01]") ->
-                      Optional.of(word.matches("on|[yt1]"));
                   default -> {
+                    String word = value.toString().toLowerCase(Locale.ROOT);
+                    if (isAnsible() && word.matches("on|off|[ynft01]")) {
+                      yield Optional.of(word.matches("on|[yt1]"));
+                    }
                     reportWrongType(key, "true or false", value);
                     yield Optional.empty();
                   }

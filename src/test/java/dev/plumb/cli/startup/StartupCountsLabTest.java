@@ -1,0 +1,129 @@
+package dev.plumb.cli.startup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.plumb.transport.ssh.OpenSshServer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * What the start of a run costs, in numbers that do not depend on the machine's speed. A count may
+ * grow by 5 %; record a lower one here. It needs the packaged jar and sshd, but no lab host.
+ */
+@Tag("lab")
+class StartupCountsLabTest {
+
+  private static final int BEFORE_THE_CONNECTION = 2745;
+  private static final int NOT_IN_THE_CACHE = 16;
+  private static final int ALL = 6300;
+
+  private static final String FROM_THE_CACHE = "source: shared objects file";
+
+  @TempDir private Path folder;
+  private OpenSshServer sshd;
+
+  @BeforeEach
+  void converge() throws Exception {
+    sshd = OpenSshServer.start(Files.createDirectory(folder.resolve("sshd")));
+    OpenSshServer.keygen(folder, "key", "-t", "ed25519", "-N", "");
+    sshd.authorize(Files.readString(folder.resolve("key.pub")).strip());
+    Files.writeString(folder.resolve("app.ftl"), "host=${inventory_hostname}\n");
+    Files.writeString(
+        folder.resolve("site.yml"),
+        """
+        - hosts: all
+          gather_facts: false
+          tasks:
+            - file: {path: "${base}/app", state: directory, mode: '0755'}
+            - copy: {dest: "${base}/app/conf", content: "port=1\\n", mode: '0644'}
+            - template: {src: app.ftl, dest: "${base}/app/host", mode: '0644'}
+            - lineinfile: {path: "${base}/app/lines", line: one, create: true}
+            - command: id -un
+              changed_when: false
+              check_mode: false
+        """);
+    // Also creates the cache.
+    apply("");
+  }
+
+  @AfterEach
+  void stop() {
+    sshd.close();
+  }
+
+  /** Returns the loaded classes, in order, each with its source. */
+  private List<String> apply(String jvmOptions) throws Exception {
+    Path loaded = folder.resolve("loaded");
+    ProcessBuilder plumb =
+        new ProcessBuilder(
+                Path.of("plumb").toAbsolutePath().toString(),
+                "apply",
+                "site.yml",
+                "-i",
+                "127.0.0.1,",
+                "--host-keys",
+                "off",
+                "--private-key",
+                "key",
+                "-e",
+                "ansible_port=%d base=%s".formatted(sshd.port(), folder))
+            .directory(folder.toFile())
+            .redirectErrorStream(true);
+    // Unlike JAVA_TOOL_OPTIONS, it overrides the launcher's options.
+    String options = "-Xlog:class+load:file=%s:none:filecount=0 %s".formatted(loaded, jvmOptions);
+    plumb.environment().put("_JAVA_OPTIONS", options);
+    plumb.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
+    Process process = plumb.start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
+    return Files.readAllLines(loaded);
+  }
+
+  private static int allowed(int recorded) {
+    return (int) Math.ceil(recorded * 1.05);
+  }
+
+  @Test
+  void loadsFewClassesBeforeTheFirstConnection() throws Exception {
+    // The cache loads all its classes at once, and a second processor loads some ahead.
+    List<String> classes = apply("-XX:AOTMode=off -XX:ActiveProcessorCount=1");
+
+    List<String> before =
+        classes.stream()
+            .takeWhile(line -> !line.startsWith("net.schmizz.sshj.SSHClient "))
+            .toList();
+    assertThat(before.size()).isLessThan(classes.size());
+    assertThat(before.size()).isLessThanOrEqualTo(allowed(BEFORE_THE_CONNECTION));
+  }
+
+  /** Each costs 25 ms or more: a table of large numbers, and a search of all jars. */
+  @Test
+  void initializesNoExpensiveSubsystem() throws Exception {
+    Path initialized = folder.resolve("initialized");
+    apply("-Xlog:class+init:file=" + initialized);
+
+    assertThat(Files.readAllLines(initialized))
+        .filteredOn(line -> line.contains(" Initializing '"))
+        .anyMatch(line -> line.contains("'net/schmizz/sshj/SSHClient'"))
+        .filteredOn(line -> line.matches(".*/(BigDecimal|BootstrapLogger[$]DetectBackend)'.*"))
+        .isEmpty();
+  }
+
+  @Test
+  void takesNearlyAllClassesFromASmallCache() throws Exception {
+    List<String> classes = apply("-XX:AOTMode=on");
+
+    // Which further classes of the JDK are loaded depends on timing and on the ssh configuration.
+    assertThat(classes)
+        .filteredOn(line -> !line.endsWith(FROM_THE_CACHE) && !line.contains("source: jrt:/"))
+        .hasSizeLessThanOrEqualTo(allowed(NOT_IN_THE_CACHE));
+    assertThat(classes.size()).isLessThanOrEqualTo(allowed(ALL));
+  }
+}
