@@ -28,6 +28,9 @@
     - shell: echo "tmpfs /srv/mounts/flags tmpfs noexec 0 0" >>/etc/fstab && mount -t tmpfs tmpfs /srv/mounts/flags
     - mount: {path: /srv/mounts/flags, src: tmpfs, fstype: tmpfs, opts: noexec, state: mounted}
     - shell: findmnt -no OPTIONS /srv/mounts/flags | grep noexec
+    - name: a script runs although the temporary directory has noexec
+      script: /bin/true
+      environment: {TMPDIR: /srv/mounts/flags}
 
     - mount: {path: /srv/mounts/link, src: tmpfs, fstype: tmpfs, state: mounted}
       loop: [1, 2]

@@ -133,7 +133,7 @@ final class HostPattern {
     if (term.startsWith("~")) {
       return matchingNames(regex(term.substring(1)));
     }
-    if (term.equals(LOCALHOST.value())) {
+    if (term.equals(LOCALHOST.value()) || inventory.meansLocalhost(term, place)) {
       return Set.of(LOCALHOST);
     }
     Matcher subscript = SUBSCRIPT.matcher(term);

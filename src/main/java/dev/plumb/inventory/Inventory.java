@@ -2,6 +2,7 @@ package dev.plumb.inventory;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
@@ -48,6 +49,21 @@ public record Inventory(
    */
   public List<HostName> match(String pattern, Place place, Consumer<Diagnostic> warnings) {
     return new HostPattern(this, place, Optional.of(warnings)).match(pattern);
+  }
+
+  /**
+   * Returns whether a name means the implicit {@code localhost}: in Ansible content, a loopback
+   * address that the inventory does not list.
+   */
+  public boolean meansLocalhost(String name, Place written) {
+    return written.language() == Language.JINJA2
+        && isLoopback(name)
+        && !vars.containsKey(new HostName(name));
+  }
+
+  /** Returns whether a name is one that Ansible has for the control machine. */
+  public static boolean isLoopback(String name) {
+    return List.of("localhost", "127.0.0.1", "::1").contains(name);
   }
 
   /** Returns the groups of a host except {@code all}, sorted by name. */

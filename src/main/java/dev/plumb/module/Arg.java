@@ -34,6 +34,9 @@ public @interface Arg {
   /** Whether the variable of the same name is the value when the argument is absent. */
   boolean orVariable() default false;
 
+  /** For a path on the host: the argument whose directory it starts in, in Ansible content. */
+  String ansibleRelativeTo() default "";
+
   /** Whether it receives the module's value when that is a plain text: {@code command: uptime}. */
   boolean freeForm() default false;
 
@@ -94,6 +97,11 @@ public @interface Arg {
 
     @Override
     public String ansibleDefault() {
+      return "";
+    }
+
+    @Override
+    public String ansibleRelativeTo() {
       return "";
     }
 

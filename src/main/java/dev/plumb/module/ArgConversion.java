@@ -72,13 +72,14 @@ final class ArgConversion {
       case Class<?> c when c == int.class || c == Integer.class ->
           Math.toIntExact(wholeNumber(value));
       case Class<?> c when c == long.class || c == Long.class -> wholeNumber(value);
+      case Class<?> c when c == BigDecimal.class -> number(value);
       case Class<?> c when c == Duration.class -> duration(value);
       case Class<?> c when c == FileMode.class -> FileMode.of(value);
       case Class<?> c when c == ModeChange.class -> ModeChange.of(scalar(value));
       case Class<?> c when c == ModeChange.Copied.class -> ModeChange.Copied.of(scalar(value));
       case Class<?> c when c.isEnum() -> enumConstant(c, text(value));
       case Class<?> c when ArgReader.isGroup(c) -> ArgReader.group(c, value, new LiteralContext());
-      case Class<?> c -> byFactory(c, text(value));
+      case Class<?> c -> byFactory(c, value);
       default -> throw mustBe(type, value);
     };
   }
@@ -148,6 +149,15 @@ final class ArgConversion {
     }
   }
 
+  private static BigDecimal number(Value value) {
+    String text = text(value).strip();
+    if (!text.matches("[-+]?\\d{1,18}(\\.\\d*)?([eE][-+]?\\d{1,2})?")) {
+      throw mustBe(BigDecimal.class, value);
+    }
+    // Equal numbers must have equal digests, however they are written.
+    return new BigDecimal(new BigDecimal(text).stripTrailingZeros().toPlainString());
+  }
+
   private static Duration duration(Value value) {
     String text = text(value).strip();
     if (text.matches("(\\d+(h|m|s|ms)){2,4}|\\d+ms")) {
@@ -182,14 +192,22 @@ final class ArgConversion {
     throw new IllegalArgumentException("must be " + describe(type) + ", but was \"" + text + "\"");
   }
 
-  private static Object byFactory(Class<?> type, String text) {
+  private static Object byFactory(Class<?> type, Value value) {
     try {
-      Method factory = type.getMethod("of", String.class);
+      Method factory;
+      Object argument;
+      try {
+        factory = type.getMethod("of", String.class);
+        argument = text(value);
+      } catch (NoSuchMethodException _) {
+        factory = type.getMethod("of", Value.class);
+        argument = value instanceof Value.Items ? value : scalar(value);
+      }
       if (!Modifier.isStatic(factory.getModifiers())) {
         throw new NoSuchMethodException("static of(String)");
       }
       factory.setAccessible(true);
-      return factory.invoke(null, text);
+      return factory.invoke(null, argument);
     } catch (InvocationTargetException e) {
       if (e.getCause() instanceof IllegalArgumentException why) {
         throw why;
@@ -223,6 +241,7 @@ final class ArgConversion {
       case Class<?> c when c == boolean.class || c == Boolean.class -> "true or false";
       case Class<?> c when c == int.class || c == long.class -> "an integer";
       case Class<?> c when c == Integer.class || c == Long.class -> "an integer";
+      case Class<?> c when c == BigDecimal.class -> "a number";
       case Class<?> c when c == Duration.class -> "a time in seconds";
       case Class<?> c when c == Value.Entries.class || c == ArgContext.ByVariable.class ->
           "a mapping";

@@ -271,6 +271,7 @@ public final class ArgReader<S extends Record> {
                   names
                       .find(arg, entries)
                       .filter(raw -> !Argument.isOmitted(raw, context))
+                      .map(raw -> inDirectory(arg, raw, entries, context))
                       .or(() -> arg.substitute(place, context));
               if (value.isEmpty() && arg.required()) {
                 problems.add(names.missing(arg, place));
@@ -304,6 +305,20 @@ public final class ArgReader<S extends Record> {
       throw new IllegalStateException(
           "The spec of " + owner + " cannot be made. This is a bug in plumb.", e);
     }
+  }
+
+  /** Prefixes a relative path with the directory that {@link Arg#ansibleRelativeTo} names. */
+  private Value inDirectory(Argument arg, Value raw, Value.Entries entries, ArgContext context) {
+    Argument directory = names.get(arg.ansibleRelativeTo());
+    return directory != null
+            && raw.place().language() == Language.JINJA2
+            && context.render(raw) instanceof Value.Text path
+            && path.text().matches("[^/~$].*")
+            && names.find(directory, entries).map(context::render).orElse(null)
+                instanceof Value.Text start
+            && !start.text().isBlank()
+        ? new Value.Text(start.text() + "/" + path.text(), false, raw.place())
+        : raw;
   }
 
   private Value.Entries entries(Value given, Place place, Diagnostics problems) {

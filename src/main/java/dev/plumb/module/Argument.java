@@ -31,13 +31,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * One argument of a module: its names, its documentation, and how a value is read into it.
  *
- * <p>Supported types: String, boolean, int, long, Duration (seconds, or a number with s, m or h),
- * enums (their names in lower case, with {@code -} or {@code _}), {@link Value}, {@link
+ * <p>Supported types: String, boolean, int, long, BigDecimal, Duration (seconds, or a number with
+ * s, m or h), enums (their names in lower case, with {@code -} or {@code _}), {@link Value}, {@link
  * Value.Entries}, {@link Content}, {@link FileSource}, {@link FileOrUrl}, {@link FileTree}, {@link
  * LocalDestination}, {@link Condition}, {@link Expression}, {@link Secret}, {@link FileMode},
  * {@link ModeChange}, {@link ArgContext.ByVariable}, {@link ArgContext.WithFiles}, every class with
- * a public static {@code of(String)}, records whose components are arguments again, and Optional,
- * List and Map&lt;String, X&gt; of these.
+ * a public static {@code of(String)} or else {@code of(Value)}, records whose components are
+ * arguments again, and Optional, List and Map&lt;String, X&gt; of these.
  */
 public final class Argument {
 
@@ -61,6 +61,7 @@ public final class Argument {
   private final boolean rest;
   private final String onHostWhen;
   private final String asStoredWhen;
+  private final String relativeTo;
   private final boolean hostPath;
   private final boolean fromVariable;
 
@@ -87,6 +88,7 @@ public final class Argument {
     this.defaultValue = defaultValue;
     this.rest = arg.rest();
     this.onHostWhen = arg.onHostWhen();
+    this.relativeTo = arg.ansibleRelativeTo();
     this.asStoredWhen = arg.asStoredWhen();
     this.fromVariable = arg.orVariable();
     this.hostPath = unwrapped() instanceof Class<?> c && isHostPath(c);
@@ -217,6 +219,10 @@ public final class Argument {
 
   String onHostWhen() {
     return onHostWhen;
+  }
+
+  String ansibleRelativeTo() {
+    return relativeTo;
   }
 
   String asStoredWhen() {

@@ -19,6 +19,15 @@ public final class KeyValueArgs {
       "\\s*((?:[A-Za-z_]|@)(?:@|[\\w-])*)="
           + "(\"(?:@|\\\\.|[^\"])*\"|'(?:@|\\\\.|[^'])*'|(?:@|\\S)*+)";
 
+  /**
+   * In Ansible content, quotes within a value protect its spaces too, and so does a backslash
+   * unless another pair follows.
+   */
+  private static final String WORD_OF_ANSIBLE =
+      WORD.replace(
+          "(?:@|\\S)*+",
+          "(?:@|\"(?:@|\\\\.|[^\"])*+\"(?!\\w)|'(?:@|[^'])*+'(?!\\w)|\\\\ (?![\\w-]+=)(?=\\S)|\\S)*+");
+
   private static final Pattern ESCAPE = Pattern.compile("\\\\[\\\\'\"bfnrt]");
 
   private KeyValueArgs() {}
@@ -29,7 +38,10 @@ public final class KeyValueArgs {
     Map<String, Place> places = new LinkedHashMap<>();
     Language language = text.place().language();
     Matcher matcher =
-        Pattern.compile(WORD.replace("@", language.interpolation()), Pattern.DOTALL)
+        Pattern.compile(
+                (language == Language.JINJA2 ? WORD_OF_ANSIBLE : WORD)
+                    .replace("@", language.interpolation()),
+                Pattern.DOTALL)
             .matcher(text.text());
     int end = 0;
     while (end < text.text().length() && isAt(matcher.region(end, text.text().length()))) {
@@ -46,7 +58,8 @@ public final class KeyValueArgs {
       pairs.put(
           matcher.group(1),
           new Value.Text(
-              withoutEscapes(quoted ? value.substring(1, value.length() - 1) : value),
+              withoutEscapes(
+                  quoted ? value.substring(1, value.length() - 1) : value.replace("\\ ", " ")),
               text.template() && language.hasInterpolation(value),
               text.place()));
       places.put(matcher.group(1), text.place());

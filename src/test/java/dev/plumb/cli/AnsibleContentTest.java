@@ -75,6 +75,45 @@ class AnsibleContentTest {
   }
 
   @Test
+  void takesALoopbackAddressForTheControlMachine() {
+    String playbook =
+        """
+        - hosts: 127.0.0.1
+          gather_facts: false
+          tasks:
+            - {set_fact: {reached: true}, delegate_to: 127.0.0.1, delegate_facts: true}
+            - assert: {that: hostvars.localhost.reached}
+            - debug: {msg: REACHED}
+        """;
+
+    assertThat(play(playbook, "--ansible")).as(project::output).isZero();
+    assertThat(project.output()).contains("REACHED");
+  }
+
+  @Test
+  void keepsQuotedAndEscapedSpacesWithinAValue() {
+    applies(
+        """
+        - set_fact: priv=*.*:"A B",C path=/a\\ b one=it's two=it's
+        - assert:
+            that:
+              - priv == '*.*:"A B",C'
+              - path == '/a b'
+              - one == two
+        """);
+  }
+
+  @Test
+  void startsAVirtualEnvironmentInChdir() {
+    applies(
+        """
+        - pip: {name: tree, virtualenv: env, chdir: "{{ playbook_dir }}", state: absent}
+          register: removal
+        - assert: {that: "removal.virtualenv == playbook_dir ~ '/env'"}
+        """);
+  }
+
+  @Test
   void treatsANullArgumentAsAbsentAndRunsNoOutputAsCode() {
     applies(
         """

@@ -60,7 +60,7 @@ public final class UnarchiveModule
       @Arg(
               doc = "Permissions of all files, in octal digits or in words of chmod.",
               example = "u=rwX,go=rX")
-          Optional<String> mode,
+          Optional<ChmodMode> mode,
       @Arg(doc = "The owner of all files.", example = "app") Optional<UserName> owner,
       @Arg(doc = "The group of all files.", example = "app") Optional<UserName> group,
       @Canonical.Added
@@ -138,7 +138,7 @@ public final class UnarchiveModule
                   String.join(" ", exclude),
                   String.join(" ", include),
                   String.join(" ", extraOpts),
-                  mode.orElse(""),
+                  mode.map(ChmodMode::mode).orElse(""),
                   owner.map(UserName::value).orElse(""),
                   group.map(UserName::value).orElse("")));
     }
@@ -251,7 +251,7 @@ public final class UnarchiveModule
     words.add(
         spec.src().url().isPresent() ? "url" : spec.onHost().map(RemotePath::value).orElse(""));
     words.add(spec.options());
-    words.add(spec.mode().orElse(""));
+    words.add(spec.mode().map(ChmodMode::mode).orElse(""));
     words.add(owner);
     words.add(String.join("\n", spec.exclude()));
     words.add(String.join("\n", spec.include()));

@@ -107,7 +107,7 @@ record MysqlGrants(SortedMap<String, SortedSet<String>> byObject) {
         throw new IllegalArgumentException(
             "must have privileges such as \"app.*:SELECT,INSERT\", but was given \"" + part + "\"");
       }
-      add(all, object, part.substring(colon + 1));
+      add(all, object, part.substring(colon + 1).replaceAll("['\"]", ""));
     }
     return new MysqlGrants(all);
   }

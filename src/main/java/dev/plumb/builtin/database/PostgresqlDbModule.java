@@ -295,6 +295,14 @@ public final class PostgresqlDbModule
                 : format.equals("plain")
                     ? List.of("psql", "-X", "-q", "-v", "ON_ERROR_STOP=1")
                     : List.of("pg_restore"));
+    spec.sessionRole()
+        .filter(role -> !role.isEmpty())
+        .ifPresent(
+            role ->
+                words.addAll(
+                    words.getFirst().equals("psql")
+                        ? List.of("-c", "SET ROLE " + quoted(role), "-f", "-")
+                        : List.of("--role=" + role)));
     Stream.concat(spec.targetOpts().stream(), spec.dumpExtraArgs().filter(_ -> dumps).stream())
         .map(QuotedWords::split)
         .forEach(words::addAll);

@@ -58,7 +58,7 @@ record FileFound(
       above.add(FileEntry.probeFollowingLinks(spec.path().parent().value()));
     }
     Probe<Optional<FileEntry>> source =
-        spec.src().isPresent()
+        spec.src().isPresent() || state == FileSpec.State.LINK
             ? FileEntry.probeFollowingLinks(spec.linkTarget()).map(Optional::of)
             : Probe.constant(Optional.empty());
     Probe<List<TreeEntry>> below =
@@ -76,7 +76,7 @@ record FileFound(
             (at, parents, target, tree, full) ->
                 new FileFound(at, parents, target, tree, full, List.of(), Optional.empty()))
         .and(
-            state == FileSpec.State.HARD
+            state == FileSpec.State.HARD && spec.src().isPresent()
                 ? FileEntry.probe(spec.inDirectory().path().value()).map(Optional::of)
                 : Probe.constant(Optional.<FileEntry>empty()),
             FileFound::withInside)

@@ -56,6 +56,9 @@ record FileLinkPlanner(FileSpec spec) {
   }
 
   private Plan<FileFound> planLink(FileFound found) {
+    if (spec.src().isEmpty()) {
+      return planExisting(found);
+    }
     // The targets of links in a copied directory are not probed: these links stay as they are.
     if (!hard() && found.source().isPresent() && spec.linkTarget().equals(spec.path().value())) {
       return Plan.failed(
@@ -87,6 +90,17 @@ record FileLinkPlanner(FileSpec spec) {
           make(found, source, Optional.of(FileCommands.removeEmptyFolder(spec.path())));
       case FileEntry.Present _ -> make(found, source, Optional.empty());
     };
+  }
+
+  private Plan<FileFound> planExisting(FileFound found) {
+    return found.entry() instanceof FileEntry.Present present
+            && (hard() ? present instanceof FileEntry.Regular : present instanceof FileEntry.Link)
+        ? Plan.of(
+            spec.access().changes(spec.path(), present),
+            found.with(spec.access().appliedTo(present)))
+        : Plan.blocked(
+            "Link not found",
+            "%s is not a link. To create one, name its target in \"src\".".formatted(spec.path()));
   }
 
   private boolean isWantedLink(FileEntry.Present present, FileEntry source) {

@@ -64,7 +64,10 @@ public final class FileModule implements TaskModule<FileSpec, FileFound>, Change
         switch (spec.state().orElse(FileSpec.State.FILE)) {
           case FILE -> PathUse.of(PathUse.Access.ADJUSTS, path);
           case DIRECTORY -> PathUse.of(PathUse.Access.DIRECTORY, path).withTree(spec.recurse());
-          case LINK -> PathUse.link(path, RemotePath.of(spec.linkTarget()));
+          case LINK ->
+              spec.src().isEmpty()
+                  ? PathUse.of(PathUse.Access.ADJUSTS, path)
+                  : PathUse.link(path, RemotePath.of(spec.linkTarget()));
           case HARD, TOUCH -> PathUse.of(PathUse.Access.CREATES, path);
           case ABSENT -> PathUse.of(PathUse.Access.REMOVES, path);
         };
@@ -147,7 +150,10 @@ public final class FileModule implements TaskModule<FileSpec, FileFound>, Change
     if (found.unsetTimes().isEmpty() || spec.state().equals(Optional.of(FileSpec.State.ABSENT))) {
       return plan;
     }
-    boolean follow = spec.follow() && spec.src().isEmpty();
+    boolean follow =
+        spec.follow()
+            && spec.src().isEmpty()
+            && !spec.state().equals(Optional.of(FileSpec.State.LINK));
     // Touching the other time, or creating the entry, comes first.
     Function<List<Change>, List<Change>> timed =
         first ->

@@ -37,7 +37,7 @@ record FileSpec(
     @Arg(
             doc =
                 "For state link and hard: what the link leads to. For state link it may be relative"
-                    + " to the link's directory.",
+                    + " to the link's directory. Without it, the task sets only mode, owner and group of an existing link.",
             example = "/opt/etcd/bin/etcd",
             from = Arg.Source.HOST_PATH)
         Optional<String> src,
@@ -83,7 +83,7 @@ record FileSpec(
 
   FileSpec {
     boolean link = state.filter(s -> s == State.LINK || s == State.HARD).isPresent();
-    if (link && src.isEmpty()) {
+    if (link && src.isEmpty() && new Permissions(mode, owner, group).isUnspecified()) {
       throw new IllegalArgumentException("needs \"src\" for a link: what it leads to");
     }
     if (!link && src.isPresent()) {
@@ -163,9 +163,12 @@ record FileSpec(
     return new Permissions(mode, owner, group);
   }
 
-  /** Where the link leads, from the root; {@code ..} is taken by name, not through other links. */
+  /**
+   * Where the link leads, from the root; {@code ..} is taken by name, not through other links.
+   * Without {@code src}, the link itself stands for its target.
+   */
   String linkTarget() {
-    String text = src.orElseThrow();
+    String text = src.orElse(path.value());
     StringBuilder path = new StringBuilder();
     for (String part : (text.startsWith("/") ? text : path().parent() + "/" + text).split("/")) {
       if (part.equals("..")) {

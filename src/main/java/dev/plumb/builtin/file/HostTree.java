@@ -12,7 +12,9 @@ import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.FileMode;
 import dev.plumb.value.FileSource;
+import dev.plumb.value.ModeChange;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.UserName;
 import java.time.Duration;
@@ -35,6 +37,27 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
     return source.contents() ? dest : dest.child(source.name());
   }
 
+  /**
+   * Returns the mode of each copied file. As in Ansible, {@code mode} is otherwise meant for the
+   * copy's top directory, but not beside {@code directory_mode} or if nobody could enter it.
+   */
+  private Optional<ModeChange> fileMode() {
+    return spec.access()
+        .mode()
+        .flatMap(ModeChange.Copied::change)
+        .filter(
+            mode ->
+                spec.directoryMode().isPresent()
+                    || (mode.applyTo(Permissions.NEW_FOLDER, true).bits() & 0111) == 0);
+  }
+
+  /** Returns the resulting digits, unless they depend on the earlier mode. */
+  private static Optional<String> bits(ModeChange mode) {
+    return Optional.of(mode.applyTo(new FileMode(0), false))
+        .filter(mode.applyTo(new FileMode(0777), false)::equals)
+        .map(FileMode::toString);
+  }
+
   private Command command(String script, String mode) {
     return Command.shell(script)
         .withEnvironment(
@@ -45,7 +68,10 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
                 "force", spec.force() ? "yes" : "",
                 "owner", spec.access().owner().map(UserName::value).orElse(""),
                 "group", spec.access().group().map(UserName::value).orElse(""),
-                "mode", mode))
+                "mode", mode,
+                "file_mode", fileMode().map(ModeChange::text).orElse(""),
+                "file_bits", fileMode().flatMap(HostTree::bits).orElse(""),
+                "directory_mode", spec.directoryMode().map(ModeChange::text).orElse("")))
         .withTimeout(LIMIT);
   }
 
@@ -70,9 +96,12 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
       return Plan.blocked(FileProblems.missingFolder(spec.dest().path()));
     }
     TargetFile copy = source.contents() ? found.at() : found.inside().orElseThrow();
+    boolean isNew = copy.entry() instanceof FileEntry.Missing;
     Permissions mode =
         new Permissions(
-            spec.access().ofSource(Permissions.NEW_FOLDER).mode(),
+            fileMode().isPresent() || spec.directoryMode().isPresent()
+                ? spec.directoryMode().filter(_ -> isNew)
+                : spec.access().ofSource(Permissions.NEW_FOLDER).mode(),
             Optional.empty(),
             Optional.empty());
     FileEntry.Present now =
@@ -82,9 +111,7 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
     List<Change> changes = new ArrayList<>();
     if (found.difference().isPresent()) {
       String digits =
-          copy.entry() instanceof FileEntry.Missing
-              ? mode.modeFor(Permissions.NEW_FOLDER, true).map(Object::toString).orElse("")
-              : "";
+          isNew ? mode.modeFor(Permissions.NEW_FOLDER, true).map(Object::toString).orElse("") : "";
       changes.add(
           Change.of(
               "files",

@@ -105,18 +105,27 @@ sealed interface GitState {
                 local.containsKey("unpublished"),
                 wanted,
                 local.getOrDefault("directory", ""),
-                differences(spec, local, wanted))
+                differences(spec, local, refs, wanted))
             : new Missing(wanted));
   }
 
   private static List<Change> differences(
-      GitSpec spec, Map<String, String> local, Optional<Wanted> wanted) {
+      GitSpec spec, Map<String, String> local, Map<String, String> refs, Optional<Wanted> wanted) {
     List<Change> changes = new ArrayList<>();
     if (local.containsKey("on") && !local.getOrDefault("commit", "").isEmpty()) {
       String current = local.get("on").isEmpty() ? "none" : local.get("on");
       wanted
           .flatMap(Wanted::branch)
           .ifPresent(branch -> Change.addDifference(changes, "branch", current, branch));
+    }
+    // The tag may be newer than the checkout of its commit. Shallow checkouts can lack it.
+    if (local.getOrDefault("tag", "unknown").isEmpty()
+        && spec.depth().isEmpty()
+        && refs.containsKey("refs/tags/" + spec.version())
+        && wanted
+            .filter(w -> w.branch().isEmpty() && w.commit().equals(local.get("commit")))
+            .isPresent()) {
+      changes.add(Change.of("tag", "missing", spec.version()));
     }
     if (local.containsKey("other-directory")) {
       changes.add(

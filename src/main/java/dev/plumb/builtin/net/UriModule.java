@@ -434,6 +434,10 @@ public final class UriModule
   }
 
   private static String resolve(String base, String location) {
+    // URI.resolve follows RFC 2396, which drops the last segment of the path here.
+    if (location.startsWith("?")) {
+      return base.replaceFirst("[?#].*", "") + location;
+    }
     try {
       return URI.create(base).resolve(location).toString();
     } catch (IllegalArgumentException _) {

@@ -127,10 +127,12 @@ final class AptSteps {
     boolean upgrades = !AptUpgrade.removes(verb);
     words.addAll(upgrades ? spec.overrides().installOptions() : spec.overrides().options());
     words.addAll(spec.selection());
-    if (spec.autoremove()) {
+    // apt-get refuses these options when it cleans its cache.
+    boolean cleans = verb.getFirst().endsWith("clean");
+    if (spec.autoremove() && !cleans) {
       words.add("--auto-remove");
     }
-    if (spec.purge()) {
+    if (spec.purge() && !cleans) {
       words.add("--purge");
     }
     words.addAll(verb);

@@ -15,6 +15,8 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.Canonical;
+import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,11 +31,15 @@ public final class DebconfModule implements TaskModule<DebconfModule.Spec, Debco
               aliases = {"selection", "setting"})
           String question,
       @Arg(doc = "The type of the answer.", example = "select") String vtype,
-      @Arg(doc = "The answer.", example = "Europe", aliases = "answer") String value,
+      @Arg(
+              doc = "The answer; for the type multiselect also a list.",
+              example = "Europe",
+              aliases = "answer")
+          Answer value,
       @Arg(doc = "Whether the question is asked again anyway.") boolean unseen) {
 
     Spec {
-      if (!(name + question + vtype).matches("[\\w./+:-]+") || value.contains("\n")) {
+      if (!(name + question + vtype).matches("[\\w./+:-]+") || value.value().contains("\n")) {
         throw new IllegalArgumentException(
             "must have names without spaces and a value of one line");
       }
@@ -41,11 +47,22 @@ public final class DebconfModule implements TaskModule<DebconfModule.Spec, Debco
 
     /** The answer as debconf stores it. */
     String answer() {
-      boolean isTrue = value.matches("(?i)true|yes");
-      boolean isFalse = value.matches("(?i)false|no");
+      boolean isTrue = value.value().matches("(?i)true|yes");
+      boolean isFalse = value.value().matches("(?i)false|no");
       return vtype.equals("boolean") && (isTrue || isFalse)
           ? String.valueOf(isTrue)
-          : value.strip();
+          : value.value().strip();
+    }
+  }
+
+  /** An answer as written; the choices of a list are joined as debconf stores them. */
+  @Canonical.StoredAs("")
+  record Answer(String value) {
+    public static Answer of(Value written) {
+      return new Answer(
+          written instanceof Value.Items choices
+              ? String.join(", ", choices.list().stream().map(Value::toString).toList())
+              : written.toString());
     }
   }
 
@@ -88,7 +105,7 @@ public final class DebconfModule implements TaskModule<DebconfModule.Spec, Debco
     return Footprint.NONE
         .with(
             ResourceUse.of(Resource.of("debconf answer", spec.question()), true)
-                .with("value", spec.value()))
+                .with("value", spec.value().value()))
         .with(Footprint.Reach.OTHER_FILES);
   }
 

@@ -222,10 +222,7 @@ public final class ServiceModule implements TaskModule<ServiceSpec, ServiceState
               false,
               Optional.empty()));
     }
-    if (spec.state().isEmpty()
-        && spec.enabled().isEmpty()
-        && spec.masked().isEmpty()
-        && spec.restartWhenNewer().isEmpty()) {
+    if (spec.state().isEmpty() && spec.enabled().isEmpty() && spec.restartWhenNewer().isEmpty()) {
       return Plan.inSync();
     }
     return Plan.blocked(

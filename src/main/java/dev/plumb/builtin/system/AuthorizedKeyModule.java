@@ -125,7 +125,7 @@ public final class AuthorizedKeyModule
    * The user's keys.
    *
    * @param path empty if the host has no such user
-   * @param group the user's group
+   * @param group the user's group; empty if only the file is left of the user
    * @param folder whether the file's directory exists
    * @param fetched the content of the task's URL, if it has one
    */
@@ -182,7 +182,10 @@ public final class AuthorizedKeyModule
     String path = spec.path().map(RemotePath::value).orElse("");
     Probe<Found> file =
         ConfirmedChange.afterTrial(
-            Probe.of(QUERY.command(spec.user().value(), path), AuthorizedKeyModule::parse));
+            Probe.of(
+                QUERY.command(
+                    spec.user().value(), path, spec.state() == Presence.ABSENT ? "absent" : ""),
+                AuthorizedKeyModule::parse));
     if (!isUrl(spec.key())) {
       return file;
     }
@@ -250,8 +253,12 @@ public final class AuthorizedKeyModule
     }
     List<Change> changes = new ArrayList<>();
     Permissions owner =
-        new Permissions(
-            Optional.empty(), Optional.of(spec.user()), Optional.of(UserName.of(found.group())));
+        found.group().isEmpty()
+            ? Permissions.NONE
+            : new Permissions(
+                Optional.empty(),
+                Optional.of(spec.user()),
+                Optional.of(UserName.of(found.group())));
     if (!found.folder() && spec.manageDir()) {
       changes.add(
           Change.of(

@@ -77,7 +77,8 @@ public final class SysctlModule
       return switch (text.strip().toLowerCase(Locale.ROOT)) {
         case "true", "yes", "on", "y", "t" -> "1";
         case "false", "no", "off", "n", "f" -> "0";
-        default -> SysctlKey.normalize(text);
+        // The kernel refuses numbers in quotes, which a shell would have removed.
+        default -> SysctlKey.normalize(text.replaceFirst("^([\"'])([-\\d\\s]+)\\1$", "$2"));
       };
     }
 

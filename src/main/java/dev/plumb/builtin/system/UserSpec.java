@@ -6,6 +6,7 @@ import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
 import dev.plumb.value.UserName;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
@@ -65,7 +66,7 @@ record UserSpec(
                 "The day from which the user cannot log in, in seconds since 1970 (UTC); a negative"
                     + " number removes it. Left unchanged by default.",
             example = "1893456000")
-        Optional<Long> expires,
+        Optional<BigDecimal> expires,
     @Arg(doc = "The umask for the home directory of a new user.", example = "'077'")
         Optional<String> umask,
     @Arg(
@@ -129,6 +130,7 @@ record UserSpec(
     return expires.isEmpty()
         ? found
         : expires
+            .map(BigDecimal::longValue)
             .filter(seconds -> seconds >= 0)
             .map(seconds -> LocalDate.ofEpochDay(seconds / Duration.ofDays(1).toSeconds()));
   }

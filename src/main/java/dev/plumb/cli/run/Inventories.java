@@ -92,7 +92,7 @@ public final class Inventories {
   }
 
   private static void requireSources(LiveInventory inventory, Stream<String> patterns) {
-    if (!inventory.hasSources() && !patterns.allMatch("localhost"::equals)) {
+    if (!inventory.hasSources() && !patterns.allMatch(Inventory::isLoopback)) {
       throw noInventory();
     }
   }

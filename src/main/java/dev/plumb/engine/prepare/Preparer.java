@@ -329,7 +329,7 @@ public final class Preparer {
     private HostName delegate(Value written, HostScope scope) {
       String name = templates.render(written, scope).toString();
       try {
-        HostName other = new HostName(name);
+        HostName other = run.delegate(name, written.place());
         scope.delegatedTo(other);
         return other;
       } catch (IllegalArgumentException e) {

@@ -174,6 +174,11 @@ public final class RunVars {
     return Optional.ofNullable(HostName.isValid(name) ? hosts.get(new HostName(name)) : null);
   }
 
+  /** Returns the host that a task is delegated to by this name. */
+  public HostName delegate(String name, Place written) {
+    return new HostName(inventory.meansLocalhost(name, written) ? "localhost" : name);
+  }
+
   /** Returns the hosts that currently match a pattern. */
   public List<HostName> matchHosts(String pattern, Place place) {
     return inventory.match(pattern, place);

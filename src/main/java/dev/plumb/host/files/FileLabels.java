@@ -34,10 +34,6 @@ public record FileLabels(
 
   public FileLabels {
     for (Optional<String> part : List.of(seuser, serole, setype, selevel)) {
-      if (part.orElse("").equals("_default")) {
-        throw new IllegalArgumentException(
-            "does not support the SELinux context \"_default\"; to restore it, run restorecon");
-      }
       if (part.isPresent() && !part.get().matches("\\w[\\w.:,-]*")) {
         throw new IllegalArgumentException(
             "must have parts of an SELinux context such as httpd_sys_content_t, but was given \""

@@ -214,6 +214,11 @@ public final class LabelledModule<S extends Record & LabelledModule.Labelled, T>
   }
 
   private Plan<Found<T>> labelled(S spec, Found<T> found, Plan<T> plan) {
+    if (found.contexts().isPresent() && spec.labels().options().contains("_default")) {
+      return Plan.failed(
+          "Default SELinux context is not supported",
+          "plumb cannot look up the context \"_default\". To restore it, run restorecon.");
+    }
     return switch (plan) {
       case Plan.InSync<T> _ ->
           found.isMissing()

@@ -4,7 +4,8 @@
 # While files are moved, a note states that "creates" and the list prove nothing.
 
 # include host/files/exists.sh
-if [ "$(id -u)" = 0 ]; then state_dir=/var/lib/plumb/archives; else state_dir=${XDG_STATE_HOME:-$HOME/.local/state}/plumb/archives; fi
+# include state-home.sh
+state_dir=$state_home/archives
 list() { sum=$(printf '%s\n' "$@" | sha256sum) && listing=$state_dir/${sum%% *}; }
 seal() { sum=$(cat -- "$listing" "$listing.others" "$listing.names" | sha256sum) && echo "1 ${sum%% *}"; }
 # is_tar FILE: tar lists a short file that is no archive without an error, but also without a name.

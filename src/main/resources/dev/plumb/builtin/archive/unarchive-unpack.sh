@@ -85,7 +85,7 @@ set +f
 IFS=$space
 exec 4<.
 cd -P /proc/self/fd/6 || exit
-( umask 077; mkdir -p -- "$state_dir" && true >"$moving" ) || exit
+( umask 077; make_state "$state_dir" && true >"$moving" ) || exit
 sync -- "$moving" 2>/dev/null
 merge /proc/self/fd/4/
 LC_ALL=C sort -r -k 2 </proc/self/fd/4/../locked | while IFS= read -r mode_and_path; do

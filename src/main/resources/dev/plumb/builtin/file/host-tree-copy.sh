@@ -24,6 +24,8 @@ mkdir files && cd files || exit
 { ( cd -P /proc/self/fd/7 && tar -cf - $links . ) && : >../complete; } | tar -xopf - || exit
 [ -e ../complete ] || exit 1
 own -hR
+[ -z "$file_mode" ] || find . -type f -exec chmod -- "$file_mode" {} + || exit
+[ -z "$directory_mode" ] || find . -mindepth 1 -depth -type d -exec chmod -- "$directory_mode" {} + || exit
 if [ -z "$force" ]; then
   find . ! -type d | while IFS= read -r file; do
     if [ -e "/proc/self/fd/6/$file" ] || [ -L "/proc/self/fd/6/$file" ]; then rm -f -- "$file"; fi

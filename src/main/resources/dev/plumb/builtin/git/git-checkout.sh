@@ -39,7 +39,9 @@ set -- ${depth:+--depth "$depth"}
 if [ "$branch" ] && [ "$depth$single" != false ]; then
   run fetch -q "$@" "$remote" "+refs/heads/$branch:refs/remotes/$remote/$branch" || unchanged
 elif [ "$depth" ]; then
-  run fetch -q "$@" "$remote" "$version" || run fetch -q --tags --force "$remote" || unchanged
+  # Only a refspec with a destination stores the tag.
+  run fetch -q "$@" "$remote" "+refs/tags/$version:refs/tags/$version" 2>/dev/null ||
+    run fetch -q "$@" "$remote" "$version" || run fetch -q --tags --force "$remote" || unchanged
 else
   run fetch -q --tags --force "$remote" || unchanged
 fi

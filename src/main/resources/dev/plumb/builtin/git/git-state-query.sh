@@ -33,6 +33,7 @@ elif exists "$dest/.git"; then
   echo "url $("$git" -C "$dest" config --get "remote.$remote.url")"
   branch=$("$git" -C "$dest" symbolic-ref -q HEAD)
   echo "on ${branch#refs/heads/}"
+  echo "tag $("$git" -C "$dest" rev-parse -q --verify "refs/tags/${version#refs/tags/}^{commit}")"
   echo "directory $("$git" -C "$dest" rev-parse --absolute-git-dir)"
   [ -z "$PLUMB_GIT_DIR" ] || [ "$PLUMB_GIT_DIR" -ef "$("$git" -C "$dest" rev-parse --absolute-git-dir)" ] || echo other-directory
   if [ "$commit" ]; then

@@ -6,4 +6,8 @@
 verb=$1 option=${2#--}
 shift $(($# - 1))
 real=$(systemctl $scope show --property=Id --value -- "$1" 2>/dev/null)
-exec systemctl $scope "$verb" ${option:+"--$option"} -- "${real:-$1}"
+systemctl $scope "$verb" ${option:+"--$option"} -- "${real:-$1}" || exit
+# A unit can be enabled both for good and until the next boot; systemctl shows only the former.
+if [ "$verb" = disable ] && [ "$(systemctl $scope is-enabled -- "${real:-$1}" 2>/dev/null)" = enabled-runtime ]; then
+  systemctl $scope disable --runtime -- "${real:-$1}"
+fi

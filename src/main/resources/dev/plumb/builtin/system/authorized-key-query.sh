@@ -3,7 +3,8 @@
 # include remote/enter.sh
 # include host/files/exists.sh
 account=$(getent passwd -- "$1")
-case $? in 0) ;; 2) exit 0 ;; *) exit 2 ;; esac
+# With "absent", the file of a removed user is read too.
+case $? in 0) ;; 2) [ "$2" ] && [ "$3" = absent ] || exit 0 ;; *) exit 2 ;; esac
 gid=${account#*:*:*:} gid=${gid%%:*} home=${account%:*} home=${home##*:}
 key_file=${2:-$home/.ssh/authorized_keys}
 if exists "${key_file%/*}"; then has_directory=true; else has_directory=false; fi

@@ -25,6 +25,8 @@ import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class UnarchiveModuleTest {
 
@@ -233,5 +235,15 @@ class UnarchiveModuleTest {
     local.apply(unarchive, task);
 
     assertThat(folder.resolve("to").toFile().list()).containsExactlyInAnyOrder("a", "b");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0644, 644", "0755, 755", "640, 640", "400, 400"})
+  void readsAModeWithoutQuotes(String written, String mode, @TempDir Path folder) {
+    shell(folder, "mkdir to && touch x && tar -cf a x");
+
+    apply(folder, "mode: " + written);
+
+    assertThat(shell(folder, "stat -c %a to/x")).isEqualTo(mode + "\n");
   }
 }

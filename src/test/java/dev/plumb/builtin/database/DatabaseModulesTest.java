@@ -155,4 +155,19 @@ class DatabaseModulesTest {
         "Invalid arguments: The module mysql_db must have a \"target\" with the states dump and"
             + " import: a file on the host.");
   }
+
+  @Test
+  void restoresADatabaseOfPostgresqlAsTheSessionRole() {
+    var database =
+        ModuleHarness.of(new PostgresqlDbModule()).withReadOnly("psql").withReadOnly("/bin/sh");
+    String task = "{name: app, state: restore, session_role: owner, target: /b/app.%s}";
+    var found =
+        new PostgresqlDbModule.Found(
+            Optional.of(new Database("owner", "UTF8", "C", "C", -1)), false);
+
+    assertThat(database.plan(task.formatted("sql"), found).plan().toString())
+        .contains("SET ROLE \"owner\"");
+    assertThat(database.plan(task.formatted("pgc"), found).plan().toString())
+        .contains("--role=owner");
+  }
 }

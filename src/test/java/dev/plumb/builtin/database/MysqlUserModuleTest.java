@@ -161,4 +161,10 @@ class MysqlUserModuleTest {
         "Invalid arguments: The module mysql_user must have privileges such as"
             + " \"app.*:SELECT,INSERT\", but was given \"ALL\".");
   }
+
+  @Test
+  void ignoresQuotesAroundAPrivilege() {
+    assertThat(MysqlGrants.declared("*.*:\"REPLICATION SLAVE\",SELECT"))
+        .isEqualTo(MysqlGrants.declared("*.*:REPLICATION SLAVE,SELECT"));
+  }
 }

@@ -320,6 +320,22 @@ class CopyModuleTest {
     }
 
     @Test
+    void givesFilesAndNewDirectoriesOfTheHostTheirModes() throws IOException {
+      Files.writeString(Files.createDirectories(folder.resolve("from/sub")).resolve("a"), "1");
+      Files.createDirectory(folder.resolve("to"));
+      String before = mode("to");
+
+      apply(
+          "{dest: DIR/to, src: DIR/from/, remote_src: true, mode: '0700', directory_mode: '0710'}");
+      assertThat(mode("to/sub/a")).isEqualTo("rwx------");
+      apply("{dest: DIR/to, src: DIR/from/, remote_src: true, mode: '0640'}");
+
+      assertThat(mode("to/sub/a")).isEqualTo("rw-r-----");
+      assertThat(mode("to/sub")).isEqualTo("rwx--x---");
+      assertThat(mode("to")).isEqualTo(before);
+    }
+
+    @Test
     void copiesOnTheHostWithModeAndBackup() throws IOException {
       Files.writeString(folder.resolve("from me"), "1\n");
       Files.writeString(folder.resolve("to"), "0\n");

@@ -327,6 +327,22 @@ class FileModuleTest {
     }
 
     @Test
+    void setsTheModeOfExistingLinksWithoutSrc() throws IOException {
+      Path target = Files.writeString(folder.resolve("target"), "x");
+      Files.createSymbolicLink(folder.resolve("link"), Path.of("target"));
+      Files.createLink(folder.resolve("hard"), target);
+
+      apply("{path: DIR/link, state: link, mode: '0600'}");
+      assertThat(mode("target")).isEqualTo("rw-------");
+      apply("{path: DIR/hard, state: hard, mode: '0640'}");
+
+      assertThat(mode("target")).isEqualTo("rw-r-----");
+      assertThat(Files.readSymbolicLink(folder.resolve("link"))).hasToString("target");
+      file.plan("{path: /a, state: link, mode: '0600'}", linking(MISSING, MISSING))
+          .isBlocked("Link not found");
+    }
+
+    @Test
     void setsModesRecursively() throws IOException {
       Files.createDirectories(folder.resolve("a/b b"));
       Files.writeString(folder.resolve("a/b b/:x"), "x");

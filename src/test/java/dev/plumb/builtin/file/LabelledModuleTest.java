@@ -141,9 +141,13 @@ class LabelledModuleTest {
         "{path: /f, setype: '-x'}",
         "Invalid arguments: The module file must have parts of an SELinux context such as"
             + " httpd_sys_content_t, but was given \"-x\".");
-    file.rejects(
-        "{path: /f, setype: _default}",
-        "Invalid arguments: The module file does not support the SELinux context \"_default\"; to"
-            + " restore it, run restorecon.");
+  }
+
+  @Test
+  void refusesTheDefaultContextOnlyWithSelinux() {
+    String task = "{path: /srv/web, setype: _default}";
+
+    file.plan(task, folder(VAR)).isBlocked("Default SELinux context is not supported");
+    file.plan(task, new Found<>(folder().file(), Optional.empty(), Optional.empty())).isInSync();
   }
 }

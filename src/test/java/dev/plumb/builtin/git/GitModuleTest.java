@@ -260,4 +260,14 @@ class GitModuleTest {
 
     assertThat(file()).hasContent("three");
   }
+
+  @Test
+  void fetchesATagOfTheCommitThatIsCheckedOut() throws IOException, InterruptedException {
+    apply("");
+    repo("tag", "v3", "-a", "-m", "v3");
+
+    apply(", version: v3");
+
+    assertThat(git("-C", file().resolveSibling("").toString(), "describe")).startsWith("v3");
+  }
 }

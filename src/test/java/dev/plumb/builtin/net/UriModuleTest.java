@@ -313,6 +313,16 @@ class UriModuleTest {
           .containsEntry("redirected", Value.bool(redirected));
     }
 
+    @ParameterizedTest
+    @CsvSource({"?x=/1, http://h/a/b?x=/1", "c?x=1, http://h/a/c?x=1", "//i/, http://i/"})
+    void containAnAbsoluteLocation(String location, String absolute) {
+      UriState answer =
+          new UriState.Response(302, "http://h/a/b?y", Map.of("location", location), "");
+
+      assertThat(new UriModule().result(uri.read("{url: http://h/a/b}"), answer, List.of()))
+          .containsEntry("location", Value.text(absolute));
+    }
+
     @Test
     void containResponseOfStep() {
       assertThat(

@@ -501,6 +501,10 @@ class AptModuleTest {
           .needs(
               "etcd: absent -> installed\n  run %sinstall -- etcd\n  run %sautoclean"
                   .formatted(APT, APT));
+      apt.plan("{name: etcd, autoclean: true, autoremove: true}", seen("etcd", ABSENT))
+          .needs(
+              "etcd: absent -> installed\n  run %s--auto-remove install -- etcd\n  run %sautoclean"
+                  .formatted(APT, APT));
       apt.plan("{name: etcd, autoclean: true}", seen("etcd", V1)).isInSync();
     }
 

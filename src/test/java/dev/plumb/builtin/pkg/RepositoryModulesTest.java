@@ -257,4 +257,13 @@ class RepositoryModulesTest {
                 |ab
             """);
   }
+
+  @Test
+  void joinsTheChoicesOfAnAnswer() {
+    debconf
+        .plan(
+            "{name: locales, question: locales/all, vtype: multiselect, value: [de, en]}",
+            new DebconfModule.State(Optional.of("de, en")))
+        .isInSync();
+  }
 }

@@ -181,6 +181,11 @@ class ServiceModuleTest {
     }
 
     @Test
+    void hasNothingToUnmaskWithoutTheUnit() {
+      plan("{name: x, masked: false}", new UnitState.NotFound()).isInSync();
+    }
+
+    @Test
     void masksAUnitThatIsNotThere() {
       plan("{name: x, masked: true}", new UnitState.NotFound())
           .needs(

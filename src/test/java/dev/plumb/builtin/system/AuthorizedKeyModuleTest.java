@@ -4,14 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.builtin.system.AuthorizedKeyModule.Found;
 import dev.plumb.change.Plan;
+import dev.plumb.module.LocalModuleRunner;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class AuthorizedKeyModuleTest {
 
@@ -75,5 +80,16 @@ class AuthorizedKeyModuleTest {
     keys.plan("{user: u, key: ssh-rsa BBBB}", new Found(Optional.empty(), "", false, Bytes.EMPTY))
         .isBlocked("No such user")
         .fixableByEarlierTask();
+  }
+
+  @Test
+  void removesTheKeyOfARemovedUser(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("keys"), "ssh-rsa AAAA\nssh-rsa BBBB\n");
+    AuthorizedKeyModule.Spec spec =
+        keys.read("{user: gone, key: ssh-rsa AAAA, state: absent, path: %s}".formatted(file));
+
+    Plan<Found> plan = keys.plan(spec, LocalModuleRunner.probe(keys, spec)).plan();
+
+    assertThat(((Plan.Needed<Found>) plan).expected().keys().utf8()).isEqualTo("ssh-rsa BBBB\n");
   }
 }

@@ -271,4 +271,11 @@ class SysctlModuleTest {
 
     assertThat(folder.resolve("s.conf")).hasContent("c.d=2\n");
   }
+
+  @Test
+  void readsNumbersInQuotes() {
+    sysctl
+        .plan("{name: a.b, value: '\"1024 2048\"'}", found("1024 2048", "a.b=1024 2048\n"))
+        .isInSync();
+  }
 }

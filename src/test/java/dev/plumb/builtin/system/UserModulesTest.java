@@ -236,7 +236,7 @@ class UserModulesTest {
 
     @Test
     void setsAndRemovesTheDayOfExpiry() {
-      user.plan("{name: etcd, expires: 86400}", with(Password.Hash.of(Secret.of("!"))))
+      user.plan("{name: etcd, expires: 86400.5}", with(Password.Hash.of(Secret.of("!"))))
           .needs(
               """
               expires: none -> 1970-01-02

@@ -79,6 +79,8 @@ public final class BlockInFileModule implements TextFileModule<BlockInFileModule
       implements LabelledModule.Labelled {
 
     Spec {
+      // Empty lines around a marker could not be told from those of the file.
+      marker = marker.replaceAll("\\A\\s*\\n|\\n\\s*\\z", "");
       if (marker.contains("\n")) {
         throw new IllegalArgumentException("must have a \"marker\" of one line");
       }

@@ -55,7 +55,8 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
       @Arg(doc = "The desired state.", example = "latest", defaultValue = "present") State state,
       @Arg(
               doc = "The virtual environment to install into; created if missing.",
-              example = "/srv/app/venv")
+              example = "/srv/app/venv",
+              ansibleRelativeTo = "chdir")
           Optional<RemotePath> virtualenv,
       @Arg(
               doc = "The program that creates it. Default: virtualenv, or else python3 -m venv.",

@@ -57,12 +57,14 @@ record PipRequirement(String text, String name, List<String> limits, boolean isK
         && (version.isEmpty() || limits.stream().allMatch(limit -> accepts(limit, version)));
   }
 
-  private static boolean accepts(String limit, String version) {
+  private static boolean accepts(String limit, String installed) {
     Matcher parts = LIMIT.matcher(limit);
     if (!parts.matches()) {
       return false;
     }
     String wanted = parts.group(2);
+    // A local version such as 2.1+cpu counts as 2.1, unless the limit has one too.
+    String version = wanted.contains("+") ? installed : installed.replaceFirst("\\+.*", "");
     if (wanted.endsWith(".*")) {
       boolean begins = (version + ".").startsWith(wanted.substring(0, wanted.length() - 1));
       return parts.group(1).equals("!=") != begins;
@@ -75,7 +77,11 @@ record PipRequirement(String text, String name, List<String> limits, boolean isK
       case ">=" -> order >= 0;
       case "<=" -> order <= 0;
       case ">" -> order > 0;
-      case "<" -> order < 0;
+      // A pre-release of 2.0 is not below 2.0.
+      case "<" ->
+          order < 0
+              && VersionOrder.compare(version.replaceFirst("\\.?(a|b|rc|dev)\\d.*", ""), wanted)
+                  != 0;
       // ~=2.1.3 means at least 2.1.3, and 2.1.
       default -> order >= 0 && (version + ".").startsWith(wanted.replaceFirst("[^.]+$", ""));
     };

@@ -3,7 +3,7 @@ returns:
   cmd: The command for all packages of the task.
   stdout, stderr: What pip printed.
 differences:
-  - A relative `virtualenv` does not start in `chdir`, as it does in Ansible. Write the whole path.
+  - A relative `virtualenv` starts in `chdir` only in Ansible content; otherwise it starts in the home directory.
 examples: |
   - name: requirements of an application
     pip:

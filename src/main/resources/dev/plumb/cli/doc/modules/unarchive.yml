@@ -6,7 +6,7 @@ returns:
   src: The archive.
   files: With list_files, the paths in the archive.
 differences:
-  - The host keeps a list of what was unpacked, and the task is in sync while the files match it. So the first run unpacks even if the files are there.
+  - The host keeps a list of what was unpacked, and the task is in sync while the files match it. So the first run unpacks even if the files are there. For a user without a writable home directory, the list is in `/var/tmp/plumb-state.UID`.
   - A URL is downloaded in each run to compare it, unless `creates` exists.
   - "Options in `extra_opts` that depend on existing files, such as `--skip-old-files`, are refused: use `keep_newer` or `creates`."
   - The task is `ok`, not `skipped`, if the path in `creates` exists.

@@ -91,4 +91,9 @@ class BlockInFileModuleTest {
         "{path: /f, block: a, marker: \"a\\n{mark}\"}",
         "Invalid arguments: The module blockinfile must have a \"marker\" of one line.");
   }
+
+  @Test
+  void dropsEmptyLinesAroundAMarker() {
+    assertEdit(blockinfile, "{block: x, marker: \"\\n{mark}\\n\"}", "a,", "a,BEGIN,x,END,");
+  }
 }

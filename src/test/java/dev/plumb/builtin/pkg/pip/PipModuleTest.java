@@ -39,6 +39,10 @@ class PipModuleTest {
           docker~=5.1    | 6.0       | false
           docker[ssh]>4.9| 4.10      | true
           docker>=2.0    | 2.0rc1    | false
+          docker<2       | 2.0rc1    | false
+          docker<2.0rc2  | 2.0rc1    | true
+          docker==2.1    | 2.1+cpu   | true
+          docker==2.1+gpu| 2.1+cpu   | false
           """)
   void comparesVersions(String requirement, String version, boolean accepted) {
     assertThat(PipRequirement.of(requirement).name()).isEqualTo("docker");
