@@ -2,6 +2,7 @@ package dev.plumb.lint;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.playbook.Play;
@@ -34,7 +35,7 @@ public record SkippedRules(Set<String> everywhere) {
       Set.of(
           ("args avoid-implicit command-instead-of-shell complexity deprecated-bare-vars"
                   + " deprecated-local-action deprecated-module empty-string-compare fqcn galaxy"
-                  + " ignore-errors inline-env-var internal-error key-order latest literal-compare"
+                  + " ignore-errors inline-env-var internal-error jinja key-order latest literal-compare"
                   + " load-failure loop-var-prefix meta-incorrect meta-no-tags meta-runtime"
                   + " meta-video-links name no-free-form no-handler no-jinja-when no-log-password"
                   + " no-prompting no-relative-paths no-same-owner no-tabs only-builtins"
@@ -98,6 +99,8 @@ public record SkippedRules(Set<String> everywhere) {
             .map(Place::source)
             .distinct()
             .filter(source -> !source.isHidden() && source.text().contains(MARK))
+            // Such comments are written for ansible-lint, which also has numbered and custom rules.
+            .filter(source -> source.language() != Language.JINJA2)
             .collect(Collectors.toSet());
     List<Diagnostic> problems = new ArrayList<>();
     for (SourceText source : sources) {

@@ -13,6 +13,7 @@ import dev.plumb.cli.run.VarsPrompts;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.Severity;
 import dev.plumb.engine.Engine;
 import dev.plumb.engine.RunOptions;
@@ -33,6 +34,7 @@ import dev.plumb.report.DiagnosticPrinter;
 import dev.plumb.report.TextStyle;
 import dev.plumb.template.function.ControllerAccess;
 import dev.plumb.value.Redaction;
+import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -142,8 +144,7 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
                 found)
             : List.of();
     playbooks.forEach(playbook -> found.addAll(playbook.warnings()));
-    Engine engine =
-        Wiring.engine(modules, _ -> {}, environment, options.vault(), options.project());
+    Engine engine = Wiring.lintEngine(modules, environment, options.vault(), options.project());
     List<Diagnostic> known =
         collectProblems(() -> engine.staticProblems(playbooks), List.of(), found);
     found.addAll(known);
@@ -196,6 +197,15 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
       return work.get();
     } catch (BadInputException e) {
       found.addAll(e.diagnostics());
+      return otherwise;
+    } catch (UnknownValueException e) {
+      found.add(
+          Diagnostic.warning(
+              "Tasks not checked for hosts",
+              Place.NONE,
+              "The hosts of a play or their connection depend on a value that is unknown without a run: "
+                  + e.getMessage()
+                  + "."));
       return otherwise;
     }
   }

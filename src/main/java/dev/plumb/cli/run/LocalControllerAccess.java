@@ -13,6 +13,7 @@ import dev.plumb.template.function.ControllerAccess;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
+import dev.plumb.value.UnknownValueException;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -49,6 +50,8 @@ public final class LocalControllerAccess implements ControllerAccess {
 
   private final Decryption decryption;
 
+  private final boolean reachesOut;
+
   /** Decrypted contents by their encrypted text: deriving a key for each host would be slow. */
   private final Map<String, String> decrypted = new ConcurrentHashMap<>();
 
@@ -57,8 +60,20 @@ public final class LocalControllerAccess implements ControllerAccess {
   }
 
   public LocalControllerAccess(ProcessEnvironment environment, Decryption decryption) {
+    this(environment, decryption, true);
+  }
+
+  private LocalControllerAccess(
+      ProcessEnvironment environment, Decryption decryption, boolean reachesOut) {
     this.environment = environment;
     this.decryption = decryption;
+    this.reachesOut = reachesOut;
+  }
+
+  /** Returns an access for which the output of a command and the content of a URL are unknown. */
+  static LocalControllerAccess withoutCommandsAndUrls(
+      ProcessEnvironment environment, Decryption decryption) {
+    return new LocalControllerAccess(environment, decryption, false);
   }
 
   @Override
@@ -166,6 +181,9 @@ public final class LocalControllerAccess implements ControllerAccess {
 
   @Override
   public String output(String command, String folder) {
+    if (!reachesOut) {
+      throw new UnknownValueException("the command is not run");
+    }
     try {
       LocalProgram.Result ended = LocalProgram.shell(command, folder, PIPE_LIMIT);
       if (ended.status() != 0) {
@@ -272,6 +290,9 @@ public final class LocalControllerAccess implements ControllerAccess {
 
   @Override
   public String download(UrlRequest request) {
+    if (!reachesOut) {
+      throw new UnknownValueException("the URL is not requested");
+    }
     return UrlReader.read(request, environment.variables());
   }
 

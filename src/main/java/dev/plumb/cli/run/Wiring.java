@@ -74,6 +74,27 @@ public final class Wiring {
         connector(environment, project));
   }
 
+  /**
+   * Returns the engine of lint. Ansible content is often foreign and unread, so it runs no command
+   * and requests no URL.
+   */
+  public static Engine lintEngine(
+      ModuleRegistry modules,
+      ProcessEnvironment environment,
+      Decryption decryption,
+      ProjectOptions project) {
+    return engine(
+        modules,
+        _ -> {},
+        environment,
+        decryption,
+        project,
+        project.ansible().isPresent()
+            ? LocalControllerAccess.withoutCommandsAndUrls(environment, decryption)
+            : new LocalControllerAccess(environment, decryption),
+        connector(environment, project));
+  }
+
   private static Engine engine(
       ModuleRegistry modules,
       EventSink events,

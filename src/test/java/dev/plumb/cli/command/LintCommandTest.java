@@ -342,6 +342,20 @@ class LintCommandTest {
   }
 
   @Test
+  void runsNoCommandOfAnsibleContent(@TempDir Path elsewhere) throws IOException {
+    String touch = "\"{{ lookup('pipe', 'touch " + elsewhere.resolve("ran") + "') }}\"";
+
+    write("site.yml", "- hosts: all # noqa: own-rule\n  tasks: [debug: {msg: " + touch + "}]\n");
+    assertThat(lint("-i", "web,", "--ansible")).as(this::told).isZero();
+    assertThat(told()).doesNotContain("not checked");
+    write("site.yml", "- hosts: " + touch + "\n");
+    assertThat(lint("-i", "web,", "--ansible")).as(this::told).isZero();
+    assertThat(told()).contains("Tasks not checked for hosts");
+
+    assertThat(elsewhere).isEmptyDirectory();
+  }
+
+  @Test
   void reportsUnknownRules() throws IOException {
     write("site.yml", "- hosts: all # noqa: unused misssing-mode\n  tasks: []\n");
 
