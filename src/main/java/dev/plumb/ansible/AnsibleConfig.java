@@ -272,6 +272,11 @@ public final class AnsibleConfig {
         .toList();
   }
 
+  /** Returns nothing for a setting that has its default. */
+  List<String> values(ConfigKey setting) {
+    return values.getOrDefault(setting, List.of()).stream().map(Value.Text::text).toList();
+  }
+
   Optional<Value.Text> own(String name) {
     return all(name).stream().findFirst();
   }

@@ -48,14 +48,14 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
     this.config = config;
     this.locations = new Locations(config, choice.content(), InstalledAnsible.find(path));
     this.modules = new ModuleFinder(locations);
-    this.plugins = new PythonPlugins(locations, choice.plugins());
+    this.plugins = new PythonPlugins(locations, config, choice.plugins());
   }
 
   public Choice choice() {
     return choice;
   }
 
-  /** Returns the filters and tests that plumb does not have itself. */
+  /** Returns the filters, tests and lookups that plumb does not have itself. */
   public JinjaPlugins jinjaPlugins() {
     return plugins;
   }

@@ -86,6 +86,7 @@ record ConfigKey(List<String> keys, String variable, Type type, Use use, String 
       defaults.module_utils MODULE_UTILS search_path own plugins/module_utils
       defaults.filter_plugins FILTER_PLUGINS search_path own plugins/filter
       defaults.test_plugins TEST_PLUGINS search_path own plugins/test
+      defaults.lookup_plugins LOOKUP_PLUGINS search_path own plugins/lookup
       defaults.action_plugins ACTION_PLUGINS search_path own plugins/action
       defaults.allow_broken_conditionals ALLOW_BROKEN_CONDITIONALS boolean fixed false
       defaults.error_on_missing_handler ERROR_ON_MISSING_HANDLER boolean fixed true
@@ -111,6 +112,10 @@ record ConfigKey(List<String> keys, String variable, Type type, Use use, String 
       """;
 
   static final List<ConfigKey> ALL = TABLE.lines().map(ConfigKey::parse).toList();
+
+  static ConfigKey of(String variable) {
+    return ALL.stream().filter(key -> key.variable().equals(variable)).findFirst().orElseThrow();
+  }
 
   private static ConfigKey parse(String line) {
     String[] words = line.split(" ", 5);

@@ -72,8 +72,8 @@ final class Locations {
   /**
    * Returns the existing directories with one kind of plugin outside of collections.
    *
-   * @param kind {@code modules}, {@code module_utils}, {@code filter}, {@code test} or {@code
-   *     action}
+   * @param kind {@code modules}, {@code module_utils}, {@code filter}, {@code test}, {@code lookup}
+   *     or {@code action}
    */
   List<Path> plugins(String kind) {
     String local =

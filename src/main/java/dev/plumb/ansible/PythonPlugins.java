@@ -1,6 +1,8 @@
 package dev.plumb.ansible;
 
 import dev.plumb.jinja.library.JinjaPlugins;
+import dev.plumb.jinja.library.Surroundings;
+import dev.plumb.jinja.python.PyValues;
 import dev.plumb.json.JsonReader;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.value.Value;
@@ -11,61 +13,114 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The filter and test plugins of a project and of collections. They run in one process of Python,
- * which starts with the first call and ends when it is idle.
+ * The filter, test and lookup plugins of a project and of collections. They run in one process of
+ * Python, which starts with the first call and ends when it is idle.
  */
 final class PythonPlugins implements JinjaPlugins {
 
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
   private final Locations locations;
+  private final ProjectLookups lookups;
   private final boolean enabled;
   private @Nullable Process process;
 
   /**
    * @param enabled whether they may run; otherwise errors only name them
    */
-  PythonPlugins(Locations locations, boolean enabled) {
+  PythonPlugins(Locations locations, AnsibleConfig config, boolean enabled) {
+    this.lookups = new ProjectLookups(locations, config);
     this.locations = locations;
     this.enabled = enabled;
   }
 
   @Override
   public Optional<Value> call(Kind kind, String name, List<Value> args, Map<String, Value> named) {
-    if (isVersionLookup(kind, name)) {
-      return Optional.of(
-          Value.list(
-              args.stream().map(collection -> version(collection.toString(), named)).toList()));
+    return request(kind, name, args, named)
+        .flatMap(request -> value(ask(JsonWriter.write(request))));
+  }
+
+  @Override
+  public Optional<Value> lookup(
+      String name, List<Value> terms, Map<String, Value> options, Surroundings around) {
+    return lookups
+        .call(name, terms, options)
+        .or(
+            () ->
+                request(Kind.LOOKUP, name, terms, options)
+                    .flatMap(request -> lookup(request, around)));
+  }
+
+  /**
+   * Sends only the variables that the plugin reads, because rendering one can gather facts or run
+   * other lookups. The plugin stops at a variable that it lacks, and is then called again.
+   */
+  private Optional<Value> lookup(Value.Entries request, Surroundings around) {
+    Map<String, Value> variables = new LinkedHashMap<>();
+    List<String> undefined = new ArrayList<>();
+    Value names = Value.texts(List.copyOf(around.variables()));
+    Value search = Value.texts(around.folders(""));
+    while (true) {
+      Value.Entries context =
+          Value.object(
+              "variables",
+              variables,
+              "undefined",
+              undefined,
+              "names",
+              names,
+              "search",
+              search,
+              "folder",
+              around.folder());
+      Value.Entries answer = ask(JsonWriter.write(request.overriddenBy(context)));
+      Optional<String> needed = answer.get("needs").map(Value::toString);
+      if (needed.isEmpty()) {
+        return value(answer);
+      }
+      around.countStep();
+      Object variable = around.variable(needed.get());
+      if (variable == null) {
+        undefined.add(needed.get());
+      } else {
+        variables.put(needed.get(), PyValues.toValue(variable));
+      }
     }
+  }
+
+  /** Returns what the process needs for a call; empty if no plugin that may run has the name. */
+  private Optional<Value.Entries> request(
+      Kind kind, String name, List<Value> args, Map<String, Value> named) {
     List<Path> files = enabled ? files(kind, name) : List.of();
-    if (files.isEmpty()) {
-      return Optional.empty();
-    }
     List<String> paths = files.stream().map(file -> file.toAbsolutePath().toString()).toList();
-    Value.Entries answer =
-        ask(
-            JsonWriter.write(
-                Value.object(
-                    "files",
-                    paths,
-                    "kind",
-                    kind.word(),
-                    "name",
-                    shortName(name),
-                    "args",
-                    args,
-                    "named",
-                    named)));
+    return files.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Value.object(
+                "files",
+                paths,
+                "kind",
+                kind.word(),
+                "name",
+                shortName(name),
+                "args",
+                args,
+                "named",
+                named));
+  }
+
+  private static Optional<Value> value(Value.Entries answer) {
     Optional<Value> error = answer.get("error");
     if (error.isPresent()) {
       throw new IllegalArgumentException(error.get().toString());
@@ -75,14 +130,12 @@ final class PythonPlugins implements JinjaPlugins {
 
   @Override
   public boolean mayHave(Kind kind, String name) {
-    return isVersionLookup(kind, name) || (enabled && !files(kind, name).isEmpty());
+    return (kind == Kind.LOOKUP && ProjectLookups.has(name))
+        || (enabled && !files(kind, name).isEmpty());
   }
 
   @Override
   public String missing(Kind kind, String name) {
-    if (kind == Kind.LOOKUP) {
-      return "plumb does not run lookup plugins.";
-    }
     Optional<String> collection =
         collection(name).filter(each -> locations.collection(each).isEmpty());
     if (collection.isPresent()) {
@@ -98,33 +151,11 @@ final class PythonPlugins implements JinjaPlugins {
         .orElse("");
   }
 
-  /** Roles check their requirements with this lookup, which only reads what is installed. */
-  private static boolean isVersionLookup(Kind kind, String name) {
-    return kind == Kind.LOOKUP && name.equals("community.general.collection_version");
-  }
-
-  private Value version(String collection, Map<String, Value> options) {
-    Pattern version = Pattern.compile("(?m)(?:^version|\"version\"): *[\"']?([^\"',\\s]+)");
-    return locations
-        .collection(collection)
-        .map(
-            root ->
-                version.matcher(
-                    SourceFiles.text(root.resolve("MANIFEST.json"))
-                        + SourceFiles.text(root.resolve("galaxy.yml"))))
-        .map(
-            found ->
-                found.find()
-                    ? Value.text(found.group(1))
-                    : options.getOrDefault("result_no_version", Value.text("*")))
-        .orElse(options.getOrDefault("result_not_found", Value.nothing()));
-  }
-
-  /** Returns the files that mention a name, so that no other plugin is loaded. */
+  /**
+   * Returns the files that mention a name, or the lookup of that name, so that no other plugin is
+   * loaded.
+   */
   private List<Path> files(Kind kind, String name) {
-    if (kind == Kind.LOOKUP) {
-      return List.of();
-    }
     List<Path> folders =
         collection(name)
             .map(
@@ -140,7 +171,10 @@ final class PythonPlugins implements JinjaPlugins {
         .flatMap(folder -> SourceFiles.below(folder).stream())
         .filter(
             file ->
-                file.toString().endsWith(".py") && SourceFiles.text(file).contains(shortName(name)))
+                kind == Kind.LOOKUP
+                    ? file.endsWith(shortName(name) + ".py")
+                    : file.toString().endsWith(".py")
+                        && SourceFiles.text(file).contains(shortName(name)))
         .toList();
   }
 

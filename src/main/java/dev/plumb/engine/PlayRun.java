@@ -19,6 +19,8 @@ import dev.plumb.module.Effect;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PlayAction;
 import dev.plumb.playbook.Play;
+import dev.plumb.playbook.Role;
+import dev.plumb.playbook.TaskFlag;
 import dev.plumb.remote.UnreachableException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -276,6 +278,8 @@ final class PlayRun {
       for (TaskInclusion inclusion : TaskInclusion.of(tasks, context.preparer())) {
         handlers.addIncluded(inclusion.included().handlers());
         inclusion.included().instances().forEach(each -> runNext(each, inclusion.hosts()));
+        // The next item of a loop may include the same use of a role again.
+        inclusion.hosts().forEach(host -> host.leaveInclude(instance));
       }
     }
   }
@@ -296,12 +300,16 @@ final class PlayRun {
   /** Runs a task that controls the play, for the hosts on which its condition holds. */
   private void control(TaskInstance instance, List<HostRun> on) {
     Map<PlayAction, List<HostRun>> byAction = new EnumMap<>(PlayAction.class);
+    List<HostRun> invalid = new ArrayList<>();
     for (HostRun host : on) {
       catchingUnreachable(
           host,
           () -> {
-            if (new HostTask(instance, host, context, handlers).prepare().items().getFirst()
-                instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)) {
+            PreparedTask.Item item =
+                new HostTask(instance, host, context, handlers).prepare().items().getFirst();
+            if (item instanceof PreparedTask.Item.Invalid) {
+              invalid.add(host);
+            } else if (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)) {
               for (Effect effect : call.effects()) {
                 if (effect instanceof Effect.ControlPlay(PlayAction action)) {
                   byAction.computeIfAbsent(action, _ -> new ArrayList<>()).add(host);
@@ -309,6 +317,12 @@ final class PlayRun {
               }
             }
           });
+    }
+    if (!invalid.isEmpty()) {
+      // It fails there as any other task does.
+      publishTaskStarted(instance, invalid.getFirst());
+      invalid.forEach(host -> host.enter(instance));
+      runEach(instance, invalid);
     }
     byAction.forEach((action, hosts) -> control(action, hosts, instance));
   }
@@ -324,7 +338,11 @@ final class PlayRun {
         hosts.forEach(HostRun::endPlay);
         playEnded |= action == PlayAction.END_PLAY;
       }
-      case END_HOST -> on.forEach(HostRun::endPlay);
+      case END_HOST -> {
+        Optional<Role> role =
+            instance.task().location().role().filter(_ -> instance.task().has(TaskFlag.ENDS_ROLE));
+        on.forEach(host -> role.ifPresentOrElse(host::endRole, host::endPlay));
+      }
       case CLEAR_HOST_ERRORS -> {
         hosts.forEach(HostRun::clearErrors);
         isStopped = false;

@@ -130,7 +130,7 @@ public record Task(
   }
 
   public boolean has(TaskFlag flag) {
-    return flags.contains(flag) || traits.contains(flag.formerTrait());
+    return flags.contains(flag) || flag.isAmong(traits);
   }
 
   /** Returns whether the module's result is used: a variable keeps it, or it is printed. */

@@ -1,6 +1,8 @@
 package dev.plumb.playbook;
 
 import dev.plumb.module.ModuleTrait;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A property of one task that follows from where and how it is written, not from its module. */
 @SuppressWarnings("deprecation") // Modules of released jars can declare these as traits.
@@ -10,15 +12,17 @@ public enum TaskFlag {
   /** Keeps templates in its arguments, which are rendered when a task uses the variables. */
   KEEPS_TEMPLATES(ModuleTrait.KEEPS_TEMPLATES),
   /** Leaves its command running on the host. */
-  RUNS_IN_BACKGROUND(ModuleTrait.RUNS_IN_BACKGROUND);
+  RUNS_IN_BACKGROUND(ModuleTrait.RUNS_IN_BACKGROUND),
+  /** Ends only its role on a host, not the play. */
+  ENDS_ROLE(null);
 
-  private final ModuleTrait trait;
+  private final @Nullable ModuleTrait trait;
 
-  TaskFlag(ModuleTrait trait) {
+  TaskFlag(@Nullable ModuleTrait trait) {
     this.trait = trait;
   }
 
-  ModuleTrait formerTrait() {
-    return trait;
+  boolean isAmong(Set<ModuleTrait> traits) {
+    return trait != null && traits.contains(trait);
   }
 }

@@ -1,5 +1,6 @@
-"""Calls the filters and tests of plugin files: one JSON request per line of input, one answer per line of output."""
+"""Calls the filters, tests and lookups of plugin files: one JSON request per line of input, one answer per line of output."""
 
+import configparser
 import importlib
 import importlib.util
 import json
@@ -14,8 +15,7 @@ IDLE_SECONDS = 30
 
 
 @cache
-def functions(path: str, kind: str) -> Any:
-    """Returns the filters or tests of a file, by name."""
+def load(path: str) -> Any:
     root, found, rest = path.rpartition("/ansible_collections/")
     if found and "/plugins/" in rest:
         # As a part of its collection, from which it may import.
@@ -25,11 +25,128 @@ def functions(path: str, kind: str) -> Any:
     else:
         spec = importlib.util.spec_from_file_location("plugin_" + str(len(sys.modules)), path)
         if spec is None or spec.loader is None:
-            return {}
+            raise ImportError(path)
         module = sys.modules[spec.name] = importlib.util.module_from_spec(spec)
         spec.loader.exec_module(module)
-    provider = getattr(module, kind.capitalize() + "Module", None)
+    return module
+
+
+@cache
+def functions(path: str, kind: str) -> Any:
+    """Returns the filters or tests of a file, by name."""
+    provider = getattr(load(path), kind.capitalize() + "Module", None)
     return getattr(provider(), kind + "s")() if provider else {}
+
+
+class VariableNeeded(BaseException):
+    """Ends a lookup, which plumb then calls again with this variable. Plugins do not catch it."""
+
+
+class Variables(Mapping):  # type: ignore[type-arg]  # Python 3.8 cannot subscript it.
+    def __init__(self, request: Any) -> None:
+        self.request = request
+
+    def __getitem__(self, name: str) -> Any:
+        if name == "ansible_search_path":
+            return self.request["search"]
+        if name not in self.request["variables"] and name not in self.request["undefined"]:
+            raise VariableNeeded(name)
+        return self.request["variables"][name]
+
+    def __iter__(self) -> Any:
+        return iter(self.request["names"])
+
+    def __len__(self) -> int:
+        return len(self.request["names"])
+
+
+class Templar:
+    """What a lookup gets as its templar. Terms and variables are rendered already."""
+
+    def __init__(self, variables: Variables) -> None:
+        self.available_variables = self._available_variables = variables
+
+    def template(self, value: Any, **_: Any) -> Any:
+        if isinstance(value, str) and ("{{" in value or "{%" in value):
+            raise ValueError("it renders a template itself, which only Ansible can do")
+        return value
+
+
+class Loader:
+    """What a lookup gets as its loader of files."""
+
+    def __init__(self, folder: str) -> None:
+        self.folder = os.path.abspath(folder)
+
+    def get_basedir(self) -> str:
+        return self.folder
+
+    def path_dwim(self, path: str) -> str:
+        return os.path.join(self.folder, os.path.expanduser(path))
+
+
+def option(name: str, rule: Any, direct: Any, variables: Any, settings: configparser.ConfigParser) -> Any:
+    """Returns the value of a documented option: from the call, a variable, the environment, ansible.cfg or its default."""
+    for key in [name, *rule.get("aliases", [])]:
+        if key in direct:
+            return typed(direct[key], rule)
+    for kind, source in (("vars", variables), ("env", os.environ)):
+        for entry in reversed(rule.get(kind, [])):
+            if entry["name"] in source:
+                return typed(source[entry["name"]], rule)
+    for entry in reversed(rule.get("ini", [])):
+        if settings.has_option(entry["section"], entry["key"]):
+            return typed(settings.get(entry["section"], entry["key"]), rule)
+    if rule.get("required") and "default" not in rule:
+        raise ValueError(f"the option {name} is required")
+    return typed(rule.get("default"), rule)
+
+
+def typed(value: Any, rule: Any) -> Any:
+    if not isinstance(value, str):
+        return value
+    kind = rule.get("type")
+    if kind in ("bool", "boolean"):
+        return value.lower() in ("y", "yes", "on", "1", "true", "t")
+    if kind == "list":
+        return [each.strip() for each in value.split(",")]
+    if kind == "path":
+        return os.path.abspath(os.path.expanduser(os.path.expandvars(value)))
+    return {"int": int, "integer": int, "float": float}.get(kind, str)(value)
+
+
+def lookup(path: str, request: Any) -> Any:
+    """Returns the function of a lookup. Options and files are its own, since Ansible's loaders do not run."""
+    module, variables, values = load(path), Variables(request), {}
+
+    def set_options(_: Any, task_keys: Any = None, var_options: Any = None, direct: Any = None) -> None:
+        documented = importlib.import_module("yaml").safe_load(getattr(module, "DOCUMENTATION", "")) or {}
+        settings = configparser.ConfigParser(inline_comment_prefixes=(";",), interpolation=None)
+        settings.read(variables.get("ansible_config_file") or [])
+        for name, rule in (documented.get("options") or {}).items():
+            if not name.startswith("_"):
+                values[name] = option(name, rule, direct or {}, {} if var_options is None else var_options, settings)
+
+    def find_file(_: Any, __: Any, subdir: str, needle: str, ignore_missing: bool = False) -> Any:
+        folders = [os.path.join(folder, below) for folder in request["search"] for below in (subdir, "")]
+        paths = (os.path.abspath(os.path.join(folder, os.path.expanduser(needle))) for folder in folders)
+        return next(filter(os.path.exists, paths), None)
+
+    methods = {
+        "set_options": set_options,
+        "set_option": lambda _, name, value: values.__setitem__(name, value),
+        "get_option": lambda _, name, hostvars=None: values[name],
+        "get_options": lambda _, hostvars=None: dict(values),
+        "has_option": lambda _, name: name in values,
+        "find_file_in_search_path": find_file,
+    }
+    plugin = type("LookupModule", (module.LookupModule,), methods)
+    instance = plugin(loader=Loader(request["folder"]), templar=Templar(variables))
+    return lambda *terms, **options: as_list(instance.run(list(terms), variables=variables, **options))
+
+
+def as_list(result: Any) -> Any:
+    return result if isinstance(result, list) else [result]
 
 
 def plain(value: Any) -> Any:
@@ -45,7 +162,8 @@ def answer(request: Any) -> str:
     unreadable = []
     for path in request["files"]:
         try:
-            function = functions(path, request["kind"]).get(request["name"])
+            kind = request["kind"]
+            function = lookup(path, request) if kind == "lookup" else functions(path, kind).get(request["name"])
         except Exception as error:  # noqa: BLE001 - a file that cannot be loaded must not hide the others
             unreadable.append(f"{path} cannot be loaded: {error!r}.")
             continue
@@ -55,6 +173,8 @@ def answer(request: Any) -> str:
             return json.dumps({"error": f"It needs Jinja2's context or environment ({path}), which plumb does not have."})
         try:
             return json.dumps({"value": function(*request["args"], **request["named"])}, default=plain, allow_nan=False)
+        except VariableNeeded as needed:
+            return json.dumps({"needs": str(needed)})
         except Exception as error:  # noqa: BLE001 - whatever it raises is the user's error
             return json.dumps({"error": f"{path} raised {type(error).__name__}: {error}"})
     return json.dumps({"error": " ".join(unreadable)} if unreadable else {})

@@ -2,11 +2,15 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -499,5 +503,161 @@ class AnsibleContentTest {
     project.write("roles/web/tasks/debian.yml", "- aptt: {name: a}\n");
     assertThat(project.plumb("lint", project.path(""))).isEqualTo(5);
     assertThat(project.output()).contains("roles/web/tasks/debian.yml:1:3");
+  }
+
+  @Test
+  void endsOneUseOfARoleAndStillRunsItsHandlers() {
+    project.write("roles/a/handlers/main.yml", "- {name: h, include_tasks: \"{{ 'h.yml' }}\"}\n");
+    project.write("roles/a/tasks/h.yml", "- set_fact: {handled: true}\n");
+    project.write("roles/a/tasks/end.yml", "- {meta: end_role, when: ends}\n");
+    project.write("roles/b/tasks/main.yml", "- set_fact: {seen: '{{ seen }}b'}\n");
+    project.write(
+        "roles/a/tasks/main.yml",
+        """
+        - {set_fact: {seen: "{{ seen | default('') }}a"}, changed_when: true, notify: h}
+        - block: [include_tasks: "{{ 'end.yml' }}"]
+          always: [set_fact: {seen: "{{ seen }}!"}]
+        - import_role: {name: b}
+        """);
+
+    applies(
+        """
+        - {import_role: {name: a}, vars: {ends: true}}
+        - meta: flush_handlers
+        - {include_role: {name: a}, vars: {ends: "{{ item }}"}, loop: [true, true, false]}
+        - assert: {that: ["seen == 'aaaa!b'", handled]}
+        """);
+    assertThat(apply("- meta: end_role\n")).isNotZero();
+    assertThat(project.output()).contains("No role to end");
+  }
+
+  @Test
+  void runsTheModuleThatATemplateNames() {
+    applies(
+        """
+        - set_fact: {setter: set_fact, crafted: "set_fact planted=1"}
+        - action: "{{ setter }} a={{ item }}"
+          loop: [x, y]
+          register: looped
+        - {action: "ansible.builtin.{{ setter }}", args: {b: 2}}
+        - action: {module: "{{ setter | lower }}", c: "{{ b + 1 }}"}
+        - {action: "{{ crafted }} d=1", ignore_errors: true}
+        - assert: {that: ["[a, b, c] == ['y', 2, 3]", looped.results | length == 2, planted is undefined]}
+        """);
+  }
+
+  @Test
+  void readsLocalFactsFromTheDirectoryOfThePlay() {
+    project.write("facts/shop.fact", "{\"port\": 81}");
+
+    assertThat(
+            play(
+                """
+                - hosts: all
+                  fact_path: "{{ playbook_dir }}/facts"
+                  tasks: [assert: {that: [ansible_local.shop.port == 81, ansible_system == 'Linux']}]
+                """,
+                "--ansible",
+                "-i",
+                "localhost,"))
+        .as(project::output)
+        .isZero();
+  }
+
+  @Test
+  void validatesTheArgumentsOfAPlayAsAnsibleConvertsThem() {
+    project.write(
+        "site.meta.yml",
+        """
+        argument_specs:
+          shop:
+            options:
+              label: {type: str, required: true, context: {team: web}}
+              zones: {type: list, choices: "{{ ['a', 'b'] }}"}
+              login:
+                type: dict
+                mutually_exclusive: [[key, password]]
+                required_if: [[user, root, [port]]]
+                options: {key: {}, password: {aliases: [pass]}, user: {}, port: {type: int}}
+        """);
+    String play = PLAY + "  name: shop\n  validate_argspec: true\n  vars: %s\n";
+
+    assertThat(
+            play(
+                play.formatted("{label: [1], zones: 'a,b', login: {pass: x, port: 22.0}}"),
+                "--ansible",
+                "-i",
+                "localhost,"))
+        .as(project::output)
+        .isZero();
+    Map.of(
+            "{key: x, password: y}", "at most one of key, password",
+            "{user: root}", "must have port if user is root",
+            "{colour: red}", "must not have \"colour\"")
+        .forEach(
+            (login, error) -> {
+              play(
+                  play.formatted("{label: a, login: " + login + "}"),
+                  "--ansible",
+                  "-i",
+                  "localhost,");
+              assertThat(project.output()).contains(error);
+            });
+    assertThat(play(PLAY + "  validate_argspec: other\n", "--ansible", "-i", "localhost,"))
+        .isEqualTo(5);
+    assertThat(project.output()).contains("Argument specification not found", "site.meta.yml");
+  }
+
+  @Test
+  void looksUpSettings() {
+    project.variables.put(
+        "ANSIBLE_CONFIG",
+        project.write("ansible.cfg", "[defaults]\nforks = 7\nroles_path = a:b\n"));
+
+    applies(
+        """
+        - {debug: {msg: "{{ lookup('config', 'GALAXY_SERVER') }}"}, register: other, ignore_errors: true}
+        - assert:
+            that:
+              - query('config', 'DEFAULT_FORKS', 'DEFAULT_BECOME', 'DEFAULT_REMOTE_USER') == [7, false, none]
+              - lookup('ansible.builtin.config', 'DEFAULT_ROLES_PATH') == [playbook_dir ~ '/a', playbook_dir ~ '/b']
+              - other.msg is search('does not know the setting')
+        """);
+  }
+
+  @Test
+  void reportsTheStatusThatAnsibleHasForGuardsAndRequests() throws IOException {
+    project.write("setup.sh", "#!/bin/sh\nexit 1\n");
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.start();
+    try {
+      applies(
+          """
+          - {script: setup.sh creates=/etc, register: scripted}
+          - unarchive: {src: /none.tar, remote_src: true, dest: "{{ playbook_dir }}", creates: /etc}
+            register: unpacked
+          - {uri: {url: "http://127.0.0.1:%d/", method: POST, status_code: 404}, register: posted}
+          - assert: {that: [scripted is skipped, unpacked is skipped, posted is not changed, posted.status == 404]}
+          """
+              .formatted(server.getAddress().getPort()));
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  @Test
+  void failsAControlTaskWithAMistake() {
+    assertThat(apply("- {meta: end_play, when: unset}\n")).isEqualTo(3);
+    assertThat(project.output()).contains("Undefined variable");
+  }
+
+  @Test
+  void findsNothingInTheHomeOfAnUnknownUser() {
+    applies(
+        """
+        - {stat: {path: ~no-such-user/.profile}, register: profile}
+        - assert: {that: not profile.stat.exists}
+        """);
   }
 }

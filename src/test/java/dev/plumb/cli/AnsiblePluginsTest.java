@@ -184,6 +184,48 @@ class AnsiblePluginsTest {
   }
 
   @Test
+  void callsALookupWithItsOptionsAndTheVariablesThatItReads() {
+    requireAnsible();
+    project.write("ansible.cfg", "[greet]\nend = ?\n");
+    project.variables.put("ANSIBLE_CONFIG", project.path("ansible.cfg"));
+    project.write("roles/a/files/note", "");
+    project.write(
+        "roles/a/lookup_plugins/greet.py",
+        """
+        from ansible.plugins.lookup import LookupBase
+        DOCUMENTATION = '''
+        options:
+          word: {default: hello, vars: [{name: greet_word}]}
+          times: {type: int, default: 1}
+          end: {ini: [{section: greet, key: end}]}
+        '''
+        class LookupModule(LookupBase):
+            def run(self, terms, variables=None, **options):
+                self.set_options(var_options=variables, direct=options)
+                if terms == ["note"]:
+                    return [self.find_file_in_search_path(variables, "files", "note")]
+                words = self.get_option("word") * self.get_option("times")
+                return [words + variables[term] + self.get_option("end") for term in terms]
+        """);
+    project.write(
+        "roles/a/tasks/main.yml",
+        """
+        - {set_fact: {greeted: "{{ item }}"}, with_greet: [inventory_hostname]}
+        - assert:
+            that:
+              - greeted == "hello" ~ inventory_hostname ~ "?"
+              - query("greet", "who", "who", times="2") == ["hihiANN?", "hihiANN?"]
+              - lookup("greet", "note") == role_path ~ "/files/note"
+              - lookup("greet", "unset", errors="ignore") is none
+          vars: {greet_word: hi, who: "{{ 'ann' | upper }}", unread: "{{ 1 / 0 }}"}
+        """);
+
+    succeeds("check", "- import_role: {name: a}\n");
+    assertThat(project.run("check", "- import_role: {name: a}\n", "--ansible")).isNotZero();
+    assertThat(project.output()).contains("lookup_plugins/greet.py", "--ansible-plugins");
+  }
+
+  @Test
   void readsAnInventoryPluginThatBuildsOnAnotherSource() {
     requireAnsible();
     project.write("inventory/1-hosts.ini", "a kind=web again='{{ kind }}'\n");

@@ -2,6 +2,7 @@ package dev.plumb.builtin.archive;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileProblems;
@@ -78,7 +79,8 @@ public final class UnarchiveModule
           Optional<Integer> ioBufferSize,
       @Canonical.Added @Arg(doc = "Accepted for Ansible compatibility; ignored.")
           boolean unsafeWrites,
-      @Canonical.Added FileLabels labels) {
+      @Canonical.Added FileLabels labels,
+      @Canonical.Added Language language) {
 
     Spec {
       if (src.file().orElse(null) instanceof FileSource.Folder folder) {
@@ -274,6 +276,10 @@ public final class UnarchiveModule
   public Map<String, Value> result(Spec spec, Found found, List<Exec> ran) {
     Map<String, Value> result = found.dest().result(spec.dest());
     result.put("src", Value.text(spec.shownSource()));
+    if (spec.language() == Language.JINJA2 && found.directory() == Comparison.CREATED) {
+      result.put("skipped", Value.bool(true));
+      result.put("msg", Value.text("skipped, since " + spec.creates().orElseThrow() + " exists"));
+    }
     if (spec.listFiles()) {
       result.put("files", Value.texts(found.files()));
     }

@@ -2,11 +2,13 @@ package dev.plumb.builtin.command;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.text.QuotedWords;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.StreamSource;
@@ -16,6 +18,7 @@ import dev.plumb.value.FileTree;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Runs a script of the control machine on the host; with guards as in {@link CommandModule}. */
@@ -37,7 +40,8 @@ public final class ScriptModule implements InvocationModule<ScriptModule.Spec> {
               doc = "Accepted for Ansible compatibility; an encrypted script is always decrypted.",
               example = "true")
           Optional<Boolean> decrypt,
-      CommandOptions options) {
+      CommandOptions options,
+      @Canonical.Added Language language) {
 
     Spec {
       CommandOptions.rejectInlineArguments(cmd.name());
@@ -94,5 +98,14 @@ public final class ScriptModule implements InvocationModule<ScriptModule.Spec> {
           verdict);
     }
     return plan;
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, CommandState state, List<Exec> ran) {
+    return spec.language() == Language.JINJA2
+            && ran.isEmpty()
+            && state instanceof CommandState.NotDue(String why)
+        ? Map.of("skipped", Value.bool(true), "msg", Value.text("skipped, since " + why))
+        : InvocationModule.super.result(spec, state, ran);
   }
 }

@@ -1,12 +1,17 @@
 package dev.plumb.builtin.control;
 
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.json.JsonReader;
 import dev.plumb.value.Value;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks values against a specification, with Ansible's types and their leniency. */
 final class ArgumentSpecValidator {
@@ -30,14 +35,58 @@ final class ArgumentSpecValidator {
         .forEach(
             (name, said) -> {
               if (said instanceof Value.Entries rules) {
-                check(rules, within + name, Optional.ofNullable(values.get(name)));
+                check(
+                    rules,
+                    within + name,
+                    names(name, rules)
+                        .flatMap(each -> Stream.ofNullable(values.get(each)))
+                        .findFirst());
               }
             });
   }
 
-  private void check(Value.Entries rules, String name, Optional<Value> given) {
+  private static Stream<String> names(String name, Value rules) {
+    Optional<Value> aliases =
+        rules instanceof Value.Entries entries && isAnsible(entries)
+            ? entries.get("aliases")
+            : Optional.empty();
+    return Stream.concat(
+        Stream.of(name), aliases.map(OptionRelations::names).stream().flatMap(List::stream));
+  }
+
+  private static boolean isAnsible(Value.Entries rules) {
+    return rules.place().language() == Language.JINJA2;
+  }
+
+  /** Returns a value as Ansible converts it to a type, where plumb itself would refuse it. */
+  private static Value converted(String type, Value value) {
+    String text = value.toString().strip();
+    return switch (value) {
+      case Value.Null _ when type.matches("str|path|raw") -> Value.text("");
+      case Value.Items _, Value.Entries _ when type.matches("str|path") -> Value.text(text);
+      case Value.Bool(boolean truth, _) when type.matches("int|float") ->
+          Value.number(truth ? 1 : 0);
+      case Value.Text _ when type.equals("list") ->
+          Value.texts(List.of(value.toString().split(",", -1)));
+      case Value.Text _ when type.equals("dict") && text.startsWith("{") ->
+          JsonReader.readObject(text).map(Value.class::cast).orElse(value);
+      default ->
+          type.equals("int") && text.matches("[+-]?[0-9]+\\.0*")
+              ? Value.text(text.replaceFirst("\\..*", ""))
+              : value;
+    };
+  }
+
+  private void check(Value.Entries rules, String name, Optional<Value> written) {
+    boolean required = rules.get("required").filter(ArgumentSpecValidator::isTrue).isPresent();
+    Optional<Value> given =
+        written.map(
+            value ->
+                isAnsible(rules) && (required || !(value instanceof Value.Null))
+                    ? converted(type(rules), value)
+                    : value);
     if (given.isEmpty() || given.get() instanceof Value.Null) {
-      if (rules.get("required").filter(ArgumentSpecValidator::isTrue).isPresent()) {
+      if (required) {
         problems.addError(
             "Missing argument",
             "%s needs \"%s\", %s, and it is not set.".formatted(subject, name, words(type(rules))));
@@ -76,7 +125,7 @@ final class ArgumentSpecValidator {
           .ifPresent(
               kind ->
                   each.stream()
-                      .filter(one -> !fits(kind, one))
+                      .filter(one -> !fits(kind, isAnsible(rules) ? converted(kind, one) : one))
                       .findFirst()
                       .ifPresent(
                           one ->
@@ -91,9 +140,20 @@ final class ArgumentSpecValidator {
         if (each.get(i) instanceof Value.Entries entries) {
           String path = value instanceof Value.Items ? name + "[" + i + "]." : name + ".";
           check(inner, entries.map(), path);
+          if (isAnsible(rules)) {
+            checkRelations(rules, inner, entries, path.substring(0, path.length() - 1));
+          }
         }
       }
     }
+  }
+
+  private void checkRelations(
+      Value.Entries rules, Value.Entries options, Value.Entries given, String name) {
+    Set<String> unknown = new LinkedHashSet<>(given.map().keySet());
+    options.map().forEach((option, own) -> names(option, own).forEach(unknown::remove));
+    unknown.forEach(key -> addProblem(name, given, "must not have \"" + key + "\""));
+    OptionRelations.violations(rules, given).forEach(must -> addProblem(name, given, must));
   }
 
   private static String type(Value.Entries rules) {

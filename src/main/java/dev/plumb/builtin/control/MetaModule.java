@@ -18,6 +18,7 @@ public final class MetaModule implements ControlModule<MetaModule.Spec> {
               doc =
                   "flush_handlers runs the handlers notified so far. end_play and end_batch end the"
                       + " play for all hosts, or for the hosts of the batch; end_host for one host."
+                      + " end_role skips the rest of the role on the host; its handlers still run."
                       + " clear_host_errors continues with failed hosts. clear_facts discards the"
                       + " facts of the host. refresh_inventory reads the inventory again."
                       + " reset_connection logs in again, for example to get a new group; the host is"

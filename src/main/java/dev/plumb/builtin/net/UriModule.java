@@ -372,6 +372,9 @@ public final class UriModule
     Map<String, Value> result = new LinkedHashMap<>();
     result.put("url", Value.text(spec.url()));
     result.put("elapsed", Value.number(0)); // the engine measures it
+    if (spec.language() == Language.JINJA2 && spec.dest().isEmpty()) {
+      result.put("changed", Value.bool(false));
+    }
     switch (last) {
       case UriState.Response answer -> add(result, spec, answer);
       case UriState.NoResponse none -> {

@@ -1,5 +1,6 @@
 package dev.plumb.engine.prepare;
 
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
@@ -139,8 +140,20 @@ record RenderedArgs(
     }
     int slash = (written + "/").indexOf('/');
     String user = written.substring(1, slash);
-    return scope.home(target, user.isEmpty() ? runAs.user().map(UserName::value).orElse("") : user)
-        + written.substring(slash);
+    try {
+      return scope.home(
+              target, user.isEmpty() ? runAs.user().map(UserName::value).orElse("") : user)
+          + written.substring(slash);
+    } catch (BadInputException e) {
+      if (user.isEmpty()
+          || !instance.task().isAnsible()
+          || !e.diagnostics().getFirst().summary().equals(HostScope.NO_HOME)) {
+        throw e;
+      }
+      // As in Ansible, the name of an unknown user stays: roles look into a home before they create
+      // it.
+      return scope.home(target, HostScope.WORKING_DIRECTORY) + "/" + written;
+    }
   }
 
   @Override

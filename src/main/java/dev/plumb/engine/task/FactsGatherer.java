@@ -71,18 +71,20 @@ public final class FactsGatherer implements RunVars.FactsSource {
         user.equals(HostScope.WORKING_DIRECTORY)
             ? Command.of("pwd")
             : Command.of("sh", "-c", "getent passwd \"${1:-$(id -u)}\" | cut -d: -f6", "sh", user);
+    HostSession session = sessions.session(host.host(), play);
     Reading<String> home =
-        sessions
-            .session(host.host(), play)
-            .query(
-                Cause.PATH,
-                RunAs.LOGIN,
-                Probe.of(question, answer -> Reading.of(answer.out().strip())));
+        session.query(
+            Cause.PATH,
+            RunAs.LOGIN,
+            Probe.of(question, answer -> Reading.of(answer.out().strip())));
     if (home instanceof Reading.Observed<String>(String path) && path.startsWith("/")) {
       return path;
     }
+    if (!session.pendingChanges().isEmpty()) {
+      throw new UnknownValueException("an earlier task may create the user " + user);
+    }
     throw new BadInputException(
-        "Home directory not found",
+        HostScope.NO_HOME,
         "%s has no user \"%s\" with a home directory. Use an absolute path."
             .formatted(host.host(), user));
   }

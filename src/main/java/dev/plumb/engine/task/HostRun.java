@@ -17,11 +17,13 @@ import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.playbook.Block;
 import dev.plumb.playbook.Play;
+import dev.plumb.playbook.Role;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One host in a run: whether it still takes part, and which tasks its failures let it run. It holds
@@ -43,6 +45,9 @@ public final class HostRun implements HandlerHost {
   private boolean isStoppedByOther;
   private boolean playEnded;
   private boolean hasPendingChange;
+
+  /** The role whose remaining tasks are skipped. Each use of a role is another object. */
+  private @Nullable Role endedRole;
 
   /**
    * @param onPendingChange called when a task of a check would change the host
@@ -77,6 +82,7 @@ public final class HostRun implements HandlerHost {
   /** Begins a play, which has its own connection variables and, as in Ansible, new facts. */
   public void begin(Play play, HostSessions sessions) {
     playEnded = false;
+    endedRole = null;
     continueWith(sessions.session(name(), play));
     if (play.gatherFacts()) {
       vars.factsDue(true);
@@ -119,6 +125,26 @@ public final class HostRun implements HandlerHost {
     playEnded = true;
   }
 
+  /** Skips the remaining tasks of one use of a role, and those of the roles that it includes. */
+  public void endRole(Role role) {
+    endedRole = role;
+  }
+
+  /** Notes that the tasks of an include are over, and with them the roles among them. */
+  public void leaveInclude(TaskInstance instance) {
+    if (!isInEndedRole(instance)) {
+      endedRole = null;
+    }
+  }
+
+  @SuppressWarnings("ReferenceEquality")
+  private boolean isInEndedRole(TaskInstance instance) {
+    return endedRole != null
+        && instance.task().location().role().stream()
+            .flatMap(Role::withParents)
+            .anyMatch(role -> role == endedRole);
+  }
+
   /** Returns whether the play continues on this host. */
   public boolean isActive() {
     return !isFailed() && !playEnded;
@@ -138,6 +164,7 @@ public final class HostRun implements HandlerHost {
   public boolean shouldRun(TaskInstance instance) {
     return !isUnreachable
         && !playEnded
+        && !isInEndedRole(instance)
         && blockState.shouldRun(instance.task().location().blocks());
   }
 
@@ -158,6 +185,8 @@ public final class HostRun implements HandlerHost {
 
   public void enter(TaskInstance instance) {
     session.meter().enter(instance);
+    // An ended role is over when any task runs, even one of its handlers.
+    endedRole = null;
     blockState.enter(instance.task().location().blocks());
   }
 

@@ -35,7 +35,19 @@ final class ResultConditions {
 
   /** Applies {@code failed_when} and {@code changed_when}. */
   Outcome evaluate(ModuleCall<?, ?> call, Outcome outcome) {
-    return applyChangedWhen(call, applyFailedWhen(call, outcome));
+    return applyChangedWhen(
+        call, applyFailedWhen(call, task.isAnsible() ? asReported(outcome) : outcome));
+  }
+
+  /** As in Ansible, the keys {@code skipped} and {@code changed} of a result decide the status. */
+  private static Outcome asReported(Outcome outcome) {
+    if (outcome.status() == Status.OK && Value.bool(true).equals(outcome.result().get("skipped"))) {
+      return outcome.with(Status.SKIPPED);
+    }
+    return outcome.status() == Status.CHANGED
+            && Value.bool(false).equals(outcome.result().get("changed"))
+        ? outcome.with(Status.OK)
+        : outcome;
   }
 
   private Outcome applyFailedWhen(ModuleCall<?, ?> call, Outcome outcome) {

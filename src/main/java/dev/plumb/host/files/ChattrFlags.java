@@ -21,13 +21,16 @@ public record ChattrFlags(char operator, String letters) {
 
   /** Reads them as in a playbook: {@code +i}, {@code -a} or {@code iA}. */
   public static ChattrFlags of(String text) {
-    if (!text.matches("[+=-]?[" + SETTABLE + "]+")) {
+    if (text.matches("=?[e" + SETTABLE + "]+")) {
+      // A full set may name ext4's "e", which lsattr prints and which stays in any case.
+      return new ChattrFlags('=', text.replaceAll("[=e]", ""));
+    }
+    if (!text.matches("[+-][" + SETTABLE + "]+")) {
       throw new IllegalArgumentException(
           "must be letters of chattr (%s), after +, - or = if any, but was \"%s\""
               .formatted(SETTABLE, text));
     }
-    boolean plain = Character.isLetter(text.charAt(0));
-    return new ChattrFlags(plain ? '=' : text.charAt(0), plain ? text : text.substring(1));
+    return new ChattrFlags(text.charAt(0), text.substring(1));
   }
 
   /** Returns the settable letters of an output of {@code lsattr}, in a fixed order. */

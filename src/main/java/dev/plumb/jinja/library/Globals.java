@@ -152,7 +152,11 @@ public final class Globals {
     if (found instanceof PyError error) {
       boolean ignored =
           !error.isUndefined()
-              && JinjaLibrary.has(JinjaPlugins.Kind.LOOKUP, name)
+              && (JinjaLibrary.has(JinjaPlugins.Kind.LOOKUP, name)
+                  || around
+                      .plugins()
+                      .filter(each -> each.mayHave(JinjaPlugins.Kind.LOOKUP, name))
+                      .isPresent())
               && args.string("errors", "strict").matches("ignore|warn");
       return !ignored ? error : wantsList ? new ArrayList<>() : Py.NONE;
     }

@@ -180,7 +180,7 @@ public final class JinjaLibrary {
                           () ->
                               around
                                   .plugins()
-                                  .flatMap(plugins -> plugin(plugins, kind, name, args))));
+                                  .flatMap(plugins -> plugin(plugins, kind, name, args, around))));
       return result.orElseGet(() -> PyError.failure(unknown(kind, name, around.plugins())));
     } catch (PyError error) {
       return error.in(kind.word(), name);
@@ -188,11 +188,13 @@ public final class JinjaLibrary {
   }
 
   private static Optional<Object> plugin(
-      JinjaPlugins plugins, Kind kind, String name, CallArgs args) {
+      JinjaPlugins plugins, Kind kind, String name, CallArgs args, Surroundings around) {
     Map<String, Value> named = new LinkedHashMap<>();
     args.named().forEach((key, value) -> named.put(key, PyValues.toValue(value)));
-    return plugins
-        .call(kind, name, args.list().stream().map(PyValues::toValue).toList(), named)
+    List<Value> list = args.list().stream().map(PyValues::toValue).toList();
+    return (kind == Kind.LOOKUP
+            ? plugins.lookup(name, list, named, around)
+            : plugins.call(kind, name, list, named))
         .map(PyValues::of);
   }
 

@@ -28,6 +28,17 @@ public interface JinjaPlugins {
    */
   Optional<Value> call(Kind kind, String name, List<Value> args, Map<String, Value> named);
 
+  /**
+   * Calls a lookup plugin, which can read variables and search files; empty if there is no such
+   * one.
+   *
+   * @throws IllegalArgumentException with a full sentence that describes the problem
+   */
+  default Optional<Value> lookup(
+      String name, List<Value> terms, Map<String, Value> options, Surroundings around) {
+    return call(Kind.LOOKUP, name, terms, options);
+  }
+
   /** Returns false if no plugin has a name, as far as that is known without running one. */
   default boolean mayHave(Kind kind, String name) {
     return true;

@@ -3,8 +3,11 @@ package dev.plumb.playbook.read;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Ansible's older forms of a task, {@code action: copy src=a dest=b} and {@code action: {module:
@@ -14,7 +17,11 @@ final class ActionKeyword {
 
   private static final String ACTION = "action";
   private static final String LOCAL_ACTION = "local_action";
+  static final List<String> KEYWORDS = List.of(ACTION, LOCAL_ACTION);
   private static final String DELEGATE_TO = "delegate_to";
+  private static final String NAME = "[\\w.]+";
+  private static final Pattern COMPUTED_NAME =
+      Pattern.compile("(?s)^\\s*[\\w.]*\\{\\{.*?}}(?:[\\w.]+|\\{\\{.*?}})*");
 
   private ActionKeyword() {}
 
@@ -66,12 +73,44 @@ final class ActionKeyword {
     return Optional.of(new Value.Entries(keys, places, task.open(), task.place()));
   }
 
+  /** Returns the name of the module in the value of a keyword, if a template computes it. */
+  static Optional<Value> computedModule(Value action) {
+    return nameAndArgs(action) instanceof Value.Text text && text.template()
+        ? Optional.of(COMPUTED_NAME.matcher(text.text()))
+            .filter(Matcher::lookingAt)
+            .map(name -> new Value.Text(name.group().strip(), true, text.place()))
+        : Optional.empty();
+  }
+
+  /** Returns the value of a keyword with the name that {@link #computedModule} yields. */
+  static Value withModule(Value action, String name) {
+    Value written = nameAndArgs(action);
+    // A host may have chosen the name, which must add no arguments and no templates.
+    String module = name.matches(NAME) ? name : "undefined";
+    Value known =
+        Value.written(
+            COMPUTED_NAME.matcher(written.toString()).replaceFirst(module), written.place());
+    return action instanceof Value.Entries entries
+        ? new Value.Entries(
+            entries.overriddenBy(Value.map(Map.of("module", known))).map(),
+            entries.keyPlaces(),
+            entries.open(),
+            entries.place())
+        : known;
+  }
+
+  private static Value nameAndArgs(Value action) {
+    return action instanceof Value.Entries entries
+        ? entries.get("module").orElse(Value.nothing())
+        : action;
+  }
+
   private static Optional<String> module(Value action) {
     Optional<String> name =
         action instanceof Value.Entries entries
             ? entries.get("module").map(Value::toString)
             : Optional.of(words(action)[0]);
-    return name.filter(word -> word.matches("[\\w.]+"));
+    return name.filter(word -> word.matches(NAME));
   }
 
   /** Returns the arguments; those in the text after the name of the module are its short form. */

@@ -9,15 +9,17 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An entry of Ansible content with templates in keywords that plumb needs before it runs a task,
- * such as {@code run_once}. It becomes an include, whose argument renders them for a host; the
- * entry is then read with their values.
+ * such as {@code run_once} or the module of {@code action}. It becomes an include, whose argument
+ * renders them for a host; the entry is then read with their values.
  */
 final class LateKeywords implements Include {
 
@@ -52,15 +54,22 @@ final class LateKeywords implements Include {
   }
 
   private static List<String> late(Value.Entries entry) {
-    return KEYWORDS.stream()
-        .filter(key -> entry.get(key).orElse(null) instanceof Value.Text text && text.template())
+    return Stream.concat(KEYWORDS.stream(), ActionKeyword.KEYWORDS.stream())
+        .filter(key -> template(entry, key).isPresent())
         .toList();
+  }
+
+  private static Optional<Value> template(Value.Entries entry, String key) {
+    return KEYWORDS.contains(key)
+        ? entry.get(key).filter(value -> value instanceof Value.Text text && text.template())
+        : entry.get(key).flatMap(ActionKeyword::computedModule);
   }
 
   /** Returns the task that includes the entry. */
   static Optional<Task> defer(
       Value.Entries entry, InheritedKeywords around, LoadContext loading, Path playbookFolder) {
-    List<Value> templates = late(entry).stream().flatMap(key -> entry.get(key).stream()).toList();
+    List<Value> templates =
+        late(entry).stream().flatMap(key -> template(entry, key).stream()).toList();
     Map<String, Value> keys = new LinkedHashMap<>(entry.map());
     keys.keySet().retainAll(Set.of("name", "listen", "vars"));
     keys.put(
@@ -94,7 +103,10 @@ final class LateKeywords implements Include {
       String value = values[i].strip();
       keys.compute(
           late.get(i),
-          (key, _) -> value.isEmpty() ? null : new Value.Text(value, false, entry.keyPlace(key)));
+          (key, written) ->
+              !KEYWORDS.contains(key)
+                  ? ActionKeyword.withModule(Objects.requireNonNull(written), value)
+                  : value.isEmpty() ? null : new Value.Text(value, false, entry.keyPlace(key)));
     }
     LoadContext context = contexts.get();
     Handlers handlers = new Handlers();

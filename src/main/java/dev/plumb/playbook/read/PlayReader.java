@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Reads one play. */
@@ -23,6 +24,8 @@ final class PlayReader {
 
   private static final Set<String> PROMPT_KEYS =
       Set.of("name", "prompt", "default", "private", "confirm", "unsafe");
+
+  private static final String FACT_PATH = "fact_path";
 
   private final LoadContext loading;
   private final Path file;
@@ -38,7 +41,7 @@ final class PlayReader {
   Optional<Play> read(Value.Entries entries, InheritedKeywords around) {
     String context = entries.get("name").map(name -> "in play \"" + name + "\"").orElse("");
     Fields fields = loading.fields(entries, context);
-    fields.checkKeywords("A play", PlaybookKeywords.PLAY);
+    fields.checkKeywords("A play", keywords(fields));
     Optional<Value> hosts = hosts(fields);
     Map<String, Value> known = new HashMap<>();
     if (Fields.merged(entries.get("vars").orElse(Value.nothing())) instanceof Value.Entries own) {
@@ -74,10 +77,16 @@ final class PlayReader {
     List<Value> late = new ArrayList<>();
     Value.Entries stronger =
         loading.combine(varsFiles(fields, context, known, late), around.inherited().vars());
+    if (fields.isAnsible()) {
+      tasks.addAll(0, new ArgumentSpecs(loading).ofPlay(fields, file, inner));
+    }
     tasks.addAll(0, lists.read(Value.list(late), "vars_files", inner, handlers));
     Value.Entries vars = loading.combine(fields.vars("vars"), stronger);
     List<Prompt> prompts = prompts(fields, stronger);
     boolean gatherFacts = fields.flag("gather_facts").orElse(true);
+    if (gatherFacts && fields.isAnsible()) {
+      tasks.addAll(0, lists.read(localFacts(fields), FACT_PATH, inner, handlers));
+    }
     Rollout rollout = rollout(fields);
     Optional<Value> name = fields.text("name");
     return hosts.map(
@@ -98,6 +107,26 @@ final class PlayReader {
                 lists.roles().sharedVars(),
                 tasks,
                 allHandlers.all()));
+  }
+
+  private static Set<String> keywords(Fields play) {
+    if (!play.isAnsible()) {
+      return PlaybookKeywords.PLAY;
+    }
+    Set<String> all = new TreeSet<>(PlaybookKeywords.PLAY);
+    all.addAll(List.of(FACT_PATH, ArgumentSpecs.PLAY_KEYWORD));
+    return all;
+  }
+
+  /** Returns the tasks that gather facts with the play's own directory of local facts, if any. */
+  private Value localFacts(Fields play) {
+    String gatherer = loading.modules().require(ModuleTrait.GATHERS_FACTS).name();
+    return Value.list(
+        play.text(FACT_PATH).stream()
+            .map(path -> Value.object("tags", "always", gatherer, Value.object(FACT_PATH, path)))
+            .<Value>map(
+                task -> new Value.Entries(task.map(), Map.of(), false, play.keyPlace(FACT_PATH)))
+            .toList());
   }
 
   private static List<Task> list(

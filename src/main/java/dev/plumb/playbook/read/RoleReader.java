@@ -26,7 +26,7 @@ final class RoleReader {
   private final LoadContext loading;
   private final TaskListReader lists;
   private final RoleFinder finder;
-  private final RoleArgumentSpecs argumentSpecs;
+  private final ArgumentSpecs argumentSpecs;
   private final Deque<Path> openRoles = new ArrayDeque<>();
   private final Set<List<Object>> usedRoles = new HashSet<>();
   private Value.Entries sharedDefaults = Value.Entries.EMPTY;
@@ -36,7 +36,7 @@ final class RoleReader {
     this.loading = loading;
     this.lists = lists;
     this.finder = new RoleFinder(loading, playbookFolder);
-    this.argumentSpecs = new RoleArgumentSpecs(loading);
+    this.argumentSpecs = new ArgumentSpecs(loading);
   }
 
   RoleFinder finder() {
@@ -144,7 +144,7 @@ final class RoleReader {
     }
     List<Task> tasks = new ArrayList<>();
     if (parts.validates()) {
-      tasks.addAll(argumentSpecs.validationTask(role, parts.tasks(), asked, around));
+      tasks.addAll(argumentSpecs.ofRole(role, parts.tasks(), asked, around));
     }
     tasks.addAll(tasks(role, "tasks", parts.tasks(), around, asked, handlers));
     return tasks;

@@ -96,12 +96,18 @@ final class TaskReader {
         key -> {
           String module = module(key, own).orElse(key);
           Value args = VariablePairs.read(module, args(fields, key, own), loading);
+          Set<ModuleTrait> traits = loading.modules().traits(module, args);
+          boolean endsRole =
+              traits.contains(ModuleTrait.CONTROLS_PLAY) && endsRole(args, fields, own);
           return new Task(
               name.orElse(Value.text(shortName(key))),
               module,
-              args,
-              loading.modules().traits(module, args),
-              background ? Set.of(TaskFlag.RUNS_IN_BACKGROUND) : Set.of(),
+              // The published PlayAction cannot get another constant.
+              endsRole ? Value.text("end_host") : args,
+              traits,
+              endsRole
+                  ? Set.of(TaskFlag.ENDS_ROLE)
+                  : background ? Set.of(TaskFlag.RUNS_IN_BACKGROUND) : Set.of(),
               own.location(entries.place(), fields.keyPlace(key)),
               own.inherited(),
               loop,
@@ -113,6 +119,20 @@ final class TaskReader {
               declaredReadOnly,
               Optional.empty());
         });
+  }
+
+  /** Returns whether the arguments of {@code meta} end a role; reports it if there is none. */
+  private static boolean endsRole(Value args, Fields fields, InheritedKeywords around) {
+    Value action = args instanceof Value.Entries map ? map.get("action").orElse(args) : args;
+    boolean ends = action.toString().strip().equals("end_role");
+    if (ends && (around.role().isEmpty() || around.ofHandlers())) {
+      fields.reportError(
+          "No role to end",
+          action.place(),
+          "\"end_role\" is only valid among the tasks of a role. To end the play on a host, use"
+              + " \"end_host\".");
+    }
+    return ends;
   }
 
   /**
@@ -192,7 +212,7 @@ final class TaskReader {
     }
     Optional<String> computed = Stream.of("action", "local_action").filter(fields::has).findFirst();
     computed.ifPresent(
-        key -> fields.reportUnsupported(key, "The name of the module must not be a template."));
+        key -> fields.reportUnsupported(key, "It must begin with the name of a module."));
     return computed;
   }
 

@@ -3,6 +3,7 @@ package dev.plumb.builtin.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.builtin.file.line.LineInFileModule;
+import dev.plumb.host.files.ChattrFlags;
 import dev.plumb.host.files.EditedFile;
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileEntry;
@@ -125,6 +126,11 @@ class LabelledModuleTest {
                 Optional.empty(),
                 Optional.of(List.of())))
         .isInSync();
+  }
+
+  @Test
+  void leavesTheExtentsFlagOfAFullSetToTheFileSystem() {
+    assertThat(ChattrFlags.of("ae")).isEqualTo(ChattrFlags.of("=a"));
   }
 
   @Test
