@@ -78,7 +78,7 @@ class SourceRulesTest {
           Map.entry("PropertyReader", Set.of("group")),
           Map.entry("PathFunctions", Set.of("hostname")),
           Map.entry("PlayReader", Set.of("include_vars", "gather_facts")),
-          Map.entry("RoleArgumentSpecs", Set.of("meta")),
+          Map.entry("ArgumentSpecs", Set.of("meta")),
           Map.entry("RoleReader", Set.of("meta")),
           Map.entry("FleetCommand", Set.of("command")),
           Map.entry("Submission", Set.of("command")),

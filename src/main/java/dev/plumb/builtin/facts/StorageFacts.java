@@ -1,5 +1,6 @@
 package dev.plumb.builtin.facts;
 
+import java.util.LinkedHashMap;
 import dev.plumb.host.text.MountEntry;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -198,8 +199,12 @@ final class StorageFacts {
   /** As in Ansible, only file systems on a device or another host. */
   private List<Value> mounts() {
     MountDetails details = MountDetails.of(host);
-    return MountEntry.parseAll(host.of("mounts")).stream()
+    // A later mount hides an earlier one on the same path.
+    Map<String, MountEntry> visible = new LinkedHashMap<>();
+    MountEntry.parseAll(host.of("mounts")).stream()
         .filter(entry -> entry.source().startsWith("/") || entry.source().contains(":/"))
+        .forEach(entry -> visible.put(entry.path(), entry));
+    return visible.values().stream()
         .<Value>map(entry -> details.describe(entry, Value.text("N/A")))
         .toList();
   }

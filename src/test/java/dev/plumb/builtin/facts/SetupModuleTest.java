@@ -108,6 +108,7 @@ class SetupModuleTest {
       SELINUXTYPE=targeted
       >mounts
       proc /proc proc rw 0 0
+      /dev/vdb /my\\040files ext4 ro 0 0
       /dev/vda1 /my\\040files ext4 rw,noatime 0 0
       >python
       /usr/bin/python3
