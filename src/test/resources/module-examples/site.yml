@@ -43,6 +43,7 @@
     - import_tasks: examples/set_stats.yml
     - import_tasks: examples/setup.yml
     - import_tasks: examples/validate_argument_spec.yml
+      vars: {port: 8080}
     - import_tasks: examples/wait_for_connection.yml
 
     # Packages; apt removes Apache.
