@@ -32,6 +32,15 @@ public final class OpenSsl {
     return ifAvailable(() -> new AesGcm(key, encrypts));
   }
 
+  /** Returns X25519 and Ed25519. */
+  public static Optional<Curve25519> curve25519() {
+    try {
+      return ifAvailable(Curve25519::new);
+    } catch (IllegalStateException _) {
+      return Optional.empty();
+    }
+  }
+
   /** The classes that link functions fail to initialize without the library, so not this one. */
   static <T> Optional<T> ifAvailable(Supplier<T> user) {
     try {

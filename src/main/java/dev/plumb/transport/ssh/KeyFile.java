@@ -5,12 +5,14 @@ import com.hierynomus.sshj.signature.SignatureEdDSA;
 import com.hierynomus.sshj.userauth.keyprovider.OpenSSHKeyV1KeyFile;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.transport.ssh.algorithm.EcdsaKeys;
+import dev.plumb.transport.ssh.algorithm.FastCurve;
 import dev.plumb.value.Secret;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PrivateKey;
+import java.security.interfaces.EdECPrivateKey;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.regex.Pattern;
@@ -54,6 +56,7 @@ final class KeyFile implements Identity {
   private static final Pattern PUBLIC_KEY = Pattern.compile("(ssh|ecdsa|sk)-\\S+ ");
 
   private final Path file;
+  private final FastCurve curve;
   private final String text;
   private final boolean isProtected;
   private final boolean isPublic;
@@ -66,7 +69,8 @@ final class KeyFile implements Identity {
    *
    * @throws IOException if it contains no usable key; the message continues "the file"
    */
-  KeyFile(Path file) throws IOException {
+  KeyFile(Path file, FastCurve curve) throws IOException {
+    this.curve = curve;
     this.file = file;
     this.text = InputFile.rawText(file);
     this.isPublic = PUBLIC_KEY.matcher(text).lookingAt();
@@ -144,13 +148,23 @@ final class KeyFile implements Identity {
 
   @Override
   public byte[] sign(String algorithm, byte[] data) throws IOException {
+    return new Buffer.PlainBuffer()
+        .putString(algorithm)
+        .putBytes(signature(algorithm, data))
+        .getCompactData();
+  }
+
+  private byte[] signature(String algorithm, byte[] data) throws IOException {
+    if (algorithm.equals("ssh-ed25519")
+        && curve.get().isPresent()
+        && privateKey() instanceof EdECPrivateKey key
+        && key.getBytes().isPresent()) {
+      return curve.get().orElseThrow().sign(key.getBytes().orElseThrow(), data);
+    }
     Signature signature = signature(algorithm).create();
     signature.initSign(privateKey());
     signature.update(data);
-    return new Buffer.PlainBuffer()
-        .putString(algorithm)
-        .putBytes(signature.encode(signature.sign()))
-        .getCompactData();
+    return signature.encode(signature.sign());
   }
 
   private static Factory.Named<Signature> signature(String algorithm) throws IOException {

@@ -1,6 +1,7 @@
 package dev.plumb.transport.ssh;
 
 import dev.plumb.transport.ControlMachine;
+import dev.plumb.transport.ssh.algorithm.FastCurve;
 import dev.plumb.value.Secret;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,10 +24,15 @@ final class KeyFiles {
   private final Set<List<Object>> triedPassphrases = new HashSet<>();
   private final Map<String, ReentrantLock> turns = new ConcurrentHashMap<>();
   private final Set<String> entered = ConcurrentHashMap.newKeySet();
+  private final FastCurve curve = new FastCurve();
   private final KnownHosts knownHosts = new KnownHosts();
 
   KeyFiles(ControlMachine control) {
     this.control = control;
+  }
+
+  FastCurve curve() {
+    return curve;
   }
 
   /** Returns the reader of the files with the keys of hosts. */
@@ -44,7 +50,7 @@ final class KeyFiles {
     if (known != null) {
       return known;
     }
-    KeyFile read = new KeyFile(file);
+    KeyFile read = new KeyFile(file, curve);
     KeyFile first = files.putIfAbsent(file, read);
     return first == null ? read : first;
   }

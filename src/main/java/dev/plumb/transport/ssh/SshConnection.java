@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import net.schmizz.sshj.Config;
+import net.schmizz.sshj.ConfigImpl;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.SSHRuntimeException;
 import net.schmizz.sshj.connection.channel.OpenFailException;
@@ -159,6 +160,7 @@ final class SshConnection implements HostConnection {
       SshSettings host, EarlyLogin.@Nullable FirstProcess first, int attempt) {
     HostKeyCheck check = new HostKeyCheck(host, keyFiles.knownHosts());
     Config algorithms = Algorithms.config(host.options(), check.acceptsCertificates());
+    keyFiles.curve().beginLogin((ConfigImpl) algorithms);
     SessionProof session = new SessionProof(algorithms);
     SmallClient fresh = new SmallClient(algorithms, host.aliveInterval());
     int limit = Math.toIntExact(Math.max(1, host.connectTimeout().toMillis()));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.cli.SavedForm;
 import dev.plumb.remote.ssh.SshConfig;
+import dev.plumb.transport.ssh.algorithm.FastCurve;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,8 +38,8 @@ class SavedKeysTest {
     SshConfig ssh = new SshConfig(System.getProperty("user.name"), folder, folder);
     Files.write(config, form.of("Port 2222\n"));
 
-    assertThat(new KeyFile(key).publicKey()).isEqualTo(expected);
-    assertThat(new KeyFile(key).sign("ssh-ed25519", new byte[1])).isNotEmpty();
+    assertThat(new KeyFile(key, new FastCurve()).publicKey()).isEqualTo(expected);
+    assertThat(new KeyFile(key, new FastCurve()).sign("ssh-ed25519", new byte[1])).isNotEmpty();
     assertThat(KeyFile.readPublicKey(pub)).isEqualTo(expected);
     assertThat(new KnownHosts().read(known, "first")).hasSize(1);
     assertThat(new KnownHosts().read(known, "second")).hasSize(1);

@@ -1,5 +1,8 @@
 package dev.plumb.transport.ssh;
 
+import java.security.KeyPair;
+import org.apache.sshd.common.keyprovider.KeyPairProvider;
+import org.apache.sshd.common.config.keys.KeyUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -58,6 +61,32 @@ class SshHostTest {
       assertThat(ask(host, "echo x")).isEqualTo(Exec.Exited.of(0, "x\n", ""));
       server.becomeSilent();
       assertThat(ask(host, "echo x")).isEqualTo(new Exec.Lost("the host stopped answering"));
+    }
+  }
+
+  /** OpenSSL then does the arithmetic, if it is installed. */
+  @Test
+  void logsInAndVerifiesTheHostAfterManyLogins() throws Exception {
+    SshHosts hosts =
+        new SshHosts(
+            new ControlMachine("me", home, home, Map.of(), _ -> Optional.empty()),
+            new OutputMemory(),
+            _ -> {});
+    KeyPair shown = KeyUtils.generateKeyPair(KeyPairProvider.SSH_ED25519, 256);
+    KeyPair signing = KeyUtils.generateKeyPair(KeyPairProvider.SSH_ED25519, 256);
+    KeyPairProvider forged =
+        KeyPairProvider.wrap(new KeyPair(shown.getPublic(), signing.getPrivate()));
+    try (LoopbackSshServer impostor = new LoopbackSshServer(sshd -> sshd.setKeyPairProvider(forged));
+        LoopbackSshServer server = new LoopbackSshServer(_ -> {})) {
+      for (int i = 0; i < 45; i++) {
+        try (ShellHost host = hosts.to(impostor.target(), LIMITS)) {
+          assertThat(catchThrowableOfType(UnreachableException.class, () -> ask(host, "true")))
+              .satisfies(refused -> assertThat(refused.reason().detail()).contains("signature"));
+        }
+      }
+      try (ShellHost host = hosts.to(server.target(), LIMITS)) {
+        assertThat(ask(host, "echo x")).isEqualTo(Exec.Exited.of(0, "x\n", ""));
+      }
     }
   }
 

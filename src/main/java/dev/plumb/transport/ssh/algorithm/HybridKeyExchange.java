@@ -1,6 +1,5 @@
 package dev.plumb.transport.ssh.algorithm;
 
-import com.hierynomus.sshj.userauth.certificate.Certificate;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -8,28 +7,23 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.Supplier;
 import javax.crypto.KEM;
 import javax.crypto.KeyAgreement;
-import net.schmizz.sshj.common.Buffer;
 import net.schmizz.sshj.common.Factory;
-import net.schmizz.sshj.common.Message;
-import net.schmizz.sshj.common.SSHPacket;
-import net.schmizz.sshj.signature.Signature;
-import net.schmizz.sshj.transport.Transport;
 import net.schmizz.sshj.transport.TransportException;
 import net.schmizz.sshj.transport.digest.Digest;
 import net.schmizz.sshj.transport.digest.SHA256;
 import net.schmizz.sshj.transport.digest.SHA512;
 import net.schmizz.sshj.transport.kex.KeyExchange;
-import net.schmizz.sshj.transport.kex.KeyExchangeBase;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A key exchange that resists quantum computers: X25519 together with a key encapsulation. Some
  * servers accept no other one.
  */
-final class HybridKeyExchange extends KeyExchangeBase {
+final class HybridKeyExchange extends TwoPartExchange {
 
   private static final int X25519_SIZE = 32;
 
@@ -103,8 +97,6 @@ final class HybridKeyExchange extends KeyExchangeBase {
   private final boolean isMlKem;
   private @Nullable KeyPair x25519;
   private @Nullable KeyEncapsulation encapsulation;
-  private byte[] sent = new byte[0];
-  private BigInteger secret = BigInteger.ZERO;
 
   private HybridKeyExchange(Digest digest, boolean isMlKem) {
     super(digest);
@@ -112,16 +104,7 @@ final class HybridKeyExchange extends KeyExchangeBase {
   }
 
   @Override
-  public BigInteger getK() {
-    return secret;
-  }
-
-  @Override
-  public void init(
-      Transport transport, String server, String client, byte[] serverInit, byte[] clientInit)
-      throws GeneralSecurityException, TransportException {
-    super.init(transport, server, client, serverInit, clientInit);
-    digest.init();
+  byte[] ownPart() throws GeneralSecurityException {
     KeyPair classic = KeyPairGenerator.getInstance("X25519").generateKeyPair();
     x25519 = classic;
     KeyEncapsulation hybrid =
@@ -129,49 +112,21 @@ final class HybridKeyExchange extends KeyExchangeBase {
             ? new MlKem(KeyPairGenerator.getInstance("ML-KEM-768").generateKeyPair())
             : new Sntrup();
     encapsulation = hybrid;
-    sent = concat(hybrid.publicKey(), tail(classic.getPublic().getEncoded(), X25519_SIZE));
-    transport.write(new SSHPacket(Message.KEXDH_INIT).putBytes(sent));
+    return concat(hybrid.publicKey(), tail(classic.getPublic().getEncoded(), X25519_SIZE));
   }
 
   @Override
-  public boolean next(Message message, SSHPacket packet)
-      throws GeneralSecurityException, TransportException {
-    KeyPair classic = x25519;
-    KeyEncapsulation hybrid = encapsulation;
-    if (message != Message.KEXDH_31 || classic == null || hybrid == null) {
-      throw new TransportException("Unexpected packet: " + message);
-    }
-    byte[] key;
-    byte[] received;
-    byte[] signed;
-    try {
-      key = packet.readBytes();
-      received = packet.readBytes();
-      signed = packet.readBytes();
-      hostKey = new Buffer.PlainBuffer(key).readPublicKey();
-    } catch (Buffer.BufferException e) {
-      throw new TransportException(e);
-    }
+  BigInteger secret(byte[] received) throws GeneralSecurityException, TransportException {
     if (received.length <= X25519_SIZE) {
       throw new TransportException("The host's part of the key exchange is too short");
     }
     byte[] encapsulated = Arrays.copyOf(received, received.length - X25519_SIZE);
-    byte[] both = concat(hybrid.secret(encapsulated), agree(classic, tail(received, X25519_SIZE)));
+    byte[] both =
+        concat(
+            Objects.requireNonNull(encapsulation).secret(encapsulated),
+            agree(Objects.requireNonNull(x25519), tail(received, X25519_SIZE)));
     digest.update(both, 0, both.length);
-    secret = new RawSecret(digest.digest());
-
-    Buffer.PlainBuffer all =
-        initializedBuffer().putBytes(key).putBytes(sent).putBytes(received).putMPInt(secret);
-    digest.update(all.array(), all.rpos(), all.available());
-    H = digest.digest();
-    Signature signature = trans.getHostKeyAlgorithm().newSignature();
-    signature.initVerify(
-        hostKey instanceof Certificate<?> certificate ? certificate.getKey() : hostKey);
-    signature.update(H, 0, H.length);
-    if (!signature.verify(signed)) {
-      throw new TransportException("The host's signature of the key exchange is not valid");
-    }
-    return true;
+    return new RawSecret(digest.digest());
   }
 
   private static byte[] agree(KeyPair own, byte[] other) throws GeneralSecurityException {
@@ -188,9 +143,5 @@ final class HybridKeyExchange extends KeyExchangeBase {
     byte[] both = Arrays.copyOf(first, first.length + second.length);
     System.arraycopy(second, 0, both, first.length, second.length);
     return both;
-  }
-
-  private static byte[] tail(byte[] bytes, int size) {
-    return Arrays.copyOfRange(bytes, bytes.length - size, bytes.length);
   }
 }

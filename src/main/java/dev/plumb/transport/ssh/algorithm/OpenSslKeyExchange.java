@@ -1,0 +1,70 @@
+package dev.plumb.transport.ssh.algorithm;
+
+import dev.plumb.openssl.Curve25519;
+import java.math.BigInteger;
+import java.security.SecureRandom;
+import java.security.interfaces.EdECPublicKey;
+import net.schmizz.sshj.common.Buffer;
+import net.schmizz.sshj.common.Factory;
+import net.schmizz.sshj.transport.TransportException;
+import net.schmizz.sshj.transport.digest.SHA256;
+import net.schmizz.sshj.transport.kex.KeyExchange;
+
+/** The key exchange curve25519-sha256 of RFC 8731, with the arithmetic of OpenSSL. */
+final class OpenSslKeyExchange extends TwoPartExchange {
+
+  private static final String ED25519 = "ssh-ed25519";
+
+  /** The key exchange by one of its names. */
+  record Kind(String name, Curve25519 curve) implements Factory.Named<KeyExchange> {
+
+    @Override
+    public String getName() {
+      return name;
+    }
+
+    @Override
+    public KeyExchange create() {
+      return new OpenSslKeyExchange(curve);
+    }
+  }
+
+  private final Curve25519 curve;
+  private final byte[] secretKey = new byte[Curve25519.KEY_SIZE];
+
+  private OpenSslKeyExchange(Curve25519 curve) {
+    super(new SHA256());
+    this.curve = curve;
+  }
+
+  @Override
+  byte[] ownPart() {
+    new SecureRandom().nextBytes(secretKey);
+    return curve.publicKey(secretKey);
+  }
+
+  @Override
+  BigInteger secret(byte[] received) throws TransportException {
+    byte[] shared =
+        curve
+            .agree(secretKey, received)
+            .orElseThrow(
+                () -> new TransportException("The host's part of the key exchange is not valid"));
+    return new BigInteger(1, shared);
+  }
+
+  @Override
+  boolean isSigned(byte[] signed) throws TransportException {
+    if (!(hostKey instanceof EdECPublicKey)
+        || !trans.getHostKeyAlgorithm().getKeyAlgorithm().equals(ED25519)) {
+      return super.isSigned(signed);
+    }
+    try {
+      Buffer.PlainBuffer fields = new Buffer.PlainBuffer(signed);
+      return fields.readString().equals(ED25519)
+          && curve.verify(tail(hostKey.getEncoded(), Curve25519.KEY_SIZE), H, fields.readBytes());
+    } catch (Buffer.BufferException e) {
+      throw new TransportException(e);
+    }
+  }
+}
