@@ -1,8 +1,5 @@
 package dev.plumb.transport.ssh;
 
-import java.security.KeyPair;
-import org.apache.sshd.common.keyprovider.KeyPairProvider;
-import org.apache.sshd.common.config.keys.KeyUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -17,6 +14,7 @@ import dev.plumb.transport.OutputMemory;
 import dev.plumb.transport.ShellHost;
 import dev.plumb.transport.shell.Timeouts;
 import java.nio.file.Path;
+import java.security.KeyPair;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +22,9 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.apache.sshd.common.NamedFactory;
 import org.apache.sshd.common.cipher.BuiltinCiphers;
+import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.kex.BuiltinDHFactories;
+import org.apache.sshd.common.keyprovider.KeyPairProvider;
 import org.apache.sshd.server.ServerBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,7 +76,8 @@ class SshHostTest {
     KeyPair signing = KeyUtils.generateKeyPair(KeyPairProvider.SSH_ED25519, 256);
     KeyPairProvider forged =
         KeyPairProvider.wrap(new KeyPair(shown.getPublic(), signing.getPrivate()));
-    try (LoopbackSshServer impostor = new LoopbackSshServer(sshd -> sshd.setKeyPairProvider(forged));
+    try (LoopbackSshServer impostor =
+            new LoopbackSshServer(sshd -> sshd.setKeyPairProvider(forged));
         LoopbackSshServer server = new LoopbackSshServer(_ -> {})) {
       for (int i = 0; i < 45; i++) {
         try (ShellHost host = hosts.to(impostor.target(), LIMITS)) {
