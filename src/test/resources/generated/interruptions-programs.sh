@@ -94,7 +94,7 @@ prepare_etcd() {
 etcd_state() {
   unit_state cut
   ls /srv/given/etcd
-  etcdctl --endpoints 127.0.0.1:12379 member list | cut -d , -f 2-
+  etcdctl --endpoints "$(address):12379" member list | cut -d , -f 2-
   tr '\0' '\n' <"/proc/$(systemctl show --property=MainPID --value cut)/environ" | grep '^ETCD_\|^PLUMB_' | grep -v CLUSTER_STATE
 }
 

@@ -260,7 +260,7 @@ docker_swarm:
 docker_swarm_service:
   task: "docker_swarm_service: {name: cut, image: cut-base, command: [/bin/busybox, sleep, '9999'], mode: global, stop_signal: KILL}"
   moments: processes
-  before: docker swarm init --advertise-addr "$(address)"; docker service rm cut; docker service create -d --no-resolve-image --name cut --replicas 0 cut-base /bin/busybox
+  before: docker swarm init --advertise-addr "$(address)"; docker service rm cut; docker service create -d --no-resolve-image --name cut --replicas 0 --entrypoint /bin/busybox cut-base
   state: docker service ls --format '{{.Name}} {{.Mode}} {{.Replicas}}'
   after: docker swarm leave --force
 cluster_secret:
@@ -268,28 +268,28 @@ cluster_secret:
   state: wc -c secret
   random: /srv/cut/secret
 etcd_certificates:
-  task: "etcd_certificates: {addresses: [127.0.0.1], directory: /srv/cut/tls, user: nobody}"
-  state: for file in tls/*.crt; do openssl verify -CAfile tls/ca.crt "$file"; openssl pkey -in "${file%crt}key" -pubout | grep -cF "$(openssl x509 -in "$file" -noout -pubkey)"; done
+  task: "etcd_certificates: {addresses: [127.0.0.1], directory: /srv/cut/tls, user: nobody, data_dir: /srv/cut/data}"
+  state: for file in tls/*.crt; do openssl verify -CAfile tls/ca.crt "$file"; test "$(openssl pkey -in "${file%crt}key" -pubout)" = "$(openssl x509 -in "$file" -noout -pubkey)"; echo "$file $?"; done
   random: /srv/cut/tls
 etcd_member:
   needs: etcd
-  task: "etcd_member: {name: cut, unit: cut, peer_urls: 'http://127.0.0.1:12380', client_urls: 'http://127.0.0.1:12379', data_dir: /srv/given/etcd/cut, allow_single: true}"
+  task: "etcd_member: {name: cut, unit: cut, peer_urls: 'http://${ansible_host}:12380', client_urls: 'http://${ansible_host}:12379', data_dir: /srv/given/etcd/cut, allow_single: true, token: old}"
   moments: processes
   before: remove_unit cut; rm -rf /etc/etcd /srv/given/etcd/*
   state: etcd_state
   after: remove_unit cut
 etcd_member changed:
   needs: etcd
-  given: "etcd_member: {name: cut, unit: cut, peer_urls: 'http://127.0.0.1:12380', client_urls: 'http://127.0.0.1:12379', data_dir: /srv/given/etcd/cut, allow_single: true}"
-  task: "etcd_member: {name: cut, unit: cut, peer_urls: 'http://127.0.0.1:12380', client_urls: 'http://127.0.0.1:12379', data_dir: /srv/given/etcd/cut, allow_single: true, token: new}"
+  given: "etcd_member: {name: cut, unit: cut, peer_urls: 'http://${ansible_host}:12380', client_urls: 'http://${ansible_host}:12379', data_dir: /srv/given/etcd/cut, allow_single: true, token: old}"
+  task: "etcd_member: {name: cut, unit: cut, peer_urls: 'http://${ansible_host}:12380', client_urls: 'http://${ansible_host}:12379', data_dir: /srv/given/etcd/cut, allow_single: true, token: new}"
   moments: processes
   before: restore_given /etc/etcd/cut.env /etc/systemd/system/cut.service; systemctl daemon-reload; systemctl restart cut
   state: etcd_state
   after: remove_unit cut; rm -rf /etc/etcd /srv/given/etcd/*
 etcd_member that systemd takes for enabled:
   needs: etcd
-  given: "etcd_member: {name: cut, unit: cut, peer_urls: 'http://127.0.0.1:12380', client_urls: 'http://127.0.0.1:12379', data_dir: /srv/given/etcd/cut, allow_single: true}"
-  task: "etcd_member: {name: cut, unit: cut, peer_urls: 'http://127.0.0.1:12380', client_urls: 'http://127.0.0.1:12379', data_dir: /srv/given/etcd/cut, allow_single: true}"
+  given: "etcd_member: {name: cut, unit: cut, peer_urls: 'http://${ansible_host}:12380', client_urls: 'http://${ansible_host}:12379', data_dir: /srv/given/etcd/cut, allow_single: true, token: old}"
+  task: "etcd_member: {name: cut, unit: cut, peer_urls: 'http://${ansible_host}:12380', client_urls: 'http://${ansible_host}:12379', data_dir: /srv/given/etcd/cut, allow_single: true, token: old}"
   before: systemctl enable cut; systemctl show cut; rm /etc/systemd/system/*.wants/cut.service
   state: systemctl is-enabled cut
   after: remove_unit cut; rm -rf /etc/etcd /srv/given/etcd/*
@@ -312,27 +312,27 @@ mesos_agent with a new id:
   given: >-
     block: [{zookeeper: {id: 1, servers: [1=127.0.0.1], data_dir: /srv/given/zookeeper, config: /srv/given/zookeeper/zoo.cfg}},
     {mesos_master: {zk: 'zk://127.0.0.1:2181/mesos', masters: [127.0.0.1], ip: 127.0.0.1, work_dir: /srv/given/mesos/master}},
-    {mesos_agent: {master: 'zk://127.0.0.1:2181/mesos', ip: 127.0.0.1, work_dir: /srv/given/mesos/agent, containerizers: mesos, attributes: {rack: old}, allow_agent_id_change: true}}]
-  task: "mesos_agent: {master: 'zk://127.0.0.1:2181/mesos', ip: 127.0.0.1, work_dir: /srv/given/mesos/agent, containerizers: mesos, attributes: {rack: new}, allow_agent_id_change: true}"
+    {mesos_agent: {master: 'zk://127.0.0.1:2181/mesos', ip: 127.0.0.1, work_dir: /srv/given/mesos/agent, attributes: {rack: old}, allow_agent_id_change: true}}]
+  task: "mesos_agent: {master: 'zk://127.0.0.1:2181/mesos', ip: 127.0.0.1, work_dir: /srv/given/mesos/agent, attributes: {rack: new}, allow_agent_id_change: true}"
   moments: processes
   before: systemctl stop mesos-agent; restore_given /etc/mesos/agent.env /srv/given/mesos/agent; systemctl start mesos-agent; await_agent
   state: unit_state mesos-agent; curl -s 127.0.0.1:5051/flags | grep -o 'rack:[a-z]*'
   after: disable_unit mesos-agent mesos-master zookeeper
 calico_ip_pool:
   needs: etcd calico
-  task: "calico_ip_pool: {cidr: 192.0.2.0/25, only: true, nat_outgoing: true}"
+  task: "calico_ip_pool: {cidr: 192.0.2.0/25, only: true, nat_outgoing: true, etcd_endpoints: ['http://127.0.0.1:2379']}"
   before: calicoctl delete ipPool 192.0.2.0/25; calico_pool 192.0.2.128/25
   state: calicoctl get ipPool -o wide
 calico_node:
   needs: etcd calico
-  task: "calico_node: {ip: '${ansible_host}', node_image: 'plumb-lab/calico-node:stand-in.2', no_default_ippools: true}"
+  task: "calico_node: {ip: '${ansible_host}', node_image: 'plumb-lab/calico-node:stand-in.2', no_default_ippools: true, etcd_endpoints: ['http://127.0.0.1:2379']}"
   moments: processes
   before: remove_calico
   state: calico_state
   after: remove_calico
 calico_node absent:
   needs: etcd calico
-  task: "calico_node: {state: absent}"
+  task: "calico_node: {state: absent, etcd_endpoints: ['http://127.0.0.1:2379']}"
   moments: processes
   before: start_calico; ip route add blackhole 192.0.2.64/26 proto bird
   state: calico_state; ip route show proto bird

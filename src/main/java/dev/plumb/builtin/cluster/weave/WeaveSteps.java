@@ -17,7 +17,12 @@ final class WeaveSteps {
       if test -n "$WEAVE_PASSWORD"; then export WEAVE_PASSWORD; else unset WEAVE_PASSWORD; fi
       # Otherwise the router reports its version and kernel to Weaveworks, to check for updates.
       export CHECKPOINT_DISABLE=1
-      exec "$@"
+      said=$("$@" 2>&1) && exit 0
+      status=$?
+      # dockerd completes the last request of an interrupted launch, perhaps only after the probe.
+      case $said in *'already in use'* | *'already running'*) sleep 5; "$1" stop; exec "$@" ;; esac
+      printf '%s\\n' "$said" >&2
+      exit "$status"
       """;
 
   // A new router is idle until somebody asks for an address. The request lasts until the routers

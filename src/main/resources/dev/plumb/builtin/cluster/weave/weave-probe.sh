@@ -14,6 +14,7 @@ variables=$(docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' 
 is=$(printf '%s\n' "$variables" | sed -n 's/^WEAVE_PASSWORD=//p')
 printf '%s\n' "$variables" | grep -q '^CHECKPOINT_DISABLE=.' || echo 'checks for updates'
 if test "$is" = "$password"; then echo 'password right'; else echo 'password wrong'; fi
+# The router of an interrupted launch may still be starting.
+report=$("$1" report 2>/dev/null) || { sleep 5; report=$("$1" report); }
 "$1" ps weave:expose
-echo '=== report'
-"$1" report
+printf '=== report\n%s\n' "$report"
