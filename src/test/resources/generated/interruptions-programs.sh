@@ -264,7 +264,8 @@ ufw_state() {
   for save in iptables-save ip6tables-save; do $save -t filter | grep '^-A ufw\|^:INPUT' | sed 's/ \[.*\]$//' | sort; done
 }
 
-prepare_firewalld() { debian firewalld; disable_unit firewalld; }
+# firewalld keeps a backup only of a zone that exists in /etc.
+prepare_firewalld() { debian firewalld; disable_unit firewalld; cp /usr/lib/firewalld/zones/public.xml /etc/firewalld/zones; }
 
 prepare_apache() { debian apache2; disable_unit apache2; }
 

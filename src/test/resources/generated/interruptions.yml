@@ -426,7 +426,7 @@ lvg:
 lvol:
   needs: disks
   task: "lvol: {vg: cut, lv: web, size: 8m, active: false, opts: -Zn}"
-  before: empty_devices; vgcreate cut /srv/given/a.device
+  before: empty_devices; vgcreate cut "$(readlink /srv/given/a.device)"
   state: lvm_state
   random: /etc/lvm/backup
   after: detach_devices
@@ -489,6 +489,7 @@ firewalld:
   task: "firewalld: {port: 8481/tcp, state: enabled, permanent: true, immediate: true}"
   before: systemctl start firewalld; firewall-cmd --remove-port 8481/tcp; firewall-cmd --permanent --remove-port 8481/tcp
   state: firewall-cmd --list-ports
+  random: public.xml.old
   after: systemctl stop firewalld
 apache2_module:
   needs: apache
