@@ -12,11 +12,8 @@ MARK = re.compile(r"#@(\d+)$")
 
 
 def directory(plumb, source, result):
-    """Writes the translation to a new directory. Returns two mappings {"file:line": reason}: tasks that the converter cannot
+    """Writes the translation of marked files to a new directory. Returns two mappings {"file:line": reason}: tasks that the converter cannot
     translate, and tasks for which plumb lacks a module or an argument."""
-    for path in source.rglob("*.y*ml"):
-        if "files" not in path.parts and path.is_file() and not path.is_symlink():
-            mark(path)
     ended = subprocess.run([plumb, "convert", "--format=json", "-o", result, source], capture_output=True, text=True, check=False)
     if ended.returncode not in (0, 2):
         sys.exit(ended.stderr)
@@ -33,6 +30,12 @@ def directory(plumb, source, result):
     for task, reason in found.items():
         kinds[reason in missing][task] = reason
     return kinds
+
+
+def mark_all(source):
+    for path in source.rglob("*.y*ml"):
+        if "files" not in path.parts and path.is_file() and not path.is_symlink():
+            mark(path)
 
 
 def mark(path):

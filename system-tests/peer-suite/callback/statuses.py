@@ -14,10 +14,10 @@ class CallbackModule(CallbackBase):
     CALLBACK_NAME = "statuses"
 
     def write(self, result, status):
-        path, line = result._task.get_path().rsplit(":", 1)
+        path, _, line = result._task.get_path().rpartition(":")
         text = str(result._result.get("msg") or result._result.get("exception") or "")
         with open(os.environ["PEER_STATUSES"], "a", encoding="utf-8") as file:
-            print(json.dumps([path, int(line), result._host.name, status, result._task.action, text[:300]]), file=file)
+            print(json.dumps([path, int(line or 0), result._host.name, status, result._task.action, text[:300]]), file=file)
 
     def v2_runner_on_ok(self, result):
         self.write(result, "changed" if result._result.get("changed") else "ok")
