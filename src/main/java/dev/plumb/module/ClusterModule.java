@@ -1,5 +1,6 @@
 package dev.plumb.module;
 
+import dev.plumb.change.Change;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.value.HostName;
@@ -43,5 +44,14 @@ public non-sealed interface ClusterModule<S extends Record, T> extends PlumbModu
   /** What {@code register} keeps on a host, as in {@link TaskModule#result}. */
   default Map<String, Value> result(HostName host, S spec, T state) {
     return Map.of();
+  }
+
+  /**
+   * As {@link #result(HostName, Record, Object)}, after an apply.
+   *
+   * @param changes those that were made on this host
+   */
+  default Map<String, Value> result(HostName host, S spec, T state, List<Change> changes) {
+    return result(host, spec, state);
   }
 }

@@ -135,7 +135,8 @@ final class ReadOnlyCommands {
                       args ->
                           String.join(" ", args)
                               .matches(
-                                  "(node (ls|inspect)|compose (version|(\"\\$@\" )?config))\\b.*"))));
+                                  "(node (ls|inspect)|context inspect|\\$kind ls|swarm join-token --quiet \\$role$|"
+                                      + "compose (version|(\"\\$@\" )?config))\\b.*"))));
 
   /** Words of the shell itself that change nothing beyond the shell. */
   private static final Set<String> BUILTINS =

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.docker;
 
+import dev.plumb.change.Change;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
@@ -8,6 +9,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
+import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
@@ -57,5 +59,15 @@ public record ClientClusterModule<S extends Record & DockerClient.Owner, T>(
   @Override
   public Map<String, Value> result(HostName host, S spec, T state) {
     return module.result(host, spec, state);
+  }
+
+  @Override
+  public Map<String, Value> result(HostName host, S spec, T state, List<Change> changes) {
+    return module.result(host, spec, state, changes);
+  }
+
+  @Override
+  public List<Secret> secrets(T state) {
+    return module.secrets(state);
   }
 }

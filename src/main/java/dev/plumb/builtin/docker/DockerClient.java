@@ -117,6 +117,7 @@ public record DockerClient(
         .ifPresent(version -> variables.put("DOCKER_API_VERSION", version));
     if (tls || validateCerts) {
       variables.put(validateCerts ? "DOCKER_TLS_VERIFY" : "DOCKER_TLS", "1");
+      variables.put("PLUMB_TLS", "yes");
     }
     Map.of(
             "PLUMB_DOCKER",

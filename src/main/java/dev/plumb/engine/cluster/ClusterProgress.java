@@ -117,7 +117,13 @@ final class ClusterProgress<S extends Record, T> {
 
   private Map<String, Value> result(Participant<S, T> member) {
     T state = states.get(member.name());
-    return state == null ? Map.of() : module.result(member.name(), member.call().spec(), state);
+    return state == null
+        ? Map.of()
+        : module.result(
+            member.name(),
+            member.call().spec(),
+            state,
+            changes.getOrDefault(member.name(), List.of()));
   }
 
   void addChange(HostName host, Change change) {

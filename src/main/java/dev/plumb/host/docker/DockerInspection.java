@@ -70,7 +70,8 @@ public sealed interface DockerInspection {
     if (answer.status() == 127) {
       return Optional.of(new NoDocker());
     }
-    return UNREACHABLE.stream().anyMatch(answer.err()::contains)
+    // A daemon that rejects a certificate, or has a wrong one, runs.
+    return UNREACHABLE.stream().anyMatch(answer.err()::contains) && !answer.err().contains("tls: ")
         ? Optional.of(new Stopped())
         : Optional.empty();
   }

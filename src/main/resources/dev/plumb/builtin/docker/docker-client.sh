@@ -4,9 +4,14 @@
 # include remote/cleanup.sh
 temporary || exit
 link() { [ -z "$1" ] || ln -s -- "$1" "$_tmp/$2" || exit; }
-link "$PLUMB_CA" ca.pem
-link "$PLUMB_CERT" cert.pem
-link "$PLUMB_KEY" key.pem
+existing() { for file in "$@"; do [ ! -e "$file" ] || { printf '%s' "$file"; return; }; done; }
 link "$PLUMB_DOCKER" docker
-[ -z "$PLUMB_CA$PLUMB_CERT" ] || export DOCKER_CERT_PATH="$_tmp"
+if [ "$PLUMB_CA$PLUMB_CERT$PLUMB_TLS" ]; then
+  usual=${DOCKER_CERT_PATH:-${DOCKER_CONFIG:-$HOME/.docker}}
+  # docker reads ca.pem even if it verifies nothing.
+  link "${PLUMB_CA:-$(existing "$usual/ca.pem" /etc/ssl/certs/ca-certificates.crt /etc/pki/tls/certs/ca-bundle.crt)}" ca.pem
+  link "${PLUMB_CERT:-$(existing "$usual/cert.pem")}" cert.pem
+  link "${PLUMB_KEY:-$(existing "$usual/key.pem")}" key.pem
+  export DOCKER_CERT_PATH="$_tmp"
+fi
 PATH=$_tmp:$PATH "$@"

@@ -16,6 +16,7 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
+import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.RemotePath;
@@ -23,11 +24,15 @@ import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Keeps the containers of a Docker Compose project as its files describe them. */
 public final class DockerComposeModule implements TaskModule<ComposeSpec, ComposeProject> {
@@ -40,6 +45,11 @@ public final class DockerComposeModule implements TaskModule<ComposeSpec, Compos
       # restore the name of
       ! docker container inspect -- "$1" >/dev/null 2>&1 || exec docker rename -- "$1" "${1#*_}"
       """;
+
+  /** A line of compose's progress that reports the start of an action. */
+  private static final Pattern ACTION =
+      Pattern.compile(
+          "(?m)^ *(?:(Container|Network|Volume|Image|Service) +)?\"?([^\\s\"]+)\"? +(Creating|Starting|Restarting|Stopping|Killing|Removing|Recreate|Pulling|Building) *$");
 
   @Override
   public ModuleInfo<ComposeSpec> info() {
@@ -83,6 +93,19 @@ public final class DockerComposeModule implements TaskModule<ComposeSpec, Compos
             ComposeProject.QUERY.command(
                 options.subList(1, options.size()).toArray(String[]::new))),
         ComposeProject::parse);
+  }
+
+  @Override
+  public Map<String, Value> result(ComposeSpec spec, ComposeProject state, List<Exec> ran) {
+    List<Value> actions = new ArrayList<>();
+    for (Exec step : ran) {
+      Matcher line = ACTION.matcher(step instanceof Exec.Exited ended ? ended.err() : "");
+      while (line.find()) {
+        String what = Objects.requireNonNullElse(line.group(1), "service").toLowerCase(Locale.ROOT);
+        actions.add(Value.object("what", what, "id", line.group(2), "status", line.group(3)));
+      }
+    }
+    return Map.of("actions", Value.list(actions));
   }
 
   /** In the environment, because it may contain secrets. */

@@ -20,6 +20,7 @@ import dev.plumb.state.Probe;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,7 +89,7 @@ public final class DockerImageBuildModule
           dockerfile.startsWith("/") ? dockerfile : path.value() + "/" + dockerfile);
     }
 
-    private Step build() {
+    private Step.Run build() {
       CommandBuilder build =
           new CommandBuilder("docker", "build", "--tag", image().value(), "--file", file().value())
               .addIf(pull, "--pull")
@@ -162,6 +163,10 @@ public final class DockerImageBuildModule
 
   @Override
   public Map<String, Value> result(Spec spec, State state, List<Exec> ran) {
-    return state.image().result(spec.image());
+    Map<String, Value> result = new LinkedHashMap<>(state.image().result(spec.image()));
+    if (!ran.isEmpty()) {
+      result.put("command", Value.texts(spec.build().command().words().stream().skip(1).toList()));
+    }
+    return result;
   }
 }

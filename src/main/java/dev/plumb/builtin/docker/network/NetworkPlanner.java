@@ -17,6 +17,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Plans one network: on one host if its driver is local, else on all hosts together. */
 final class NetworkPlanner {
@@ -71,12 +72,20 @@ final class NetworkPlanner {
     }
     Change remove =
         Change.of("network", "present", "absent", NetworkSteps.remove(spec.name().value()));
-    return needed(
-        distinct.keySet().stream().map(host -> new HostChange(host, remove)).toList(),
-        new NetworkState.Missing(true));
+    List<HostChange> changes = new ArrayList<>(connections(users(), List.of()));
+    distinct.keySet().forEach(host -> changes.add(new HostChange(host, remove)));
+    return needed(changes, new NetworkState.Missing(true));
   }
 
   private ClusterPlan<NetworkState> planPresent() {
+    if (!spec.connected().isEmpty() && !isLocal()) {
+      return new ClusterPlan.Blocked<>(
+          Diagnostic.error(
+              "Network is shared",
+              "\"connected\" is for a local network, but hosts share %s. Name it in \"networks\" of docker_container."
+                  .formatted(spec.name())),
+          false);
+    }
     if (distinct.isEmpty()) {
       return planMissing();
     }
@@ -93,6 +102,10 @@ final class NetworkPlanner {
               "%s is not the same network on %s: each has its own. Check that their cluster stores belong to one cluster, then remove the network on all but one of them."
                   .formatted(spec.name(), HostName.join(distinct.keySet()))),
           false);
+    }
+    List<HostChange> connections = connections(users(), desiredUsers());
+    if (!connections.isEmpty()) {
+      return needed(connections, distinct.firstEntry().getValue().withUsers(desiredUsers()));
     }
     return states.keySet().stream()
         .filter(host -> !existing.containsKey(host) && !isWorker(host))
@@ -129,7 +142,10 @@ final class NetworkPlanner {
                   .formatted(spec.createdDriver(), HostName.join(withoutStore))),
           true);
     }
-    return needed(List.of(create(states.firstKey(), "absent", "present")), expected());
+    List<HostChange> changes =
+        new ArrayList<>(List.of(create(states.firstKey(), "absent", "present")));
+    changes.addAll(connections(List.of(), desiredUsers()));
+    return needed(changes, expected());
   }
 
   private ClusterPlan<NetworkState> planMissingInSwarm() {
@@ -148,7 +164,7 @@ final class NetworkPlanner {
   }
 
   private ClusterPlan<NetworkState> planDrift(SortedMap<HostName, List<Change>> drift) {
-    if (!spec.allowRecreate()) {
+    if (!spec.allowRecreate() && !spec.force()) {
       return ClusterPlan.refused(
           "Network differs",
           "The network %s differs from its declaration:\n%s\nDocker cannot change a network. To remove and recreate it while no container uses it, set \"allow_recreate: true\"."
@@ -159,12 +175,13 @@ final class NetworkPlanner {
           "The network %s must be recreated, because it differs from its declaration:\n%s\nBut it has"
               .formatted(spec.name(), lines(drift)));
     }
-    List<HostChange> changes = new ArrayList<>();
+    List<HostChange> changes = new ArrayList<>(connections(users(), List.of()));
     drift.forEach(
         (host, differences) ->
             Change.withSteps(differences, List.of(NetworkSteps.remove(spec.name().value())))
                 .forEach(change -> changes.add(new HostChange(host, change))));
     changes.add(create(drift.firstKey(), "removed", "recreated"));
+    changes.addAll(connections(List.of(), desiredUsers()));
     return needed(changes, expected());
   }
 
@@ -172,7 +189,53 @@ final class NetworkPlanner {
     return new HostChange(host, Change.of("network", before, after, NetworkSteps.create(spec)));
   }
 
+  private boolean isLocal() {
+    return distinct.isEmpty()
+        ? spec.isLocal()
+        : distinct.values().stream().allMatch(Existing::isLocal);
+  }
+
+  /**
+   * Returns the containers of a local network. Those of a shared one are on other hosts as well.
+   */
+  private List<String> users() {
+    return isLocal() && !distinct.isEmpty() ? distinct.firstEntry().getValue().users() : List.of();
+  }
+
+  private List<String> desiredUsers() {
+    boolean keeps = spec.connected().isEmpty() || spec.appends();
+    return Stream.concat(spec.connected().stream(), users().stream().filter(_ -> keeps))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private List<HostChange> connections(List<String> before, List<String> after) {
+    return Stream.concat(
+            after.stream()
+                .filter(name -> !before.contains(name))
+                .map(
+                    name ->
+                        Change.of(
+                            name, "disconnected", "connected", NetworkSteps.connect(spec, name))),
+            before.stream()
+                .filter(name -> !after.contains(name))
+                .map(
+                    name ->
+                        Change.of(
+                            name,
+                            "connected",
+                            "disconnected",
+                            NetworkSteps.disconnect(spec, name))))
+        .map(change -> new HostChange(states.firstKey(), change))
+        .toList();
+  }
+
+  /** Returns whether containers prevent a removal. */
   private boolean isInUse() {
+    if (spec.force() && isLocal()) {
+      return false;
+    }
     return !unprobed.isEmpty()
         || existing.values().stream().anyMatch(one -> !one.users().isEmpty());
   }
@@ -205,7 +268,7 @@ final class NetworkPlanner {
         spec.attachable().orElse(false),
         spec.enableIpv6().orElse(false),
         spec.labels().orElse(Map.of()),
-        List.of());
+        desiredUsers());
   }
 
   private ClusterPlan<NetworkState> needed(List<HostChange> changes, NetworkState everywhere) {

@@ -14,7 +14,7 @@ record NetworkSpec(
     @Arg(doc = "The name of the network.", example = "calico", aliases = "network_name")
         NetworkName name,
     @Arg(
-            doc = "present or absent. A network in use is never removed.",
+            doc = "present or absent. A network in use is removed only with force.",
             example = "absent",
             defaultValue = "present")
         Presence state,
@@ -56,7 +56,8 @@ record NetworkSpec(
     @Arg(
             doc =
                 "Whether to remove and recreate a network that differs: docker cannot change one."
-                    + " Done only while no container uses it.")
+                    + " Done only while no container uses it, unless force is set.",
+            ansibleDefault = "true")
         boolean allowRecreate,
     @Canonical.Added
         @Arg(doc = "local, global or swarm; only for a new network.", example = "swarm")
@@ -74,6 +75,23 @@ record NetworkSpec(
             doc = "Whether it has IPv4; only for a new network, and since docker 28.",
             example = "false")
         Optional<Boolean> enableIpv4,
+    @Canonical.Added
+        @Arg(
+            doc =
+                "The names of all containers of a local network; others are disconnected. Default: not checked.",
+            example = "[web, db]",
+            aliases = "containers")
+        List<String> connected,
+    @Canonical.Added
+        @Arg(
+            doc = "Whether containers that connected does not name stay connected.",
+            aliases = "incremental")
+        boolean appends,
+    @Canonical.Added
+        @Arg(
+            doc =
+                "Whether to disconnect the containers of a local network that must be removed or recreated. A recreated one gets them back.")
+        boolean force,
     @Canonical.Added DockerClient.Unused unused,
     @Canonical.Added DockerClient client)
     implements DockerClient.Owner {

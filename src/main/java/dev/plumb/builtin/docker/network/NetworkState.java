@@ -57,6 +57,22 @@ sealed interface NetworkState {
       List<String> users)
       implements NetworkState {
 
+    Existing withUsers(List<String> others) {
+      return new Existing(
+          id,
+          scope,
+          driver,
+          options,
+          ipamDriver,
+          ipamOptions,
+          blocks,
+          internal,
+          attachable,
+          ipv6,
+          labels,
+          others);
+    }
+
     boolean isLocal() {
       return scope.equals("local");
     }

@@ -59,6 +59,15 @@ final class NetworkSteps {
             name));
   }
 
+  static Step connect(NetworkSpec spec, String container) {
+    return Step.run("docker", "network", "connect", "--", spec.name().value(), container);
+  }
+
+  static Step disconnect(NetworkSpec spec, String container) {
+    return Step.run(
+        "docker", "network", "disconnect", "--force", "--", spec.name().value(), container);
+  }
+
   /** A new network reaches the other hosts through the store, which takes a moment. */
   static Step.Await awaitVisible(NetworkSpec spec) {
     return new Step.Await(

@@ -24,9 +24,11 @@ import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
+import dev.plumb.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Logs docker in to a registry, or out. */
@@ -216,5 +218,17 @@ public final class DockerLoginModule
                     username,
                     spec.login())),
             new State.LoggedIn(username, spec.password()));
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, State state, List<Exec> ran) {
+    return spec.username()
+        .filter(_ -> spec.state() == Presence.PRESENT)
+        .<Map<String, Value>>map(
+            user ->
+                Map.of(
+                    "login_result",
+                    Value.object("serveraddress", spec.registryUrl(), "username", user)))
+        .orElse(Map.of());
   }
 }

@@ -3,6 +3,7 @@ package dev.plumb.builtin.docker.service;
 import static java.util.Objects.requireNonNull;
 
 import dev.plumb.builtin.docker.service.SwarmServiceState.Managed;
+import dev.plumb.change.Change;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.ClusterModule;
@@ -102,11 +103,19 @@ public final class DockerSwarmServiceModule
   }
 
   @Override
-  public Map<String, Value> result(HostName host, SwarmServiceSpec spec, SwarmServiceState state) {
-    return state instanceof Managed managed && managed.service().isPresent()
-        ? Map.of(
-            "service_id", Value.text(managed.service().get().id()),
-            "running_tasks", Value.number(managed.service().get().running()))
-        : Map.of();
+  public Map<String, Value> result(
+      HostName host, SwarmServiceSpec spec, SwarmServiceState state, List<Change> changes) {
+    List<String> changed =
+        changes.stream().map(Change::property).filter(name -> !name.equals("service")).toList();
+    Map<String, Value> result = new LinkedHashMap<>();
+    result.put("changes", Value.texts(changed));
+    result.put("rebuilt", Value.bool(changed.contains("mode")));
+    if (state instanceof Managed managed && managed.service().isPresent()) {
+      SwarmServiceState.Service service = managed.service().get();
+      result.put("service_id", Value.text(service.id()));
+      result.put("running_tasks", Value.number(service.running()));
+      result.put("swarm_service", ServiceFields.describe(service));
+    }
+    return result;
   }
 }

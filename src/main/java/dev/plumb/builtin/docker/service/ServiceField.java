@@ -111,7 +111,8 @@ record ServiceField(String name, List<String> path, Kind kind, Value wanted) {
       return item;
     }
     Map<String, Value> fields = new TreeMap<>(entries.map());
-    fields.values().removeIf(field -> withoutEmpty(field) instanceof Value.Null);
+    fields.replaceAll((_, field) -> withoutEmpty(field));
+    fields.values().removeIf(Value.Null.class::isInstance);
     return Value.map(fields);
   }
 

@@ -13,6 +13,7 @@ import dev.plumb.builtin.docker.service.ServiceOptions.TaskHealthcheck;
 import dev.plumb.builtin.docker.service.ServiceOptions.Time;
 import dev.plumb.builtin.docker.service.ServiceOptions.Update;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.host.text.JsonView;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,14 +33,36 @@ final class ServiceFields {
   private ServiceFields() {}
 
   /**
-   * @param networkIds by name: docker stores ids
+   * @param ids those of networks, secrets and configs: docker stores them instead of names
    */
-  static List<ServiceField> of(SwarmServiceSpec spec, Map<String, String> networkIds) {
+  static List<ServiceField> of(SwarmServiceSpec spec, Map<String, String> ids) {
     ServiceFields all = new ServiceFields();
     all.container(spec);
-    all.connections(spec, networkIds);
+    all.connections(spec, ids);
     all.scheduling(spec);
     return List.copyOf(all.fields);
+  }
+
+  /**
+   * Returns the main fields of a service by the names of their arguments, without its variables.
+   */
+  static Value describe(SwarmServiceState.Service service) {
+    JsonView spec = new JsonView(service.spec());
+    JsonView task = spec.object("TaskTemplate");
+    JsonView container = task.object("ContainerSpec");
+    return Value.object(
+        "image", container.text("Image"),
+        "command", container.texts("Command"),
+        "args", container.texts("Args"),
+        "user", container.text("User"),
+        "labels", spec.map("Labels"),
+        "container_labels", container.map("Labels"),
+        "constraints", task.object("Placement").texts("Constraints"),
+        "mode", service.isGlobal() ? "global" : "replicated",
+        "replicas",
+            service.isGlobal()
+                ? Value.nothing()
+                : Value.number(spec.object("Mode").object("Replicated").number("Replicas")));
   }
 
   private void container(SwarmServiceSpec spec) {
@@ -54,6 +77,19 @@ final class ServiceFields {
     add("working_dir", CONTAINER + "Dir", spec.workingDir());
     add("hostname", CONTAINER + "Hostname", spec.hostname());
     add("dns", CONTAINER + "DNSConfig.Nameservers", spec.dns());
+    add("dns_search", CONTAINER + "DNSConfig.Search", spec.dnsSearch());
+    add("dns_options", CONTAINER + "DNSConfig.Options", spec.dnsOptions());
+    add(
+        "hosts",
+        CONTAINER + "Hosts",
+        Kind.SET,
+        spec.hosts()
+            .map(
+                all ->
+                    all.entrySet().stream()
+                        .map(one -> one.getValue() + " " + one.getKey())
+                        .toList()));
+    add("sysctls", CONTAINER + "Sysctls", spec.sysctls());
     add("init", CONTAINER + "Init", Kind.EXPLICIT, spec.init());
     add("read_only", CONTAINER + "ReadOnly", spec.readOnly());
     add("tty", CONTAINER + "TTY", spec.tty());
@@ -88,7 +124,7 @@ final class ServiceFields {
     add("healthcheck.start_period", path + "StartPeriod", check.startPeriod());
   }
 
-  private void connections(SwarmServiceSpec spec, Map<String, String> networkIds) {
+  private void connections(SwarmServiceSpec spec, Map<String, String> ids) {
     add(
         "networks",
         TASK + "Networks",
@@ -97,9 +133,19 @@ final class ServiceFields {
             spec.networks().map(_ -> spec.attachments()),
             one ->
                 Value.object(
-                    "Target", networkIds.getOrDefault(one.name(), ""), "Aliases", one.aliases())));
+                    "Target", ids.getOrDefault(one.name(), ""), "Aliases", one.aliases())));
     add("publish", "EndpointSpec.Ports", Kind.SET, each(spec.publish(), ServiceFields::port));
     add("endpoint_mode", "EndpointSpec.Mode", spec.endpointMode());
+    add(
+        "secrets",
+        CONTAINER + "Secrets",
+        Kind.SET,
+        each(spec.secrets(), one -> one.reference(ids)));
+    add(
+        "configs",
+        CONTAINER + "Configs",
+        Kind.SET,
+        each(spec.configs(), one -> one.reference(ids)));
   }
 
   private void scheduling(SwarmServiceSpec spec) {

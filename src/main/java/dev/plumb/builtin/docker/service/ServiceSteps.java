@@ -1,6 +1,5 @@
 package dev.plumb.builtin.docker.service;
 
-import dev.plumb.builtin.docker.EngineApi;
 import dev.plumb.builtin.docker.service.SwarmServiceState.Service;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
@@ -17,13 +16,15 @@ final class ServiceSteps {
 
   private ServiceSteps() {}
 
-  static Step create(Value.Entries serviceSpec) {
-    return EngineApi.post("/services/create", serviceSpec);
+  static Step create(SwarmServiceSpec spec, Value.Entries serviceSpec) {
+    return spec.api().post("/services/create", serviceSpec);
   }
 
-  static Step update(Service service, Value.Entries serviceSpec) {
-    return EngineApi.post(
-        "/services/%s/update?version=%d".formatted(service.id(), service.version()), serviceSpec);
+  static Step update(SwarmServiceSpec spec, Service service, Value.Entries serviceSpec) {
+    return spec.api()
+        .post(
+            "/services/%s/update?version=%d".formatted(service.id(), service.version()),
+            serviceSpec);
   }
 
   static Step remove(Service service) {

@@ -15,6 +15,7 @@ import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -37,7 +38,7 @@ final class SwarmServicePlanner {
     this.manager = manager;
     this.found = found;
     this.states = states;
-    this.fields = ServiceFields.of(spec, found.networkIds());
+    this.fields = ServiceFields.of(spec, found.ids());
   }
 
   ClusterPlan<SwarmServiceState> plan() {
@@ -53,12 +54,22 @@ final class SwarmServicePlanner {
           .orElseGet(ClusterPlan.InSync::new);
     }
     for (Attachment network : spec.attachments()) {
-      if (!found.networkIds().containsKey(network.name())) {
+      if (!found.ids().containsKey(network.name())) {
         return new ClusterPlan.Blocked<>(
             Diagnostic.error(
                 "No such network",
                 "The swarm has no network %s. Create it first: module docker_network with \"driver: overlay\"."
                     .formatted(network.name())),
+            true);
+      }
+    }
+    for (StoredFile file : spec.storedFiles()) {
+      if (file.id().isEmpty() && !found.ids().containsKey(file.key())) {
+        return new ClusterPlan.Blocked<>(
+            Diagnostic.error(
+                "No such secret or config",
+                "The swarm has no %s. Create it first:\n    docker %s create %s FILE"
+                    .formatted(file.key(), file.kind().toLowerCase(Locale.ROOT), file.name())),
             true);
       }
     }
@@ -76,7 +87,7 @@ final class SwarmServicePlanner {
     Value.Entries wanted = declaredIn(Value.object("Name", spec.name(), "Mode", newMode()));
     return changes(
         List.of(Change.of("service", "absent", "present")),
-        List.of(ServiceSteps.create(wanted)),
+        List.of(ServiceSteps.create(spec, wanted)),
         wanted,
         false);
   }
@@ -103,13 +114,13 @@ final class SwarmServicePlanner {
               : Change.of("mode", "replicated", "global"));
       return changes(
           changes,
-          List.of(ServiceSteps.remove(service), ServiceSteps.create(wanted)),
+          List.of(ServiceSteps.remove(service), ServiceSteps.create(spec, wanted)),
           wanted,
           false);
     }
     if (!changes.isEmpty()) {
       Value.Entries wanted = declaredIn(service.spec());
-      return changes(changes, List.of(ServiceSteps.update(service, wanted)), wanted, true);
+      return changes(changes, List.of(ServiceSteps.update(spec, service, wanted)), wanted, true);
     }
     if (spec.waitTimeout().isZero()) {
       return new ClusterPlan.InSync<>();
@@ -176,7 +187,7 @@ final class SwarmServicePlanner {
 
   private ClusterPlan<SwarmServiceState> needed(List<Change> changes, Optional<Service> after) {
     Map<HostName, SwarmServiceState> expected = new TreeMap<>(states);
-    expected.put(manager, new Managed(found.swarmId(), found.networkIds(), after));
+    expected.put(manager, new Managed(found.swarmId(), found.ids(), after));
     return new ClusterPlan.Needed<>(
         changes.stream().map(change -> new HostChange(manager, change)).toList(), expected);
   }

@@ -1,5 +1,7 @@
 package dev.plumb.builtin.docker.service;
 
+import dev.plumb.builtin.docker.DockerClient;
+import dev.plumb.builtin.docker.EngineApi;
 import dev.plumb.builtin.docker.ImageName;
 import dev.plumb.builtin.docker.service.ServiceOptions.Attachment;
 import dev.plumb.builtin.docker.service.ServiceOptions.Logging;
@@ -11,6 +13,8 @@ import dev.plumb.builtin.docker.service.ServiceOptions.Restart;
 import dev.plumb.builtin.docker.service.ServiceOptions.TaskHealthcheck;
 import dev.plumb.builtin.docker.service.ServiceOptions.Time;
 import dev.plumb.builtin.docker.service.ServiceOptions.Update;
+import dev.plumb.builtin.docker.service.StoredFile.ConfigUse;
+import dev.plumb.builtin.docker.service.StoredFile.SecretUse;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Presence;
 import dev.plumb.value.Value;
@@ -18,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The arguments of module {@code docker_swarm_service}. What they do not name stays. */
 record SwarmServiceSpec(
@@ -100,6 +105,23 @@ record SwarmServiceSpec(
     @Arg(doc = "The working directory.", example = "/home/calico") Optional<String> workingDir,
     @Arg(doc = "The host name in the containers.", example = "notebook") Optional<String> hostname,
     @Arg(doc = "Name servers.", example = "[192.0.2.53]") Optional<List<String>> dns,
+    @Arg(doc = "Domains to search.", example = "[example.org]") Optional<List<String>> dnsSearch,
+    @Arg(doc = "Options of the resolver.", example = "['ndots:2']")
+        Optional<List<String>> dnsOptions,
+    @Arg(doc = "Additional lines of /etc/hosts: addresses by name.", example = "{db: 192.0.2.7}")
+        Optional<Map<String, String>> hosts,
+    @Arg(doc = "Kernel parameters of the containers.", example = "{net.core.somaxconn: 1024}")
+        Optional<Map<String, String>> sysctls,
+    @Arg(
+            doc =
+                "All secrets, each with secret_name and optionally secret_id, filename, uid, gid and mode.",
+            example = "[{secret_name: token, mode: '0400'}]")
+        Optional<List<SecretUse>> secrets,
+    @Arg(
+            doc =
+                "All configs, each with config_name and optionally config_id, filename, uid, gid and mode.",
+            example = "[{config_name: site, filename: /etc/site.conf}]")
+        Optional<List<ConfigUse>> configs,
     @Arg(doc = "Whether an init process reaps processes.", example = "true") Optional<Boolean> init,
     @Arg(doc = "Whether the root file system is read-only.", example = "true")
         Optional<Boolean> readOnly,
@@ -115,7 +137,10 @@ record SwarmServiceSpec(
             doc = "How long to wait until all tasks run. With 0, the tasks are not checked.",
             example = "5m",
             defaultValue = "2m")
-        Duration waitTimeout) {
+        Duration waitTimeout,
+    EngineApi api,
+    DockerClient client)
+    implements DockerClient.Owner {
 
   enum Mode {
     REPLICATED,
@@ -151,5 +176,12 @@ record SwarmServiceSpec(
 
   List<Attachment> attachments() {
     return networks.orElse(List.of()).stream().map(Attachment::of).toList();
+  }
+
+  /** Returns the secrets and configs that become files of the containers. */
+  List<StoredFile> storedFiles() {
+    return Stream.<StoredFile>concat(
+            secrets.orElse(List.of()).stream(), configs.orElse(List.of()).stream())
+        .toList();
   }
 }

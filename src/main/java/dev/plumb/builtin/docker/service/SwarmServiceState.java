@@ -4,12 +4,12 @@ import dev.plumb.builtin.docker.EngineApi;
 import dev.plumb.builtin.docker.service.ServiceOptions.Attachment;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.text.JsonView;
+import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Value;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -35,9 +35,10 @@ sealed interface SwarmServiceState {
   /**
    * The host is a manager of a swarm that has a leader.
    *
-   * @param networkIds the declared networks that exist, by name
+   * @param ids those of the declared networks that exist, by name, and of stored files, by {@link
+   *     StoredFile#key()}
    */
-  record Managed(String swarmId, Map<String, String> networkIds, Optional<Service> service)
+  record Managed(String swarmId, Map<String, String> ids, Optional<Service> service)
       implements SwarmServiceState {}
 
   /**
@@ -77,8 +78,14 @@ sealed interface SwarmServiceState {
     String[] names =
         Stream.concat(Stream.of(spec.name()), spec.attachments().stream().map(Attachment::name))
             .toArray(String[]::new);
+    Command command = SCRIPT.command(names);
     return Probe.of(
-        SCRIPT.command(names).withTimeout(Duration.ofMinutes(2)), ended -> read(spec, ended));
+        spec.api()
+            .limited(
+                spec.storedFiles().isEmpty()
+                    ? command
+                    : command.withEnvironment(Map.of("PLUMB_STORED_FILES", "yes"))),
+        ended -> read(spec, ended));
   }
 
   private static Reading<SwarmServiceState> read(SwarmServiceSpec spec, Exec.Exited ended) {
@@ -105,19 +112,23 @@ sealed interface SwarmServiceState {
     if (lines.size() == 1) {
       return Reading.of(new NoManager(whyNoManager(swarm)));
     }
-    Map<String, String> networks = new TreeMap<>();
+    Map<String, String> ids = new TreeMap<>();
+    for (String line : lines.subList(4 + spec.attachments().size(), lines.size())) {
+      String[] kindNameAndId = line.split(" ", 3);
+      ids.put(StoredFile.key(kindNameAndId[0], kindNameAndId[1]), kindNameAndId[2]);
+    }
     for (int i = 0; i < spec.attachments().size(); i++) {
       JsonView network = JsonView.parseObject(lines.get(4 + i)).orElseThrow();
       String name = spec.attachments().get(i).name();
       // Docker also answers with a network whose id begins with the name.
       if (network.text("Name").equals(name) || network.text("Id").equals(name)) {
-        networks.put(name, network.text("Id"));
+        ids.put(name, network.text("Id"));
       }
     }
     return Reading.of(
         new Managed(
             swarm.object("Cluster").text("ID"),
-            networks,
+            ids,
             list(lines.get(1)).stream()
                 .filter(one -> one.object("Spec").text("Name").equals(spec.name()))
                 .findFirst()

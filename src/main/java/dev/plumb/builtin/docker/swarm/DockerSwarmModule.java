@@ -7,13 +7,16 @@ import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.docker.DockerInspection;
+import dev.plumb.host.text.JsonView;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
+import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +58,55 @@ public final class DockerSwarmModule implements ClusterModule<SwarmSpec, SwarmSt
             () ->
                 view.shared().state() == SwarmSpec.State.JOIN
                     ? joinWithTokens(view)
-                    : new SwarmPlanner(view).plan());
+                    : planOwnSwarm(view));
+  }
+
+  /** The settings come last: only a swarm that has a leader takes them. */
+  private static ClusterPlan<SwarmState> planOwnSwarm(SwarmView view) {
+    ClusterPlan<SwarmState> membership = new SwarmPlanner(view).plan();
+    List<SwarmSettings> declared =
+        view.specs().values().stream()
+            .filter(spec -> spec.state() == SwarmSpec.State.PRESENT && !spec.settings().isEmpty())
+            .map(SwarmSpec::settings)
+            .distinct()
+            .toList();
+    if (declared.size() > 1) {
+      return blocked(
+              "Hosts declare different swarms",
+              "The hosts of the task that have settings of the swarm must have the same ones.")
+          .orElseThrow();
+    }
+    if (!(membership instanceof ClusterPlan.InSync) || declared.isEmpty()) {
+      return membership;
+    }
+    return view.guide()
+        .map(manager -> planSettings(view, manager, declared.getFirst()))
+        .orElseGet(
+            () ->
+                blocked(
+                        "No manager was reached",
+                        "Only a manager has the settings of the swarm. Run the task on one.")
+                    .orElseThrow());
+  }
+
+  private static ClusterPlan<SwarmState> planSettings(
+      SwarmView view, HostName manager, SwarmSettings settings) {
+    Member member = view.member(manager);
+    JsonView found = member.swarm().inspection();
+    List<Change> changes = settings.differences(found.object("Spec"));
+    if (changes.isEmpty()) {
+      return new ClusterPlan.InSync<>();
+    }
+    Value.Entries desired = settings.setIn(found.object("Spec"));
+    Step update =
+        SwarmSteps.update(view.spec(manager), found.object("Version").number("Index"), desired);
+    Map<HostName, SwarmState> expected = new TreeMap<>(view.states());
+    expected.put(manager, member.with(member.swarm().withSettings(desired)));
+    return new ClusterPlan.Needed<>(
+        Change.withSteps(changes, List.of(update)).stream()
+            .map(change -> new HostChange(manager, change))
+            .toList(),
+        expected);
   }
 
   private static Optional<ClusterPlan<SwarmState>> obstacle(SwarmView view) {
@@ -125,12 +176,32 @@ public final class DockerSwarmModule implements ClusterModule<SwarmSpec, SwarmSt
   }
 
   @Override
-  public Map<String, Value> result(HostName host, SwarmSpec spec, SwarmState state) {
+  public List<Secret> secrets(SwarmState state) {
     return state instanceof Member member
-        ? Map.of(
-            "node_id", Value.text(member.nodeId()),
-            "swarm_id", Value.text(member.swarmId()),
-            "role", Value.text(member.manager() ? "manager" : "worker"))
-        : Map.of();
+        ? List.copyOf(member.swarm().tokens().values())
+        : List.of();
+  }
+
+  @Override
+  public Map<String, Value> result(
+      HostName host, SwarmSpec spec, SwarmState state, List<Change> changes) {
+    Map<String, Value> result = new LinkedHashMap<>();
+    result.put("actions", Value.texts(changes.stream().map(Change::describe).toList()));
+    if (state instanceof Member member) {
+      result.put("node_id", Value.text(member.nodeId()));
+      result.put("swarm_id", Value.text(member.swarmId()));
+      result.put("role", Value.text(member.manager() ? "manager" : "worker"));
+      Map<String, Value> tokens = new TreeMap<>();
+      member
+          .swarm()
+          .tokens()
+          .forEach((role, token) -> tokens.put(role, Value.text(token.reveal())));
+      Map<String, Value> facts = new LinkedHashMap<>(member.swarm().inspection().json().map());
+      if (!tokens.isEmpty()) {
+        facts.put("JoinTokens", Value.map(tokens));
+      }
+      result.put("swarm_facts", Value.map(facts));
+    }
+    return result;
   }
 }

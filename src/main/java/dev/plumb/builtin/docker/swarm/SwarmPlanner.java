@@ -9,7 +9,6 @@ import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,10 +35,7 @@ final class SwarmPlanner {
         && (view.members(member -> !member.nodes().isEmpty()).isEmpty() || takesAllManagers())) {
       return view.leave(List.copyOf(view.members().keySet()), true);
     }
-    // A manager that stays can still answer after the others have left.
-    Optional<HostName> guide =
-        view.members(member -> !member.nodes().isEmpty()).stream()
-            .min(Comparator.comparing(view::leaves));
+    Optional<HostName> guide = view.guide();
     if (guide.isPresent()) {
       return new NodePlanner(view, guide.get()).plan();
     }

@@ -1,5 +1,7 @@
 package dev.plumb.builtin.docker.swarm;
 
+import dev.plumb.builtin.docker.DockerClient;
+import dev.plumb.builtin.docker.EngineApi;
 import dev.plumb.module.Arg;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Secret;
@@ -75,7 +77,11 @@ record SwarmSpec(
     @Arg(doc = "For state: join, the addresses of managers.", example = "['192.168.199.108:2377']")
         List<String> remoteAddrs,
     @Arg(doc = "For state: join, the token, which decides the role.", example = "SWMTKN-1-example")
-        Optional<Secret> joinToken) {
+        Optional<Secret> joinToken,
+    SwarmSettings settings,
+    EngineApi api,
+    DockerClient client)
+    implements DockerClient.Owner {
 
   enum State {
     PRESENT,

@@ -6,8 +6,11 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Secret;
+import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The part of one host in a swarm. */
@@ -40,8 +43,39 @@ sealed interface SwarmState {
       boolean manager,
       List<String> managerIds,
       String problem,
-      List<SwarmNode> nodes)
-      implements SwarmState {}
+      List<SwarmNode> nodes,
+      Swarm swarm)
+      implements SwarmState {
+
+    Member(
+        String nodeId,
+        String swarmId,
+        boolean manager,
+        List<String> managerIds,
+        String problem,
+        List<SwarmNode> nodes) {
+      this(nodeId, swarmId, manager, managerIds, problem, nodes, Swarm.UNKNOWN);
+    }
+
+    Member with(Swarm other) {
+      return new Member(nodeId, swarmId, manager, managerIds, problem, nodes, other);
+    }
+  }
+
+  /**
+   * What only the managers of a swarm with a leader show.
+   *
+   * @param inspection docker's description, with the settings as {@code Spec}
+   * @param tokens those to join with, by docker's name of the role
+   */
+  record Swarm(JsonView inspection, Map<String, Secret> tokens) {
+
+    static final Swarm UNKNOWN = new Swarm(new JsonView(Value.Entries.EMPTY), Map.of());
+
+    Swarm withSettings(Value.Entries settings) {
+      return new Swarm(new JsonView(Value.object("Spec", settings)), tokens);
+    }
+  }
 
   String SCRIPT =
       """
@@ -50,7 +84,9 @@ sealed interface SwarmState {
       %sinfo=$(timeout 60 docker info --format '{{json .Swarm}}') || exit 1
       printf '%%s\\n' "$info"
       printf '%%s' "$info" | grep -q '"ControlAvailable":true,"Error":""' || exit 0
+      tokens=$(for role in manager worker; do timeout 25 docker swarm join-token --quiet $role || exit; done) || exit 3
       { ids=$(timeout 25 docker node ls --quiet) && timeout 25 docker node inspect $ids; } || exit 3
+      echo $tokens
       """
           .formatted(DockerInspection.FAIL_IF_STOPPED);
 
@@ -70,7 +106,7 @@ sealed interface SwarmState {
     if (info.isEmpty() || !(ended.succeeded() || ended.status() == 3)) {
       return Reading.unreadable(
           "docker could not be queried for its swarm. It reported:\n    "
-              + (ended.err().isBlank() ? ended.out() : ended.err()).strip());
+              + (ended.err().isBlank() ? parts[0] + "\n" + parts[1] : ended.err()).strip());
     }
     return Reading.of(
         switch (info.get().text("LocalNodeState")) {
@@ -80,7 +116,10 @@ sealed interface SwarmState {
         });
   }
 
-  private static Member member(JsonView info, String list, Exec.Exited ended) {
+  private static Member member(JsonView info, String rest, Exec.Exited ended) {
+    int listEnd = rest.lastIndexOf(']') + 1;
+    String list = rest.substring(0, listEnd);
+    String[] tokens = rest.substring(listEnd).strip().split(" ");
     String id = info.text("NodeID");
     String local = info.text("LocalNodeState");
     List<String> managers =
@@ -94,6 +133,11 @@ sealed interface SwarmState {
         problem.isEmpty() && !local.equals("active") ? "its state is " + local : problem,
         JsonView.parseList(ended.succeeded() ? list : "").orElse(List.of()).stream()
             .map(SwarmNode::of)
-            .toList());
+            .toList(),
+        new Swarm(
+            info.object("Cluster"),
+            tokens.length == 2
+                ? Map.of("Manager", Secret.of(tokens[0]), "Worker", Secret.of(tokens[1]))
+                : Map.of()));
   }
 }

@@ -47,15 +47,16 @@ final class SwarmSteps {
   /** The token is streamed from the manager, so it is in no state, plan, report or argument. */
   static Step join(SwarmSpec spec, HostName manager, String managerAddress) {
     return new Step.Pipe(
-        Command.shell(
-                """
+        spec.api()
+            .limited(
+                Command.shell(
+                    """
                 # docker swarm join
                 %sread -r token || { echo 'The manager sent no join token.' >&2; exit 1; }
                 printf '{"JoinToken":"%%s",%%s' "$token" "${1#?}" | api /swarm/join --data-binary @-
                 """
-                    .formatted(EngineApi.FUNCTION),
-                JsonWriter.write(Value.map(joinRequest(spec, List.of(managerAddress)))))
-            .withTimeout(PATIENCE),
+                        .formatted(EngineApi.FUNCTION),
+                    JsonWriter.write(Value.map(joinRequest(spec, List.of(managerAddress)))))),
         new StreamSource.CommandOutput(
             manager,
             Command.of("docker", "swarm", "join-token", "--quiet", spec.newRole().toString())));
@@ -64,7 +65,7 @@ final class SwarmSteps {
   static Step joinWithToken(SwarmSpec spec) {
     Map<String, Value> request = joinRequest(spec, spec.remoteAddrs());
     request.put("JoinToken", Value.text(spec.joinToken().orElseThrow().reveal()));
-    return EngineApi.post("/swarm/join", Value.map(request));
+    return spec.api().post("/swarm/join", Value.map(request));
   }
 
   private static Map<String, Value> joinRequest(SwarmSpec spec, List<String> managers) {
@@ -74,6 +75,10 @@ final class SwarmSteps {
     spec.advertiseAddr().ifPresent(address -> request.put("AdvertiseAddr", Value.text(address)));
     spec.dataPathAddr().ifPresent(address -> request.put("DataPathAddr", Value.text(address)));
     return request;
+  }
+
+  static Step update(SwarmSpec spec, long version, Value.Entries settings) {
+    return spec.api().post("/swarm/update?version=" + version, settings);
   }
 
   static Step label(SwarmNode node, HostName host) {

@@ -9,8 +9,10 @@ import dev.plumb.change.Change;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.value.HostName;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -70,6 +72,15 @@ record SwarmView(SortedMap<HostName, SwarmSpec> specs, SortedMap<HostName, Swarm
     return (Member) requireNonNull(states.get(host));
   }
 
+  /**
+   * Returns a manager that has a leader. One that stays can still answer after the others have
+   * left.
+   */
+  Optional<HostName> guide() {
+    return members(member -> !member.nodes().isEmpty()).stream()
+        .min(Comparator.comparing(this::leaves));
+  }
+
   /** Returns the hosts that must join. */
   List<HostName> newcomers() {
     return states.keySet().stream()
@@ -123,6 +134,8 @@ record SwarmView(SortedMap<HostName, SwarmSpec> specs, SortedMap<HostName, Swarm
     ids.putAll(moved);
     List<String> managers =
         nodes.stream().filter(node -> node.vote() != Vote.NONE).map(SwarmNode::id).toList();
+    SwarmState.Swarm swarm =
+        guide().map(host -> member(host).swarm()).orElse(SwarmState.Swarm.UNKNOWN);
     Map<HostName, SwarmState> expected = new TreeMap<>(states);
     ids.forEach(
         (host, id) -> {
@@ -131,7 +144,7 @@ record SwarmView(SortedMap<HostName, SwarmSpec> specs, SortedMap<HostName, Swarm
               host,
               id.isEmpty()
                   ? new SwarmState.Outside()
-                  : new Member(id, "", manages, managers, "", manages ? nodes : List.of()));
+                  : new Member(id, "", manages, managers, "", manages ? nodes : List.of(), swarm));
         });
     return new ClusterPlan.Needed<>(changes, expected);
   }

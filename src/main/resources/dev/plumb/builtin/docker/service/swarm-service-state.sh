@@ -1,5 +1,5 @@
 # title: docker service inspect
-# Prints a line each: the swarm, the services, the tasks, the nodes, and each network.
+# Prints a line each: the swarm, the services, the tasks, the nodes, each network, and on request each secret and config.
 
 # include host/docker/fail-if-stopped.sh
 info=$(timeout 60 docker info --format '{{json .Swarm}}') || exit 1
@@ -16,4 +16,7 @@ fi
 shift
 for network in "$@"; do
   api "/networks/$network?scope=swarm" 2>&1 || [ "$answer" != "${answer%404}" ] || { echo "$answer" >&2; exit 1; }
+done
+[ -z "$PLUMB_STORED_FILES" ] || for kind in secret config; do
+  timeout 60 docker $kind ls --format "$kind {{.Name}} {{.ID}}" || exit 1
 done

@@ -5,7 +5,8 @@ notes:
     Docker cannot modify a network. One that differs is refused, unless `allow_recreate` is set and no container on any host is configured for it; an unreachable host counts as a user. Fields that the task does not set are not compared.
 returns:
   network.Id, network.Name, network.Driver, network.Scope: The network; also with these keys in lower case.
+differences:
+  - A network that has containers is removed or recreated only with `force`.
+  - "`force` does not recreate a network that has the desired settings."
 unsupported:
   tls_hostname: The program docker verifies the name in `docker_host`.
-  connected, appends: Name the network in `networks` of docker_container.
-  force: "`allow_recreate` replaces a network that differs, unless containers use it."

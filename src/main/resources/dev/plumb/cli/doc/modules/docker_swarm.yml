@@ -1,6 +1,13 @@
+returns:
+  node_id, swarm_id, role: The node, its swarm, and manager or worker.
+  swarm_facts: "On a manager, what docker reports of the swarm. `JoinTokens` has `Manager` and `Worker`, which reports mask."
+  actions: The changes on this host.
+differences:
+  - "`docker_host` cannot begin with `ssh://`."
 unsupported:
-  docker_host, tls, tls_hostname, validate_certs, ca_path, client_cert, client_key, api_version, use_ssh_client: plumb runs the host's docker program. Set DOCKER_HOST, DOCKER_TLS_VERIFY and DOCKER_CERT_PATH in `environment`.
-  timeout, debug: They belong to the API client of Ansible. Use the keyword `timeout`, and -vv.
-  autolock_managers, ca_force_rotate, rotate_manager_token, rotate_worker_token, signing_ca_cert, signing_ca_key, node_cert_expiry, dispatcher_heartbeat_period, election_tick, heartbeat_tick, keep_old_snapshots, log_entries_for_slow_followers, snapshot_interval, task_history_retention_limit, labels, name: The module manages membership. Change the settings of a swarm with `docker swarm update`.
   node_id, state=remove: One task manages all members, by their hosts.
-  actions, swarm_facts: "These keys are not returned: the module passes the tokens to the hosts itself."
+  tls_hostname: The program docker verifies the name in `docker_host`.
+  use_ssh_client: Run the task on the manager instead.
+  autolock_managers, signing_ca_cert, signing_ca_key: A lost key locks the swarm for good. Use `docker swarm update` and `docker swarm ca`.
+  rotate_manager_token, rotate_worker_token: A rotation is no state that a task can keep. Use `docker swarm join-token --rotate`.
+  name: docker refuses every name but `default`.

@@ -1,8 +1,14 @@
+returns:
+  service_id, running_tasks: The service, and how many of its tasks run.
+  swarm_service: "Its image, command, args, user, labels, container_labels, constraints, mode and replicas."
+  changes, rebuilt: The arguments that differed, and whether the service was removed and created again.
+differences:
+  - "`docker_host` cannot begin with `ssh://`."
 unsupported:
-  docker_host, tls, tls_hostname, validate_certs, ca_path, client_cert, client_key, api_version, use_ssh_client: plumb runs the host's docker program. Set DOCKER_HOST, DOCKER_TLS_VERIFY and DOCKER_CERT_PATH in `environment`.
-  timeout, debug: They belong to the API client of Ansible. Use the keyword `timeout`, and -vv.
-  configs, secrets, dns_options, dns_search, env_files, hosts, sysctls, force_update, resolve_image, mode=replicated-job: They are not implemented. Use `docker service update`.
-  changes, rebuilt, swarm_service: These keys are not returned.
+  tls_hostname: The program docker verifies the name in `docker_host`.
+  use_ssh_client: Run the task on the manager instead.
+  env_files: Read the files with slurp, and pass `env`.
+  force_update, resolve_image, mode=replicated-job: They are no state that a task can keep. Use `docker service update --force`, an image with a digest, or `docker service create`.
 examples: |
   - docker_swarm_service:
       name: web

@@ -51,6 +51,60 @@ class DockerNetworkModuleTest {
   }
 
   @Nested
+  class Containers {
+
+    private ClusterHarness.Planned<NetworkState> plan(String arguments) {
+      return network
+          .scenario()
+          .host(
+              "node0",
+              "{name: n, " + arguments + "}",
+              found("local", "bridge", "192.0.2.0/24", "old"))
+          .plan();
+    }
+
+    @Test
+    void connectsTheNamedOnesAndDisconnectsOthers() {
+      plan("connected: [web]")
+          .needs(
+              """
+          node0: web: disconnected -> connected
+            run docker network connect -- n web
+          node0: old: connected -> disconnected
+            run docker network disconnect --force -- n old
+          """);
+      plan("connected: [web], appends: true")
+          .needs("node0: web: disconnected -> connected\n  run docker network connect -- n web");
+    }
+
+    @Test
+    void connectsThemAgainAfterAForcedRecreation() {
+      plan("internal: true, force: true")
+          .needs(
+              """
+          node0: old: connected -> disconnected
+            run docker network disconnect --force -- n old
+          node0: internal: false -> true
+            run docker network rm n
+          node0: network: removed -> recreated
+            run docker network create --driver bridge --internal -- n
+          node0: old: disconnected -> connected
+            run docker network connect -- n old
+          """);
+    }
+
+    @Test
+    void leavesThoseOfASharedNetwork() {
+      three(CALICO + ", connected: [web]}", overlay(), overlay(), overlay())
+          .plan()
+          .isBlocked("Network is shared");
+      three(CALICO + ", state: absent, force: true}", overlay("web"), overlay(), overlay())
+          .plan()
+          .isRefused("Network is in use");
+    }
+  }
+
+  @Nested
   class Swarm {
 
     private static final NetworkState WORKER = new NetworkState.InSwarm(false, new Missing(false));

@@ -143,4 +143,21 @@ class DockerSwarmServiceModuleTest {
   void isBlockedByAMissingNetwork() {
     plan("{name: web, image: app, networks: [t1]}", EMPTY).isBlocked("No such network");
   }
+
+  @Test
+  void namesSecretsAndConfigsByTheirIds() {
+    var found = new Managed("s", Map.of("secret token", "s1"), Optional.empty());
+
+    assertThat(
+            body(
+                plan(
+                    "{name: web, image: app, hosts: {db: 192.0.2.7}, secrets: [{secret_name: token, mode: '0400'}], configs: [{config_name: site, config_id: c1, filename: /site}]}",
+                    found)))
+        .contains(
+            "\"Hosts\":[\"192.0.2.7 db\"]",
+            "{\"SecretID\":\"s1\",\"SecretName\":\"token\",\"File\":{\"GID\":\"0\",\"Mode\":256,\"Name\":\"token\",\"UID\":\"0\"}}",
+            "{\"ConfigID\":\"c1\",\"ConfigName\":\"site\",\"File\":{\"GID\":\"0\",\"Mode\":292,\"Name\":\"/site\",\"UID\":\"0\"}}");
+    plan("{name: web, image: app, configs: [{config_name: token}]}", found)
+        .isBlocked("No such secret or config");
+  }
 }

@@ -9,8 +9,11 @@ import dev.plumb.builtin.docker.swarm.SwarmState.Member;
 import dev.plumb.builtin.docker.swarm.SwarmState.Outside;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.host.docker.DockerInspection;
+import dev.plumb.host.text.JsonView;
 import dev.plumb.module.ClusterHarness;
+import dev.plumb.remote.Step;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -90,6 +93,50 @@ class DockerSwarmModuleTest {
                     : Stream.empty())
         .map(one -> one.host() + ": " + one.change().describe())
         .toList();
+  }
+
+  @Nested
+  class Settings {
+
+    private static final SwarmState SET =
+        ((Member) on(0, manager(0)))
+            .with(
+                new SwarmState.Swarm(
+                    JsonView.parseObject(
+                            "{\"Version\":{\"Index\":7},\"Spec\":{\"Name\":\"default\",\"Raft\":{\"SnapshotInterval\":10000,\"ElectionTick\":10}}}")
+                        .orElseThrow(),
+                    Map.of()));
+
+    @Test
+    void sendsTheSettingsThatTheTaskDoesNotNameToo() {
+      var planned = all("{snapshot_interval: 500, keep_old_snapshots: 0}", SET).plan();
+
+      planned.needs(
+          "node0: snapshot_interval: 10000 -> 500\n  run docker API: POST /swarm/update?version=7");
+      var needed = (ClusterPlan.Needed<SwarmState>) planned.rounds().getFirst();
+      assertThat(
+              ((Step.Run) needed.changes().getFirst().change().steps().getFirst())
+                  .command()
+                  .input()
+                  .utf8())
+          .isEqualTo(
+              "{\"Name\":\"default\",\"Raft\":{\"SnapshotInterval\":500,\"ElectionTick\":10,\"KeepOldSnapshots\":0}}");
+    }
+
+    @Test
+    void setsThemAfterFounding() {
+      assertThat(changes(all("{task_history_retention_limit: 2}", OUTSIDE)))
+          .last()
+          .isEqualTo("node0: task_history_retention_limit: default -> 2");
+    }
+
+    @Test
+    void isBlockedByHostsWithOtherSettings() {
+      all("{snapshot_interval: 1}", SET)
+          .host("node1", "{snapshot_interval: 2}", OUTSIDE)
+          .plan()
+          .isBlocked("Hosts declare different swarms");
+    }
   }
 
   @Nested
