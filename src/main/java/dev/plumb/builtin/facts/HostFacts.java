@@ -125,6 +125,11 @@ record HostFacts(Map<String, Value> facts) {
         all.computeIfPresent(name, (_, value) -> Value.text(value + "\n" + line));
       }
     }
+    // plumb's shell appends these for its own commands.
+    all.computeIfPresent(
+        "PATH",
+        (_, path) ->
+            Value.text(path.toString().replaceFirst(":/usr/local/sbin:/usr/sbin:/sbin$", "")));
     return Value.map(all);
   }
 

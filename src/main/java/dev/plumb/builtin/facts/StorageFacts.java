@@ -4,13 +4,16 @@ import java.util.LinkedHashMap;
 import dev.plumb.host.text.MountEntry;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Facts about block devices, volumes and mounts, without the prefix {@code ansible_}. */
 final class StorageFacts {
@@ -199,14 +202,38 @@ final class StorageFacts {
   /** As in Ansible, only file systems on a device or another host. */
   private List<Value> mounts() {
     MountDetails details = MountDetails.of(host);
-    // A later mount hides an earlier one on the same path.
+    // A mount hides the earlier ones at its mount point.
     Map<String, MountEntry> visible = new LinkedHashMap<>();
     MountEntry.parseAll(host.of("mounts")).stream()
         .filter(entry -> entry.source().startsWith("/") || entry.source().contains(":/"))
         .forEach(entry -> visible.put(entry.path(), entry));
+    Set<String> bound = boundPaths();
     return visible.values().stream()
+        .map(entry -> bound.contains(entry.path()) ? asBound(entry) : entry)
         .<Value>map(entry -> details.describe(entry, Value.text("N/A")))
         .toList();
+  }
+
+  /**
+   * Returns where a part of a file system is mounted. Roles tell such mounts by the option bind.
+   */
+  private Set<String> boundPaths() {
+    return host.of("mountinfo").stream()
+        .map(line -> line.split(" "))
+        .filter(fields -> fields.length > 4 && !fields[3].equals("/"))
+        .flatMap(fields -> MountEntry.parse("none " + fields[4] + " none bind").stream())
+        .map(MountEntry::path)
+        .collect(Collectors.toSet());
+  }
+
+  private static MountEntry asBound(MountEntry entry) {
+    return new MountEntry(
+        entry.source(),
+        entry.path(),
+        entry.type(),
+        entry.options() + ",bind",
+        entry.dump(),
+        entry.passno());
   }
 
   private static Value textOrNull(Optional<String> text) {

@@ -59,6 +59,7 @@ if [ -O / ] && has vgs; then
   done
 fi
 section mounts /proc/mounts
+section mountinfo /proc/self/mountinfo
 # include mount-details.sh
 set --
 while read -r device point _; do

@@ -144,6 +144,30 @@ class SetupModuleTest {
   }
 
   @Test
+  void reportsThePathOfTheLogin() {
+    String printed =
+        HOST.replace("HOME=", "PATH=/bin:/sbin:/usr/local/sbin:/usr/sbin:/sbin\nHOME=");
+
+    assertThat(
+            ((Value.Entries) facts("{}", printed).getOrDefault("ansible_env", Value.Entries.EMPTY))
+                .get("PATH"))
+        .contains(Value.text("/bin:/sbin"));
+  }
+
+  @Test
+  void marksBindMountsAndLeavesOutHiddenOnes() {
+    String printed =
+        HOST.replace(
+            "\036python",
+            "/dev/vdb /my\\040files xfs ro 0 0\n\036mountinfo\n9 1 8:1 /part /my\\040files ro - xfs /dev/vdb ro\n\036python");
+
+    assertThat(facts("{}", printed).get("ansible_mounts"))
+        .asString()
+        .contains("/dev/vdb", "ro,bind")
+        .doesNotContain("noatime");
+  }
+
+  @Test
   void usesAnsibleFactNames() {
     assertThat(facts("{}", HOST))
         .containsEntry("ansible_hostname", Value.text("node2"))
