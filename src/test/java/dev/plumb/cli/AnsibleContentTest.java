@@ -55,6 +55,81 @@ class AnsibleContentTest {
   }
 
   @Test
+  void editsIniFilesAsAnsibleDoes() {
+    applies(
+        """
+        - {ini_file: {path: DIR/a.ini, section: s, option: o, value: 1}, check_mode: true, register: checked}
+        - ini_file: {path: DIR/a.ini, section: s, option: o, value: 1, exclusive: false, section_has_values: [{option: o, value: 2}]}
+        - {ini_file: {path: DIR/a.ini, section: s, option: o, state: absent, exclusive: false}, register: kept}
+        - {slurp: {src: DIR/a.ini}, register: file}
+        - assert:
+            that:
+              - checked.msg == 'section and option added' and kept is not changed
+              - file.content | b64decode == expected
+          vars:
+            expected: !!binary CltzXQpvID0gMQpvID0gMgo=
+        """
+            .replace("DIR", project.path("")));
+  }
+
+  @Test
+  void writesAKeyThatIsListedTwiceOnce() {
+    applies(
+        """
+        - authorized_key:
+            user: USER
+            path: DIR/keys
+            key: "ssh-rsa MY_KEY old\\nssh-rsa MY_KEY new\\nssh-rsa OTHER x"
+        - assert:
+            that: lookup('file', 'DIR/keys').splitlines() == ['ssh-rsa MY_KEY new', 'ssh-rsa OTHER x']
+        """
+            .replace("USER", System.getProperty("user.name"))
+            .replace("DIR", project.path("")));
+  }
+
+  @Test
+  void returnsTheNumbersOfAPrivateKeyOnRequest() {
+    applies(
+        """
+        - {openssl_privatekey: {path: DIR/key, size: 1024, return_content: true}, register: made}
+        - {openssl_privatekey: {path: DIR/key, size: 1024, passphrase: hunter2}, register: protected}
+        - {openssl_privatekey_info: {path: DIR/key, passphrase: hunter2, return_private_key_data: true}, register: key}
+        - assert:
+            that:
+              - made.privatekey.startswith('-----BEGIN RSA PRIVATE') and protected is changed
+              - made.fingerprint == protected.fingerprint == key.public_key_fingerprints
+              - key.private_data.p * key.private_data.q == key.public_data.modulus
+        """
+            .replace("DIR", project.path("")));
+  }
+
+  @Test
+  void rejectsUntrustedInputThatLooksLikeSql() {
+    assertThat(apply("- postgresql_schema: {name: 'a; DROP TABLE b', trust_input: false}\n"))
+        .isNotZero();
+    assertThat(project.output()).contains("looks like SQL");
+  }
+
+  @Test
+  void takesAnAdditionToTheInventoryForAChange() {
+    applies(
+        """
+        - {add_host: {name: "db:2222", groups: data, tier: 1}, register: first}
+        - {add_host: {name: db, groups: data, tier: 1}, register: again}
+        - {add_host: {name: db, tier: 2}, register: other}
+        - {add_host: {name: "{{ item }}"}, loop: [web, web], register: twice}
+        - {add_host: {name: mail}, check_mode: true, register: checked}
+        - {pause: {seconds: 1}, register: paused}
+        - assert:
+            that:
+              - first is changed and again is not changed and other is changed and checked is not changed
+              - twice.results | map(attribute='changed') == [true, false]
+              - first.add_host.host_name == 'db' and first.add_host.host_vars.ansible_ssh_port == 2222
+              - paused.stdout is match('Paused for [0-9.]+ seconds')
+        """);
+  }
+
+  @Test
   void skipsWhatItCannotRunWhereNoHostReachesIt() {
     project.write("broken.yml", "- debug: [\n");
 

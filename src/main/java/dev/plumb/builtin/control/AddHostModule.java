@@ -4,6 +4,7 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.Effect;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.remote.Exec;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
@@ -49,6 +50,25 @@ public final class AddHostModule implements ControlModule<AddHostModule.Spec> {
             "Adds a host to the inventory of this run, for later plays; runs once, not for each"
                 + " host. It changes no host, so a check runs it too.")
         .with(ModuleTrait.ADDS_HOST, ModuleTrait.CHANGES_INVENTORY);
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, NoState state, List<Exec> ran) {
+    Map<String, Value> vars = new LinkedHashMap<>(spec.vars().map());
+    Matcher name = WITH_PORT.matcher(spec.name().value());
+    boolean hasPort = name.matches();
+    if (hasPort) {
+      vars.put("ansible_ssh_port", Value.number(Integer.parseInt(name.group(2))));
+    }
+    return Map.of(
+        "add_host",
+        Value.object(
+            "host_name",
+            hasPort ? name.group(1) : spec.name().value(),
+            "groups",
+            spec.groups(),
+            "host_vars",
+            vars));
   }
 
   @Override

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reports the public part of a private key, which itself stays on the host. */
 public final class OpensslPrivatekeyInfoModule
@@ -35,17 +36,13 @@ public final class OpensslPrivatekeyInfoModule
       @Arg(doc = "The passphrase of the key.", example = "${key_passphrase}")
           Optional<Secret> passphrase,
       @Arg(doc = "Whether to check that the parts of the key match.") boolean checkConsistency,
-      @Arg(doc = "Must be false: the private key stays on the host.", example = "false")
+      @Arg(doc = "Whether the result has the private numbers too. Use no_log with it.")
           boolean returnPrivateKeyData,
       CryptoBackend backend) {
 
     Spec {
       if (path.isPresent() == content.isPresent()) {
         throw new IllegalArgumentException("must have either \"path\" or \"content\"");
-      }
-      if (returnPrivateKeyData) {
-        throw new IllegalArgumentException(
-            "does not support \"return_private_key_data\"; to read the key, use slurp with no_log");
       }
     }
   }
@@ -56,14 +53,16 @@ public final class OpensslPrivatekeyInfoModule
 
     record Invalid(String why) implements Found {}
 
-    record Key(PublicKeyInfo publicKey, boolean consistent) implements Found {}
+    record Key(PublicKeyInfo publicKey, boolean consistent, Optional<Secret> privateKey)
+        implements Found {}
   }
 
   private static final int MISSING = 3;
   private static final int INVALID = 4;
   private static final int INCONSISTENT = 5;
 
-  // Arguments: the file, or nothing for standard input; whether to check the key.
+  // Arguments: the file, or nothing for standard input; whether to check the key; whether to print
+  // it.
   private static final String QUERY =
       "# public key of\n"
           + FileErrors.EXISTS
@@ -73,6 +72,7 @@ public final class OpensslPrivatekeyInfoModule
           key=$(base64) || exit 2
           pkey() { printf '%s\\n' "$key" | base64 -d | openssl pkey -passin env:PLUMB_PASSPHRASE "$@"; }
           pkey -pubout || exit 4
+          [ -z "$3" ] || pkey || exit 4
           [ -z "$2" ] || pkey -check -noout >/dev/null || exit 5
           """;
 
@@ -90,7 +90,8 @@ public final class OpensslPrivatekeyInfoModule
         Command.shell(
                 QUERY,
                 spec.path().map(RemotePath::value).orElse(""),
-                spec.checkConsistency() ? "yes" : "")
+                spec.checkConsistency() ? "yes" : "",
+                spec.returnPrivateKeyData() ? "yes" : "")
             .withEnvironment(
                 Map.of("PLUMB_PASSPHRASE", spec.passphrase().map(Secret::reveal).orElse("")))
             .withInput(Bytes.utf8(spec.content().map(Secret::reveal).orElse(""))),
@@ -99,16 +100,22 @@ public final class OpensslPrivatekeyInfoModule
 
   private static Reading<Found> parse(Exec.Exited answer) {
     return switch (answer.status()) {
-      case 0, INCONSISTENT ->
-          Reading.of(
-              new Found.Key(
-                  PublicKeyInfo.of(
-                      Base64.getMimeDecoder().decode(answer.out().replaceAll("-----.*", ""))),
-                  answer.succeeded()));
+      case 0, INCONSISTENT -> {
+        String[] blocks = answer.out().split("(?=-----BEGIN PRIVATE)");
+        yield Reading.of(
+            new Found.Key(
+                PublicKeyInfo.of(der(blocks[0])),
+                answer.succeeded(),
+                Stream.of(blocks).skip(1).findFirst().map(Secret::of)));
+      }
       case MISSING -> Reading.of(new Found.Missing());
       case INVALID -> Reading.of(new Found.Invalid(answer.err().lines().findFirst().orElse("")));
       default -> Reading.unreadable("The key could not be read: " + answer.err().strip());
     };
+  }
+
+  private static byte[] der(String pem) {
+    return Base64.getMimeDecoder().decode(pem.replaceAll("-----.*", ""));
   }
 
   @Override
@@ -121,7 +128,7 @@ public final class OpensslPrivatekeyInfoModule
           Plan.blocked(
               "Invalid private key",
               "openssl cannot read the key. Check its passphrase.\n    " + why);
-      case Found.Key(var _, boolean consistent) ->
+      case Found.Key(var _, boolean consistent, var _) ->
           consistent
               ? Plan.inSync()
               : Plan.blocked(
@@ -134,7 +141,8 @@ public final class OpensslPrivatekeyInfoModule
     Map<String, Value> result = new LinkedHashMap<>();
     result.put("can_load_key", Value.bool(!(found instanceof Found.Missing)));
     result.put("can_parse_key", Value.bool(found instanceof Found.Key));
-    if (found instanceof Found.Key(PublicKeyInfo key, boolean consistent)) {
+    if (found instanceof Found.Key(PublicKeyInfo key, boolean consistent, var privateKey)) {
+      privateKey.ifPresent(pem -> result.put("private_data", key.privateData(der(pem.reveal()))));
       result.put(
           "key_is_consistent", spec.checkConsistency() ? Value.bool(consistent) : Value.nothing());
       result.put("type", Value.text(key.type()));

@@ -7,11 +7,14 @@ import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The arguments that define how psql connects to the server. */
 public record PostgresLogin(
@@ -54,8 +57,11 @@ public record PostgresLogin(
         @Arg(doc = "Further connection parameters of libpq.", example = "{connect_timeout: 10}")
         Map<String, String> connectParams,
     @Canonical.Added
-        @Arg(doc = "Accepted for Ansible compatibility; ignored: names are always quoted.")
-        boolean trustInput) {
+        @Arg(
+            doc =
+                "With false, names and values that look like SQL are an error. They are always quoted. Default: true.",
+            example = "false")
+        Optional<Boolean> trustInput) {
 
   /** The values of libpq's sslmode. */
   public enum SslMode {
@@ -75,6 +81,11 @@ public record PostgresLogin(
       exec "$@"
       """;
 
+  /** A quote before a comment, a further query, or a further statement. */
+  private static final Pattern LIKE_SQL =
+      Pattern.compile(
+          "(?i)['\"].*--|(union|intersect|except).*select|;.*(select|update|insert|delete|drop|truncate|alter)");
+
   public PostgresLogin {
     loginUser = loginUser.isEmpty() ? "postgres" : loginUser;
     loginHost = loginHost.filter(name -> !name.isEmpty());
@@ -84,6 +95,27 @@ public record PostgresLogin(
       throw new IllegalArgumentException(
           "must have parameters of libpq, and no password, in \"connect_params\"");
     }
+  }
+
+  /**
+   * Rejects arguments that look like SQL, if the task does not trust them.
+   *
+   * @param arguments strings, or optionals or lists of them
+   */
+  void checkInput(Object... arguments) {
+    if (!trustInput.orElse(true) && Stream.of(arguments).anyMatch(PostgresLogin::looksLikeSql)) {
+      throw new IllegalArgumentException(
+          "must not have a name or value that looks like SQL with \"trust_input: false\"");
+    }
+  }
+
+  private static boolean looksLikeSql(Object argument) {
+    return switch (argument) {
+      case Optional<?> one -> one.filter(PostgresLogin::looksLikeSql).isPresent();
+      case List<?> all -> all.stream().anyMatch(PostgresLogin::looksLikeSql);
+      case Secret secret -> looksLikeSql(secret.reveal());
+      default -> LIKE_SQL.matcher(argument.toString()).find();
+    };
   }
 
   /** Returns psql with statements as its input: arguments would show passwords to other users. */

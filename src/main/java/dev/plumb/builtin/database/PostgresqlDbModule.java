@@ -97,6 +97,7 @@ public final class PostgresqlDbModule
           Optional<String> dumpExtraArgs) {
 
     Spec {
+      login.checkInput(name, owner, encoding, template, tablespace, sessionRole, comment);
       owner = given(owner);
       encoding = given(encoding);
       lcCollate = given(lcCollate);

@@ -50,6 +50,7 @@ public final class PostgresqlExtModule
           Optional<String> comment) {
 
     Spec {
+      login.checkInput(name, schema, version, sessionRole, comment);
       schema = schema.filter(text -> !text.isEmpty());
       version = version.filter(text -> !text.isEmpty());
     }

@@ -108,6 +108,7 @@ public final class PostgresqlPrivsModule
       PostgresLogin login) {
 
     Spec {
+      login.checkInput(roles, targetRoles, sessionRole, schema);
       // A comma in parentheses separates columns.
       privs =
           privs.stream()

@@ -48,6 +48,7 @@ public final class PostgresqlSchemaModule
       PostgresLogin login) {
 
     Spec {
+      login.checkInput(name, owner, sessionRole, comment);
       owner = owner.filter(role -> !role.isEmpty());
     }
 

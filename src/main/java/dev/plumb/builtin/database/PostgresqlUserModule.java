@@ -122,6 +122,7 @@ public final class PostgresqlUserModule
           Optional<String> priv) {
 
     Spec {
+      login.checkInput(name, password, expires, roleAttrFlags, comment, sessionRole);
       priv.ifPresent(PostgresUserPrivileges::parse);
       expires = expires.filter(time -> !time.isEmpty());
       if (configuration.keySet().stream().anyMatch(parameter -> !parameter.matches("[\\w.]+"))) {

@@ -1,6 +1,5 @@
 package dev.plumb.builtin.facts;
 
-import java.util.LinkedHashMap;
 import dev.plumb.host.text.MountEntry;
 import dev.plumb.value.Value;
 import java.util.ArrayList;

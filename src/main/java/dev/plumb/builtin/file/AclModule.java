@@ -222,6 +222,12 @@ public final class AclModule implements TaskModule<AclModule.Spec, AclModule.Fou
 
   @Override
   public Map<String, Value> result(Spec spec, Found found, List<Exec> ran) {
-    return Map.of("acl", Value.texts(found.entries().orElse(List.of())));
+    return Map.of(
+        "acl",
+        Value.texts(
+            found.entries().orElse(List.of()).stream()
+                .filter(entry -> !spec.isDefault() || entry.startsWith("default:"))
+                .map(entry -> spec.isDefault() ? entry.substring("default:".length()) : entry)
+                .toList()));
   }
 }

@@ -2,6 +2,7 @@ package dev.plumb.builtin.system;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.FileProblems;
@@ -33,6 +34,7 @@ import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -48,7 +50,7 @@ public final class AuthorizedKeyModule
 
   private static final Pattern KEY =
       Pattern.compile(
-          "(?:^|.*\\s)((?:ssh|ecdsa|sk-ssh|sk-ecdsa|rsa-sha2|webauthn-sk)-\\S+)\\s+([A-Za-z0-9+/]+=*)(?:\\s+(.*))?");
+          "(?:^|.*\\s)((?:ssh|ecdsa|sk-ssh|sk-ecdsa|rsa-sha2|webauthn-sk)-\\S+)\\s+([\\w+/]+=*)(?:\\s+(.*))?");
 
   record Spec(
       @Arg(doc = "The user.", example = "deploy") UserName user,
@@ -79,7 +81,8 @@ public final class AuthorizedKeyModule
           @Arg(
               doc = "Whether to verify the certificate of a URL. Default: true.",
               example = "false")
-          Optional<Boolean> validateCerts) {
+          Optional<Boolean> validateCerts,
+      @Canonical.Added Language language) {
 
     Spec {
       comment = comment.filter(text -> !text.isEmpty());
@@ -87,7 +90,7 @@ public final class AuthorizedKeyModule
         throw new IllegalArgumentException(
             "must have a \"key\" with \"exclusive\", which would remove all keys");
       }
-      if (!isUrl(key) && !areKeys(key)) {
+      if (!isUrl(key) && !areKeys(key, language)) {
         throw new IllegalArgumentException(
             "must have public keys such as \"ssh-ed25519 AAAA... name\", or a URL");
       }
@@ -113,8 +116,13 @@ public final class AuthorizedKeyModule
     return key.strip().matches("(https?|file)://\\S+");
   }
 
-  private static boolean areKeys(String text) {
-    return text.lines().allMatch(line -> isComment(line) || KEY.matcher(line.strip()).matches());
+  /** Ansible content may have placeholders with underscores, which are not Base64. */
+  private static boolean areKeys(String text, Language language) {
+    return text.lines()
+        .filter(line -> !isComment(line))
+        .map(line -> KEY.matcher(line.strip()))
+        .allMatch(
+            key -> key.matches() && (language == Language.JINJA2 || !key.group(2).contains("_")));
   }
 
   private static boolean isComment(String line) {
@@ -237,7 +245,7 @@ public final class AuthorizedKeyModule
           : Plan.blocked("No such user", "The host has no user %s.".formatted(spec.user()));
     }
     String keys = found.fetched().orElse(spec.key());
-    if (!areKeys(keys) || (spec.exclusive() && spec.lines(keys).isEmpty())) {
+    if (!areKeys(keys, spec.language()) || (spec.exclusive() && spec.lines(keys).isEmpty())) {
       return Plan.failed(
           "No public keys",
           "%s has no list of public keys. Check the URL.".formatted(spec.key().strip()));
@@ -278,7 +286,10 @@ public final class AuthorizedKeyModule
   }
 
   private static List<String> edited(Spec spec, String keys, List<String> before) {
-    List<String> wanted = spec.lines(keys).stream().map(Bytes::line).toList();
+    // Of several lines with one key, the last counts.
+    Map<String, String> byKey = new LinkedHashMap<>();
+    spec.lines(keys).forEach(line -> byKey.put(data(line), Bytes.line(line)));
+    List<String> wanted = List.copyOf(byKey.values());
     List<String> after = new ArrayList<>();
     List<String> missing = new ArrayList<>(wanted);
     for (String line : before) {

@@ -21,6 +21,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.ModeChange;
@@ -31,6 +32,24 @@ import java.util.Optional;
 /** Manages a rule of sudo in a separate file. */
 public final class SudoersModule
     implements TaskModule<SudoersModule.Spec, TargetFile>, ChangesFiles<SudoersModule.Spec> {
+
+  /** When visudo checks a rule. */
+  enum Validation {
+    REQUIRED,
+    DETECT,
+    ABSENT;
+
+    Optional<Command> command() {
+      return switch (this) {
+        case REQUIRED -> Optional.of(Command.of("visudo", "-cf", "%s"));
+        case DETECT ->
+            Optional.of(
+                Command.of(
+                    "sh", "-c", "! command -v visudo >/dev/null || visudo -cf \"$0\"", "%s"));
+        case ABSENT -> Optional.empty();
+      };
+    }
+  }
 
   record Spec(
       @Arg(doc = "The name of the file.", example = "deploy-restarts") String name,
@@ -52,7 +71,15 @@ public final class SudoersModule
               defaultValue = "/etc/sudoers.d")
           RemotePath sudoersPath,
       @Arg(doc = "Whether the rule exists.", example = "absent", defaultValue = "present")
-          Presence state) {
+          Presence state,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "Whether visudo checks the rule first: required, detect for hosts that have visudo, or absent.",
+              example = "detect",
+              defaultValue = "required",
+              ansibleDefault = "detect")
+          Validation validation) {
 
     Spec {
       // sudo ignores other files.
@@ -92,7 +119,7 @@ public final class SudoersModule
                   Optional.empty(),
                   Optional.empty()),
               new WriteOptions(false, false),
-              Optional.of(new ValidationCommand(Command.of("visudo", "-cf", "%s"))),
+              validation.command().map(ValidationCommand::new),
               false,
               false);
       return new FilePlacement(

@@ -42,6 +42,10 @@ public final class RunInputs {
     }
   }
 
+  public Inventory inventory() {
+    return run.inventory();
+  }
+
   /** Replaces the inventory after tasks have changed it. */
   public void setInventory(Inventory changed) {
     run.setInventory(changed);

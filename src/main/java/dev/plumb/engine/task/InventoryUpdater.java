@@ -2,14 +2,18 @@ package dev.plumb.engine.task;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.RunInputs;
 import dev.plumb.inventory.Inventory;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.module.Effect;
+import dev.plumb.module.ModuleTrait;
 import dev.plumb.value.HostName;
+import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -48,6 +52,41 @@ public final class InventoryUpdater {
     if (!additions.isEmpty()) {
       change(() -> inventory.addHosts(additions));
     }
+  }
+
+  /**
+   * Ansible content takes an addition to the inventory for a change. A check does not: it reports
+   * what differs on hosts.
+   */
+  static Outcome asInAnsible(Outcome outcome, HostTask task, ModuleCall<?, ?> call) {
+    if (!call.instance().task().has(ModuleTrait.CHANGES_INVENTORY)
+        || !call.instance().task().isAnsible()
+        || task.checks()
+        || outcome.status() != Status.OK) {
+      return outcome;
+    }
+    Inventory now = task.context().preparer().inputs().inventory();
+    boolean adds =
+        task.callsWithEffects().stream()
+                .noneMatch(earlier -> earlier.effects().equals(call.effects()))
+            && call.effects().stream()
+                .anyMatch(
+                    effect ->
+                        effect instanceof Effect.AddHost(var name, var groups, var vars)
+                            && !has(
+                                now,
+                                name.map(HostName::new).orElse(task.host().name()),
+                                groups,
+                                vars));
+    return adds ? outcome.with(Status.CHANGED) : outcome;
+  }
+
+  private static boolean has(
+      Inventory inventory, HostName host, List<String> groups, Map<String, Value> vars) {
+    return inventory.hosts().contains(host)
+        && groups.stream()
+            .allMatch(group -> inventory.groups().getOrDefault(group, List.of()).contains(host))
+        && inventory.vars().getOrDefault(host, Map.of()).entrySet().containsAll(vars.entrySet());
   }
 
   /** Reads the inventory's sources again. */

@@ -132,11 +132,14 @@ final class ModuleCheck<S extends Record, T> {
               .findForInSync(impact, onPendingContent)
               .map(dependency -> preview(unknownAfter(dependency), assuming(possible(), state)))
               .orElseGet(() -> onHost.inSync(state, List.of()));
-      case Plan.Needed<T> _ ->
+      case Plan.Needed<T> needed ->
           pending
               .findForChanges(impact, onPendingContent)
               .map(dependency -> preview(unknownAfter(dependency), impact))
-              .orElseGet(() -> recordPending(impact, true, onPendingContent));
+              .orElseGet(
+                  () ->
+                      withResult(
+                          recordPending(impact, true, onPendingContent), state, needed.expected()));
       case Plan.Action<T>(_, var verdict) ->
           verdict == Plan.CheckVerdict.UNKNOWN
               ? Outcome.unknown("not run in a check")
@@ -145,8 +148,11 @@ final class ModuleCheck<S extends Record, T> {
                   .map(dependency -> preview(unknownAfter(dependency), impact))
                   .orElseGet(
                       () ->
-                          recordPending(
-                              impact, verdict == Plan.CheckVerdict.DUE, onPendingContent));
+                          withResult(
+                              recordPending(
+                                  impact, verdict == Plan.CheckVerdict.DUE, onPendingContent),
+                              state,
+                              state));
       // A change on another host may bring what the plan waits for.
       case Plan.Waiting<T>(Step until, Diagnostic timeoutReason, boolean holdsNow) ->
           holdsNow && !isAwaited(until)
@@ -163,6 +169,17 @@ final class ModuleCheck<S extends Record, T> {
               ? unknownBecause(Reasons.of(reason), List.of())
               : Outcome.refused(reason);
     };
+  }
+
+  /** In an apply, later tasks of Ansible content read the result of a task that only checks. */
+  private Outcome withResult(Outcome changed, T before, T expected) {
+    return task.context().mode().check()
+            || !call.instance().task().isAnsible()
+            || call.instance().task().register().isEmpty()
+        ? changed
+        : Outcome.of(Status.CHANGED, false)
+            .with(changed.changes())
+            .with(module.result(call.spec(), before, expected, List.of()));
   }
 
   /** Shows what a blocked task does if earlier tasks turn out to provide what is missing. */

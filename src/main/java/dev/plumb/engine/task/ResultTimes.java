@@ -42,12 +42,22 @@ final class ResultTimes {
       return outcome
           .with("start", text(start))
           .with("stop", text(end))
-          .with("delta", Value.number(taken.toSeconds()));
+          .with("delta", Value.number(taken.toSeconds()))
+          .with("stdout", Value.text(pauseText(task, taken)));
     }
     // A wait has measured itself.
     return Value.number(0).equals(result.get("elapsed"))
         ? outcome.with("elapsed", Value.number(taken.toSeconds()))
         : outcome;
+  }
+
+  private static String pauseText(Task task, Duration taken) {
+    boolean inSeconds =
+        task.args() instanceof Value.Entries args
+            ? args.get("seconds").isPresent()
+            : task.args().toString().contains("seconds=");
+    double time = Math.round(taken.toMillis() / (inSeconds ? 10.0 : 600.0)) / 100.0;
+    return "Paused for " + time + (inSeconds ? " seconds" : " minutes");
   }
 
   private static Value text(LocalDateTime time) {

@@ -114,7 +114,8 @@ public final class TaskRun {
         Notification notification = task.start(call);
         HostCall<S, T> onHost = new HostCall<>(call, module, task, rest);
         LocalDateTime start = context.events().now();
-        Outcome outcome = checkOrApply(onHost, notification);
+        Outcome outcome =
+            InventoryUpdater.asInAnsible(checkOrApply(onHost, notification), task, call);
         Outcome timed =
             ResultTimes.add(outcome, call.instance().task(), start, context.events().now());
         Outcome evaluated = task.evaluate(call, timed, notification);

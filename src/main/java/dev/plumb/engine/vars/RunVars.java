@@ -207,6 +207,10 @@ public final class RunVars {
         : roleVars.getOrDefault(play.place(), play.roleVars());
   }
 
+  public Inventory inventory() {
+    return inventory;
+  }
+
   /** Returns the number of hosts in the inventory. */
   public int inventorySize() {
     return inventory.vars().size();

@@ -7,6 +7,10 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Value;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -68,11 +72,27 @@ final class ScalarResolver {
           number(text, place).orElseGet(() -> reportTagMismatch(tag, place));
       case TAG + "bool" -> bool(text, place).orElseGet(() -> reportTagMismatch(tag, place));
       case TAG + "null" -> new Value.Null(place);
+      case TAG + "binary" -> binary(text, place);
       default -> {
         problems.add(unknownTag(tag, place));
         yield new Value.Null(place);
       }
     };
+  }
+
+  /** Values are strings, so the bytes must be UTF-8. */
+  private Value binary(String base64, Place place) {
+    try {
+      ByteBuffer bytes = ByteBuffer.wrap(Base64.getDecoder().decode(base64.replaceAll("\\s", "")));
+      return new Value.Text(
+          StandardCharsets.UTF_8.newDecoder().decode(bytes).toString(), false, place);
+    } catch (IllegalArgumentException | CharacterCodingException _) {
+      problems.addError(
+          "Invalid value",
+          place,
+          "A value with the tag \"!!binary\" must be UTF-8 in Base64. Put other bytes into a file, and copy it with \"src\".");
+      return new Value.Null(place);
+    }
   }
 
   /** As in Ansible, a value of its content that cannot be decrypted fails only what uses it. */

@@ -113,4 +113,37 @@ class KeyModulesTest {
     String task = task(text);
     return module.plan(task, LocalModuleRunner.probe(module, module.read(task)));
   }
+
+  @Test
+  void convertsAKeyAndKeepsItsNumbers() throws IOException {
+    Path file = folder.resolve("key");
+    local.apply(key, task("{path: DIR/key, type: DSA, size: 1024, format: pkcs8}"));
+    String original = Files.readString(file);
+
+    local.apply(
+        key,
+        task("{path: DIR/key, type: DSA, size: 1024, format: auto, format_mismatch: convert}"));
+    assertThat(file).content().startsWith("-----BEGIN DSA PRIVATE KEY");
+    plan(key, "{path: DIR/key, type: DSA, size: 1024, format: pkcs8, regenerate: fail}")
+        .isBlocked("Key has another format");
+    local.apply(
+        key,
+        task("{path: DIR/key, type: DSA, size: 1024, format: pkcs8, format_mismatch: convert}"));
+
+    assertThat(file).hasContent(original);
+  }
+
+  @Test
+  void replacesAnUnreadableKeyOnlyWithABackup() throws IOException {
+    Files.writeString(folder.resolve("key"), "damaged");
+
+    plan(key, "{path: DIR/key, type: X25519}").isBlocked("Key cannot be read");
+    plan(key, "{path: DIR/key, state: absent, backup: true}").isBlocked("Key cannot be read");
+    local.apply(key, task("{path: DIR/key, type: X25519, backup: true}"));
+
+    assertThat(folder.resolve("key")).content().startsWith("-----BEGIN PRIVATE KEY");
+    assertThat(folder)
+        .isDirectoryContaining(
+            path -> path.toString().endsWith("~") && path.toFile().length() == 7);
+  }
 }

@@ -11,9 +11,13 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
+import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1Integer;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.pkcs.RSAPrivateKey;
 import org.bouncycastle.asn1.pkcs.RSAPublicKey;
+import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x509.DSAParameter;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.asn1.x9.ECNamedCurveTable;
@@ -101,8 +105,32 @@ public record PublicKeyInfo(String pem, String type, Value data, Value fingerpri
     };
   }
 
+  /** Returns the private numbers of this key, by name, from its DER encoding in PKCS #8. */
+  public Value privateData(byte[] der) {
+    try {
+      ASN1Encodable key = PrivateKeyInfo.getInstance(der).parsePrivateKey();
+      return switch (type) {
+        case "RSA" -> {
+          RSAPrivateKey rsa = RSAPrivateKey.getInstance(key);
+          yield Value.object(
+              "p",
+              number(rsa.getPrime1()),
+              "q",
+              number(rsa.getPrime2()),
+              "exponent",
+              number(rsa.getPrivateExponent()));
+        }
+        case "DSA" -> Value.object("x", number(ASN1Integer.getInstance(key).getValue()));
+        case "ECC" -> Value.object("multiplier", number(ECPrivateKey.getInstance(key).getKey()));
+        default -> Value.Entries.EMPTY;
+      };
+    } catch (IOException e) {
+      throw new IllegalArgumentException("must be a private key", e);
+    }
+  }
+
   /** Returns the digests of bytes by their names. */
-  static Value fingerprints(byte[] bytes) {
+  public static Value fingerprints(byte[] bytes) {
     Map<String, Value> digests = new TreeMap<>();
     for (Map.Entry<String, String> digest : DIGESTS.entrySet()) {
       try {

@@ -29,6 +29,9 @@ record IniEdit(IniFileModule.Spec spec) {
     int from = start(lines);
     if (from < 0) {
       if (spec.state() == Presence.PRESENT) {
+        if (lines.isEmpty() && spec.language() == Language.JINJA2) {
+          lines.add("\n");
+        }
         endLastLine(lines);
         lines.add("[" + spec.section().orElseThrow() + "]\n");
         for (IniFileModule.SectionValue own : spec.sectionHasValues()) {
@@ -37,6 +40,12 @@ record IniEdit(IniFileModule.Spec spec) {
           }
         }
         spec.option().ifPresent(_ -> lines.addAll(wantedLines()));
+        // Without these lines, the next run would not find the section.
+        spec.sectionHasValues().stream()
+            .filter(own -> !spec.exclusive() && spec.option().equals(Optional.of(own.option())))
+            .flatMap(own -> own.accepted().stream())
+            .filter(value -> !spec.wanted().contains(value))
+            .forEach(value -> lines.add(assignment(spec.option().orElseThrow(), value)));
       }
       return String.join("", lines);
     }
@@ -69,6 +78,9 @@ record IniEdit(IniFileModule.Spec spec) {
       }
     }
     if (spec.state() == Presence.ABSENT) {
+      if (!spec.exclusive() && spec.wanted().isEmpty() && spec.language() == Language.JINJA2) {
+        return;
+      }
       if (!spec.exclusive() && !spec.wanted().isEmpty()) {
         others.removeIf(
             i -> !assigns(line(section, i), spec.option().orElseThrow(), spec.wanted()));

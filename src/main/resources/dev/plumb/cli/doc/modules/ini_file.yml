@@ -9,7 +9,7 @@ differences:
   - A symbolic link at `path` is always followed.
   - A value must be one line.
   - Only lines that the task is about change. Duplicates of other options, a missing last line ending and bytes that are not UTF-8 stay.
-  - A new file does not begin with an empty line.
+  - A new file begins with an empty line only in Ansible content. Outside it, an absent option without a value is removed even with `exclusive` off.
 examples: |
   - name: a setting of PHP
     ini_file:

@@ -3,12 +3,14 @@ returns:
   mode, owner, group, uid, gid: Its permissions.
   backup_file: With backup, the path of the old content.
   type, size, curve: The kind of key.
+  fingerprint: The digests of the public key by name.
+  privatekey: With return_content, the key.
 differences:
-  - A key that cannot be read is not replaced without `force`.
+  - A key that cannot be read is replaced only with `force`, `always`, or `backup`, which keeps it.
+  - "Outside Ansible content, a new key is in PKCS #8 unless `format` is set, and a key without a passphrase stays so. In Ansible content it gets the passphrase; Ansible replaces it."
+  - A key that is removed gets no backup.
 unsupported:
-  return_content: "Keys and requests are read from files on the host, and stay there: use copy and slurp."
-  format, format_mismatch: "Keys are written in PKCS #8, and read in any format of openssl."
-  type=DSA, type=X25519, type=X448: Current TLS does not sign with these keys.
+  format=raw: openssl cannot read such a file.
 examples: |
   - name: key of the web server
     openssl_privatekey:

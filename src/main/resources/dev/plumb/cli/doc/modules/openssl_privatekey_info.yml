@@ -7,11 +7,9 @@ returns:
   public_data.size, public_data.modulus, public_data.exponent: Of an RSA key.
   public_data.curve, public_data.exponent_size, public_data.x, public_data.y: Of an ECC key.
   public_data.p, public_data.q, public_data.g: Of a DSA key, which has size and y too.
+  private_data: "With return_private_key_data: p, q and exponent of an RSA key, x of a DSA key, multiplier of an ECC key."
 differences:
   - The fingerprints lack BLAKE2 and SHAKE.
-unsupported:
-  private_data: "This returned key is missing: the private key stays on the host."
-  return_private_key_data=true: The private key stays on the host; to read it, use slurp with no_log.
 examples: |
   - name: read the public key
     openssl_privatekey_info:

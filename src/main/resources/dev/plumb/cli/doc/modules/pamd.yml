@@ -1,3 +1,6 @@
+differences:
+  - An empty `module_arguments` leaves the arguments; `args_absent` removes them.
+  - The file gets no comment with the time of the change.
 examples: |
   - name: use another file to forbid logins
     pamd:
