@@ -29,7 +29,7 @@ public final class FileErrors {
 
   /** The environment of stat. GNU and uutils share only this style for %N. */
   static final Map<String, String> OF_STAT =
-      Command.of("stat")
+      Command.of("true")
           .inEnglish()
           .withEnvironment(Map.of("QUOTING_STYLE", "shell-escape-always"))
           .environment();

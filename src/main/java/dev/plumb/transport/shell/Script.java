@@ -77,17 +77,17 @@ public final class Script {
     List<Step> steps = request.steps();
     int toCome = (int) steps.stream().filter(Script::hasPayload).count();
     toCome += (int) request.questions().stream().filter(Script::hasInput).distinct().count();
-    NewFiles newFiles = NewFiles.at(steps, 0, nonce, script.texts);
+    StagedWrites staged = StagedWrites.at(steps, 0, nonce, script.texts);
     for (int job = 0; job < steps.size(); job++) {
       Step step = steps.get(job);
-      if (!newFiles.contains(job)) {
-        newFiles = NewFiles.at(steps, job, nonce, script.texts);
+      if (!staged.contains(job)) {
+        staged = StagedWrites.at(steps, job, nonce, script.texts);
       }
       toCome -= hasPayload(step) ? 1 : 0;
       // A failed write may have left its content unread.
       boolean outOfStep = toCome > 0 || step instanceof Step.Write;
-      script.add(step, newFiles, outOfStep ? "{ finish bye; exit; }" : "{ finish stay; return; }");
-      script.text.append(newFiles.after(job));
+      script.add(step, staged, outOfStep ? "{ finish bye; exit; }" : "{ finish stay; return; }");
+      script.text.append(staged.after(job));
     }
     boolean writesLarge =
         steps.stream()
@@ -198,7 +198,7 @@ public final class Script {
     return alone || jobs.get(job) instanceof Job.StepJob;
   }
 
-  private void add(Step step, NewFiles newFiles, String otherwise) {
+  private void add(Step step, StagedWrites staged, String otherwise) {
     int job = jobs.size();
     switch (step) {
       case Step.Run(Command command) -> {
@@ -210,8 +210,8 @@ public final class Script {
         String input = hasPayload(write) ? send(write.content()) : " </dev/null";
         text.append("begin ").append(job).append("; ");
         text.append(
-                newFiles.contains(job)
-                    ? newFiles.call(job)
+                staged.contains(job)
+                    ? staged.call(job)
                     : WriteScript.call(job, write, nonce, texts))
             .append(redirections(job, true))
             .append(input);

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Several new files in one request, which the host stages together where that is safe. */
-class NewFilesTest {
+class StagedWritesTest {
 
   private static final Exec DONE = Exec.Exited.of(0, "", "");
   private static final String TEXT = "it's $HOME `x` \\n %s \u00e4\u2603\t\r\n\n";
@@ -101,7 +101,7 @@ class NewFilesTest {
 
   @ParameterizedTest
   @FieldSource("dev.plumb.transport.EveryShellTest#SHELLS")
-  void stagesNewFilesTogetherAndReplacesOthersByThemselves(String shell) throws IOException {
+  void stagesStagedWritesTogetherAndReplacesOthersByThemselves(String shell) throws IOException {
     Files.writeString(directory.resolve("old"), "old");
 
     assertThat(write(shell, "a", "old", "b", "c")).containsExactly(DONE, DONE, DONE, DONE);

@@ -12,7 +12,7 @@ import java.util.TreeSet;
  * are new together, with {@code stage_new} of {@code write.sh}; each step then only renames its
  * file.
  */
-final class NewFiles {
+final class StagedWrites {
 
   /** Their paths are the arguments of one program, and all are flushed within one timeout. */
   private static final int MAX_FILES = 100;
@@ -22,7 +22,7 @@ final class NewFiles {
   private final String nonce;
   private final ScriptTexts texts;
 
-  private NewFiles(List<Step.Write> writes, int firstJob, String nonce, ScriptTexts texts) {
+  private StagedWrites(List<Step.Write> writes, int firstJob, String nonce, ScriptTexts texts) {
     this.writes = writes;
     this.firstJob = firstJob;
     this.nonce = nonce;
@@ -30,7 +30,7 @@ final class NewFiles {
   }
 
   /** Returns the writes that begin at a step; none unless there are several. */
-  static NewFiles at(List<Step> steps, int from, String nonce, ScriptTexts texts) {
+  static StagedWrites at(List<Step> steps, int from, String nonce, ScriptTexts texts) {
     List<Step.Write> writes = new ArrayList<>();
     for (Step step : steps.subList(from, Math.min(steps.size(), from + MAX_FILES))) {
       if (!(step instanceof Step.Write write)
@@ -40,7 +40,7 @@ final class NewFiles {
       }
       writes.add(write);
     }
-    return new NewFiles(writes.size() > 1 ? writes : List.of(), from, nonce, texts);
+    return new StagedWrites(writes.size() > 1 ? writes : List.of(), from, nonce, texts);
   }
 
   private static boolean mayBeNew(Step.Write write) {
