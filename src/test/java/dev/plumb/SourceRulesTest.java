@@ -78,6 +78,7 @@ class SourceRulesTest {
           Map.entry("PropertyReader", Set.of("group")),
           Map.entry("PathFunctions", Set.of("hostname")),
           Map.entry("PlayReader", Set.of("include_vars", "gather_facts")),
+          Map.entry("AnsibleForms", Set.of("user")),
           Map.entry("ArgumentSpecs", Set.of("meta")),
           Map.entry("RoleReader", Set.of("meta")),
           Map.entry("FleetCommand", Set.of("command")),

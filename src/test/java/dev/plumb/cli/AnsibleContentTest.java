@@ -735,4 +735,11 @@ class AnsibleContentTest {
         - assert: {that: not profile.stat.exists}
         """);
   }
+
+  @Test
+  void readsTheOldKeywordForTheLoginUser() {
+    String site = PLAY + "  user: ann\n  tasks: [assert: {that: ansible_user == 'ann'}]\n";
+
+    assertThat(play(site, "--ansible", "-i", "localhost,")).as(project::output).isZero();
+  }
 }

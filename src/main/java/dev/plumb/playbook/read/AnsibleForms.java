@@ -8,7 +8,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Rewrites forms of a task that only Ansible content may have into forms that plumb has. */
+/**
+ * Rewrites forms of a task or play that only Ansible content may have into forms that plumb has.
+ */
 final class AnsibleForms {
 
   private static final String TERMS = "ansible_loop_terms";
@@ -29,6 +31,15 @@ final class AnsibleForms {
       }
     }
     return rewritten;
+  }
+
+  /** A play may have {@code user}, the old name of {@code remote_user}, but not both. */
+  static Value.Entries rewritePlay(Value.Entries play) {
+    return play.place().language() == Language.JINJA2
+            && play.get("user").isPresent()
+            && play.get("remote_user").isEmpty()
+        ? renamed(play, "user", "remote_user")
+        : play;
   }
 
   /** {@code with_NAME} loops over the results of the lookup NAME. */

@@ -38,7 +38,8 @@ final class PlayReader {
   /**
    * @param around the keywords of the imports around the play; their variables override the play's
    */
-  Optional<Play> read(Value.Entries entries, InheritedKeywords around) {
+  Optional<Play> read(Value.Entries written, InheritedKeywords around) {
+    Value.Entries entries = AnsibleForms.rewritePlay(written);
     String context = entries.get("name").map(name -> "in play \"" + name + "\"").orElse("");
     Fields fields = loading.fields(entries, context);
     fields.checkKeywords("A play", keywords(fields));
