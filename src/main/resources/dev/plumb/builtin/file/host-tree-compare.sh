@@ -15,6 +15,8 @@ first=$(printf '%s\n' "$found" | sed -n -e '/^File .* is a \(.*\) while file .* 
 if [ "$first" ]; then printf '%s\n' "$first"; exit 0; fi
 if [ "$owner" ]; then find "$root" ! -user "$owner"; fi | head -n 1
 if [ "$group" ]; then find "$root" ! -group "$group"; fi | head -n 1
-if [ "$force" ] && [ "$file_bits" ]; then
-  find . -type f -exec sh -c 'cd -- "$root" && find "$@" -prune -type f ! -perm "$file_bits"' sh {} +
-fi | head -n 1
+[ "$force" ] && [ "$file_bits" ] || exit 0
+cd -- "$root" || exit 2
+find . -type f ! -perm "$file_bits" | while IFS= read -r file; do
+  if [ -f "$source/$file" ]; then printf '%s\n' "$file"; fi
+done | head -n 1
