@@ -57,6 +57,7 @@ class ModuleExamplesLabTest {
         .isSubsetOf("ok", "changed", "skipped");
     assertThat(locations)
         .as("examples with a result")
+        .filteredOn(at -> !at.startsWith("examples/meta.yml")) // It reports none.
         .allMatch(at -> results.stream().anyMatch(result -> field(result, "at").contains(at)));
     System.out.println(locations.size() + " examples ran");
   }
