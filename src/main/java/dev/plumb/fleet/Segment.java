@@ -47,7 +47,11 @@ record Segment(int first, int end, Optional<String> undivided) {
    * @throws BadInputException if a task uses the control machine
    */
   static List<Segment> of(List<Play> plays, Predicate<String> isCluster, List<String> texts) {
-    boolean filesNameOthers = texts.stream().anyMatch(text -> OTHER_HOSTS.matcher(text).find());
+    // A pattern takes seconds for a large archive, which a plain search rules out.
+    boolean filesNameOthers =
+        texts.stream()
+            .filter(text -> text.contains("hostvars") || text.contains("play_"))
+            .anyMatch(OTHER_HOSTS.asPredicate());
     List<Segment> segments = new ArrayList<>();
     int first = 0;
     while (first < plays.size()) {
@@ -166,7 +170,8 @@ record Segment(int first, int end, Optional<String> undivided) {
       return true;
     }
     Predicate<String> names = Pattern.compile("\\b" + variable + "\\b").asPredicate();
-    return names.test(play) || texts.stream().anyMatch(names);
+    return names.test(play)
+        || texts.stream().filter(text -> text.contains(variable)).anyMatch(names);
   }
 
   private static void requireNoControlMachine(Task task) {

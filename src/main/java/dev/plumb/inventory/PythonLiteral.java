@@ -19,11 +19,13 @@ import java.util.regex.Pattern;
  */
 final class PythonLiteral {
 
+  /** Possessive, because a group that can backtrack takes stack for each digit. */
   private static final Pattern NUMBER =
       Pattern.compile(
-          "(?<hex>0[xX](?:_?[0-9a-fA-F])+)|(?<oct>0[oO](?:_?[0-7])+)|(?<bin>0[bB](?:_?[01])+)"
-              + "|(?<frac>(?:[0-9](?:_?[0-9])*\\.(?:[0-9](?:_?[0-9])*)?|\\.[0-9](?:_?[0-9])*)(?:[eE][-+]?[0-9]+)?"
-              + "|[0-9](?:_?[0-9])*[eE][-+]?[0-9]+)|(?<int>[1-9](?:_?[0-9])*|0(?:_?0)*)");
+          "(?<hex>0[xX](?:_?[0-9a-fA-F])++)|(?<oct>0[oO](?:_?[0-7])++)|(?<bin>0[bB](?:_?[01])++)"
+              + "|(?<frac>(?:[0-9](?:_?[0-9])*+\\.(?:[0-9](?:_?[0-9])*+)?|\\.[0-9](?:_?[0-9])*+)(?:[eE][-+]?[0-9]+)?"
+              + "|[0-9](?:_?[0-9])*+[eE][-+]?[0-9]+)|(?<int>[1-9](?:_?[0-9])*+|0(?:_?0)*+)");
+
   private static final Pattern WORD = Pattern.compile("[A-Za-z_]\\w*");
   private static final Pattern PREFIX = Pattern.compile("(?:[rR]|[uU])(?=['\"])");
 

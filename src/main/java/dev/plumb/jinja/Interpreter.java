@@ -166,7 +166,7 @@ public final class Interpreter {
         }
       }
       case Statement.Extends(Expr name) -> {
-        host.countCall();
+        host.countInclude();
         base = new Interpreter(required(name, in), host, top, blocks);
       }
       case Statement.Inclusion(Expr name, boolean optional, boolean withContext) ->
@@ -312,7 +312,7 @@ public final class Interpreter {
 
   /** Returns the interpreter of an included or imported template. */
   private Interpreter separate(LoadedTemplate other, boolean withContext, LocalVariables in) {
-    host.countCall();
+    host.countInclude();
     return new Interpreter(
         other, host, withContext ? in.inner() : new LocalVariables(_ -> null), new HashMap<>());
   }

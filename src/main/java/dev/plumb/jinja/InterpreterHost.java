@@ -16,4 +16,7 @@ public interface InterpreterHost extends Surroundings {
 
   /** Counts the call of a macro against the limit of work. */
   void countCall();
+
+  /** Counts the use of another file against the limit of work. */
+  void countInclude();
 }

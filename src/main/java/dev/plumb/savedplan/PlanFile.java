@@ -12,12 +12,15 @@ import dev.plumb.process.PrivateFiles;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.process.RefusedException;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.Sha256;
 import dev.plumb.value.Value;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /**
@@ -40,7 +43,7 @@ record PlanFile(
     List<String> events) {
 
   private static final int FORMAT = 1;
-  private static final int MAX_BYTES = 256 << 20;
+  private static final int MAX_BYTES = 100 << 20;
 
   /** Writes the plan for its owner only, and returns the digest of the file. */
   String write(Path file, PlanKey key) {
@@ -52,16 +55,19 @@ record PlanFile(
             "arguments", arguments,
             "digests", digests,
             "declarations", declarations);
-    String content = JsonWriter.write(header) + "\n" + String.join("\n", events) + "\n";
-    String signed = content + signature(content, key) + "\n";
-    if (Bytes.utf8(signed).size() > MAX_BYTES) {
+    // Each copy of a large plan costs time and memory.
+    StringJoiner lines = new StringJoiner("\n", "", "\n").add(JsonWriter.write(header));
+    events.forEach(lines::add);
+    String content = lines.toString();
+    byte[] signed = (content + signature(content, key) + "\n").getBytes(StandardCharsets.UTF_8);
+    if (signed.length > MAX_BYTES) {
       throw new BadInputException(
           "File too large",
           "The plan has more than %d MiB. Plan fewer hosts at once, with --limit."
               .formatted(MAX_BYTES >> 20));
     }
     PrivateFiles.write(file, signed);
-    return Bytes.utf8(signed).sha256().hex();
+    return Sha256.of(signed).hex();
   }
 
   private static String signature(String content, PlanKey key) {
@@ -127,7 +133,7 @@ record PlanFile(
       throw new BadInputException(
           "Plan not readable", "The plan %s is missing or not readable.".formatted(file));
     }
-    String digest = Bytes.utf8(text).sha256().hex();
+    String digest = approved.isPresent() ? Bytes.utf8(text).sha256().hex() : "";
     if (approved.isPresent() && !approved.get().equals(digest)) {
       throw new RefusedException(
           ExitStatus.REFUSED,

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -70,8 +71,7 @@ public record PlannedRun(
     // The run may have used an option as a secret.
     refuseSecrets(use);
     // Runs of different control machines can begin at the same time.
-    String unique =
-        id[0] + "-" + key.digest(events.toString(StandardCharsets.UTF_8)).substring(0, 8);
+    String unique = id[0] + "-" + UUID.randomUUID().toString().substring(0, 8);
     PlanFile plan =
         new PlanFile(
             unique,

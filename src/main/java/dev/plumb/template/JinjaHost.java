@@ -83,7 +83,7 @@ final class JinjaHost implements InterpreterHost {
   @Override
   public Object renderFile(
       String name, String path, SyntaxOptions options, Map<String, Object> more) {
-    countCall();
+    countInclude();
     return renderFile(name, read(path), options, more::get);
   }
 
@@ -152,5 +152,10 @@ final class JinjaHost implements InterpreterHost {
   @Override
   public void countCall() {
     rendering.meter().call();
+  }
+
+  @Override
+  public void countInclude() {
+    rendering.meter().include();
   }
 }

@@ -14,6 +14,9 @@ final class WorkMeter implements TemplateGuard.Meter {
   /** A call of a macro or function takes as long as this many rounds. */
   private static final int CALL = 10;
 
+  /** An include searches for its file each time. */
+  private static final int INCLUDE = 100;
+
   /** In one result, with everything that occurs several times counted each time. */
   static final int MAX_VALUES = 5_000_000;
 
@@ -46,6 +49,11 @@ final class WorkMeter implements TemplateGuard.Meter {
   @Override
   public void call() {
     steps += CALL - 1;
+    step();
+  }
+
+  void include() {
+    steps += INCLUDE - 1;
     step();
   }
 

@@ -36,11 +36,15 @@ public record IpNetwork(BigInteger address, int prefix, int bits) {
   }
 
   private static int prefixOfMask(String text) {
-    int mask = v4(text).intValue();
-    if (Integer.numberOfLeadingZeros(~mask) != Integer.bitCount(mask)) {
+    if (!isContiguous(v4(text))) {
       throw new NumberFormatException("not a contiguous netmask: " + text);
     }
-    return Integer.bitCount(mask);
+    return v4(text).bitCount();
+  }
+
+  /** Returns whether an IPv4 netmask has no gaps, and thus a prefix length. */
+  public static boolean isContiguous(BigInteger mask) {
+    return Integer.numberOfLeadingZeros(~mask.intValue()) == mask.bitCount();
   }
 
   private static BigInteger v4(String text) {

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
 /**
@@ -45,8 +46,11 @@ public final class Redaction {
       Pattern.compile(
           "[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x9f\\u202a-\\u202e\\u2066-\\u2069]|\\r(?!\\n)");
 
-  /** The lines of secrets by their first character: a letter or digit, or 0 for all others. */
-  private final Map<Character, Set<String>> lines = new ConcurrentHashMap<>();
+  /** The lines of secrets by the number of their first letter or digit, or 0 for all others. */
+  private final Map<Integer, Set<String>> lines = new ConcurrentHashMap<>();
+
+  /** A bit for each key of the lines, which saves a lookup for most characters of the output. */
+  private final AtomicLong keys = new AtomicLong();
 
   private volatile boolean off;
 
@@ -118,12 +122,18 @@ public final class Redaction {
 
   private void add(String line) {
     if (line.length() >= MIN_LENGTH) {
-      lines.computeIfAbsent(key(line.charAt(0)), _ -> ConcurrentHashMap.newKeySet()).add(line);
+      int key = key(line.charAt(0));
+      lines.computeIfAbsent(key, _ -> ConcurrentHashMap.newKeySet()).add(line);
+      keys.updateAndGet(bits -> bits | (1L << key));
     }
   }
 
-  private static char key(char first) {
-    return first < 128 && Character.isLetterOrDigit(first) ? Character.toLowerCase(first) : 0;
+  private static int key(char first) {
+    int letter = (first | 0x20) - 'a';
+    if (letter >= 0 && letter < 26) {
+      return 11 + letter;
+    }
+    return first >= '0' && first <= '9' ? 1 + first - '0' : 0;
   }
 
   /** Shows everything from now on, for a command that prints secrets on request. */
@@ -196,8 +206,9 @@ public final class Redaction {
   private String withoutSecrets(String text) {
     StringBuilder masked = new StringBuilder();
     int copied = 0;
+    long known = keys.get();
     for (int i = 0; i < text.length(); i++) {
-      int end = endOfSecret(text, i);
+      int end = (known & (1L << key(text.charAt(i)))) == 0 ? 0 : endOfSecret(text, i);
       if (end > 0) {
         if (i >= copied) {
           masked.append(text, copied, i).append(Secret.MASK);

@@ -30,7 +30,7 @@ public record Sha256(String hex) {
   }
 
   public static Sha256 of(byte[] bytes) {
-    return new Sha256(HexFormat.of().formatHex(digest().digest(bytes)));
+    return new Sha256(HexFormat.of().formatHex(digest(bytes.length).digest(bytes)));
   }
 
   /** Returns a new digest, for content in chunks. */

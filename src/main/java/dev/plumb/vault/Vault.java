@@ -129,9 +129,7 @@ public final class Vault {
       throw new BadInputException(
           "Invalid vault ID", "The ID of a password must not contain \";\" or a line break.");
     }
-    byte[] salt = new byte[SALT];
-    new SecureRandom().nextBytes(salt);
-    salt = fixedSalt.map(Bytes::toArray).orElse(salt);
+    byte[] salt = fixedSalt.map(Bytes::toArray).orElseGet(Vault::randomSalt);
     VaultCipher cipher = new VaultCipher(password.secret(), salt);
     byte[] data = cipher.encrypt(content.toArray());
     Optional<String> id =
@@ -141,6 +139,12 @@ public final class Vault {
       throw new IllegalStateException("The encrypted text is wrong. This is a bug in plumb.");
     }
     return text;
+  }
+
+  private static byte[] randomSalt() {
+    byte[] salt = new byte[SALT];
+    new SecureRandom().nextBytes(salt);
+    return salt;
   }
 
   /** Formats an encrypted text as a YAML value, with a key if there is a name. */

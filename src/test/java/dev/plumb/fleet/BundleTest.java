@@ -133,6 +133,23 @@ class BundleTest {
   }
 
   @Test
+  void opensARunOfTheLastReleaseButNoneOfANewerFormat() throws IOException {
+    Path samples = Path.of("src/test/resources/released/fleet");
+    FleetKey worker = FleetKey.at(samples.resolve("run-worker.key"), FleetKey.DECRYPTS, "");
+
+    SealedUnit run = SealedUnit.decrypt(Files.readAllBytes(samples.resolve("run.json")), worker);
+
+    assertThat(run.unit().version()).isEqualTo("0.1.0");
+    assertThat(run.unit().playbooks()).containsExactly("site.yml");
+    byte[] newer =
+        new String(run.body(), StandardCharsets.UTF_8)
+            .replace("\"plumb_fleet\":2", "\"plumb_fleet\":3")
+            .getBytes(StandardCharsets.UTF_8);
+    assertThatThrownBy(() -> SealedUnit.decrypt(newer, worker))
+        .hasMessageContaining("the format 3 of a newer plumb");
+  }
+
+  @Test
   void encryptedMessagesCannotBeExchanged() {
     RunKey key = RunKey.create();
     byte[] encrypted = key.encrypt(new byte[] {1, 2}, "one");

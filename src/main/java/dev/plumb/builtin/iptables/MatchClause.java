@@ -258,7 +258,7 @@ enum MatchClause {
     String[] parts = text.split("/", 2);
     if (parts.length == 2 && parts[1].contains(".")) {
       BigInteger mask = IpNetwork.of(parts[1]).address();
-      if (Integer.numberOfLeadingZeros(~mask.intValue()) != mask.bitCount()) {
+      if (!IpNetwork.isContiguous(mask)) {
         BigInteger masked = IpNetwork.of(parts[0]).address().and(mask);
         return new IpNetwork(masked, 32, 32).addressText() + "/" + parts[1];
       }

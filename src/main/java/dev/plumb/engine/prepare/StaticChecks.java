@@ -15,7 +15,6 @@ import dev.plumb.playbook.Task;
 import dev.plumb.playbook.WhenCondition;
 import dev.plumb.template.Templates;
 import dev.plumb.value.Value;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -63,13 +62,9 @@ public final class StaticChecks {
 
   /** Checks tasks that are included while a play runs. */
   List<Diagnostic> check(TaskInstance.Included included) {
-    for (TaskInstance instance : included.instances()) {
-      List<TaskInstance> handlers =
-          new ArrayList<>(TaskInstance.of(instance.play(), instance.play().handlers()));
-      handlers.addAll(included.handlers());
-      check(instance.task(), handlers, false);
-    }
-    included.handlers().forEach(handler -> check(handler.task(), included.handlers(), false));
+    // A later include may bring further handlers, so notifications are not checked.
+    included.instances().forEach(instance -> check(instance.task(), List.of(), false));
+    included.handlers().forEach(handler -> check(handler.task(), List.of(), false));
     return List.copyOf(found);
   }
 

@@ -50,6 +50,9 @@ public final class TaskInstance {
   /** The included tasks by what was included. */
   private final Map<Object, Included> included = new ConcurrentHashMap<>();
 
+  /** The items of a loop share what was read and checked. */
+  private final Map<Map<String, String>, Include.IncludedTasks> files = new ConcurrentHashMap<>();
+
   /** Included tasks, and the handlers of their roles. */
   public record Included(List<TaskInstance> instances, List<TaskInstance> handlers) {}
 
@@ -143,7 +146,9 @@ public final class TaskInstance {
           }
           Map<String, Value> loopVars = new LinkedHashMap<>(outerVars);
           loopVars.putAll(call.loopVars());
-          Include.IncludedTasks found = task.include().orElseThrow().read(what);
+          Include.IncludedTasks known = files.get(what);
+          Include.IncludedTasks found =
+              known == null ? task.include().orElseThrow().read(what) : known;
           preparer.inputs().addRoleVariables(play, found.roleDefaults(), found.roleVars());
           Included read =
               new Included(
@@ -157,7 +162,10 @@ public final class TaskInstance {
                   TaskInstance.of(
                       play,
                       found.handlers().stream().map(each -> withItem(each, loopVars)).toList()));
-          preparer.admit(read);
+          if (known == null) {
+            preparer.admit(read);
+            files.put(what, found);
+          }
           return read;
         });
   }

@@ -342,7 +342,7 @@ final class RoleReader {
       return List.of();
     }
     loading.count(asked);
-    if (openRoles.size() > LoadContext.MAX_DEPTH) {
+    if (openRoles.size() >= LoadContext.MAX_DEPTH) {
       throw LoadContext.tooDeep(asked);
     }
     boolean isNew =
