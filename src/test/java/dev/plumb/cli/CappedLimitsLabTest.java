@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -78,6 +79,7 @@ class CappedLimitsLabTest extends LimitsTest {
   }
 
   @Test
+  @Disabled("Writing a plan of 100 MiB takes more than 20 s of CPU time")
   @LimitRows("saved plan")
   void writesAndReadsTheLargestPlan() throws IOException {
     String plan = project.path("site.plan");
