@@ -30,7 +30,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Keeps a service running or stopped, enabled or not, masked or not, and up to date. */
-public final class ServiceModule implements TaskModule<ServiceSpec, ServiceState> {
+public final class ServiceModule implements TaskModule<ServiceSpec, ServiceFound> {
 
   @Override
   public ModuleInfo<ServiceSpec> info() {
@@ -78,7 +78,7 @@ public final class ServiceModule implements TaskModule<ServiceSpec, ServiceState
   }
 
   @Override
-  public Findings findings(ServiceSpec spec, ServiceState found) {
+  public Findings findings(ServiceSpec spec, ServiceFound found) {
     if (!(found.unit() instanceof UnitState.Found state)
         || spec.unit().isEmpty()
         || state.changedSinceStart().isPresent()) {
@@ -92,15 +92,15 @@ public final class ServiceModule implements TaskModule<ServiceSpec, ServiceState
   }
 
   @Override
-  public Probe<ServiceState> probe(ServiceSpec spec) {
+  public Probe<ServiceFound> probe(ServiceSpec spec) {
     return spec.unit()
-        .map(unit -> probeUnit(spec).and(UnitProbe.properties(spec, unit), ServiceState::new))
+        .map(unit -> probeUnit(spec).and(UnitProbe.properties(spec, unit), ServiceFound::new))
         .orElseGet(() -> probeWithoutResult(spec));
   }
 
   @Override
-  public Probe<ServiceState> probeWithoutResult(ServiceSpec spec) {
-    return probeUnit(spec).map(ServiceState::new);
+  public Probe<ServiceFound> probeWithoutResult(ServiceSpec spec) {
+    return probeUnit(spec).map(ServiceFound::new);
   }
 
   private static Probe<UnitState> probeUnit(ServiceSpec spec) {
@@ -113,14 +113,14 @@ public final class ServiceModule implements TaskModule<ServiceSpec, ServiceState
   }
 
   @Override
-  public ServiceState withPrerequisites(
-      ServiceSpec spec, ServiceState found, EarlierTasks earlier) {
+  public ServiceFound withPrerequisites(
+      ServiceSpec spec, ServiceFound found, EarlierTasks earlier) {
     if (!(found.unit() instanceof UnitState.NotFound) || !earlier.mayProvideAnything()) {
       return found;
     }
     // A package may or may not start and enable its service: assume what leaves the most to do.
     boolean starts = spec.state().equals(Optional.of(ServiceSpec.State.STARTED));
-    return new ServiceState(
+    return new ServiceFound(
         new UnitState.Found(
             LoadState.LOADED,
             starts ? ActiveState.INACTIVE : ActiveState.ACTIVE,
@@ -132,8 +132,8 @@ public final class ServiceModule implements TaskModule<ServiceSpec, ServiceState
   }
 
   @Override
-  public Plan<ServiceState> plan(ServiceSpec spec, ServiceState state) {
-    return planWithManager(spec, state.unit()).map(ServiceState::new);
+  public Plan<ServiceFound> plan(ServiceSpec spec, ServiceFound state) {
+    return planWithManager(spec, state.unit()).map(ServiceFound::new);
   }
 
   private static Plan<UnitState> planWithManager(ServiceSpec spec, UnitState state) {
@@ -161,7 +161,7 @@ public final class ServiceModule implements TaskModule<ServiceSpec, ServiceState
   }
 
   @Override
-  public Plan<ServiceState> recheck(ServiceSpec spec, ServiceState after) {
+  public Plan<ServiceFound> recheck(ServiceSpec spec, ServiceFound after) {
     // Disabling a unit removes its aliases.
     if (after.unit() instanceof UnitState.NotFound && spec.enabled().equals(Optional.of(false))) {
       return Plan.inSync();
@@ -179,7 +179,7 @@ public final class ServiceModule implements TaskModule<ServiceSpec, ServiceState
     // Enabling a unit changes files, and so can a service at its start.
     return plan(
         spec,
-        new ServiceState(
+        new ServiceFound(
             new UnitState.Found(
                 found.load(),
                 active,
@@ -237,7 +237,7 @@ public final class ServiceModule implements TaskModule<ServiceSpec, ServiceState
   }
 
   @Override
-  public Map<String, Value> result(ServiceSpec spec, ServiceState state, List<Exec> ran) {
+  public Map<String, Value> result(ServiceSpec spec, ServiceFound state, List<Exec> ran) {
     Map<String, Value> result = new LinkedHashMap<>();
     spec.name().ifPresent(name -> result.put("name", Value.text(name.written())));
     spec.state()

@@ -18,11 +18,11 @@ class InitScriptsTest {
   private static final InitScript NO_STATUS =
       new InitScript(InitSystem.SYSVINIT, "unknown: Usage: start|stop", false);
 
-  private final ModuleHarness<ServiceSpec, ServiceState> service =
+  private final ModuleHarness<ServiceSpec, ServiceFound> service =
       ModuleHarness.of(new ServiceModule());
 
-  private ModuleHarness.Planned<ServiceState> plan(String yaml, UnitState unit) {
-    return service.plan(yaml, new ServiceState(unit));
+  private ModuleHarness.Planned<ServiceFound> plan(String yaml, UnitState unit) {
+    return service.plan(yaml, new ServiceFound(unit));
   }
 
   private Reading<UnitState> read(String printed) {
@@ -30,7 +30,7 @@ class InitScriptsTest {
         .module()
         .probeWithoutResult(service.read("{name: cron}"))
         .read(List.of(Exec.Exited.of(127, "", "no systemctl"), Exec.Exited.of(0, printed, "")))
-        .map(ServiceState::unit);
+        .map(ServiceFound::unit);
   }
 
   @Test

@@ -21,11 +21,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class ServiceModuleTest {
 
-  private final ModuleHarness<ServiceSpec, ServiceState> service =
+  private final ModuleHarness<ServiceSpec, ServiceFound> service =
       ModuleHarness.of(new ServiceModule());
 
-  private ModuleHarness.Planned<ServiceState> plan(String yaml, UnitState unit) {
-    return service.plan(yaml, new ServiceState(unit));
+  private ModuleHarness.Planned<ServiceFound> plan(String yaml, UnitState unit) {
+    return service.plan(yaml, new ServiceFound(unit));
   }
 
   private static UnitState.Found unit(ActiveState active, UnitFileState file) {
@@ -393,7 +393,7 @@ class ServiceModuleTest {
               .probeWithoutResult(
                   service.read("{name: cron, restart_when_newer: [/etc/a, /etc/b]}"));
       return probe
-                  .map(ServiceState::unit)
+                  .map(ServiceFound::unit)
                   .read(
                       List.of(
                           Exec.Exited.of(0, CRON, ""),

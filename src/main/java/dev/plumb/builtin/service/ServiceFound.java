@@ -8,9 +8,9 @@ import java.util.Map;
  *
  * @param properties all that {@code systemctl show} prints; read only for a registered result
  */
-record ServiceState(UnitState unit, Map<String, String> properties) {
+record ServiceFound(UnitState unit, Map<String, String> properties) {
 
-  ServiceState(UnitState unit) {
+  ServiceFound(UnitState unit) {
     this(unit, Map.of());
   }
 }
