@@ -26,12 +26,12 @@ record IniEdit(IniFileModule.Spec spec) {
 
   private String edited(String text) {
     List<String> lines = new ArrayList<>(LineEdit.split(text));
+    if (lines.isEmpty() && spec.state() == Presence.PRESENT && spec.language() == Language.JINJA2) {
+      lines.add("\n");
+    }
     int from = start(lines);
     if (from < 0) {
       if (spec.state() == Presence.PRESENT) {
-        if (lines.isEmpty() && spec.language() == Language.JINJA2) {
-          lines.add("\n");
-        }
         endLastLine(lines);
         lines.add("[" + spec.section().orElseThrow() + "]\n");
         for (IniFileModule.SectionValue own : spec.sectionHasValues()) {
