@@ -34,13 +34,22 @@ pause until ($holder) = content('/run/plumb/lock') =~ /^(\d+) /;
 my $moments = 0;
 my %seen;
 while (content("/proc/$holder/cmdline")) {
-    # A step that reads a stream has a separate shell.
-    my @shells = grep { content("/proc/$_/cmdline") } map { /plumb\.(\d+)\./ } glob '/dev/shm/plumb.*';
+    # A step that reads a stream has a separate shell. So has another user, whose directory is in /tmp.
+    my @directories = (glob('/dev/shm/plumb.*'), grep { !-o } glob '/tmp/plumb.*');
+    my @shells = grep { content("/proc/$_/cmdline") } map { /plumb\.(\d+)\./ } @directories;
     my $counts = $kind eq 'processes' ? grep({ !$seen{$_}++ } map { descendants($_) } @shells) : grep({ children($_) } @shells);
     if ($counts && ++$moments == $moment) {
+        my @parents = map { content("/proc/$_/stat") =~ /\) \S (\d+)/ } @shells;
         my @all = map { stop_tree($_) } @shells;
         kill $signal, @all;
         kill 'CONT', @all;
+        # sudo stops itself when its child stops.
+        for my $parent (@parents) {
+            while (content("/proc/$parent/stat") =~ /\(sudo\) [^Z]/) {
+                kill 'CONT', $parent;
+                pause;
+            }
+        }
         print "cut\n";
         exit;
     }
