@@ -162,10 +162,10 @@ class WarmProcessTest {
     assertThat(runsCold(PLAIN)).isFalse();
   }
 
-  /** Starts a run whose command waits for the file {@code end}. */
+  /** Starts a run whose command, and with it the lock, lasts as long as the file {@code started}. */
   private Process startLongCommand() throws Exception {
     playbook(
-        "{shell: 'touch started; until [ -e end ]; do sleep 0.1; done', args: {chdir: %s}}\n    - {file: {path: %s/later, state: touch}}"
+        "{shell: 'touch started; while [ -e started ]; do sleep 0.1; done', args: {chdir: %s}}\n    - {file: {path: %s/later, state: touch}}"
             .formatted(folder, folder));
     // Through cat: Java closes its pipe when the process ends.
     String script = "{ sh -c 'echo $$ >pid; exec \"$@\"' sh \"$@\"; echo status $?; } 2>&1 | cat";
@@ -182,7 +182,7 @@ class WarmProcessTest {
     assertThat(shell("kill -s " + signal + " $(cat pid)", List.of()).start().waitFor()).isZero();
 
     readUntil("Interrupted: no further steps are started", run);
-    Files.createFile(folder.resolve("end"));
+    Files.delete(folder.resolve("started"));
     String rest = output(run);
     if (signal.equals("TERM")) {
       assertThat(rest).endsWith("status 130\n");
@@ -197,7 +197,7 @@ class WarmProcessTest {
     server.destroyForcibly().waitFor();
 
     assertThat(output(run)).contains("the warm process was killed").endsWith("status 1\n");
-    Files.createFile(folder.resolve("end"));
+    Files.delete(folder.resolve("started"));
     assertThat(address).doesNotExist();
   }
 
@@ -207,7 +207,7 @@ class WarmProcessTest {
 
     assertThat(runsCold(PLAIN)).isTrue();
 
-    Files.createFile(folder.resolve("end"));
+    Files.delete(folder.resolve("started"));
     assertThat(output(first)).contains("1 host changed");
     assertThat(runsCold(PLAIN)).isFalse();
   }

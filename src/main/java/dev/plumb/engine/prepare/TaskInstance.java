@@ -50,8 +50,8 @@ public final class TaskInstance {
   /** The included tasks by what was included. */
   private final Map<Object, Included> included = new ConcurrentHashMap<>();
 
-  /** The items of a loop share what was read and checked. */
-  private final Map<Map<String, String>, Include.IncludedTasks> files = new ConcurrentHashMap<>();
+  /** The files that have passed the static checks for an item of its loop. */
+  private final Set<Map<String, String>> checked = ConcurrentHashMap.newKeySet();
 
   /** Included tasks, and the handlers of their roles. */
   public record Included(List<TaskInstance> instances, List<TaskInstance> handlers) {}
@@ -146,9 +146,8 @@ public final class TaskInstance {
           }
           Map<String, Value> loopVars = new LinkedHashMap<>(outerVars);
           loopVars.putAll(call.loopVars());
-          Include.IncludedTasks known = files.get(what);
-          Include.IncludedTasks found =
-              known == null ? task.include().orElseThrow().read(what) : known;
+          // For each item: blocks and the conditions of includes are compared by identity.
+          Include.IncludedTasks found = task.include().orElseThrow().read(what);
           preparer.inputs().addRoleVariables(play, found.roleDefaults(), found.roleVars());
           Included read =
               new Included(
@@ -162,9 +161,9 @@ public final class TaskInstance {
                   TaskInstance.of(
                       play,
                       found.handlers().stream().map(each -> withItem(each, loopVars)).toList()));
-          if (known == null) {
+          if (!checked.contains(what)) {
             preparer.admit(read);
-            files.put(what, found);
+            checked.add(what);
           }
           return read;
         });
