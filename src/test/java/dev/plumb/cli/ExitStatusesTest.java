@@ -51,7 +51,7 @@ class ExitStatusesTest {
             .formatted(started, folder);
     CompletableFuture<Integer> other =
         CompletableFuture.supplyAsync(() -> plumb("apply", "here", waits));
-    while (!Files.exists(started)) {
+    while (!Files.exists(started) && !other.isDone()) {
       LockSupport.parkNanos(50_000_000);
     }
     assertThat(plumb("apply", "here", "- {command: \"true\"}")).isEqualTo(7);
