@@ -55,7 +55,7 @@ pg() { runuser -u postgres -- psql -XAtq "$@"; }
 # Prints what a task may have changed or left. $1 matches the files whose content is random.
 state() {
   for i in $(seq 100); do
-    pgrep -f '[_]lock=/run/plumb/lock' >/dev/null || break
+    pgrep -f '[_]lock=/run/plumb/lock' >/dev/null || ls -d /dev/shm/plumb.* >/dev/null 2>&1 || break
     sleep 0.1
   done
   set -- "$1" /etc /home /opt/cut-* /srv/cut /root/.ssh /tmp /var/tmp /dev/shm /var/spool/cron /usr/sbin/policy-rc.d* /run/plumb-mount

@@ -389,8 +389,8 @@ dpkg_selections:
 snap:
   needs: snap
   task: "snap: {name: [cut-a, cut-b], state: absent}"
-  before: snap install --dangerous /srv/given/snap/cut-a.snap /srv/given/snap/cut-b.snap
-  state: snap list; snap changes | grep -cw 'Do\|Doing\|Error'
+  before: systemctl start snapd.socket snapd; snap install --dangerous /srv/given/snap/cut-a.snap /srv/given/snap/cut-b.snap
+  state: snap list; snap changes | grep cut- | grep -vw Done
   after: systemctl stop snapd.socket snapd
 parted:
   needs: disks

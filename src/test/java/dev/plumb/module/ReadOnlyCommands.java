@@ -84,6 +84,7 @@ final class ReadOnlyCommands {
           Map.entry("dpkg-query", ANY_ARGUMENTS),
           Map.entry(
               "dpkg", first("-s", "-l", "-L", "-S", "--compare-versions", "--print-architecture")),
+          Map.entry("snap", first("changes", "get", "list")),
           Map.entry("apt-cache", ANY_ARGUMENTS),
           Map.entry("apt-mark", first("showhold", "showmanual", "showauto")),
           Map.entry("apt-get", ReadOnlyCommands::onlySimulates),

@@ -89,6 +89,14 @@ public final class SnapModule implements TaskModule<SnapModule.Spec, SnapModule.
    */
   record Found(Map<String, Snap> snaps, Set<String> settings) {}
 
+  // snapd completes a change whose client was killed, and refuses another one until then.
+  private static final String LIST_WHEN_SETTLED =
+      """
+      # snap list
+      while snap changes 2>/dev/null | grep -E '^[0-9]+ +(Do|Doing|Undo|Undoing) ' | grep -qF -e "$1"; do sleep 1; done
+      exec snap list
+      """;
+
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of(
@@ -110,7 +118,10 @@ public final class SnapModule implements TaskModule<SnapModule.Spec, SnapModule.
 
   @Override
   public Probe<Found> probe(Spec spec) {
-    return Probe.output(Command.of("snap", "list").inEnglish())
+    String names =
+        spec.name().stream().map(name -> '"' + name + '"').collect(Collectors.joining("\n"));
+    return Probe.output(
+            Command.shell(LIST_WHEN_SETTLED, names).inEnglish().withTimeout(Duration.ofMinutes(30)))
         .and(
             Probe.all(spec.settings().stream().map(SnapModule::holding).toList()),
             (list, settings) ->
