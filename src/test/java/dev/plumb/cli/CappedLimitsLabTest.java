@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -79,7 +78,6 @@ class CappedLimitsLabTest extends LimitsTest {
   }
 
   @Test
-  @Disabled("Writing a plan of 100 MiB takes more than 20 s of CPU time")
   @LimitRows("saved plan")
   void writesAndReadsTheLargestPlan() throws IOException {
     String plan = project.path("site.plan");
