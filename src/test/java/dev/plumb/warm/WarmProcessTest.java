@@ -162,7 +162,7 @@ class WarmProcessTest {
     assertThat(runsCold(PLAIN)).isFalse();
   }
 
-  /** Starts a run whose command, and with it the lock, lasts as long as the file {@code started}. */
+  /** Starts a run whose command and lock last as long as the file {@code started}. */
   private Process startLongCommand() throws Exception {
     playbook(
         "{shell: 'touch started; while [ -e started ]; do sleep 0.1; done', args: {chdir: %s}}\n    - {file: {path: %s/later, state: touch}}"
