@@ -253,7 +253,8 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
     words.add(spec.virtualenvPython().orElse(""));
     words.add(spec.virtualenvSitePackages() ? "yes" : "");
     spec.virtualenvCommand().ifPresent(line -> words.addAll(List.of(line.strip().split("\\s+"))));
-    return run(spec, CREATE.command(words.toArray(String[]::new)));
+    // A later run repairs pip in a half-made environment, but not the other seeded packages.
+    return run(spec, CREATE.command(words.toArray(String[]::new)).uninterrupted());
   }
 
   private static Step pip(Spec spec, List<String> packages) {
