@@ -283,6 +283,7 @@ final class Shell implements AutoCloseable {
           case BackgroundReader.ReadResult.TimedOut() -> {
             if (looksFirst) {
               killer.kill(this, inFlight, true);
+              // Not multipliedBy(), which initializes BigDecimal.
               untilLook = untilLook.plus(untilLook);
               look = System.nanoTime() + untilLook.toNanos();
             } else if (late == inFlight || inFlight == script.size()) {

@@ -75,8 +75,7 @@ public final class Reference {
           new Item(
               "XDG_CACHE_HOME",
               "Parent of the probes that the next run sends ahead, and of the start-up cache if plumb's directory is not writable (default: ~/.cache)."),
-          new Item(
-              "XDG_RUNTIME_DIR", "Parent of the sockets of warm processes (default: ~/.cache)."),
+          new Item("XDG_RUNTIME_DIR", "Parent of the pipes of warm processes (default: ~/.cache)."),
           new Item(
               "XDG_STATE_HOME",
               "Parent of the state of a fleet's worker (default: ~/.local/state)."));

@@ -88,6 +88,7 @@ public final class ConfirmedChange {
   public static <T> Probe<T> afterTrial(Probe<T> probe) {
     Command settled =
         Command.shell(SETTLED, FOLDER, String.valueOf(MAX_WAIT.toSeconds()))
+            // Not multipliedBy(), which initializes BigDecimal.
             .withTimeout(MAX_WAIT.plus(MAX_WAIT));
     return Probe.output(settled).and(probe, (_, state) -> state);
   }
