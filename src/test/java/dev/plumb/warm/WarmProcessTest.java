@@ -76,6 +76,9 @@ class WarmProcessTest {
     ProcessBuilder builder = plumb.inShell(script, folder, args);
     builder.environment().put("XDG_RUNTIME_DIR", home.toString());
     builder.environment().remove("PLUMB_WARM");
+    // If the launcher changed one of them, no command would have the server's variables.
+    List.of("server", "context", "size", "line")
+        .forEach(name -> builder.environment().put(name, "the user's"));
     return builder;
   }
 
