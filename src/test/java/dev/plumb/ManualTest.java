@@ -19,6 +19,7 @@ class ManualTest {
 
   private static final List<String> GUIDE =
       List.of(
+          "docs/installation.md",
           "docs/tutorial.md",
           "docs/variables.md",
           "docs/templates.md",
