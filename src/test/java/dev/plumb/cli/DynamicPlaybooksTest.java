@@ -112,6 +112,40 @@ class DynamicPlaybooksTest {
         .contains("The error is in line 2 of the included template bad.ftl.");
   }
 
+  @Test
+  void rendersHostVarsOnceWhileNoVariableChanges() throws IOException {
+    String told =
+        plumb(
+            "check",
+            """
+            - hosts: a
+              tasks:
+                - debug: {msg: "${hostvars.b.kind}${pipe('echo rendered >>count')}"}
+            """);
+
+    assertThat(said(told)).containsExactly("a: blue");
+    assertThat(Files.readAllLines(folder.resolve("count"))).containsExactly("rendered");
+  }
+
+  @Test
+  void rendersHostVarsAgainAfterAHandlerOfAnotherHostHasSetOne() throws IOException {
+    String told =
+        plumb(
+            "apply",
+            """
+            - hosts: b
+              tasks:
+                - {assert: {that: true, quiet: true}, changed_when: true, notify: repaint}
+              handlers:
+                - {name: repaint, set_fact: {kind: green}}
+            - hosts: a
+              tasks:
+                - debug: {msg: "${hostvars.b.kind}"}
+            """);
+
+    assertThat(said(told)).endsWith("a: green");
+  }
+
   /** Files of the control machine are read when the task runs, as in Ansible. */
   @Test
   void readsLocalFilesAsEarlierTasksLeaveThem() throws IOException {

@@ -49,6 +49,23 @@ class FactsTest {
   }
 
   @Test
+  void overrideTheInventoryInHostVars() {
+    run.expectFacts("b", "gathered");
+
+    run.run(
+        """
+        - hosts: b
+          tasks:
+            - debug: {msg: "${hostvars.b.ansible_hostname}"}
+        """,
+        "all: {hosts: {b: {ansible_hostname: listed}}}",
+        RunOptions.Mode.APPLY,
+        options -> options);
+
+    assertThat(run.messages()).containsExactly("gathered");
+  }
+
+  @Test
   void remainInLaterPlaysThatDoNotGatherThem() {
     run.expectFacts("a", "one");
 

@@ -11,11 +11,16 @@ import java.util.Set;
  * A task prepared for a host without asking the host.
  *
  * @param looped whether the task has a loop
- * @param cacheable whether it depends on nothing that this run may still change
+ * @param cacheable whether it depends on nothing that this run may still change, except hostvars
+ * @param usesHostVars whether a change of hostvars outdates it
  * @param dependence what it depends on that may differ between hosts
  */
 public record PreparedTask(
-    boolean looped, List<Item> items, boolean cacheable, HostDependence dependence) {
+    boolean looped,
+    List<Item> items,
+    boolean cacheable,
+    boolean usesHostVars,
+    HostDependence dependence) {
 
   public PreparedTask {
     items = List.copyOf(items);

@@ -12,8 +12,10 @@ public final class PreparedTasks {
 
   private final Preparer preparer;
   private final HostVars host;
-  private final Map<TaskInstance, PreparedTask> cache = new HashMap<>();
+  private final Map<TaskInstance, Cached> cache = new HashMap<>();
   private int inputsVersion;
+
+  private record Cached(PreparedTask task, int hostVarsVersion) {}
 
   public PreparedTasks(Preparer preparer, HostVars host) {
     this.preparer = preparer;
@@ -43,13 +45,16 @@ public final class PreparedTasks {
       inputsVersion = preparer.inputs().version();
       cache.clear();
     }
-    PreparedTask known = cache.get(instance);
-    if (known != null) {
-      return known;
+    // Read before the variables, so that a change meanwhile outdates the result.
+    int hostVarsVersion = preparer.inputs().hostVarsVersion();
+    Cached known = cache.get(instance);
+    if (known != null
+        && (!known.task().usesHostVars() || known.hostVarsVersion() == hostVarsVersion)) {
+      return known.task();
     }
     PreparedTask prepared = preparer.prepare(instance, host, notYetSet::contains, ahead);
     if (prepared.cacheable()) {
-      cache.put(instance, prepared);
+      cache.put(instance, new Cached(prepared, hostVarsVersion));
     }
     return prepared;
   }

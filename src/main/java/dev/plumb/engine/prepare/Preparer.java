@@ -167,6 +167,7 @@ public final class Preparer {
     private final boolean ahead;
     private final HostDependence dependence = new HostDependence();
     private boolean cacheable = true;
+    private boolean usesHostVars;
     private Set<String> setByEarlierItems = Set.of();
     private boolean usedEarlierItem;
 
@@ -189,7 +190,7 @@ public final class Preparer {
       // Without items, the task has the result of a plain one, as in Ansible.
       boolean looped =
           task.loop().isPresent() && items.stream().allMatch(each -> each.item().isPresent());
-      return new PreparedTask(looped, items, cacheable, dependence);
+      return new PreparedTask(looped, items, cacheable, usesHostVars, dependence);
     }
 
     private void loop(Loop loop, List<PreparedTask.Item> items) {
@@ -357,6 +358,7 @@ public final class Preparer {
 
     private void trackUse(HostScope scope) {
       cacheable &= !scope.usedTaskResults() && !scope.needsFacts();
+      usesHostVars |= scope.usedHostVars();
       dependence.addAll(scope.dependence());
       if (scope.usedTaskResults() || task.inherited().options().delegateTo().isPresent()) {
         dependence.addMore();

@@ -27,6 +27,11 @@ public final class RunInputs {
     return version.get();
   }
 
+  /** Returns a number that grows after each change of {@code hostvars}. */
+  int hostVarsVersion() {
+    return run.hostVarsVersion();
+  }
+
   /** Adds names of variables that tasks set. */
   public void addVariableNames(Set<String> names) {
     if (run.addNames(names)) {

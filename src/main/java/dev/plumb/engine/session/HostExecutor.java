@@ -19,6 +19,11 @@ import java.util.function.Consumer;
  */
 public final class HostExecutor {
 
+  /** With fewer hosts, their garbage is not worth the pause of a full collection. */
+  private static final int MANY_HOSTS = 100;
+
+  private final HeapGrowth heap = new HeapGrowth();
+
   /** Starts helpers for the work that the current thread shares, once it has to wait. */
   private final ThreadLocal<Runnable> onBlock = ThreadLocal.withInitial(() -> () -> {});
 
@@ -130,6 +135,9 @@ public final class HostExecutor {
     private void drain() {
       for (int i = next.getAndIncrement(); i < items.size(); i = next.getAndIncrement()) {
         work.accept(items.get(i));
+        if (items.size() >= MANY_HOSTS) {
+          heap.collectIfGrown();
+        }
       }
     }
 

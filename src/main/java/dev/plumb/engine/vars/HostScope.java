@@ -45,12 +45,7 @@ public final class HostScope implements Scope {
 
   /** Magic variables that are known when the play begins. */
   private static final Set<String> OF_THE_PLAY =
-      Set.of(
-          "hostvars",
-          "ansible_play_hosts",
-          "ansible_play_hosts_all",
-          "ansible_play_batch",
-          "play_hosts");
+      Set.of("ansible_play_hosts", "ansible_play_hosts_all", "ansible_play_batch", "play_hosts");
 
   /** Magic variables that are the same for all hosts. */
   private static final Set<String> OF_THE_RUN =
@@ -81,6 +76,7 @@ public final class HostScope implements Scope {
   private Optional<HostName> delegate = Optional.empty();
   private boolean usedMissingFacts;
   private boolean usedTaskResults;
+  private boolean usedHostVars;
 
   /**
    * @param local the loop's variables and, in conditions on results, the registered result
@@ -135,6 +131,11 @@ public final class HostScope implements Scope {
     return usedTaskResults;
   }
 
+  /** Returns whether {@code hostvars} was used, which tasks of any host may change. */
+  public boolean usedHostVars() {
+    return usedHostVars;
+  }
+
   /** Returns which variables of the host were used. */
   public HostDependence dependence() {
     return dependence;
@@ -177,6 +178,10 @@ public final class HostScope implements Scope {
         dependence.addMore();
       }
       usedTaskResults |= OF_THE_PLAY.contains(name) || run.isSetByTask(name);
+      if (name.equals("hostvars")) {
+        usedHostVars = true;
+        usedTaskResults |= run.awaitsVariables(notYetSet);
+      }
       Optional<Value> magic = run.magic(name, host, play, task, notYetSet);
       // Outside of roles, a playbook may have its own role_name.
       if (magic.isPresent()) {
@@ -347,6 +352,8 @@ public final class HostScope implements Scope {
     for (int end = path.length(); end > HOSTVARS.length(); end = path.lastIndexOf('.', end - 1)) {
       Optional<HostVars> other = run.knownHost(path.substring(HOSTVARS.length(), end));
       if (other.isPresent()) {
+        // What the other scope uses is not recorded here.
+        usedTaskResults = true;
         Map<String, Value> own = run.varsOf(other.get(), notYetSet).map();
         return Optional.of(
             new HostScope(run, other.get(), play, Optional.empty(), own, notYetSet, ahead));

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -25,6 +26,8 @@ public final class HostVars {
   private final Map<String, String> homes = new ConcurrentHashMap<>();
   private final Map<WhenCondition, Boolean> decisions = new ConcurrentHashMap<>();
   private final AtomicInteger version = new AtomicInteger();
+  private final AtomicInteger runVersion;
+  private final Predicate<String> isFact;
   private volatile Map<String, Value> inventory;
   private volatile Map<String, Value> facts = Map.of();
   private volatile boolean factsGathered;
@@ -34,18 +37,38 @@ public final class HostVars {
   private volatile boolean factsExpired;
   private volatile boolean changedSinceFacts;
 
+  /** Creates the variables of a host that other hosts do not see. */
   public HostVars(HostName host, Map<String, Value> inventory) {
+    this(host, inventory, _ -> false, new AtomicInteger());
+  }
+
+  /**
+   * @param isFact whether a name is a fact
+   * @param runVersion grows after each change that other hosts can see
+   */
+  HostVars(
+      HostName host,
+      Map<String, Value> inventory,
+      Predicate<String> isFact,
+      AtomicInteger runVersion) {
     this.host = host;
     this.inventory = inventory;
+    this.isFact = isFact;
+    this.runVersion = runVersion;
   }
 
   public HostName host() {
     return host;
   }
 
-  /** Returns a number that grows after each change of the variables or of {@link #awaitsFacts}. */
+  /** Returns a number that grows after each change of what other hosts see in hostvars. */
   int version() {
     return version.get();
+  }
+
+  private void changed() {
+    version.incrementAndGet();
+    runVersion.incrementAndGet();
   }
 
   Map<String, Value> inventory() {
@@ -55,7 +78,7 @@ public final class HostVars {
   /** Replaces the inventory after tasks have changed it. */
   void inventory(Map<String, Value> changed) {
     inventory = changed;
-    version.incrementAndGet();
+    changed();
   }
 
   /** Registered results and variables set by tasks. */
@@ -65,7 +88,7 @@ public final class HostVars {
 
   public void set(String name, Value value) {
     set.put(name, value);
-    version.incrementAndGet();
+    changed();
   }
 
   /** Copies a variable that a task set to other hosts. */
@@ -96,7 +119,7 @@ public final class HostVars {
                         ? before.overriddenBy(after)
                         : other));
     facts = all;
-    version.incrementAndGet();
+    changed();
   }
 
   /** Gathers all facts unless they are gathered. */
@@ -106,7 +129,7 @@ public final class HostVars {
       factsGathered = true;
       factsExpired = false;
       changedSinceFacts = false;
-      version.incrementAndGet();
+      changed();
     }
   }
 
@@ -123,8 +146,10 @@ public final class HostVars {
    */
   public synchronized boolean expireFacts(boolean otherConnection) {
     factsExpired |= factsGathered && (changedSinceFacts || otherConnection);
-    factsGathered &= !factsExpired;
-    version.incrementAndGet();
+    if (factsExpired) {
+      factsGathered = false;
+      changed();
+    }
     return factsExpired;
   }
 
@@ -135,7 +160,7 @@ public final class HostVars {
   public synchronized void clearFacts() {
     facts = Map.of();
     factsGathered = false;
-    version.incrementAndGet();
+    changed();
   }
 
   /** Returns whether the condition of an include held when the include began; empty before. */
@@ -166,7 +191,10 @@ public final class HostVars {
   /** Sets whether a play that gathers facts has begun on this host. */
   public void factsDue(boolean due) {
     factsDue = due;
-    version.incrementAndGet();
+    // Facts that are due hide variables of the inventory with their names, and nothing else.
+    if (inventory.keySet().stream().anyMatch(isFact)) {
+      changed();
+    }
   }
 
   /** Returns whether the host has facts that are still to be gathered. */

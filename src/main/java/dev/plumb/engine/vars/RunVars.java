@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /** The variables of the whole run, and the magic variables. Any thread may call it. */
@@ -61,9 +62,18 @@ public final class RunVars {
   private final Set<String> setByTasks = ConcurrentHashMap.newKeySet();
 
   /** What {@link #varsOf} last returned for a host. Each host may read those of all others. */
-  private record Visible(int version, List<String> unset, Value.Entries variables) {}
+  private record Visible(int version, List<String> unset, Value.Entries variables) {
+    boolean isFor(int currentVersion, List<String> currentlyUnset) {
+      return version == currentVersion && unset.equals(currentlyUnset);
+    }
+  }
 
   private final Map<HostVars, Visible> visible = new ConcurrentHashMap<>();
+
+  private final AtomicInteger hostVarsVersion = new AtomicInteger();
+
+  /** What {@link #hostVars} last returned. */
+  private volatile Optional<Visible> allVisible = Optional.empty();
 
   /** With those of included roles, by the place of the play. */
   private final Map<Place, Value.Entries> roleDefaults = new ConcurrentHashMap<>();
@@ -223,6 +233,7 @@ public final class RunVars {
     index = Index.of(changed);
     hosts.forEach(
         (name, host) -> host.inventory(changed.vars().getOrDefault(name, implicitVars(name))));
+    hostVarsVersion.incrementAndGet();
   }
 
   private static Value groups(Inventory inventory) {
@@ -274,7 +285,13 @@ public final class RunVars {
   /** Returns the variables of a host. */
   public synchronized HostVars host(HostName name) {
     return hosts.computeIfAbsent(
-        name, host -> new HostVars(host, inventory.vars().getOrDefault(host, implicitVars(host))));
+        name,
+        host ->
+            new HostVars(
+                host,
+                inventory.vars().getOrDefault(host, implicitVars(host)),
+                this::isFact,
+                hostVarsVersion));
   }
 
   /** The variables of a host that is not in the inventory, for delegation. */
@@ -360,7 +377,27 @@ public final class RunVars {
   /** Most uses need one host, so building all of them would make a loop over hosts quadratic. */
   private Value hostVars(Predicate<String> notYetSet) {
     List<String> unset = unset(notYetSet);
-    return Value.lazyMap(index.hostNames(), name -> varsOf(host(new HostName(name)), unset));
+    int version = hostVarsVersion();
+    Visible last = allVisible.orElse(null);
+    if (last == null || !last.isFor(version, unset)) {
+      last =
+          new Visible(
+              version,
+              unset,
+              Value.lazyMap(index.hostNames(), name -> varsOf(host(new HostName(name)), unset)));
+      allVisible = Optional.of(last);
+    }
+    return last.variables();
+  }
+
+  /** Returns a number that grows after each change of {@code hostvars}. */
+  public int hostVarsVersion() {
+    return hostVarsVersion.get();
+  }
+
+  /** Returns whether {@code hostvars} has variables that tasks will set but have not set yet. */
+  boolean awaitsVariables(Predicate<String> notYetSet) {
+    return !unset(notYetSet).isEmpty();
   }
 
   /** Returns the variables of a host that tasks of other hosts see. */
@@ -376,7 +413,7 @@ public final class RunVars {
     // Read before the variables, so that a change meanwhile outdates the result.
     int version = host.version();
     Visible last = visible.get(host);
-    if (last == null || last.version() != version || !last.unset().equals(unset)) {
+    if (last == null || !last.isFor(version, unset)) {
       last = new Visible(version, unset, collect(host, unset));
       visible.put(host, last);
     }
