@@ -12,6 +12,7 @@ import dev.plumb.jinja.python.PyOperators;
 import dev.plumb.jinja.python.PyTuple;
 import dev.plumb.jinja.syntax.Expr;
 import dev.plumb.jinja.syntax.SyntaxOptions;
+import dev.plumb.value.UnknownValueException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -60,6 +61,38 @@ final class ExpressionEvaluator {
 
   boolean holds(Expr condition, LocalVariables variables) {
     return with(condition, variables, Py::truth);
+  }
+
+  /** Evaluates a task's condition. An unknown operand does not matter if the other one decides. */
+  Object condition(Expr expression, LocalVariables variables) {
+    try {
+      return evaluate(expression, variables);
+    } catch (UnknownValueException e) {
+      return truth(expression, variables).orElseThrow(() -> e);
+    }
+  }
+
+  /** Returns the truth of a condition in three-valued logic. */
+  private Optional<Boolean> truth(Expr condition, LocalVariables variables) {
+    if (condition instanceof Expr.Not(Expr of)) {
+      return truth(of, variables).map(holds -> !holds);
+    }
+    if (condition instanceof Expr.Binary(String operator, Expr left, Expr right)
+        && (operator.equals("and") || operator.equals("or"))) {
+      Optional<Boolean> decisive = Optional.of(operator.equals("or"));
+      Optional<Boolean> first = truth(left, variables);
+      if (first.equals(decisive)) {
+        return first;
+      }
+      Optional<Boolean> second = truth(right, variables);
+      return first.isPresent() || second.equals(decisive) ? second : Optional.empty();
+    }
+    try {
+      return Optional.of(holds(condition, variables));
+    } catch (UnknownValueException | PyError _) {
+      // An apply may not reach the operand that has the error.
+      return Optional.empty();
+    }
   }
 
   PyError placed(PyError error, Expr expression) {

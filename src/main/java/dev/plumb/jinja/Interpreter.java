@@ -80,11 +80,16 @@ public final class Interpreter {
   }
 
   /** Returns the value of an expression in a condition, which may be a {@link PyError}. */
-  public static Object condition(LoadedTemplate template, InterpreterHost host) {
+  public static Object condition(LoadedTemplate template, InterpreterHost host, boolean onlyTruth) {
     Expr expression = ((Statement.Print) template.tree().body().getFirst()).value();
     ExpressionEvaluator evaluator = new ExpressionEvaluator(template, host, true);
+    LocalVariables variables = new LocalVariables(host::variable);
     return captured(
-        out -> out.add(evaluator.evaluate(expression, new LocalVariables(host::variable))));
+        out ->
+            out.add(
+                onlyTruth
+                    ? evaluator.condition(expression, variables)
+                    : evaluator.evaluate(expression, variables)));
   }
 
   private static Object captured(Consumer<NativeOutput> work) {

@@ -45,7 +45,7 @@ final class JinjaConditions {
   }
 
   boolean holds(Value.Text condition, boolean assertion) {
-    Object result = condition.text().isBlank() ? true : evaluate(condition);
+    Object result = condition.text().isBlank() ? true : evaluate(condition, true);
     if (assertion && isTemplate(condition.text()) && result instanceof List<?> conditions) {
       return conditions.stream()
           .allMatch(each -> Py.truth(each instanceof String text ? indirect(text) : each));
@@ -53,7 +53,14 @@ final class JinjaConditions {
     return Py.truth(result);
   }
 
-  Object evaluate(Value.Text condition) {
+  Object evaluate(Value.Text expression) {
+    return evaluate(expression, false);
+  }
+
+  /**
+   * @param onlyTruth whether a boolean may stand in for a value that a check does not know
+   */
+  private Object evaluate(Value.Text condition, boolean onlyTruth) {
     if (isTemplate(condition.text())) {
       Object result = render(condition.text().strip(), condition);
       return result instanceof String text ? indirect(text) : result;
@@ -77,7 +84,8 @@ final class JinjaConditions {
             .load(
                 new TemplateSource(code, TemplateSource.Kind.EXPRESSION, condition.place()),
                 SyntaxOptions.DEFAULT),
-        new JinjaHost(inserted.isEmpty() ? variables : variables.with(inserted::get, List.of())));
+        new JinjaHost(inserted.isEmpty() ? variables : variables.with(inserted::get, List.of())),
+        onlyTruth);
   }
 
   private Object render(String template, Value.Text condition) {

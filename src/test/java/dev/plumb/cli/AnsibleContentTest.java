@@ -73,6 +73,42 @@ class AnsibleContentTest {
   }
 
   @Test
+  void givesTheModeToDirectoriesWhenItCopiesOneOfTheHost() {
+    project.write("from/sub/file", "text");
+    String copy =
+        """
+        - copy: {src: DIR/from, dest: DIR/new, remote_src: true, mode: "0710", directory_mode: "0701"}
+        """;
+    applies(
+        (copy
+                + copy
+                + """
+                  register: again
+                - {stat: {path: "DIR/{{ item }}"}, loop: [new, new/from, from/sub, new/from/sub, from/sub/file, new/from/sub/file], register: found}
+                - assert:
+                    that: [again is not changed, "modes[:2] == ['0710', '0710']", "modes[2] == modes[3]", "modes[4] == modes[5]"]
+                  vars:
+                    modes: "{{ found.results | map(attribute='stat.mode') }}"
+                """)
+            .replace("DIR", project.path("")));
+  }
+
+  @Test
+  void skipsInACheckWhatNoResultOfACommandCanSelect() {
+    String tasks =
+        """
+        - {command: "true", changed_when: false, register: found}
+        - {fail: {msg: reached}, when: "found.rc == 0 and (false or wanted)"}
+        - {fail: {msg: reached}, when: "not (found.stdout or not wanted)"}
+        """;
+
+    assertThat(project.run("check", tasks, "--ansible", "-e", "{wanted: false}"))
+        .as(project::output)
+        .isZero();
+    assertThat(project.run("check", tasks, "--ansible", "-e", "{wanted: true}")).isEqualTo(2);
+  }
+
+  @Test
   void writesAKeyThatIsListedTwiceOnce() {
     applies(
         """

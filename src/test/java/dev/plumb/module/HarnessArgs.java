@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.SourceText;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileSource;
 import dev.plumb.value.FileTree;
@@ -22,6 +24,7 @@ final class HarnessArgs<S extends Record> {
   private final ArgReader<S> reader;
   private final Map<String, Content> files = new HashMap<>();
   private final Map<String, FileTree> folders = new HashMap<>();
+  private Place place = Place.NONE;
 
   HarnessArgs(PlumbModule<S, ?> module) {
     this.module = module;
@@ -37,7 +40,11 @@ final class HarnessArgs<S extends Record> {
   }
 
   S read(String yaml) {
-    return reader.read(TestValues.yaml(yaml), Place.NONE, context());
+    return reader.read(TestValues.yaml(yaml), place, context());
+  }
+
+  void inAnsibleContent() {
+    place = Place.of(new SourceText("site.yml", "").in(Language.JINJA2), 1, 1);
   }
 
   void rejects(String yaml, String... problems) {

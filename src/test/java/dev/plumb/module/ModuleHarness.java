@@ -53,6 +53,12 @@ public final class ModuleHarness<S extends Record, T> {
     return this;
   }
 
+  /** Reads arguments as those of a task in Ansible content. */
+  public ModuleHarness<S, T> inAnsibleContent() {
+    args.inAnsibleContent();
+    return this;
+  }
+
   /** A folder that arguments may name; any other name gives an empty one. */
   public ModuleHarness<S, T> withFolder(FileTree folder) {
     args.withFolder(folder);

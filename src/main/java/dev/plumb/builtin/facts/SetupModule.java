@@ -1,5 +1,6 @@
 package dev.plumb.builtin.facts;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -50,7 +51,8 @@ public final class SetupModule implements ReadOnlyModule<SetupModule.Spec, HostF
           @Arg(
               doc = "The time that file systems and LVM have to answer. Default: 10 seconds.",
               example = "30")
-          Optional<Duration> gatherTimeout) {
+          Optional<Duration> gatherTimeout,
+      @Canonical.Added Language language) {
 
     boolean includes(String fact) {
       return filter.isEmpty()
@@ -123,6 +125,9 @@ public final class SetupModule implements ReadOnlyModule<SetupModule.Spec, HostF
 
   private static Map<String, Value> kept(Spec spec, HostFacts state) {
     Map<String, Value> kept = new LinkedHashMap<>(state.facts());
+    if (spec.language() == Language.JINJA2) {
+      VirtualizationNames.useAnsibles(kept);
+    }
     kept.keySet().removeIf(name -> !spec.includes(name));
     return kept;
   }

@@ -2,6 +2,7 @@ package dev.plumb.builtin.file;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileProblems;
@@ -45,10 +46,29 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
     return spec.access()
         .mode()
         .flatMap(ModeChange.Copied::change)
+        .filter(_ -> spec.language() != Language.JINJA2)
         .filter(
             mode ->
-                spec.directoryMode().isPresent()
+                directoryMode().isPresent()
                     || (mode.applyTo(Permissions.NEW_FOLDER, true).bits() & 0111) == 0);
+  }
+
+  /** In Ansible, the directories of the copy have the modes of the source. */
+  private Optional<ModeChange> directoryMode() {
+    return spec.directoryMode().filter(_ -> spec.language() != Language.JINJA2);
+  }
+
+  /**
+   * Returns the changes of a new {@code dest} around the copy. Ansible's first run gives it the
+   * owner and the mode, and its second run gives the mode to the copy.
+   */
+  private List<Change> changesAround(CopyFound found, FileEntry.Present created) {
+    return spec.language() == Language.JINJA2
+            && !source.contents()
+            && !spec.dest().folder()
+            && found.at().entry() instanceof FileEntry.Missing
+        ? spec.access().ofSource(Permissions.NEW_FOLDER).changes(spec.dest().path(), created)
+        : List.of();
   }
 
   /** Returns the resulting digits, unless they depend on the earlier mode. */
@@ -71,7 +91,7 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
                 "mode", mode,
                 "file_mode", fileMode().map(ModeChange::text).orElse(""),
                 "file_bits", fileMode().flatMap(HostTree::bits).orElse(""),
-                "directory_mode", spec.directoryMode().map(ModeChange::text).orElse("")))
+                "directory_mode", directoryMode().map(ModeChange::text).orElse("")))
         .withTimeout(LIMIT);
   }
 
@@ -99,8 +119,8 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
     boolean isNew = copy.entry() instanceof FileEntry.Missing;
     Permissions mode =
         new Permissions(
-            fileMode().isPresent() || spec.directoryMode().isPresent()
-                ? spec.directoryMode().filter(_ -> isNew)
+            fileMode().isPresent() || directoryMode().isPresent()
+                ? directoryMode().filter(_ -> isNew)
                 : spec.access().ofSource(Permissions.NEW_FOLDER).mode(),
             Optional.empty(),
             Optional.empty());
@@ -122,6 +142,7 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
     if (copy.entry() instanceof FileEntry.Present) {
       changes.addAll(mode.changes(root(), now));
     }
+    changes.addAll(changesAround(found, now));
     TargetFile then = new TargetFile(mode.appliedTo(now), copy.folder(), copy.digest());
     return Plan.of(
         changes,

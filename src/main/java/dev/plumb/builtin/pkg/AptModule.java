@@ -123,8 +123,24 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
   @Override
   public Map<String, Value> result(AptSpec spec, AptState state, List<Exec> ran) {
     Map<String, Value> result = output(ran);
-    result.put("cache_updated", Value.bool(spec.updateCache() && !ran.isEmpty()));
+    boolean same = keepsLists(spec, state, ran);
+    result.put("cache_updated", Value.bool(spec.updateCache() && !ran.isEmpty() && !same));
+    if (same) {
+      result.put("changed", Value.bool(false));
+    }
     return result;
+  }
+
+  /** Returns whether a task that only updates found package lists, and fetched no newer ones. */
+  static boolean keepsLists(AptSpec spec, AptState state, List<Exec> ran) {
+    return spec.comparesLists()
+        && state instanceof AptState.Packages seen
+        && seen.listsAge().isPresent()
+        && ran.stream()
+            .noneMatch(
+                ending ->
+                    ending instanceof Exec.Exited exited
+                        && exited.out().lines().anyMatch(line -> line.startsWith("Get:")));
   }
 
   /** Returns what the steps of a task printed, as a part of its result. */
@@ -162,7 +178,7 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
   }
 
   private static Plan<AptState> planSeen(AptSpec spec, AptState.Packages seen) {
-    if (spec.packages().isEmpty() && spec.updateCache() && !spec.limitsListsAge()) {
+    if (spec.onlyUpdates()) {
       return new Plan.Action<>(
           List.of(lists("as they are", AptSteps.update(spec))), Plan.CheckVerdict.CHANGES);
     }

@@ -3,6 +3,7 @@ package dev.plumb.builtin.pkg;
 import static java.util.stream.Collectors.joining;
 
 import dev.plumb.builtin.pkg.AptState.Removal;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -21,7 +22,8 @@ final class AptProbe {
 
   private static final ShellScript QUERY = ShellScript.of(AptProbe.class, "apt-probe-query.sh");
 
-  private static final String QUERY_TO_REMOVE = QUERY.text().replace("SEARCH", ":");
+  private static final String QUERY_TO_REMOVE =
+      QUERY.text().replace("SEARCH", ":").replace("VIRTUAL", ":");
 
   /** Also searches the package lists for what is to be installed, or for what provides it. */
   private static final String QUERY_TO_INSTALL =
@@ -38,6 +40,13 @@ final class AptProbe {
       }
       """
           + QUERY.text().replace("SEARCH", "search");
+
+  /** Ansible installs a real package even if an installed one provides its name. */
+  private static final String HAS_NO_CANDIDATE =
+      "! apt-cache policy -- \"$package\" 2>/dev/null | grep -q 'Candidate: [0-9]'";
+
+  /** Without lists, only the update of the task will show whether a package is real. */
+  private static final String HAS_LISTS = "ls /var/lib/apt/lists/*_Packages* >/dev/null 2>&1";
 
   /**
    * apt-get installs a package for all architectures under these names too; dpkg does not find it.
@@ -84,7 +93,10 @@ final class AptProbe {
 
   static Probe<AptState> of(AptSpec spec) {
     List<PackageRequest> asked = spec.packages();
-    String query = spec.state() == AptSpec.State.ABSENT ? QUERY_TO_REMOVE : QUERY_TO_INSTALL;
+    String query =
+        spec.state() == AptSpec.State.ABSENT
+            ? QUERY_TO_REMOVE
+            : QUERY_TO_INSTALL.replace("VIRTUAL", isVirtual(spec));
     Probe<List<Optional<Map<String, PackageState>>>> packages =
         Probe.all(
             asked.stream()
@@ -101,8 +113,18 @@ final class AptProbe {
             ? Probe.of(policy(asked, spec.defaultRelease()), AptProbe::candidates)
             : Probe.constant(Map.of());
     Probe<Optional<Duration>> age =
-        spec.limitsListsAge() ? listsAge() : Probe.constant(Optional.empty());
+        spec.limitsListsAge() || spec.comparesLists()
+            ? listsAge()
+            : Probe.constant(Optional.empty());
     return Probe.combine(packages, candidates, age, removal(spec), AptProbe::seen);
+  }
+
+  /** Returns the shell condition on which a provider stands in for a package. */
+  private static String isVirtual(AptSpec spec) {
+    if (spec.language() != Language.JINJA2) {
+      return ":";
+    }
+    return spec.updateCache() ? HAS_LISTS + " && " + HAS_NO_CANDIDATE : HAS_NO_CANDIDATE;
   }
 
   private static Probe<Removal> removal(AptSpec spec) {

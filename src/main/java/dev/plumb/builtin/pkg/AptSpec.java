@@ -1,5 +1,6 @@
 package dev.plumb.builtin.pkg;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.module.Arg;
 import dev.plumb.value.Canonical;
 import java.time.Duration;
@@ -85,7 +86,8 @@ record AptSpec(
         @Arg(
             doc =
                 "Whether to delete all downloaded packages. With \"name\": only if the task changes packages.")
-        boolean clean) {
+        boolean clean,
+    @Canonical.Added Language language) {
 
   enum State {
     PRESENT,
@@ -155,7 +157,8 @@ record AptSpec(
         false,
         overrides,
         Duration.ofMinutes(2),
-        false);
+        false,
+        Language.FREEMARKER);
   }
 
   /** Returns the options that decide which packages apt-get selects. */
@@ -187,6 +190,20 @@ record AptSpec(
 
   boolean upgrades() {
     return upgrade != Upgrade.NO && upgrade != Upgrade.FALSE;
+  }
+
+  /** Whether the task does nothing but update the package lists, however new they are. */
+  boolean onlyUpdates() {
+    return updateCache
+        && !limitsListsAge()
+        && packages().isEmpty()
+        && deb.isEmpty()
+        && AptUpgrade.verbs(this).isEmpty();
+  }
+
+  /** Whether an update that finds nothing new is no change, as in Ansible. */
+  boolean comparesLists() {
+    return language == Language.JINJA2 && onlyUpdates();
   }
 
   /** Whether the age of the package lists matters. */

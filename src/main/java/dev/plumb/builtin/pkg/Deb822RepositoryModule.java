@@ -18,6 +18,7 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
@@ -59,8 +60,10 @@ public final class Deb822RepositoryModule
       Checks checks,
       @Arg(doc = "Whether the repository exists.", example = "absent", defaultValue = "present")
           Presence state,
-      @Arg(doc = "The mode of the file.", example = "'0644'", defaultValue = "0644")
-          FileMode mode) {
+      @Arg(doc = "The mode of the file.", example = "'0644'", defaultValue = "0644") FileMode mode,
+      @Canonical.Added
+          @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb needs no Python.")
+          boolean installPythonDebian) {
 
     /** The arguments about how apt checks the repository, by the fields that they set. */
     record Checks(

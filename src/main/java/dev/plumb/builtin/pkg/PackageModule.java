@@ -2,6 +2,7 @@ package dev.plumb.builtin.pkg;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Findings;
 import dev.plumb.module.Footprint;
@@ -118,7 +119,8 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
               example = "300")
           Optional<Duration> lockTimeout,
       @Canonical.Added AptOverrides overrides,
-      @Canonical.Added ManagerOptions options) {
+      @Canonical.Added ManagerOptions options,
+      @Canonical.Added Language language) {
 
     Spec {
       name =
@@ -165,7 +167,8 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
           allowDowngrade,
           overrides,
           lockTimeout.orElse(Duration.ofMinutes(2)),
-          false);
+          false,
+          language);
     }
   }
 
@@ -381,6 +384,22 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
                 "packages",
                 changes.stream().map(Change::property).filter(spec.names()::contains).toList())
             .map());
+    if (keepsLists(spec, after, ran)) {
+      result.put("changed", Value.bool(false));
+    }
     return result;
+  }
+
+  /** Returns whether Ansible counts a task that only updates the package lists as no change. */
+  private static boolean keepsLists(Spec spec, Found found, List<Exec> ran) {
+    if (spec.language() != Language.JINJA2 || !spec.updateCache() || !spec.names().isEmpty()) {
+      return false;
+    }
+    return switch (found) {
+      case Found.Debian(AptState.Packages state) -> AptModule.keepsLists(spec.apt(), state, ran);
+      case Found.Other(PackageManager manager, _) ->
+          manager == PackageManager.DNF || manager == PackageManager.YUM;
+      case Found.Debian _, Found.NoManager _ -> false;
+    };
   }
 }

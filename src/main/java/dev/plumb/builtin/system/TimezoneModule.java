@@ -2,6 +2,7 @@ package dev.plumb.builtin.system;
 
 import dev.plumb.change.Plan;
 import dev.plumb.change.Property;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Arg;
@@ -14,6 +15,7 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.RemotePath;
 import java.util.List;
@@ -26,6 +28,7 @@ public final class TimezoneModule
 
   private static final RemotePath LINK = RemotePath.of("/etc/localtime");
   private static final RemotePath FILE = RemotePath.of("/etc/timezone");
+  private static final RemotePath ADJTIME = RemotePath.of("/etc/adjtime");
   private static final String ZONES = "/usr/share/zoneinfo/";
 
   private static final String QUERY =
@@ -35,19 +38,36 @@ public final class TimezoneModule
       exec readlink /etc/localtime
       """;
 
-  record Spec(@Arg(doc = "The time zone.", example = "Europe/Berlin") String name) {
+  enum Clock {
+    LOCAL,
+    UTC
+  }
+
+  record Spec(
+      @Arg(doc = "The time zone.", example = "Europe/Berlin") Optional<String> name,
+      @Canonical.Added
+          @Arg(doc = "The time that the hardware clock keeps.", example = "UTC", aliases = "rtc")
+          Optional<Clock> hwclock,
+      @Canonical.Added Language language) {
     Spec {
-      if (!name.matches("[A-Za-z0-9+_-]+(/[A-Za-z0-9+_-]+)*")) {
+      if (name.isEmpty() && hwclock.isEmpty()) {
+        throw new IllegalArgumentException("must have \"name\" or \"hwclock\"");
+      }
+      if (name.isPresent() && !name.get().matches("[A-Za-z0-9+_-]+(/[A-Za-z0-9+_-]+)*")) {
         throw new IllegalArgumentException(
-            "must have a \"name\" such as \"Europe/Berlin\", but was given \"" + name + "\"");
+            "must have a \"name\" such as \"Europe/Berlin\", but was given \"" + name.get() + "\"");
       }
     }
   }
 
   /**
    * @param isKnown whether the host has the file of the requested zone
+   * @param hasTimedated whether systemd runs and has timedatectl
    */
-  record State(String running, String persisted, boolean isKnown) {}
+  record State(
+      String running, String persisted, boolean isKnown, Clock clock, boolean hasTimedated) {}
+
+  private record Zone(String running, String persisted, boolean isKnown) {}
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -61,42 +81,82 @@ public final class TimezoneModule
 
   @Override
   public Footprint footprint(Spec spec) {
-    return Footprint.NONE
-        .with(ResourceUse.of(Resource.of("time zone"), true).with("name", spec.name()))
-        .affects(LINK)
-        .affects(FILE);
+    Footprint all = Footprint.NONE;
+    if (spec.name().isPresent()) {
+      all =
+          all.with(ResourceUse.of(Resource.of("time zone"), true).with("name", spec.name().get()))
+              .affects(LINK)
+              .affects(FILE);
+    }
+    return spec.hwclock().isPresent() ? all.affects(ADJTIME) : all;
   }
 
   @Override
   public Probe<State> probe(Spec spec) {
+    Probe<Zone> zone =
+        Probe.combine(
+            Probe.output(Command.shell(QUERY)).map(link -> link.replaceFirst(".*/zoneinfo/", "")),
+            TextFile.probe(FILE).map(file -> file.text().strip()),
+            spec.name()
+                .map(name -> Probe.holds(Command.of("test", "-f", ZONES + name)))
+                .orElse(Probe.constant(true)),
+            Zone::new);
     return Probe.combine(
-        Probe.output(Command.shell(QUERY)).map(link -> link.replaceFirst(".*/zoneinfo/", "")),
-        TextFile.probe(FILE).map(file -> file.text().strip()),
-        Probe.holds(Command.of("test", "-f", ZONES + spec.name())),
-        State::new);
+        zone,
+        spec.hwclock().isPresent()
+            ? TextFile.probe(ADJTIME)
+                .map(
+                    file -> file.text().lines().anyMatch("LOCAL"::equals) ? Clock.LOCAL : Clock.UTC)
+            : Probe.constant(Clock.UTC),
+        Probe.holds(
+            Command.shell(
+                "# timedatectl\n[ -d /run/systemd/system ] && command -v timedatectl >/dev/null || exit 1")),
+        (found, clock, timedated) ->
+            new State(found.running(), found.persisted(), found.isKnown(), clock, timedated));
   }
 
   @Override
   public List<ChangedPath> targets(Spec spec) {
-    return List.of(ChangedPath.of(FILE));
+    return spec.name().isPresent() ? List.of(ChangedPath.of(FILE)) : List.of();
   }
 
   @Override
   public Plan<State> plan(Spec spec, State state) {
+    String name = spec.name().orElse(state.running());
     if (!state.isKnown()) {
       return Plan.blocked(
           "Unknown time zone",
           "The host has no file %s. Check the name, and install the package tzdata."
-              .formatted(ZONES + spec.name()));
+              .formatted(ZONES + name));
     }
+    // Ansible leaves the work to timedatectl, which makes a relative link and nothing else.
+    boolean linkOnly = spec.language() == Language.JINJA2 && state.hasTimedated();
+    Clock clock = spec.hwclock().orElse(state.clock());
     return Plan.converge(
         state,
-        new State(spec.name(), spec.name(), true),
+        new State(
+            name,
+            spec.name().filter(_ -> !linkOnly).orElse(state.persisted()),
+            true,
+            clock,
+            state.hasTimedated()),
         Property.of(
-            "time zone", State::running, FileCommands.link(ZONES + spec.name(), LINK, false)),
+            "time zone",
+            State::running,
+            FileCommands.link((linkOnly ? ".." : "") + ZONES + name, LINK, false)),
         Property.of(
             "/etc/timezone",
             State::persisted,
-            Step.Write.of(FILE, Content.utf8(spec.name() + "\n"), Optional.empty())));
+            Step.Write.of(FILE, Content.utf8(name + "\n"), Optional.empty())),
+        Property.of(
+            "hardware clock",
+            found -> found.clock() == Clock.LOCAL ? "local" : "UTC",
+            new Step.Run(setClock(clock == Clock.LOCAL, state.hasTimedated()))));
+  }
+
+  private static Command setClock(boolean local, boolean hasTimedated) {
+    return hasTimedated
+        ? Command.of("timedatectl", "set-local-rtc", local ? "yes" : "no")
+        : Command.of("hwclock", "--systohc", local ? "--localtime" : "--utc");
   }
 }

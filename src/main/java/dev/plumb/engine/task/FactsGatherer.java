@@ -125,7 +125,8 @@ public final class FactsGatherer implements RunVars.FactsSource {
 
   private <S extends Record, T> Map<String, Value> facts(
       TaskModule<S, T> gatherer, HostVars host, Play play) {
-    S spec = spec(gatherer);
+    // The language of the play decides some names; the probe is the same.
+    S spec = spec(gatherer, play.place());
     return switch (sessions
         .forFacts(host.host(), play)
         .query(Cause.FACTS, RunAs.LOGIN, gatherer.probe(spec))) {
@@ -137,10 +138,10 @@ public final class FactsGatherer implements RunVars.FactsSource {
   }
 
   private static <S extends Record, T> Probe<T> probe(TaskModule<S, T> gatherer) {
-    return gatherer.probe(spec(gatherer));
+    return gatherer.probe(spec(gatherer, Place.NONE));
   }
 
-  private static <S extends Record> S spec(TaskModule<S, ?> gatherer) {
-    return gatherer.argReader().read(Value.map(Map.of()), Place.NONE, UnrenderedArgs.INSTANCE);
+  private static <S extends Record> S spec(TaskModule<S, ?> gatherer, Place place) {
+    return gatherer.argReader().read(Value.map(Map.of()), place, UnrenderedArgs.INSTANCE);
   }
 }

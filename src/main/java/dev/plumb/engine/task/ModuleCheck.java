@@ -12,10 +12,12 @@ import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.predict.Reasons;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.session.HostSession;
+import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -140,6 +142,9 @@ final class ModuleCheck<S extends Record, T> {
                   () ->
                       withResult(
                           recordPending(impact, true, onPendingContent), state, needed.expected()));
+      case Plan.Action<T>(_, var verdict)
+          when verdict == Plan.CheckVerdict.CHANGES && reportsNoChange(state) ->
+          onHost.inSync(state, List.of());
       case Plan.Action<T>(_, var verdict) ->
           verdict == Plan.CheckVerdict.UNKNOWN
               ? Outcome.unknown("not run in a check")
@@ -169,6 +174,13 @@ final class ModuleCheck<S extends Record, T> {
               ? unknownBecause(Reasons.of(reason), List.of())
               : Outcome.refused(reason);
     };
+  }
+
+  /** In Ansible content, the result of an action decides whether it counts as a change. */
+  private boolean reportsNoChange(T state) {
+    return call.instance().task().isAnsible()
+        && !(module instanceof OpaqueModule)
+        && Value.bool(false).equals(onHost.result(state, List.of()).get("changed"));
   }
 
   /** In an apply, later tasks of Ansible content read the result of a task that only checks. */

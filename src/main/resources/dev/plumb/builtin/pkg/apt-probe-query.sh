@@ -21,7 +21,7 @@ for package; do
     fi
     needle=,${package%%:*},
     case $provided in
-      *"$needle"*) record="up $tab" ;;
+      *"$needle"*) if VIRTUAL; then record="up $tab"; fi ;;
       *) SEARCH ;;
     esac ;;
   esac

@@ -191,6 +191,30 @@ class SetupModuleTest {
   }
 
   @Test
+  void namesVirtualizationAsAnsibleDoesInItsContent() {
+    setup.inAnsibleContent();
+
+    Map.of(
+            "systemd-nspawn",
+            "container",
+            "vmware",
+            "VMware",
+            "amazon",
+            "kvm",
+            "lxc",
+            "lxc",
+            "none",
+            "NA")
+        .forEach(
+            (detected, name) ->
+                assertThat(facts("{}", HOST.replace("systemd-nspawn", detected)))
+                    .containsEntry("ansible_virtualization_type", Value.text(name)));
+    assertThat(facts("{}", HOST.replace("systemd-nspawn", "none\n\036hypervisors\nkvm")))
+        .containsEntry("ansible_virtualization_type", Value.text("kvm"))
+        .containsEntry("ansible_virtualization_role", Value.text("host"));
+  }
+
+  @Test
   void knowsSoftwareAndFileSystems() {
     assertThat(facts("{}", HOST))
         .containsEntry("ansible_virtualization_role", Value.text("guest"))

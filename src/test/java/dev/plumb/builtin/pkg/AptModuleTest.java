@@ -12,6 +12,7 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -170,6 +171,23 @@ class AptModuleTest {
     void alwaysUpdatesListsWithoutMaximumAge() {
       apt.plan("update_cache: true", new AptState.Packages(Map.of(), Map.of(), Optional.empty()))
           .acts(CheckVerdict.CHANGES, "package lists: as they are -> current\n" + UPDATE);
+    }
+
+    @Test
+    void countsAnUpdateInAnsibleContentOnlyIfTheListsChange() {
+      AptSpec own = apt.read("update_cache: true");
+      AptSpec spec = apt.inAnsibleContent().read("update_cache: true");
+      AptState lists = aged(V1, Duration.ofDays(1));
+      List<Exec> same = List.of(Exec.Exited.of(0, "Hit:1 http://mirror bookworm InRelease\n", ""));
+      List<Exec> newer = List.of(Exec.Exited.of(0, "Get:1 http://mirror bookworm InRelease\n", ""));
+      AptModule module = new AptModule();
+
+      assertThat(module.result(spec, lists, same))
+          .containsEntry("changed", Value.bool(false))
+          .containsEntry("cache_updated", Value.bool(false));
+      assertThat(module.result(spec, lists, newer)).doesNotContainKey("changed");
+      assertThat(module.result(spec, seen("etcd", V1), List.of())).doesNotContainKey("changed");
+      assertThat(module.result(own, lists, same)).doesNotContainKey("changed");
     }
 
     @Test
@@ -381,6 +399,33 @@ class AptModuleTest {
 
       assertThat(questions.getFirst().mergeable()).isTrue();
       assertThat(questions.get(1).mergeable()).isFalse();
+    }
+
+    @Test
+    void installsRealPackagesOfAnsibleContentThatAnotherProvides(@TempDir Path programs)
+        throws Exception {
+      Map<String, String> scripts =
+          Map.of(
+              "dpkg-query", "case $2 in *Provides*) echo 'ii ,real (= 2), virtual' ;; esac",
+              "apt-cache",
+                  "case $3 in real) echo '  Candidate: 2' ;; *) echo '  Candidate: (none)' ;; esac");
+      for (var script : scripts.entrySet()) {
+        Files.setPosixFilePermissions(
+            Files.writeString(programs.resolve(script.getKey()), "#!/bin/sh\n" + script.getValue()),
+            PosixFilePermissions.fromString("rwx------"));
+      }
+
+      assertThat(query("real", programs)).isEqualTo(new PackageState.Provided());
+      apt.inAnsibleContent();
+      assertThat(query("real", programs)).isEqualTo(ABSENT);
+      assertThat(query("virtual", programs)).isEqualTo(new PackageState.Provided());
+    }
+
+    private PackageState query(String name, Path programs) throws Exception {
+      Command question = new AptModule().probe(apt.read("name: " + name)).questions().getFirst();
+      ProcessBuilder process = new ProcessBuilder(question.words());
+      process.environment().merge("PATH", programs.toString(), (path, own) -> own + ":" + path);
+      return read(new String(process.start().getInputStream().readAllBytes(), UTF_8));
     }
 
     @Test

@@ -31,7 +31,7 @@ class SystemSettingsTest {
   @Test
   void setsTheTimeZone() {
     timezone
-        .plan("name: Europe/Berlin", new TimezoneModule.State("Etc/UTC", "Etc/UTC", true))
+        .plan("name: Europe/Berlin", inUtc(true))
         .needs(
             """
             time zone: Etc/UTC -> Europe/Berlin
@@ -44,6 +44,44 @@ class SystemSettingsTest {
         "name: ../../x",
         "Invalid arguments: The module timezone must have a \"name\" such as \"Europe/Berlin\", but"
             + " was given \"../../x\".");
+  }
+
+  private static TimezoneModule.State inUtc(boolean hasTimedated) {
+    return new TimezoneModule.State(
+        "Etc/UTC", "Etc/UTC", true, TimezoneModule.Clock.UTC, hasTimedated);
+  }
+
+  @Test
+  void setsTheTimeZoneOfAnsibleContentAsTimedatectlDoes() {
+    timezone
+        .inAnsibleContent()
+        .plan("name: Europe/Berlin", inUtc(true))
+        .needs(
+            """
+            time zone: Etc/UTC -> Europe/Berlin
+              run ln -s ../usr/share/zoneinfo/Europe/Berlin /etc/localtime
+            """);
+    timezone
+        .plan("name: CET", inUtc(false))
+        .needs(
+            """
+            time zone: Etc/UTC -> CET
+              run ln -s /usr/share/zoneinfo/CET /etc/localtime
+            /etc/timezone: Etc/UTC -> CET
+              write /etc/timezone
+                |CET
+            """);
+  }
+
+  @Test
+  void setsTheTimeOfTheHardwareClock() {
+    timezone.plan("hwclock: UTC", inUtc(true)).isInSync();
+    timezone
+        .plan("rtc: local", inUtc(true))
+        .needs("hardware clock: UTC -> local\n  run timedatectl set-local-rtc yes");
+    timezone
+        .plan("{name: Etc/UTC, hwclock: local}", inUtc(false))
+        .needs("hardware clock: UTC -> local\n  run hwclock --systohc --localtime");
   }
 
   @Test

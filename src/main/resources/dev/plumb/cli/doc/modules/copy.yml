@@ -7,7 +7,7 @@ returns:
   src: The name of the source, or its path on the host.
 differences:
   - A replaced file keeps its access control list, extended attributes and SELinux label. In a directory that other users can write to, it keeps them only if its owner stays the same.
-  - "For a directory of the host, `mode` applies to its files if the task has `directory_mode` or the mode has no execute bit. Otherwise it applies to the top directory of the copy, as in Ansible."
+  - "For a directory of the host, `mode` applies to its files if the task has `directory_mode` or the mode has no execute bit. Otherwise it applies to the top directory of the copy, as it always does in Ansible content."
   - SELinux contexts and attributes can be set for single files only.
   - "`md5sum` is null for a file of 64 MiB or more."
   - "Copying a directory of the host into itself is refused, and so is `mode: preserve` for a `content`."

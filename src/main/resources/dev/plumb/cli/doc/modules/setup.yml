@@ -3,5 +3,5 @@ returns:
 differences:
   - Facts are gathered when the first one is used, so no play needs this task.
   - The interfaces of containers (`veth*`, `cali*`) and the `features` of interfaces are left out.
-  - "`virtualization_type` is the name that systemd-detect-virt prints. `lsb` comes from /etc/os-release."
+  - "`virtualization_type` is the name that systemd-detect-virt prints. In a play of Ansible content it is Ansible's name for that technology, but never a product such as `openstack` or `oVirt`. `lsb` comes from /etc/os-release."
   - Facts of the firmware come from /sys; without these files they are `NA`. `python.has_sslcontext` and `date_time.tz_dst` do not exist.
