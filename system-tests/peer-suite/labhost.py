@@ -40,7 +40,7 @@ find / -xdev -mindepth 2 \( -path /var/log/journal -o -path /var/cache/apt/archi
 # Where tests keep their files. A host on which nothing else has changed is used again, by the archive that this file names.
 REUSABLE = "/run/peer-reusable"
 SCRATCH = ("/root/peer-test", "/tmp/")
-CLEAR = "chattr -Rf -i /root/peer-test || :; rm -rf /root/peer-test /tmp/*; mkdir -m 700 /root/peer-test; touch /run/started"
+CLEAR = "chattr -Rf -i /root/peer-test 2>/dev/null || :; rm -rf /root/peer-test /tmp/*; mkdir -m 700 /root/peer-test; touch /run/started"
 
 NAMESPACE = "\nreadlink /proc/1/ns/net"
 
@@ -55,11 +55,13 @@ class LabHost:
     def __init__(self, lab, status):
         self.lab, self.status = lab, status
         self.reusable = None
+        self.last_program = None
 
     @classmethod
-    def first(cls, count, lab):
+    def first(cls, count, lab, release):
         for number in range(count):
-            subprocess.run([LAB, "--name", lab, "up", "--closed", f"node{number}"], check=True, stdout=subprocess.DEVNULL)
+            wanted = ["--release", str(release)] if release else []
+            subprocess.run([LAB, "--name", lab, "up", "--closed", *wanted, f"node{number}"], check=True, stdout=subprocess.DEVNULL)
         return [cls(lab, host) for host in json.loads(subprocess.check_output([LAB, "--name", lab, "status", "--json"]))["hosts"][:count]]
 
     def inventory(self):
@@ -68,15 +70,19 @@ class LabHost:
             " ansible_ssh_private_key_file={key} ansible_ssh_common_args='-o UserKnownHostsFile={known_hosts}'\n"
         ).format(**self.status)
 
-    def renew(self, setup, archive, directory):
+    def renew(self, setup, archive, directory, keep):
         """Sets the host up as a file of hosts/ describes, with a copy of a directory, which tests expect on both machines.
         Returns the file of its network namespace. The archive keeps the installed packages for the next host."""
-        if self.run(f"cat {REUSABLE} 2>/dev/null; rm -f {REUSABLE}").strip() != str(archive):
+        if self.run(f"cat {REUSABLE} 2>/dev/null; rm -f {REUSABLE}").strip() != str(archive) and not keep:
             self.replace(setup, archive)
         self.reusable = archive, (*SCRATCH, *setup.get("renewed", []))
         self.ssh("tar -xP", input=subprocess.check_output(["tar", "-cP", directory]))
         start = f"set -e\n(\n:\n{setup.get('start', '')}\n) >/dev/null </dev/null\n"
         return f"{self.process(self.run(start + CLEAR + NAMESPACE))}/ns/net"
+
+    def variables(self, setup):
+        """The variables of a file of hosts/, with those that only the host knows."""
+        return setup.get("variables", {}) | (json.loads(self.run(setup["host_variables"])) if "host_variables" in setup else {})
 
     def replace(self, setup, archive):
         subprocess.run([LAB, "--name", self.lab, "reset", self.status["name"]], check=True, capture_output=True)

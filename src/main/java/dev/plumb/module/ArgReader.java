@@ -31,7 +31,10 @@ public final class ArgReader<S extends Record> {
         protected Boolean computeValue(Class<?> type) {
           return type.isRecord()
               && Stream.of(type.getRecordComponents())
-                  .allMatch(component -> component.isAnnotationPresent(Arg.class));
+                  .allMatch(
+                      component ->
+                          component.isAnnotationPresent(Arg.class)
+                              || component.getType() == Language.class);
         }
       };
 

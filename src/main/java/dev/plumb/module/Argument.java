@@ -324,6 +324,10 @@ public final class Argument {
     if (unwrapped() == LocalDestination.class) {
       return asDeclared(List.of(context.destination(text(value))));
     }
+    if (unwrapped() == FileTree.class && raw.place().language() == Language.JINJA2) {
+      // Ansible's modules see only the host: the module gets the path, and no files.
+      return asDeclared(List.of(new FileTree(text(HostPaths.withHome(value, context)), List.of())));
+    }
     if (unwrapped() == FileTree.class) {
       return asDeclared(List.of(context.folder(text(value), arg.ignoreFile(), raw.place())));
     }

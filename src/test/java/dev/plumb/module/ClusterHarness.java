@@ -47,6 +47,12 @@ public final class ClusterHarness<S extends Record, T> {
     return module;
   }
 
+  /** Reads arguments as those of a task in Ansible content. */
+  public ClusterHarness<S, T> inAnsibleContent() {
+    args.inAnsibleContent();
+    return this;
+  }
+
   /** A file or template that arguments may name; any other name gives a text with that name. */
   public ClusterHarness<S, T> withFile(String name, Content content) {
     args.withFile(name, content);

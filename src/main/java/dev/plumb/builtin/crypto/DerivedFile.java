@@ -57,8 +57,13 @@ record DerivedFile(
    * What is on the host.
    *
    * @param missing an input that does not exist
+   * @param text what the file contains
    */
-  record Found(FileEntry file, Comparison content, Optional<RemotePath> missing) {}
+  record Found(FileEntry file, Comparison content, Optional<RemotePath> missing, String text) {
+    Found(FileEntry file, Comparison content, Optional<RemotePath> missing) {
+      this(file, content, missing, "");
+    }
+  }
 
   // Arguments: the file, then those it is made from.
   private static final String COMPARE =
@@ -69,6 +74,7 @@ record DerivedFile(
       is_file "$out" || { echo ABSENT; exit 0; }
       new=$(make | show) && [ "$new" ] || exit 2
       if old=$(show <"$out") && [ "$new" = "$old" ]; then echo SAME; else echo DIFFERENT; fi
+      cat <"$out"
       """;
 
   private static final String PLACE =
@@ -99,14 +105,14 @@ record DerivedFile(
                 Command.shell("# " + name + "\n" + FileErrors.EXISTS + functions + COMPARE, paths)),
             answer ->
                 answer.succeeded()
-                    ? Reading.of(answer.out().strip().split("\n"))
+                    ? Reading.of(answer.out().split("\n", 2))
                     : Reading.unreadable(
                         "openssl cannot make %s:\n    %s"
                             .formatted(options.path(), answer.err().strip()))),
         (file, words) ->
-            words.length == 2
-                ? new Found(file, Comparison.ABSENT, Optional.of(RemotePath.of(words[1])))
-                : new Found(file, Comparison.valueOf(words[0]), Optional.empty()));
+            words[0].equals("MISSING")
+                ? new Found(file, Comparison.ABSENT, Optional.of(RemotePath.of(words[1].strip())))
+                : new Found(file, Comparison.valueOf(words[0]), Optional.empty(), words[1]));
   }
 
   private Command with(Command command) {
@@ -132,7 +138,9 @@ record DerivedFile(
       return Plan.blocked(
           FileProblems.missingFile(found.missing().get(), "Create it in an earlier task."));
     }
-    Found after = new Found(options.access().appliedTo(file), Comparison.SAME, Optional.empty());
+    Found after =
+        new Found(
+            options.access().appliedTo(file), Comparison.SAME, Optional.empty(), found.text());
     if (found.content() == Comparison.SAME && !force) {
       return Plan.of(options.access().changes(options.path(), file), after);
     }

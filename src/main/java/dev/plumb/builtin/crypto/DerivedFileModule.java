@@ -18,6 +18,9 @@ interface DerivedFileModule<S extends Record>
 
   DerivedFile file(S spec);
 
+  /** Returns the keys of the result that come from the content, which is empty without a file. */
+  Map<String, Value> describe(S spec, String content);
+
   @Override
   default Footprint footprint(S spec) {
     DerivedFile file = file(spec);
@@ -49,6 +52,7 @@ interface DerivedFileModule<S extends Record>
     file.inputs().stream()
         .findFirst()
         .ifPresent(input -> result.put(file.source(), Value.text(input.value())));
+    result.putAll(describe(spec, found.text()));
     return result;
   }
 }

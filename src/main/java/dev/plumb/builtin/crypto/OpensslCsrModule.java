@@ -1,5 +1,6 @@
 package dev.plumb.builtin.crypto;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.LabelledModule;
@@ -8,15 +9,17 @@ import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
+import dev.plumb.value.Value;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Creates a request for a certificate. */
@@ -101,6 +104,10 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
           List<String> nameConstraintsExcluded,
       @Canonical.Added @Arg(doc = "Whether software must know these constraints.")
           boolean nameConstraintsCritical,
+      @Canonical.Added FurtherParts further,
+      @Canonical.Added CsrReferences references,
+      @Canonical.Added @Arg(doc = "Whether the result has the request.") boolean returnContent,
+      @Canonical.Added Language language,
       @Canonical.Added CryptoBackend backend,
       Permissions access,
       WriteOptions write,
@@ -114,8 +121,12 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
       if (!digest.matches("\\w+")) {
         throw new IllegalArgumentException("must have the name of a \"digest\"");
       }
+      if (createSubjectKeyIdentifier && references.subjectKeyIdentifier().isPresent()) {
+        throw new IllegalArgumentException(
+            "must have either \"subject_key_identifier\" or \"create_subject_key_identifier\", not both");
+      }
+      new OpensslConfig().name("dn", further.after(subject));
       if (Stream.of(
-              subject.all().values(),
               subjectAltName,
               keyUsage,
               extendedKeyUsage,
@@ -127,60 +138,88 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
       }
     }
 
+    List<Map.Entry<String, String>> distinguishedName() {
+      return further.after(subject);
+    }
+
     /** The configuration of openssl. */
     String configuration() {
-      StringBuilder text =
-          new StringBuilder(
-              "[req]\nprompt = no\nutf8 = yes\nstring_mask = utf8only\ndistinguished_name = dn\n");
-      StringBuilder extensions = new StringBuilder();
+      OpensslConfig config = new OpensslConfig();
+      config.name("dn", distinguishedName());
       List<String> names =
           subjectAltName.isEmpty() && useCommonNameForSan
-              ? subject.commonName().map(name -> "DNS:" + name).stream().toList()
+              ? distinguishedName().stream()
+                  .filter(part -> part.getKey().matches("CN|commonName"))
+                  .limit(1)
+                  .map(part -> "DNS:" + part.getValue())
+                  .toList()
               : subjectAltName;
-      add(extensions, "subjectAltName", subjectAltNameCritical, names);
-      add(extensions, "keyUsage", keyUsageCritical, keyUsage);
-      add(extensions, "extendedKeyUsage", extendedKeyUsageCritical, extendedKeyUsage);
-      add(
-          extensions,
+      config.extension("subjectAltName", subjectAltNameCritical, config.generalNames(names));
+      config.extension("keyUsage", keyUsageCritical, keyUsage);
+      config.extension("extendedKeyUsage", extendedKeyUsageCritical, extendedKeyUsage);
+      config.extension(
           "tlsfeature",
           ocspMustStapleCritical,
           ocspMustStaple ? List.of("status_request") : List.of());
-      add(
-          extensions,
+      config.extension(
           "subjectKeyIdentifier",
           false,
-          createSubjectKeyIdentifier ? List.of("hash") : List.of());
-      add(
-          extensions,
+          createSubjectKeyIdentifier
+              ? List.of("hash")
+              : references.subjectKeyIdentifier().stream().toList());
+      config.extension(
           "nameConstraints",
           nameConstraintsCritical,
           Stream.concat(
-                  nameConstraintsPermitted.stream().map(name -> "permitted;" + name),
-                  nameConstraintsExcluded.stream().map(name -> "excluded;" + name))
+                  nameConstraintsPermitted.stream()
+                      .map(name -> "permitted;" + OpensslConfig.withNetmask(name)),
+                  nameConstraintsExcluded.stream()
+                      .map(name -> "excluded;" + OpensslConfig.withNetmask(name)))
               .toList());
-      add(extensions, "basicConstraints", basicConstraintsCritical, basicConstraints);
-      if (!extensions.isEmpty()) {
-        text.append("req_extensions = extensions\n");
+      config.extension("basicConstraints", basicConstraintsCritical, basicConstraints);
+      references.addTo(config);
+      return config.forRequest();
+    }
+  }
+
+  /** The parts of the name that have no argument of their own. */
+  record FurtherParts(
+      @Arg(
+              doc = "Further parts of the name; a list repeats a part.",
+              example = "{OU: [Operations, Web], title: Proxy}")
+          Map<String, Value> subject,
+      @Arg(doc = "As subject, in an order that counts.", example = "[{DC: example}, {CN: web}]")
+          List<Map<String, Value>> subjectOrdered) {
+    FurtherParts {
+      if (!subject.isEmpty() && !subjectOrdered.isEmpty()) {
+        throw new IllegalArgumentException(
+            "must have either \"subject\" or \"subject_ordered\", not both");
       }
-      text.append("[dn]\n");
-      subject.all().forEach((key, value) -> text.append(key + " = " + escaped(value) + "\n"));
-      return text + "[extensions]\n" + extensions;
     }
 
-    private static void add(
-        StringBuilder extensions, String name, boolean critical, List<String> values) {
-      if (!values.isEmpty()) {
-        extensions.append(
-            "%s = %s%s\n"
-                .formatted(
-                    name,
-                    critical ? "critical," : "",
-                    values.stream().map(Spec::escaped).collect(Collectors.joining(","))));
-      }
-    }
-
-    private static String escaped(String value) {
-      return value.replaceAll("[\\\\$#\"'`]", "\\\\$0");
+    List<Map.Entry<String, String>> after(Subject parts) {
+      List<Map.Entry<String, String>> all = new ArrayList<>(parts.all().entrySet());
+      Stream.concat(Stream.of(subject), subjectOrdered.stream())
+          .flatMap(map -> map.entrySet().stream())
+          .forEach(
+              part -> {
+                List<Value> values =
+                    part.getValue() instanceof Value.Items items
+                        ? items.list()
+                        : List.of(part.getValue());
+                if (values.stream()
+                    .anyMatch(
+                        value ->
+                            !value.isScalar()
+                                || value instanceof Value.Null
+                                || value.toString().isEmpty())) {
+                  throw new IllegalArgumentException(
+                      "must have a string or a list of strings for \"%s\" of the subject"
+                          .formatted(part.getKey()));
+                }
+                values.forEach(value -> all.add(Map.entry(part.getKey(), value.toString())));
+              });
+      return all;
     }
   }
 
@@ -236,15 +275,8 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
     }
   }
 
-  private static final String FUNCTIONS =
-      """
-      make() {
-        openssl req -new "-$PLUMB_DIGEST" -key "$PLUMB_KEY" -passin stdin $PLUMB_EMPTY -config /proc/self/fd/3 3<<END
-      $PLUMB_CONFIGURATION
-      END
-      }
-      show() { openssl req -noout -text | sed '/^    Signature Algorithm/,$d'; }
-      """;
+  private static final ShellScript FUNCTIONS =
+      ShellScript.of(OpensslCsrModule.class, "csr-functions.sh");
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -266,12 +298,27 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
         spec.force(),
         "privatekey",
         List.of(spec.privatekeyPath().orElseThrow()),
-        FUNCTIONS,
+        FUNCTIONS.text(),
         Map.of(
-            "PLUMB_DIGEST", spec.digest(),
-            "PLUMB_KEY", spec.privatekeyPath().orElseThrow().value(),
-            "PLUMB_EMPTY", spec.subject().all().isEmpty() ? "-subj /" : "",
-            "PLUMB_CONFIGURATION", spec.configuration()),
+            "PLUMB_ANY_ORDER",
+            spec.language() != Language.JINJA2
+                ? ""
+                : spec.further().subjectOrdered().isEmpty() ? "all" : "lists",
+            "PLUMB_DIGEST",
+            spec.digest(),
+            "PLUMB_KEY",
+            spec.privatekeyPath().orElseThrow().value(),
+            "PLUMB_EMPTY",
+            spec.distinguishedName().isEmpty() ? "-subj /" : "",
+            "PLUMB_CONFIGURATION",
+            spec.configuration()),
         Bytes.utf8(spec.privatekeyPassphrase().map(Secret::reveal).orElse("") + "\n"));
+  }
+
+  @Override
+  public Map<String, Value> describe(Spec spec, String content) {
+    return spec.returnContent()
+        ? Map.of("csr", content.isEmpty() ? Value.nothing() : Value.text(content))
+        : Map.of();
   }
 }

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.crypto;
 
+import dev.plumb.builtin.crypto.x509.CertificateFields;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.LabelledModule;
@@ -13,11 +14,15 @@ import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
+import dev.plumb.value.Value;
+import java.security.cert.CertificateException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Signs a certificate, by its own key or by an authority's. */
 public final class X509CertificateModule implements DerivedFileModule<X509CertificateModule.Spec> {
@@ -28,13 +33,20 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
     OWNCA
   }
 
+  /** Whether a certificate gets an identifier of its key. */
+  enum KeyIdentifier {
+    ALWAYS_CREATE,
+    CREATE_IF_NOT_PROVIDED,
+    NEVER_CREATE
+  }
+
   private static final Pattern PERIOD = Pattern.compile("\\+(?:(\\d{1,5})w)?(?:(\\d{1,6})d)?");
 
   record Spec(
       @Arg(doc = "The file of the certificate.", example = "/etc/ssl/web.crt") RemotePath path,
       @Arg(
               doc =
-                  "The request that it answers. Required, with provider, unless the certificate is absent.",
+                  "The request that it answers. Without one, a self-signed certificate has no subject.",
               example = "/etc/ssl/web.csr")
           Optional<RemotePath> csrPath,
       @Arg(
@@ -64,6 +76,27 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
       @Arg(doc = "Whether the certificate exists.", example = "absent", defaultValue = "present")
           Presence state,
       @Arg(doc = "Whether to replace a current certificate. Always a change.") boolean force,
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "With provider selfsigned: whether it gets an identifier of its key, also if the request has one.",
+              example = "never_create",
+              defaultValue = "always_create",
+              ansibleDefault = "create_if_not_provided")
+          KeyIdentifier selfsignedCreateSubjectKeyIdentifier,
+      @Canonical.Added
+          @Arg(
+              doc = "The same with provider ownca.",
+              example = "never_create",
+              defaultValue = "always_create",
+              ansibleDefault = "create_if_not_provided")
+          KeyIdentifier owncaCreateSubjectKeyIdentifier,
+      @Canonical.Added
+          @Arg(
+              doc = "With provider ownca: whether it gets the identifier of the authority's key.",
+              defaultValue = "true")
+          boolean owncaCreateAuthorityKeyIdentifier,
+      @Canonical.Added @Arg(doc = "Whether the result has the certificate.") boolean returnContent,
       @Canonical.Added CryptoBackend backend,
       Permissions access,
       WriteOptions write,
@@ -71,11 +104,12 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
       implements LabelledModule.Labelled {
 
     Spec {
-      if (state == Presence.PRESENT && (csrPath.isEmpty() || provider.isEmpty())) {
+      if (state == Presence.PRESENT
+          && (provider.isEmpty() || (csrPath.isEmpty() && !isSelfSigned(provider)))) {
         throw new IllegalArgumentException("must have a \"csr_path\" and a \"provider\"");
       }
       if (state == Presence.PRESENT
-          && (isSelfSigned(provider) != privatekeyPath.isPresent()
+          && ((isSelfSigned(provider) && privatekeyPath.isEmpty())
               || isSelfSigned(provider)
                   == (owncaPath.isPresent() && owncaPrivatekeyPath.isPresent()))) {
         throw new IllegalArgumentException(
@@ -113,7 +147,25 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
     }
 
     RemotePath key() {
-      return privatekeyPath.or(() -> owncaPrivatekeyPath).orElseThrow();
+      return (isSelfSigned() ? privatekeyPath : owncaPrivatekeyPath).orElseThrow();
+    }
+
+    /**
+     * Returns the lines of openssl's configuration for the key identifiers; by default it adds
+     * those that are missing.
+     */
+    String identifiers() {
+      KeyIdentifier own =
+          isSelfSigned() ? selfsignedCreateSubjectKeyIdentifier : owncaCreateSubjectKeyIdentifier;
+      boolean ofAuthority =
+          isSelfSigned() ? own != KeyIdentifier.NEVER_CREATE : owncaCreateAuthorityKeyIdentifier;
+      return switch (own) {
+            case ALWAYS_CREATE -> "subjectKeyIdentifier = hash\n";
+            case CREATE_IF_NOT_PROVIDED -> "";
+            case NEVER_CREATE -> "subjectKeyIdentifier = none\n";
+          }
+          + "authorityKeyIdentifier = "
+          + (!ofAuthority ? "none" : own == KeyIdentifier.ALWAYS_CREATE ? "keyid:always" : "keyid");
     }
   }
 
@@ -136,28 +188,54 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
     if (spec.state() == Presence.ABSENT) {
       return DerivedFile.absent(options);
     }
-    RemotePath request = spec.csrPath().orElseThrow();
+
     return new DerivedFile(
         "certificate",
         options,
         spec.state(),
         spec.force(),
-        "csr",
-        spec.owncaPath()
-            .map(authority -> List.of(request, spec.key(), authority))
-            .orElseGet(() -> List.of(request, spec.key())),
+        spec.csrPath().isPresent() ? "csr" : "privatekey",
+        Stream.of(spec.csrPath(), Optional.of(spec.key()), spec.owncaPath())
+            .flatMap(Optional::stream)
+            .toList(),
         FUNCTIONS.text(),
         Map.of(
-            "PLUMB_CSR", request.value(),
-            "PLUMB_CA", spec.owncaPath().map(RemotePath::value).orElse(""),
-            "PLUMB_KEY", spec.key().value(),
-            "PLUMB_DIGEST", spec.isSelfSigned() ? spec.selfsignedDigest() : spec.owncaDigest(),
-            "PLUMB_DAYS", String.valueOf(spec.days())),
+            "PLUMB_CSR",
+            spec.csrPath().map(RemotePath::value).orElse(""),
+            "PLUMB_IDENTIFIERS",
+            spec.identifiers(),
+            "PLUMB_CA",
+            spec.owncaPath().map(RemotePath::value).orElse(""),
+            "PLUMB_KEY",
+            spec.key().value(),
+            "PLUMB_DIGEST",
+            spec.isSelfSigned() ? spec.selfsignedDigest() : spec.owncaDigest(),
+            "PLUMB_DAYS",
+            String.valueOf(spec.days())),
         Bytes.utf8(
-            spec.privatekeyPassphrase()
-                    .or(spec::owncaPrivatekeyPassphrase)
+            (spec.isSelfSigned()
+                        ? spec.privatekeyPassphrase().or(spec::owncaPrivatekeyPassphrase)
+                        : spec.owncaPrivatekeyPassphrase().or(spec::privatekeyPassphrase))
                     .map(Secret::reveal)
                     .orElse("")
                 + "\n"));
+  }
+
+  @Override
+  public Map<String, Value> describe(Spec spec, String content) {
+    Map<String, Value> result = new LinkedHashMap<>();
+    if (spec.returnContent()) {
+      result.put("certificate", content.isEmpty() ? Value.nothing() : Value.text(content));
+    }
+    try {
+      Map<String, Value> fields =
+          CertificateFields.read(Bytes.utf8(content), CertificateFields.NameEncoding.IGNORE)
+              .toMap();
+      Map.of("serial_number", "serial_number", "notBefore", "not_before", "notAfter", "not_after")
+          .forEach((key, field) -> result.put(key, fields.getOrDefault(field, Value.nothing())));
+    } catch (CertificateException | IllegalArgumentException _) {
+      // There is no certificate yet, or one that the task replaces.
+    }
+    return result;
   }
 }

@@ -378,8 +378,12 @@ public final class PostgresqlUserModule
       spec.password()
           .ifPresent(password -> sql.append(" PASSWORD ").append(literal(password.reveal())));
     }
-    due.forEach(setting -> sql.append(";\n").append(setting.statement()));
-    String statements = due.isEmpty() ? sql.toString() : "BEGIN;\n" + sql + ";\nCOMMIT";
+    List<String> all = new ArrayList<>(due.stream().map(PostgresSetting::statement).toList());
+    if (changes.size() > due.size()) {
+      all.addFirst(sql.toString());
+    }
+    String statements =
+        due.isEmpty() ? sql.toString() : "BEGIN;\n" + String.join(";\n", all) + ";\nCOMMIT";
     return Plan.of(Change.withSteps(changes, List.of(run(spec, statements))), wanted);
   }
 

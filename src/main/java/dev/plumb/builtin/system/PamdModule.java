@@ -1,11 +1,13 @@
 package dev.plumb.builtin.system;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TextFileModule;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +22,8 @@ public final class PamdModule implements TextFileModule<PamdModule.Spec> {
       Pattern.compile("(-?(?:auth|account|session|password))\\s+(\\[[^]]*]|\\S+)\\s+(\\S+)(.*)");
 
   private static final Pattern ARGUMENT = Pattern.compile("\\[[^]]*]|\\S+");
+
+  private static final List<String> NO_ARGUMENTS = List.of("");
 
   /** What happens to the rules that match. */
   enum State {
@@ -55,14 +59,20 @@ public final class PamdModule implements TextFileModule<PamdModule.Spec> {
               example = "/usr/lib/pam.d",
               defaultValue = "/etc/pam.d")
           RemotePath path,
-      WriteOptions write) {
+      WriteOptions write,
+      @Canonical.Added Language language) {
 
     Spec {
-      moduleArguments =
-          moduleArguments.stream()
-              .flatMap(text -> ARGUMENT.matcher(text).results())
-              .map(found -> found.group())
-              .toList();
+      // In Ansible content, an empty string replaces the arguments with none.
+      if (language != Language.JINJA2
+          || state != State.UPDATED
+          || !moduleArguments.equals(NO_ARGUMENTS)) {
+        moduleArguments =
+            moduleArguments.stream()
+                .flatMap(text -> ARGUMENT.matcher(text).results())
+                .map(found -> found.group())
+                .toList();
+      }
       if ((state == State.BEFORE || state == State.AFTER)
           && (newType.isEmpty() || newControl.isEmpty() || newModulePath.isEmpty())) {
         throw new IllegalArgumentException(
@@ -175,7 +185,7 @@ public final class PamdModule implements TextFileModule<PamdModule.Spec> {
         spec.newControl().orElse(now.control()),
         spec.newModulePath().orElse(now.module()),
         isNew || (spec.state() == State.UPDATED && !spec.moduleArguments().isEmpty())
-            ? spec.moduleArguments()
+            ? spec.moduleArguments().stream().filter(argument -> !argument.isEmpty()).toList()
             : arguments(spec, now.arguments()));
   }
 

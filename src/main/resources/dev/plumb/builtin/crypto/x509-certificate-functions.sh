@@ -4,10 +4,10 @@
 make() {
   if [ "$PLUMB_CA" ]; then set -- -CA "$PLUMB_CA" -CAkey "$PLUMB_KEY"; else set -- -signkey "$PLUMB_KEY"; fi
   # shellcheck disable=SC2153 # set by the caller
-  openssl x509 -req -in "$PLUMB_CSR" "$@" -passin stdin "-$PLUMB_DIGEST" -days "$PLUMB_DAYS" \
-    -set_serial "0x$(openssl rand -hex 16)" -copy_extensions copy -extfile /proc/self/fd/3 3<<END
-subjectKeyIdentifier = hash
-authorityKeyIdentifier = keyid:always
+  if [ "$PLUMB_CSR" ]; then set -- -req -in "$PLUMB_CSR" -copy_extensions copy "$@"; else set -- -new -subj / "$@"; fi
+  openssl x509 "$@" -passin stdin "-$PLUMB_DIGEST" -days "$PLUMB_DAYS" \
+    -set_serial "0x$(openssl rand -hex 16)" -extfile /proc/self/fd/3 3<<END
+$PLUMB_IDENTIFIERS
 END
 }
 show() {

@@ -6,7 +6,11 @@ import dev.plumb.module.LocalModuleRunner;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
+import dev.plumb.value.Value;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -135,5 +139,89 @@ class CertificateModulesTest {
         "{path: /a, csr_path: /b, provider: selfsigned, privatekey_path: /k, selfsigned_not_after: 2030}",
         INVALID
             + "a period of weeks and days such as \"+52w\" or \"+365d\", but was given \"2030\".");
+  }
+
+  @Test
+  void requestsAnyPartsOfANameAndAnyNames() {
+    request(
+"""
+path: DIR/web.csr
+privatekey_path: DIR/web.key
+subject: {commonName: web, OU: [Shop, Blog], title: Proxy}
+subject_alt_name: ['DNS:web', 'dirName:CN=web, O=Example', 'otherName:1.3.6.1.4.1.311.20.2.3;0c:02:6d:65']
+name_constraints_permitted: ['IP:192.0.2.0/25', 'IP:2001:db8::/36']
+subject_key_identifier: '0a:1b'
+authority_key_identifier: '2c:3d'
+authority_cert_issuer: ['DNS:ca', 'IP:192.0.2.1']
+authority_cert_serial_number: 4096
+crl_distribution_points: [{full_name: ['URI:http://ca/web.crl'], reasons: [ca_compromise]}, {relative_name: [CN=web]}]
+""");
+
+    assertThat(text("req", "web.csr"))
+        .contains(
+            "CN = web, OU = Shop, OU = Blog, title = Proxy",
+            "DirName:/O=Example/CN=web",
+            "UPN:",
+            "192.0.2.0/255.255.255.128",
+            "/FFFF:FFFF:F000:0:",
+            "0A:1B",
+            "keyid:2C:3D",
+            "DNS:ca",
+            "serial:10:00",
+            "URI:http://ca/web.crl",
+            "CA Compromise",
+            "Relative Name");
+  }
+
+  @Test
+  void comparesNoOrderInAnsibleContent() {
+    String task = task("{path: DIR/web.csr, privatekey_path: DIR/web.key, ");
+    request(task + "subject: {CN: a, O: b}, subject_alt_name: ['DNS:a', 'DNS:b']}");
+
+    Map.of(
+            "subject: {O: b, CN: a}, subject_alt_name: ['DNS:b', 'DNS:a']}",
+            DerivedFile.Comparison.SAME,
+            "subject: {O: a, CN: b}, subject_alt_name: ['DNS:a', 'DNS:b']}",
+            DerivedFile.Comparison.DIFFERENT,
+            "subject_ordered: [{O: b}, {CN: a}], subject_alt_name: ['DNS:a', 'DNS:b']}",
+            DerivedFile.Comparison.DIFFERENT)
+        .forEach(
+            (rest, expected) ->
+                assertThat(
+                        LocalModuleRunner.probe(
+                                request,
+                                ModuleHarness.of(request.module())
+                                    .inAnsibleContent()
+                                    .read(task + rest))
+                            .content())
+                    .as(rest)
+                    .isEqualTo(expected));
+  }
+
+  @Test
+  void signsWithoutARequestOrIdentifiersAndReturnsTheCertificate() throws IOException {
+    Map<String, Value> result =
+        LocalModuleRunner.in(folder)
+            .apply(
+                certificate,
+                task(
+                    "{path: DIR/web.crt, provider: selfsigned, privatekey_path: DIR/web.key, return_content: true, selfsigned_create_subject_key_identifier: never_create}"));
+
+    assertThat(text("x509", "web.crt")).doesNotContain("Key Identifier");
+    assertThat(result.get("certificate")).hasToString(Files.readString(folder.resolve("web.crt")));
+  }
+
+  @Test
+  void returnsTheNumberAndThePeriod() {
+    request("{path: DIR/web.csr, privatekey_path: DIR/web.key, common_name: web}");
+
+    assertThat(
+            LocalModuleRunner.in(folder)
+                .apply(
+                    certificate,
+                    task(
+                        "{path: DIR/web.crt, csr_path: DIR/web.csr, provider: selfsigned, privatekey_path: DIR/web.key}")))
+        .containsKeys("serial_number", "notBefore", "notAfter")
+        .doesNotContainKey("certificate");
   }
 }

@@ -86,4 +86,15 @@ class PamModulesTest {
                     .formatted(args)),
             text);
   }
+
+  @Test
+  void removesAllArgumentsForAnEmptyStringInAnsibleContent() {
+    String task =
+        "{name: sshd, type: auth, control: '[success=1 default=ignore]', module_path: pam_unix.so, module_arguments: ''}";
+    PamdModule module = new PamdModule();
+
+    assertThat(module.edit(ModuleHarness.of(module).inAnsibleContent().read(task), SERVICE))
+        .isEqualTo(SERVICE.replace(" nullok deny=3", ""));
+    assertThat(module.edit(service.read(task), SERVICE)).isEqualTo(SERVICE);
+  }
 }

@@ -99,8 +99,14 @@ public record CertificateFields(Certificate certificate, NameEncoding nameEncodi
       1.3.6.1.5.5.7.3.2 TLS Web Client Authentication
       1.3.6.1.5.5.7.3.3 Code Signing
       1.3.6.1.5.5.7.3.4 E-mail Protection
+      1.3.6.1.5.5.7.3.5 IPSec End System
+      1.3.6.1.5.5.7.3.6 IPSec Tunnel
+      1.3.6.1.5.5.7.3.7 IPSec User
       1.3.6.1.5.5.7.3.8 Time Stamping
       1.3.6.1.5.5.7.3.9 OCSP Signing
+      1.3.6.1.5.5.7.3.10 dvcs
+      1.3.6.1.5.5.7.1.2 Biometric Info
+      1.3.6.1.5.5.7.1.3 qcStatements
       2.5.29.37.0 Any Extended Key Usage
       """
           .lines()

@@ -57,6 +57,13 @@ record ContainerFields(SortedMap<String, String> values) {
           .propagation()
           .ifPresent(mode -> all.put("mounts " + mount.target() + " propagation", mode));
       mount
+          .tmpfsMode()
+          .ifPresent(
+              mode ->
+                  all.put(
+                      "mounts " + mount.target() + " tmpfs_mode",
+                      Integer.toOctalString(Integer.parseInt(mode, 8))));
+      mount
           .tmpfsSize()
           .ifPresent(size -> all.put("mounts " + mount.target() + " tmpfs_size", size.toString()));
     }
@@ -128,6 +135,10 @@ record ContainerFields(SortedMap<String, String> values) {
       Map.of(
               "propagation",
               mount.object("BindOptions").text("Propagation"),
+              "tmpfs_mode",
+              mount.object("TmpfsOptions").text("Mode").isEmpty()
+                  ? ""
+                  : Long.toOctalString(mount.object("TmpfsOptions").number("Mode")),
               "tmpfs_size",
               mount.object("TmpfsOptions").text("SizeBytes"))
           .forEach(

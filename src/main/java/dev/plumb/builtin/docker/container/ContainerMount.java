@@ -17,7 +17,9 @@ record ContainerMount(
     @Canonical.Added @Arg(doc = "For a bind: the propagation of mounts.", example = "rslave")
         Optional<String> propagation,
     @Canonical.Added @Arg(doc = "For a tmpfs: its size.", example = "64M")
-        Optional<ByteSize> tmpfsSize) {
+        Optional<ByteSize> tmpfsSize,
+    @Canonical.Added @Arg(doc = "For a tmpfs: its mode, in octal.", example = "'1770'")
+        Optional<String> tmpfsMode) {
 
   enum Type {
     BIND,
@@ -26,6 +28,9 @@ record ContainerMount(
   }
 
   ContainerMount {
+    if (tmpfsMode.filter(mode -> !mode.matches("[0-7]{1,5}")).isPresent()) {
+      throw new IllegalArgumentException("must have a \"tmpfs_mode\" such as \"1770\"");
+    }
     if (type == Type.BIND && source.isEmpty()) {
       throw new IllegalArgumentException("must have a \"source\" for a bind");
     }

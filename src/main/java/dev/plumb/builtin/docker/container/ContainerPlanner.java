@@ -7,6 +7,8 @@ import dev.plumb.builtin.docker.container.ContainerState.Present;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Language;
+import dev.plumb.host.text.JsonView;
 import dev.plumb.remote.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,8 +39,13 @@ final class ContainerPlanner {
           "capabilities",
           "cap_drop",
           "devices",
+          "device_cgroup_rules",
+          "dns_opts",
+          "dns_search_domains",
           "dns_servers",
           "etc_hosts",
+          "groups",
+          "volumes_from",
           "sysctls",
           "tmpfs");
 
@@ -287,7 +294,11 @@ final class ContainerPlanner {
                         : Change.of(field, now, value));
               }
             });
-    differences.addAll(removed(found, declared::contains));
+    if (spec.language() == Language.JINJA2) {
+      followAnsible(found, differences);
+    } else {
+      differences.addAll(removed(found, declared::contains));
+    }
     for (String field : surplus(found)) {
       if (differences.stream().noneMatch(known -> known.property().equals(field))) {
         differences.add(Change.of(field, "set", "not declared"));
@@ -298,6 +309,40 @@ final class ContainerPlanner {
             spec.handling().comparison(argument(one.property()))
                 == ContainerHandling.Comparison.IGNORE);
     return differences;
+  }
+
+  /**
+   * Ansible compares the resolver's lists with their order, and stop_timeout only on request. It
+   * keeps items that a task no longer has.
+   */
+  private void followAnsible(Present found, List<Change> differences) {
+    JsonView host = new JsonView(found.shown()).object("HostConfig");
+    planOrder("dns_servers", host.texts("Dns"), spec.limits().dnsServers(), differences);
+    planOrder(
+        "dns_search_domains",
+        host.texts("DnsSearch"),
+        spec.options().dnsSearchDomains(),
+        differences);
+    differences.removeIf(
+        one ->
+            one.property().equals("stop_timeout")
+                && spec.handling().comparison("stop_timeout")
+                    != ContainerHandling.Comparison.STRICT);
+    differences.addAll(
+        removed(
+            found,
+            argument ->
+                declared.contains(argument)
+                    && spec.handling().comparison(argument)
+                        == ContainerHandling.Comparison.STRICT));
+  }
+
+  private static void planOrder(
+      String argument, List<String> current, List<String> desired, List<Change> differences) {
+    if (!desired.isEmpty() && current.containsAll(desired)) {
+      Change.addDifference(
+          differences, argument, String.join(", ", current), String.join(", ", desired));
+    }
   }
 
   /**

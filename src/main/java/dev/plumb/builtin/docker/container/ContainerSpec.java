@@ -2,6 +2,7 @@ package dev.plumb.builtin.docker.container;
 
 import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.builtin.docker.ImageName;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.module.Arg;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
@@ -94,6 +95,7 @@ record ContainerSpec(
         Duration healthyWaitTimeout,
     @Canonical.Added ContainerOptions options,
     @Canonical.Added ContainerHandling handling,
+    @Canonical.Added Language language,
     @Canonical.Added DockerClient.Unused unused,
     @Canonical.Added DockerClient client)
     implements DockerClient.Owner {

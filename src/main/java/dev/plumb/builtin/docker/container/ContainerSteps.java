@@ -279,6 +279,7 @@ final class ContainerSteps {
         + mount.target()
         + (mount.readOnly() ? ",readonly" : "")
         + mount.propagation().map(mode -> ",bind-propagation=" + mode).orElse("")
+        + mount.tmpfsMode().map(mode -> ",tmpfs-mode=" + mode).orElse("")
         + mount.tmpfsSize().map(size -> ",tmpfs-size=" + size).orElse("");
   }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -63,6 +64,9 @@ enum CreateOption {
   DEVICE_WRITE_BPS("device-write-bps", "", ContainerOptions::deviceWriteBps),
   DEVICE_WRITE_IOPS("device-write-iops", "", ContainerOptions::deviceWriteIops);
 
+  private static final Set<CreateOption> EMPTY_BY_DEFAULT =
+      Set.of(USERNS_MODE, UTS, DOMAINNAME, CPUSET_CPUS, CPUSET_MEMS);
+
   private final String option;
   private final String place;
   private final Function<ContainerOptions, Object> value;
@@ -91,8 +95,10 @@ enum CreateOption {
     Map<String, String> fields = new TreeMap<>();
     for (CreateOption each : values()) {
       List<String> items = each.items(given);
-      if (!items.isEmpty()) {
-        Object declared = each.value.apply(given);
+      Object declared = each.value.apply(given);
+      // An empty string asks for docker's default.
+      if (!items.isEmpty()
+          || (declared.equals(Optional.of("")) && EMPTY_BY_DEFAULT.contains(each))) {
         each.addFields(
             each.place.isEmpty() ? Value.text(String.join(",", items)) : Value.of(declared),
             fields);

@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.remote.Command;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
@@ -18,6 +19,14 @@ import java.util.TreeMap;
  */
 public final class DockerImageModule implements ClusterModule<ImageSpec, ImageState> {
 
+  private static final String DIGEST =
+      """
+      # digest of the files in
+      [ -e "$1" ] || exit 0
+      cd -- "$1" && files=$(find . -type f -exec sha256sum {} +) || exit 2
+      printf '%s\\n' "$files" | sort | sha256sum
+      """;
+
   @Override
   public ModuleInfo<ImageSpec> info() {
     return ModuleInfo.of(
@@ -30,8 +39,21 @@ public final class DockerImageModule implements ClusterModule<ImageSpec, ImageSt
 
   @Override
   public Probe<ImageState> probe(ImageSpec spec) {
-    return DockerInspection.probe("image", spec.inspectedNames())
-        .and(Probe.output("uname", "-m"), ImageState::of);
+    Probe<ImageState> images =
+        DockerInspection.probe("image", spec.inspectedNames())
+            .and(Probe.output("uname", "-m"), ImageState::of);
+    return spec.hostDirectory()
+        .filter(_ -> spec.forceSource())
+        .map(
+            directory ->
+                images.and(
+                    Probe.output(Command.shell(DIGEST, directory)),
+                    (state, digest) ->
+                        state instanceof ImageState.Images found
+                            ? new ImageState.Images(
+                                found.images(), found.architecture(), digest.split(" ")[0])
+                            : state))
+        .orElse(images);
   }
 
   @Override

@@ -66,6 +66,7 @@ public final class DockerImagePullModule
     boolean isOnPlatform(String found) {
       return platform.isEmpty()
           || found.equals(platform.get())
+          || (found + "/").contains("/" + platform.get() + "/")
           || found.startsWith(platform.get() + "/");
     }
   }

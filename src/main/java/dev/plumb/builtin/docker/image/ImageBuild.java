@@ -1,7 +1,9 @@
 package dev.plumb.builtin.docker.image;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.module.Arg;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileTree;
 import java.util.ArrayList;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** The build of an image: the argument {@code build} of module {@code docker_image}. */
 record ImageBuild(
@@ -16,7 +19,7 @@ record ImageBuild(
             doc =
                 "The context: a directory on the control machine, searched like files of copy."
                     + " Files in its .dockerignore are excluded. Of the permissions, only the"
-                    + " executable bit is kept.",
+                    + " executable bit is kept. In Ansible content, a directory on the host.",
             example = "app",
             ignoreFile = ".dockerignore")
         Optional<FileTree> path,
@@ -44,7 +47,15 @@ record ImageBuild(
     @Arg(doc = "The network of RUN instructions.", example = "host") Optional<String> network,
     @Arg(doc = "Labels of the image.", example = "{team: storage}") Map<String, String> labels,
     @Arg(doc = "Whether to build without docker's cache, when a build is needed.") boolean nocache,
-    @Arg(doc = "Whether to pull newer base images first, when a build is needed.") boolean pull) {
+    @Arg(doc = "Whether to pull newer base images first, when a build is needed.") boolean pull,
+    @Canonical.Added @Arg(doc = "The platform to build for.", example = "linux/arm64")
+        Optional<String> platform,
+    @Canonical.Added
+        @Arg(doc = "Additional lines of /etc/hosts during the build.", example = "{db: 192.0.2.2}")
+        Map<String, String> etcHosts,
+    @Canonical.Added @Arg(doc = "The size of /dev/shm during the build.", example = "128m")
+        Optional<String> shmSize,
+    @Canonical.Added Language language) {
 
   /** Variables with a meaning for docker itself or for the dynamic linker. */
   private static final String RESERVED = "PATH|HOME|DOCKER_.*|BUILDKIT_.*|LD_.*";
@@ -65,6 +76,21 @@ record ImageBuild(
                 .formatted(name));
       }
     }
+  }
+
+  /** Returns the context if it is on the host, which then builds the image by itself. */
+  Optional<String> hostDirectory() {
+    return path.filter(_ -> language == Language.JINJA2).map(FileTree::name);
+  }
+
+  /** Returns the options of {@code docker build} for the environment of the build. */
+  List<String> environmentOptions() {
+    List<String> words = new ArrayList<>();
+    platform.ifPresent(name -> words.add("--platform=" + name));
+    new TreeMap<>(etcHosts)
+        .forEach((host, address) -> words.add("--add-host=" + host + ":" + address));
+    shmSize.ifPresent(size -> words.add("--shm-size=" + size));
+    return words;
   }
 
   /** Returns the name of the Dockerfile in the archive. */

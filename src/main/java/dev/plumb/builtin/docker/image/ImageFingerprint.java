@@ -26,17 +26,20 @@ final class ImageFingerprint {
     spec.build()
         .ifPresent(
             how -> {
-              marks.put(CONTEXT, how.context().sha256().hex());
-              marks.put(DOCKERFILE, how.dockerfileContent().sha256().hex());
+              if (how.hostDirectory().isEmpty()) {
+                marks.put(CONTEXT, how.context().sha256().hex());
+                marks.put(DOCKERFILE, how.dockerfileContent().sha256().hex());
+              }
               marks.put(ARGS, digest(new TreeMap<>(how.args())));
               marks.put(
                   OPTIONS,
                   digest(
                       List.of(
-                          how.target(),
-                          how.network(),
-                          new TreeMap<>(how.labels()),
-                          how.dockerfileName())));
+                              how.target(),
+                              how.network(),
+                              new TreeMap<>(how.labels()),
+                              how.dockerfileName())
+                          + String.join(" ", how.environmentOptions())));
             });
     spec.importPath()
         .ifPresent(

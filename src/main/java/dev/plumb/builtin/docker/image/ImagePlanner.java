@@ -38,6 +38,8 @@ final class ImagePlanner {
   ClusterPlan<ImageState> plan() {
     if (spec.state() == Presence.ABSENT) {
       hosts.forEach(this::remove);
+    } else if (spec.hostDirectory().isPresent()) {
+      hosts.keySet().forEach(this::buildOnHost);
     } else {
       switch (spec.source().orElseThrow()) {
         case LOCAL -> {
@@ -87,9 +89,31 @@ final class ImagePlanner {
   private void pull(HostName host) {
     Image then = found(host).orElse(new Image(Image.ID_UNKNOWN, Map.of()));
     if (found(host).isEmpty()) {
-      change(host, Change.of("image", "absent", "pulled", ImageSteps.pull(image)));
+      change(
+          host,
+          Change.of(
+              "image",
+              "absent",
+              "pulled",
+              ImageSteps.pull(image, spec.pull().flatMap(ImageSpec.Pull::platform))));
     }
     planNames(host, then);
+  }
+
+  /** As in Ansible, an image that exists stays, unless the task has force_source. */
+  private void buildOnHost(HostName host) {
+    Map<String, String> marks = new TreeMap<>(ImageFingerprint.of(spec));
+    marks.put(ImageFingerprint.CONTEXT, images(host).context());
+    List<Change> why =
+        found(host)
+            .map(old -> spec.forceSource() ? differences(old, marks, List.of()) : List.<Change>of())
+            .orElse(List.of(Change.of("image", "absent", sourceVerb())));
+    if (!why.isEmpty()) {
+      Change.withSteps(
+              why, List.of(ImageSteps.buildOnHost(spec, spec.build().orElseThrow(), marks)))
+          .forEach(change -> change(host, change));
+    }
+    planNames(host, why.isEmpty() ? found(host).orElseThrow() : new Image(Image.ID_UNKNOWN, marks));
   }
 
   /** Plans one image for all hosts: an up-to-date one from a host, or a new one. */

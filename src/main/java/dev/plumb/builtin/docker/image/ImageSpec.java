@@ -59,15 +59,23 @@ record ImageSpec(
     @Canonical.Added
         @Arg(
             doc =
-                "Accepted for Ansible compatibility with build and import, which happen whenever their sources have changed.")
+                "Whether a context on the host is built again when its files have changed. Other builds and imports always follow their sources.")
         boolean forceSource,
     @Canonical.Added
         @Arg(
             doc = "Accepted for Ansible compatibility; ignored: additional names are always moved.")
         boolean forceTag,
+    @Canonical.Added
+        @Arg(
+            doc = "For source: pull. The platform of a missing image.",
+            example = "{platform: linux/arm64}")
+        Optional<Pull> pull,
     @Canonical.Added DockerClient.Unused unused,
     @Canonical.Added DockerClient client)
     implements DockerClient.Owner {
+
+  /** The argument {@code pull}. */
+  record Pull(@Arg(doc = "The platform.", example = "linux/arm64") Optional<String> platform) {}
 
   enum Source {
     BUILD,
@@ -97,7 +105,7 @@ record ImageSpec(
             "must have a \"name\" without a digest, which only images from a registry have");
       }
     }
-    build.ifPresent(ImageBuild::dockerfileContent);
+    build.filter(how -> how.hostDirectory().isEmpty()).ifPresent(ImageBuild::dockerfileContent);
   }
 
   private static void require(boolean wanted, boolean given, String arg) {
@@ -125,10 +133,14 @@ record ImageSpec(
     return Stream.concat(Stream.of(image()), additionalNames().stream()).toList();
   }
 
+  Optional<String> hostDirectory() {
+    return build.filter(_ -> state == Presence.PRESENT).flatMap(ImageBuild::hostDirectory);
+  }
+
   /** Returns the base images of the build. */
   List<String> baseImages() {
     return build
-        .filter(_ -> state == Presence.PRESENT)
+        .filter(how -> state == Presence.PRESENT && how.hostDirectory().isEmpty())
         .map(
             how ->
                 DockerfileParser.bases(

@@ -18,8 +18,14 @@ sealed interface ImageState {
    *
    * @param images by the names of the task, as far as they exist
    * @param architecture that of the host
+   * @param context the digest of a context on the host, if the task compares it
    */
-  record Images(Map<String, Image> images, String architecture) implements ImageState {
+  record Images(Map<String, Image> images, String architecture, String context)
+      implements ImageState {
+    Images(Map<String, Image> images, String architecture) {
+      this(images, architecture, "");
+    }
+
     public Images {
       images = Map.copyOf(images);
     }
@@ -31,13 +37,13 @@ sealed interface ImageState {
     Images with(List<String> names, Image image) {
       Map<String, Image> all = new LinkedHashMap<>(images);
       names.forEach(name -> all.put(name, image));
-      return new Images(all, architecture);
+      return new Images(all, architecture, context);
     }
 
     Images without(List<String> names) {
       Map<String, Image> all = new LinkedHashMap<>(images);
       names.forEach(all::remove);
-      return new Images(all, architecture);
+      return new Images(all, architecture, context);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.plumb.builtin.docker.image;
 
 import dev.plumb.remote.Command;
+import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.StreamSource;
@@ -9,6 +10,7 @@ import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The steps that create, copy and remove images. */
@@ -29,19 +31,40 @@ final class ImageSteps {
     words.add(Integer.toString(bases.size()));
     words.add(Boolean.toString(how.pull()));
     words.addAll(bases);
-    words.addAll(List.of("--tag", spec.image(), "--file", how.dockerfileName(), "--force-rm"));
+    words.addAll(options(spec, how, how.dockerfileName(), marks));
+    return new Step.Pipe(
+        BUILD.command(words.toArray(String[]::new)).withEnvironment(how.args()),
+        new StreamSource.Archive(how.archive()));
+  }
+
+  static Step buildOnHost(ImageSpec spec, ImageBuild how, Map<String, String> marks) {
+    String directory = how.hostDirectory().orElseThrow();
+    String file =
+        how.dockerfile().startsWith("/") ? how.dockerfile() : directory + "/" + how.dockerfile();
+    return new Step.Run(
+        new CommandBuilder("docker", "build")
+            .add(options(spec, how, file, marks).toArray(String[]::new))
+            .addIf(how.pull(), "--pull")
+            .add("--", directory)
+            .build()
+            .withEnvironment(how.args()));
+  }
+
+  private static List<String> options(
+      ImageSpec spec, ImageBuild how, String file, Map<String, String> marks) {
+    List<String> words = new ArrayList<>();
+    words.addAll(List.of("--tag", spec.image(), "--file", file, "--force-rm"));
     how.target().ifPresent(target -> words.addAll(List.of("--target", target)));
     how.network().ifPresent(network -> words.addAll(List.of("--network", network)));
     if (how.nocache()) {
       words.add("--no-cache");
     }
+    words.addAll(how.environmentOptions());
     labels(marks, words);
     labels(how.labels(), words);
     // Without a value, docker reads it from its environment, which process lists do not show.
     new TreeMap<>(how.args()).keySet().forEach(name -> words.addAll(List.of("--build-arg", name)));
-    return new Step.Pipe(
-        BUILD.command(words.toArray(String[]::new)).withEnvironment(how.args()),
-        new StreamSource.Archive(how.archive()));
+    return words;
   }
 
   private static void labels(Map<String, String> labels, List<String> words) {
@@ -69,8 +92,11 @@ final class ImageSteps {
     return Step.run("docker", "load", "--input", path.value());
   }
 
-  static Step pull(String image) {
-    return Step.run("docker", "pull", "--", image);
+  static Step pull(String image, Optional<String> platform) {
+    return new CommandBuilder("docker", "pull")
+        .option("--platform", platform)
+        .add("--", image)
+        .step();
   }
 
   /**

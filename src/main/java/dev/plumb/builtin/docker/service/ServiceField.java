@@ -106,12 +106,19 @@ record ServiceField(String name, List<String> path, Kind kind, Value wanted) {
         : value;
   }
 
-  private static Value withoutEmptyFields(Value item) {
+  /**
+   * Also within the sections of options, which docker refuses for another type of mount even if
+   * they are empty.
+   */
+  static Value withoutEmptyFields(Value item) {
     if (!(item instanceof Value.Entries entries)) {
       return item;
     }
     Map<String, Value> fields = new TreeMap<>(entries.map());
-    fields.replaceAll((_, field) -> withoutEmpty(field));
+    fields.replaceAll(
+        (key, field) ->
+            withoutEmpty(
+                key.matches("\\w+Options|DriverConfig") ? withoutEmptyFields(field) : field));
     fields.values().removeIf(Value.Null.class::isInstance);
     return Value.map(fields);
   }

@@ -78,7 +78,7 @@ final class ServiceFields {
     add("hostname", CONTAINER + "Hostname", spec.hostname());
     add("dns", CONTAINER + "DNSConfig.Nameservers", spec.dns());
     add("dns_search", CONTAINER + "DNSConfig.Search", spec.dnsSearch());
-    add("dns_options", CONTAINER + "DNSConfig.Options", spec.dnsOptions());
+    add("dns_options", CONTAINER + "DNSConfig.Options", Kind.SET, spec.dnsOptions());
     add(
         "hosts",
         CONTAINER + "Hosts",
@@ -133,7 +133,12 @@ final class ServiceFields {
             spec.networks().map(_ -> spec.attachments()),
             one ->
                 Value.object(
-                    "Target", ids.getOrDefault(one.name(), ""), "Aliases", one.aliases())));
+                    "Target",
+                    ids.getOrDefault(one.name(), ""),
+                    "Aliases",
+                    one.aliases(),
+                    "DriverOpts",
+                    one.options())));
     add("publish", "EndpointSpec.Ports", Kind.SET, each(spec.publish(), ServiceFields::port));
     add("endpoint_mode", "EndpointSpec.Mode", spec.endpointMode());
     add(
@@ -202,11 +207,40 @@ final class ServiceFields {
   }
 
   private static Value mount(Mount mount) {
-    return Value.object(
-        "Type", json(mount.type()),
-        "Source", mount.source().orElse(""),
-        "Target", mount.target(),
-        "ReadOnly", mount.readonly());
+    return ServiceField.withoutEmptyFields(
+        Value.object(
+            "Type",
+            json(mount.type()),
+            "Source",
+            mount.source().orElse(""),
+            "Target",
+            mount.target(),
+            "ReadOnly",
+            mount.readonly(),
+            "BindOptions",
+            Value.object(
+                "Propagation",
+                mount.propagation().map(ServiceFields::json).orElse(Value.nothing())),
+            "VolumeOptions",
+            Value.object(
+                "NoCopy",
+                mount.noCopy(),
+                "Labels",
+                mount.labels(),
+                "DriverConfig",
+                mount
+                    .driverConfig()
+                    .map(
+                        driver ->
+                            Value.object(
+                                "Name", driver.name().orElse(""), "Options", driver.options()))
+                    .orElse(Value.Entries.EMPTY)),
+            "TmpfsOptions",
+            Value.object(
+                "SizeBytes",
+                mount.tmpfsSize().map(ByteSize::bytes).orElse(0L),
+                "Mode",
+                mount.tmpfsMode().orElse(0))));
   }
 
   private static Value port(Port port) {

@@ -24,12 +24,36 @@ final class ServiceOptions {
       @Arg(doc = "A path on the node or the name of a volume.", example = "/srv/data")
           Optional<String> source,
       @Arg(doc = "The type of the mount.", example = "volume", defaultValue = "bind") Type type,
-      @Arg(doc = "Whether the mount is read-only.", aliases = "read_only") boolean readonly) {
+      @Arg(doc = "Whether the mount is read-only.", aliases = "read_only") boolean readonly,
+      @Arg(doc = "For a bind: the propagation of mounts.", example = "rslave")
+          Optional<Propagation> propagation,
+      @Arg(doc = "For a volume: the labels of a new one.", example = "{team: data}")
+          Map<String, String> labels,
+      @Arg(
+              doc =
+                  "For a volume: whether a new one stays empty instead of getting the image's files.")
+          boolean noCopy,
+      @Arg(
+              doc = "For a volume: the driver of a new one, and its options.",
+              example = "{name: local, options: {type: tmpfs}}")
+          Optional<VolumeDriver> driverConfig,
+      @Arg(doc = "For a tmpfs: its size.", example = "64M") Optional<ByteSize> tmpfsSize,
+      @Arg(doc = "For a tmpfs: its mode, as an integer.", example = "448")
+          Optional<Integer> tmpfsMode) {
 
     enum Type {
       BIND,
       VOLUME,
       TMPFS
+    }
+
+    enum Propagation {
+      SHARED,
+      SLAVE,
+      PRIVATE,
+      RSHARED,
+      RSLAVE,
+      RPRIVATE
     }
 
     Mount {
@@ -38,6 +62,11 @@ final class ServiceOptions {
       }
     }
   }
+
+  /** The driver of a volume in {@code mounts}. */
+  record VolumeDriver(
+      @Arg(doc = "The driver.", example = "local") Optional<String> name,
+      @Arg(doc = "Its options.", example = "{type: tmpfs}") Map<String, String> options) {}
 
   /** An element of {@code publish}. */
   record Port(
@@ -144,20 +173,27 @@ final class ServiceOptions {
           Optional<Map<String, String>> options) {}
 
   /** An element of {@code networks}. */
-  record Attachment(String name, List<String> aliases) {
+  record Attachment(String name, List<String> aliases, Map<String, String> options) {
 
     static Attachment of(Value given) {
       Value.Entries entries =
           given instanceof Value.Entries all ? all : Value.object("name", given);
       JsonView view = new JsonView(entries);
       if (!view.text("name").matches("[a-zA-Z0-9][\\w.-]*")
-          || !Set.of("name", "aliases").containsAll(entries.map().keySet())
-          || entries.get("aliases").filter(list -> !(list instanceof Value.Items)).isPresent()) {
+          || !Set.of("name", "aliases", "options").containsAll(entries.map().keySet())
+          || entries
+              .get("aliases")
+              .filter(
+                  list ->
+                      !(list instanceof Value.Items items
+                          && items.list().stream().allMatch(Value::isScalar)))
+              .isPresent()
+          || entries.get("options").filter(map -> !(map instanceof Value.Entries)).isPresent()) {
         throw new IllegalArgumentException(
-            "must have names in \"networks\", or mappings with \"name\" and a list \"aliases\", but was given "
+            "must have names in \"networks\", or mappings with \"name\", a list \"aliases\" and a mapping \"options\", but was given "
                 + given.describe());
       }
-      return new Attachment(view.text("name"), view.texts("aliases"));
+      return new Attachment(view.text("name"), view.texts("aliases"), view.map("options"));
     }
   }
 

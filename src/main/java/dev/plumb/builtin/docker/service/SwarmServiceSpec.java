@@ -50,12 +50,11 @@ record SwarmServiceSpec(
         Optional<Value> env,
     @Arg(
             doc =
-                "All mounts, each with target, source, type (bind, volume or tmpfs; default: bind)"
-                    + " and readonly.",
+                "All mounts, each with target, source, type (bind, volume or tmpfs; default: bind), readonly and the options of its type.",
             example = "[{source: /srv/data, target: /data, readonly: true}]")
         Optional<List<Mount>> mounts,
     @Arg(
-            doc = "All networks, each a name, or a mapping with name and aliases.",
+            doc = "All networks, each a name, or a mapping with name, aliases and options.",
             example = "[notebooks]")
         Optional<List<Value>> networks,
     @Arg(
@@ -136,8 +135,14 @@ record SwarmServiceSpec(
     @Arg(
             doc = "How long to wait until all tasks run. With 0, the tasks are not checked.",
             example = "5m",
-            defaultValue = "2m")
+            defaultValue = "2m",
+            ansibleDefault = "0")
         Duration waitTimeout,
+    @Arg(
+            doc =
+                "Accepted for Ansible compatibility if false: the name of the image is stored as it is.",
+            example = "false")
+        Optional<Boolean> resolveImage,
     EngineApi api,
     DockerClient client)
     implements DockerClient.Owner {
@@ -157,6 +162,10 @@ record SwarmServiceSpec(
       throw new IllegalArgumentException(
           "must have a \"name\" of up to 63 letters, digits, dashes and underscores, but was given \"%s\""
               .formatted(name));
+    }
+    if (resolveImage.orElse(false)) {
+      throw new IllegalArgumentException(
+          "does not support \"resolve_image: true\"; give the image with its digest instead");
     }
     if (replicas < -1) {
       throw new IllegalArgumentException("must have -1 or more \"replicas\"");

@@ -6,6 +6,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.module.ClusterModule;
@@ -97,6 +98,12 @@ public final class DockerSwarmModule implements ClusterModule<SwarmSpec, SwarmSt
     if (changes.isEmpty()) {
       return new ClusterPlan.InSync<>();
     }
+    if (!settings.fitTicks(found.object("Spec"))) {
+      return blocked(
+              "Ticks do not fit",
+              "The swarm's \"election_tick\" must be greater than its \"heartbeat_tick\". Set both.")
+          .orElseThrow();
+    }
     Value.Entries desired = settings.setIn(found.object("Spec"));
     Step update =
         SwarmSteps.update(view.spec(manager), found.object("Version").number("Index"), desired);
@@ -186,7 +193,14 @@ public final class DockerSwarmModule implements ClusterModule<SwarmSpec, SwarmSt
   public Map<String, Value> result(
       HostName host, SwarmSpec spec, SwarmState state, List<Change> changes) {
     Map<String, Value> result = new LinkedHashMap<>();
-    result.put("actions", Value.texts(changes.stream().map(Change::describe).toList()));
+    if (spec.language() == Language.JINJA2) {
+      result.put("actions", Value.texts(List.of(actionInAnsible(spec, state, changes))));
+      if (changes.isEmpty()) {
+        result.put("diff", Value.object("before", Map.of(), "after", Map.of()));
+      }
+    } else {
+      result.put("actions", Value.texts(changes.stream().map(Change::describe).toList()));
+    }
     if (state instanceof Member member) {
       result.put("node_id", Value.text(member.nodeId()));
       result.put("swarm_id", Value.text(member.swarmId()));
@@ -203,5 +217,24 @@ public final class DockerSwarmModule implements ClusterModule<SwarmSpec, SwarmSt
       result.put("swarm_facts", Value.map(facts));
     }
     return result;
+  }
+
+  /** Returns the sentence that Ansible content compares {@code actions} with. */
+  private static String actionInAnsible(SwarmSpec spec, SwarmState state, List<Change> changes) {
+    return switch (spec.state()) {
+      case ABSENT ->
+          changes.isEmpty()
+              ? "This node is not part of a swarm."
+              : "Node has left the swarm cluster";
+      case JOIN ->
+          changes.isEmpty()
+              ? "This node is already part of a swarm."
+              : "New node is added to swarm cluster";
+      case PRESENT ->
+          changes.stream().anyMatch(change -> change.after().equals("founded"))
+              ? "New Swarm cluster created: "
+                  + (state instanceof Member member ? member.swarmId() : "")
+              : changes.isEmpty() ? "No modification" : "Swarm cluster updated";
+    };
   }
 }

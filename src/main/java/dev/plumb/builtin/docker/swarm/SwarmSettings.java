@@ -43,13 +43,24 @@ record SwarmSettings(
       String name, String section, String key, Optional<? extends Number> desired) {}
 
   SwarmSettings {
-    // Raft panics with these, and a manager that has stored them does not start again.
-    if (heartbeatTick.isPresent() != electionTick.isPresent()
-        || heartbeatTick.orElse(1) < 1
-        || electionTick.orElse(2) <= heartbeatTick.orElse(1)) {
+    if (!areValidTicks(heartbeatTick.orElse(1), electionTick.orElse(Integer.MAX_VALUE))) {
       throw new IllegalArgumentException(
-          "must have both \"heartbeat_tick\" and a greater \"election_tick\", or neither");
+          "must have a positive \"heartbeat_tick\" and a greater \"election_tick\"");
     }
+  }
+
+  /** Raft panics with others, and a manager that has stored them does not start again. */
+  private static boolean areValidTicks(long heartbeat, long election) {
+    return heartbeat > 0 && election > heartbeat;
+  }
+
+  /** Returns whether the ticks are valid together with those that the task leaves as they are. */
+  boolean fitTicks(JsonView found) {
+    JsonView raft = new JsonView(setIn(found)).object("Raft");
+    // A swarm that a check has only predicted gets docker's defaults.
+    return areValidTicks(
+        raft.text("HeartbeatTick").isEmpty() ? 1 : raft.number("HeartbeatTick"),
+        raft.text("ElectionTick").isEmpty() ? 10 : raft.number("ElectionTick"));
   }
 
   private List<Setting> numbers() {

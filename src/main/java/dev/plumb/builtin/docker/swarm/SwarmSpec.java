@@ -2,6 +2,7 @@ package dev.plumb.builtin.docker.swarm;
 
 import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.builtin.docker.EngineApi;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.module.Arg;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Secret;
@@ -78,6 +79,11 @@ record SwarmSpec(
         List<String> remoteAddrs,
     @Arg(doc = "For state: join, the token, which decides the role.", example = "SWMTKN-1-example")
         Optional<Secret> joinToken,
+    @Arg(
+            doc = "Accepted for Ansible compatibility: docker allows only default.",
+            example = "default")
+        Optional<String> name,
+    Language language,
     SwarmSettings settings,
     EngineApi api,
     DockerClient client)
@@ -112,6 +118,10 @@ record SwarmSpec(
       throw new IllegalArgumentException(
           "must have \"state: absent\" for \"force\"; to restore a lost quorum, set"
               + " \"recover_from\"");
+    }
+    if (!name.orElse("default").equals("default")) {
+      throw new IllegalArgumentException(
+          "must have the \"name\" default, the only one that docker allows");
     }
     if (prune && members.isEmpty()) {
       throw new IllegalArgumentException("must have \"members\" for \"prune\"");

@@ -3,6 +3,7 @@ package dev.plumb.builtin.docker.volume;
 import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.module.Arg;
@@ -51,6 +52,7 @@ public final class DockerVolumeModule
               defaultValue = "never")
           Recreation recreate,
       @Arg(doc = "Whether it exists.", example = "absent", defaultValue = "present") Presence state,
+      @Canonical.Added Language language,
       @Canonical.Added DockerClient.Unused unused,
       @Canonical.Added DockerClient client)
       implements DockerClient.Owner {
@@ -134,7 +136,8 @@ public final class DockerVolumeModule
           List.of(Change.of("volume", "present", "new", remove, spec.create())),
           Plan.CheckVerdict.CHANGES);
     }
-    if (agrees(spec, found.get())) {
+    if (agrees(spec, found.get())
+        || (spec.recreate() == Recreation.NEVER && spec.language() == Language.JINJA2)) {
       return Plan.inSync();
     }
     return spec.recreate() == Recreation.NEVER
@@ -156,6 +159,11 @@ public final class DockerVolumeModule
 
   @Override
   public Map<String, Value> result(Spec spec, Optional<Volume> found, List<Exec> ran) {
-    return Map.of("volume", Value.text(spec.name()));
+    return found.filter(now -> spec.state() == Presence.PRESENT && !agrees(spec, now)).isPresent()
+            && spec.recreate() == Recreation.NEVER
+        ? Value.object(
+                "volume", spec.name(), "msg", "The volume has other options, and stays as it is.")
+            .map()
+        : Map.of("volume", Value.text(spec.name()));
   }
 }

@@ -1,6 +1,6 @@
 notes:
   - >-
-    Removing a whole argument from a task does not change the container: declare the default instead, such as `restart_policy: no`. Removing one entry of an argument, such as a variable of `env`, is a change, unless the image provides the same value.
+    Removing a whole argument from a task does not change the container: declare the default instead, such as `restart_policy: no`. Removing one entry of an argument, such as a variable of `env`, is a change, unless the image provides the same value. In Ansible content, it is a change only with a strict comparison.
   - >-
     Networks, the restart policy, and the limits of memory and processors change in place. Any other difference replaces the container. plumb creates the new one first, so the old one keeps running if docker rejects it.
   - >-

@@ -3,12 +3,13 @@ returns:
   swarm_service: "Its image, command, args, user, labels, container_labels, constraints, mode and replicas."
   changes, rebuilt: The arguments that differed, and whether the service was removed and created again.
 differences:
+  - "The task waits until the tasks of the service run. In Ansible content it does so only with `wait_timeout`."
   - "`docker_host` cannot begin with `ssh://`."
 unsupported:
   tls_hostname: The program docker verifies the name in `docker_host`.
   use_ssh_client: Run the task on the manager instead.
   env_files: Read the files with slurp, and pass `env`.
-  force_update, resolve_image, mode=replicated-job: They are no state that a task can keep. Use `docker service update --force`, an image with a digest, or `docker service create`.
+  force_update, resolve_image=true, mode=replicated-job: They are no state that a task can keep. Use `docker service update --force`, an image with a digest, or `docker service create`.
 examples: |
   - docker_swarm_service:
       name: web

@@ -3,10 +3,12 @@ returns:
   mode, owner, group, uid, gid: Its permissions.
   backup_file: With backup, the path of the old content.
   privatekey: The file of the key.
+  csr: With return_content, the request.
+differences:
+  - "Outside Ansible content, another order of the names or of the parts of the subject is a difference."
+  - A passphrase for a key that has none is no error. A request that is removed gets no backup.
 unsupported:
-  privatekey_content, return_content: "Keys and requests are read from files on the host, and stay there: use copy and slurp."
-  subject, subject_ordered: Use common_name and the other arguments for the parts of the name.
-  authority_cert_issuer, authority_cert_serial_number, authority_key_identifier, subject_key_identifier, crl_distribution_points: The authority sets these when it signs.
+  privatekey_content: "Keys are read from files on the host, and stay there: use copy."
   version: Requests have only version 1.
 examples: |
   - name: request for the web server

@@ -3,11 +3,16 @@ returns:
   mode, owner, group, uid, gid: Its permissions.
   backup_file: With backup, the path of the old content.
   csr: The file of the request.
+  certificate: With return_content, the certificate.
+  serial_number, notBefore, notAfter: Its number and its period.
+differences:
+  - A passphrase for a key that has none is no error. A certificate that is removed gets no backup.
+  - "With `ownca`, `privatekey_path` is ignored: the request has the public key."
 unsupported:
-  csr_content, privatekey_content, ownca_content, ownca_privatekey_content, return_content: "Keys and requests are read from files on the host, and stay there: use copy and slurp."
+  csr_content, privatekey_content, ownca_content, ownca_privatekey_content: "Keys and requests are read from files on the host, and stay there: use copy."
   provider=acme, acme_accountkey_path, acme_chain, acme_challenge_path, acme_directory: Run an ACME client with command.
   selfsigned_not_before, ownca_not_before, ignore_timestamps: A certificate is valid from its creation, and is replaced when it has expired.
-  selfsigned_version, ownca_version, selfsigned_create_subject_key_identifier, ownca_create_subject_key_identifier, ownca_create_authority_key_identifier: Certificates have version 3 and both key identifiers.
+  selfsigned_version, ownca_version: Certificates have version 3.
 examples: |
   - name: sign a request with its own key
     x509_certificate:

@@ -7,10 +7,12 @@ import dev.plumb.builtin.docker.container.ContainerState.Present;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.docker.DockerInspection;
+import dev.plumb.host.text.JsonView;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Value;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -626,5 +628,67 @@ class DockerContainerModuleTest {
           "Invalid arguments: The module docker_container must have ports such as"
               + " \"8080:80\", \"127.0.0.1:8100-8101:80-81/udp\" or \"80\", but was given \"80:x\".");
     }
+  }
+
+  private List<String> changesInAnsibleContent(String more, ContainerState found) {
+    ContainerSpec spec =
+        ModuleHarness.of(container.module())
+            .inAnsibleContent()
+            .read("name: web\nimage: app:1\n" + more);
+    return container.module().plan(spec, found) instanceof Plan.Needed<?>(var changes, var _)
+        ? changes.stream().map(Change::property).toList()
+        : List.of();
+  }
+
+  @Test
+  void keepsFurtherItemsInAnsibleContentUnlessTheComparisonIsStrict() {
+    Present found = made("groups: [audio, video]\nstop_timeout: 5");
+
+    assertThat(changesInAnsibleContent("groups: [audio]\nstop_timeout: 7", found)).isEmpty();
+    assertThat(
+            changesInAnsibleContent(
+                "groups: [audio]\nstop_timeout: 7\ncomparisons: {'*': strict}", found))
+        .containsExactly("stop_timeout", "groups video");
+    assertThat(changes("groups: [audio]\nstop_timeout: 5", found)).hasSize(1);
+  }
+
+  @Test
+  void comparesTheOrderOfNameServersInAnsibleContent() {
+    Present made = made("dns_servers: [192.0.2.1, 192.0.2.2]");
+    Present found =
+        new Present(
+            true,
+            "",
+            ID,
+            "app:1",
+            made.fields(),
+            made.recordedFields(),
+            made.currentImage(),
+            Value.object("HostConfig", Value.object("Dns", List.of("192.0.2.1", "192.0.2.2"))));
+
+    assertThat(changesInAnsibleContent("dns_servers: [192.0.2.1, 192.0.2.2]", found)).isEmpty();
+    assertThat(changesInAnsibleContent("dns_servers: [192.0.2.2, 192.0.2.1]", found))
+        .containsExactly("dns_servers");
+  }
+
+  @Test
+  void takesAnEmptyNamespaceForTheDefault() {
+    assertThat(changes("uts: ''", made("uts: host")))
+        .map(DockerContainerModuleTest::told)
+        .containsExactly("uts: host -> none");
+  }
+
+  @Test
+  void readsTheModeOfATmpfsAsOctal() {
+    Value.Entries mount =
+        Value.object("Type", "tmpfs", "Target", "/t", "TmpfsOptions", Value.object("Mode", 1016));
+
+    assertThat(
+            ContainerFields.fromInspect(
+                    new JsonView(
+                        Value.object("HostConfig", Value.object("Mounts", List.of(mount)))))
+                .values())
+        .containsAllEntriesOf(
+            made("mounts: [{type: tmpfs, target: /t, tmpfs_mode: '01770'}]").fields().values());
   }
 }

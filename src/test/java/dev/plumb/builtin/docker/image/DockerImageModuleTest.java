@@ -476,4 +476,39 @@ class DockerImageModuleTest {
         .plan()
         .isBlocked("Hosts have different architectures");
   }
+
+  @Test
+  void buildsFromADirectoryOfTheHostInAnsibleContent() {
+    String task = "{name: 'app:1', source: build, build: {path: /srv/app, shm_size: 1m}";
+    ImageSpec once = ClusterHarness.of(image.module()).inAnsibleContent().read(task + "}");
+    ImageSpec forced =
+        ClusterHarness.of(image.module()).inAnsibleContent().read(task + ", force_source: true}");
+    Map<String, String> labels = new TreeMap<>(ImageFingerprint.of(forced));
+    labels.put(ImageFingerprint.CONTEXT, "old");
+    Map<String, Image> built = Map.of("app:1", new Image(NEW, labels));
+
+    assertThat(
+            ((Step.Run) changes(once, NOTHING).getFirst().change().steps().getFirst())
+                .command()
+                .words())
+        .containsSequence("--file", "/srv/app/Dockerfile")
+        .contains("--shm-size=1m")
+        .endsWith("--", "/srv/app");
+    assertThat(changes(once, new Images(built, "x86_64", ""))).isEmpty();
+    assertThat(changes(forced, new Images(built, "x86_64", "old"))).isEmpty();
+    assertThat(changes(forced, new Images(built, "x86_64", "new")))
+        .map(one -> one.change().property())
+        .containsExactly("context");
+  }
+
+  @Test
+  void pullsForAPlatform() {
+    ImageSpec spec = image.read("{name: 'app:1', source: pull, pull: {platform: arm64}}");
+
+    assertThat(
+            ((Step.Run) changes(spec, NOTHING).getFirst().change().steps().getFirst())
+                .command()
+                .words())
+        .containsExactly("docker", "pull", "--platform", "arm64", "--", "app:1");
+  }
 }

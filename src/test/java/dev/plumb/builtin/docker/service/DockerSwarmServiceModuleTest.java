@@ -160,4 +160,29 @@ class DockerSwarmServiceModuleTest {
     plan("{name: web, image: app, configs: [{config_name: token}]}", found)
         .isBlocked("No such secret or config");
   }
+
+  @Test
+  void sendsOnlyTheOptionsOfAMountsType() {
+    var planned =
+        plan(
+            "{name: web, image: app, resolve_image: false, mounts: [{source: /a, target: /a, propagation: rslave},"
+                + " {type: volume, source: data, target: /b, no_copy: true, driver_config: {name: local}}, {type: tmpfs, target: /c, tmpfs_size: 1K}]}",
+            EMPTY);
+
+    assertThat(body(planned))
+        .contains(
+            "{\"BindOptions\":{\"Propagation\":\"rslave\"},\"Source\":\"/a\",\"Target\":\"/a\",\"Type\":\"bind\"}",
+            "\"Type\":\"volume\",\"VolumeOptions\":{\"DriverConfig\":{\"Name\":\"local\"},\"NoCopy\":true}}",
+            "{\"Target\":\"/c\",\"TmpfsOptions\":{\"SizeBytes\":1024},\"Type\":\"tmpfs\"}");
+  }
+
+  @Test
+  void doesNotWaitInAnsibleContent() {
+    assertThat(
+            ClusterHarness.of(service.module())
+                .inAnsibleContent()
+                .read("{name: web}")
+                .waitTimeout())
+        .isZero();
+  }
 }

@@ -12,6 +12,8 @@ import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.module.ClusterHarness;
 import dev.plumb.remote.Step;
+import dev.plumb.value.HostName;
+import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -383,5 +385,23 @@ class DockerSwarmModuleTest {
     void readsAHostOutsideAnySwarm() {
       assertThat(read("swarm-outside-26")).isEqualTo(OUTSIDE);
     }
+  }
+
+  @Test
+  void checksOneTickAgainstTheOtherOfTheSwarm() {
+    JsonView found =
+        new JsonView(Value.object("Raft", Value.object("HeartbeatTick", 4, "ElectionTick", 20)));
+
+    assertThat(swarm.read("{election_tick: 5}").settings().fitTicks(found)).isTrue();
+    assertThat(swarm.read("{election_tick: 4}").settings().fitTicks(found)).isFalse();
+    assertThat(swarm.read("{heartbeat_tick: 20}").settings().fitTicks(found)).isFalse();
+  }
+
+  @Test
+  void returnsAnsiblesActionsInAnsibleContent() {
+    SwarmSpec spec = ClusterHarness.of(swarm.module()).inAnsibleContent().read("{name: default}");
+
+    assertThat(swarm.module().result(new HostName("node0"), spec, on(0, manager(0)), List.of()))
+        .containsEntry("actions", Value.texts(List.of("No modification")));
   }
 }

@@ -1,7 +1,10 @@
 package dev.plumb.builtin.docker.volume;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.plumb.builtin.docker.volume.DockerVolumeModule.Volume;
 import dev.plumb.module.ModuleHarness;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -47,5 +50,17 @@ class DockerVolumeModuleTest {
               run docker volume rm -- data
               run docker volume create --driver local --opt type=tmpfs -- data
             """);
+  }
+
+  @Test
+  void keepsAVolumeWithOtherOptionsInAnsibleContent() {
+    var spec =
+        ModuleHarness.of(volume.module())
+            .inAnsibleContent()
+            .read("{name: data, driver_options: {type: tmpfs}}");
+
+    volume.plan(spec, found(Map.of("type", "nfs"))).isInSync();
+    assertThat(volume.module().result(spec, found(Map.of("type", "nfs")), List.of()).get("msg"))
+        .hasToString("The volume has other options, and stays as it is.");
   }
 }
