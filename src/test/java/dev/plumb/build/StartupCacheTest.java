@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,10 +39,12 @@ class StartupCacheTest {
   }
 
   /** Starts plumb and returns whether it trained first. */
-  private boolean trains() throws Exception {
+  private boolean trains(String... args) throws Exception {
     Files.deleteIfExists(home.resolve("calls"));
     ProcessBuilder launcher =
-        new ProcessBuilder("sh", home + "/plumb", "--version")
+        new ProcessBuilder(
+                Stream.concat(Stream.of("sh", home + "/plumb"), Stream.of(args)).toList())
+            .directory(home.toFile())
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD);
     launcher.environment().put("JAVA_HOME", home + "/jdk");
@@ -52,15 +55,55 @@ class StartupCacheTest {
   }
 
   @Test
+  void passesExportedVariablesOnUnchanged() throws Exception {
+    Files.writeString(home.resolve("jdk/bin/java"), "#!/bin/sh\nenv\n");
+    ProcessBuilder launcher = new ProcessBuilder("sh", home + "/plumb", "check", "--ansible");
+    launcher.environment().put("JAVA_HOME", home + "/jdk");
+    // Each word of the launcher, so that a new variable is among them.
+    List<String> names =
+        Stream.of(Files.readString(Path.of("plumb")).split("\\W+"))
+            .filter(word -> word.matches("[a-z][a-z_]*"))
+            .distinct()
+            .toList();
+    names.forEach(name -> launcher.environment().put(name, "exported"));
+
+    List<String> seen = launcher.start().inputReader().lines().toList();
+
+    assertThat(seen).containsAll(names.stream().map(name -> name + "=exported").toList());
+  }
+
+  /** Starts plumb and returns the name of the cache that it uses. */
+  private String cacheOf(String... args) throws Exception {
+    assertThat(trains(args)).isFalse();
+    return Files.readString(home.resolve("calls")).replaceAll("(?s).*-XX:AOTCache=\\S*/| .*", "");
+  }
+
+  @Test
+  void usesASecondCacheForAnsibleContent() throws Exception {
+    assertThat(trains("--version")).isTrue();
+    assertThat(Files.readAllLines(home.resolve("calls")))
+        .anyMatch(call -> call.matches(".*/plumb-ansible.aot.* train --ansible"));
+    Files.createFile(home.resolve("plumb.aot"));
+    Files.createFile(home.resolve("plumb-ansible.aot"));
+
+    assertThat(cacheOf("check", "site.yml")).isEqualTo("plumb.aot");
+    assertThat(cacheOf("check", "site.yml", "--ansible")).isEqualTo("plumb-ansible.aot");
+    Files.writeString(home.resolve("plumb.yml"), "ansible: false\n");
+    assertThat(cacheOf("check", "site.yml")).isEqualTo("plumb.aot");
+    Files.writeString(home.resolve("plumb.yml"), "forks: 5\nansible: [roles/vendor]");
+    assertThat(cacheOf("check", "site.yml")).isEqualTo("plumb-ansible.aot");
+  }
+
+  @Test
   void trainsAgainOnlyForAnotherJarOrJdk() throws Exception {
-    assertThat(trains()).isTrue();
-    assertThat(trains()).isFalse();
+    assertThat(trains("--version")).isTrue();
+    assertThat(trains("--version")).isFalse();
 
     installJar("the second");
-    assertThat(trains()).isTrue();
+    assertThat(trains("--version")).isTrue();
 
     installJdk("25.0.4");
-    assertThat(trains()).isTrue();
-    assertThat(trains()).isFalse();
+    assertThat(trains("--version")).isTrue();
+    assertThat(trains("--version")).isFalse();
   }
 }

@@ -5,12 +5,14 @@ import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /** {@code plumb train}, hidden: the launcher runs it while the JVM records the start-up cache. */
-public record TrainCommand(TrainCommand.Runner plumb) implements Subcommand<List<String>> {
+public record TrainCommand(TrainCommand.Runner plumb) implements Subcommand<Boolean> {
+
+  private static final String ANSIBLE = "--ansible";
 
   /** Runs plumb in an environment. */
   @FunctionalInterface
@@ -24,17 +26,19 @@ public record TrainCommand(TrainCommand.Runner plumb) implements Subcommand<List
   }
 
   @Override
-  public void declare(CommandSpec spec) {}
-
-  @Override
-  public List<String> options(ParseResult given, ProcessEnvironment environment) {
-    return List.of();
+  public void declare(CommandSpec spec) {
+    spec.addOption(OptionSpec.builder(ANSIBLE).type(boolean.class).build());
   }
 
   @Override
-  public int run(List<String> none, ProcessEnvironment environment) {
+  public Boolean options(ParseResult given, ProcessEnvironment environment) {
+    return given.hasMatchedOption(ANSIBLE);
+  }
+
+  @Override
+  public int run(Boolean ansible, ProcessEnvironment environment) {
     try {
-      TrainingRun.run(plumb);
+      TrainingRun.run(plumb, ansible);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

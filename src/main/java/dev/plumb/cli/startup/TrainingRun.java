@@ -30,11 +30,26 @@ final class TrainingRun {
           "hosts.yml",
           "group_vars/all.yml",
           "bin/iptables-save",
-          "bin/systemctl");
+          "bin/systemctl",
+          "ansible/ansible.cfg",
+          "ansible/hosts.yml",
+          "ansible/site.yml",
+          "ansible/roles/app/defaults/main.yml",
+          "ansible/roles/app/handlers/main.yml",
+          "ansible/roles/app/meta/argument_specs.yml",
+          "ansible/roles/app/meta/main.yml",
+          "ansible/roles/app/tasks/files.yml",
+          "ansible/roles/app/tasks/main.yml",
+          "ansible/roles/app/tasks/system.yml",
+          "ansible/roles/app/templates/app.j2",
+          "ansible/roles/app/vars/default.yml");
 
   private TrainingRun() {}
 
-  static void run(TrainCommand.Runner plumb) throws IOException {
+  /**
+   * @param ansible whether the sample is Ansible content, which has its own cache
+   */
+  static void run(TrainCommand.Runner plumb, boolean ansible) throws IOException {
     Path folder = Files.createTempDirectory("plumb-training");
     try {
       for (String name : RESOURCES) {
@@ -54,34 +69,53 @@ final class TrainingRun {
               nowhere,
               ProcessEnvironment.Terminals.NONE,
               Map.of("XDG_CACHE_HOME", folder.resolve("cache").toString()),
-              folder,
+              ansible ? folder.resolve("ansible") : folder,
               Optional.empty(),
               (_, _) -> Optional.empty());
       try (TrainingSshServer server = TrainingSshServer.start(folder)) {
-        train(plumb, environment, server.port());
+        String ssh = "ssh_port=" + server.port() + " folder=" + folder;
+        if (ansible) {
+          trainAnsible(plumb, environment, ssh);
+        } else {
+          train(plumb, environment, ssh);
+        }
       }
     } finally {
       PrivateFiles.delete(folder);
     }
   }
 
-  private static void train(TrainCommand.Runner plumb, ProcessEnvironment environment, String port)
+  private static void train(TrainCommand.Runner plumb, ProcessEnvironment environment, String ssh)
       throws IOException {
     Path folder = environment.workingDirectory();
     String site = folder.resolve("site.yml").toString();
     String hosts = folder.resolve("hosts.yml").toString();
     String report = "json=" + folder.resolve("report.json");
-    String ssh = "ssh_port=" + port + " folder=" + folder;
-    int status =
+    requireReachedHosts(
         plumb.run(
-            environment, "check", site, "-i", hosts, "-e", ssh, "-v", "-D", "--report", report);
-    if (status != ExitStatus.DIFFERS.number() && status != ExitStatus.TASK_FAILED.number()) {
-      // A run that was cut short would leave a cache with few classes, and slow starts.
-      throw new IOException("The training run ended with status " + status);
-    }
+            environment, "check", site, "-i", hosts, "-e", ssh, "-v", "-D", "--report", report));
     plumb.run(environment, "apply", site, "-i", hosts, "-e", ssh, "--tags", "in_sync");
     plumb.run(environment, "check", site, "-i", hosts, "-e", ssh, "-e", "port=text");
     plumb.run(environment, "lint", site, "-i", hosts, "-e", ssh, "--list-tasks");
     plumb.run(environment, "check", site, "-i", hosts, "--no-such-option");
+  }
+
+  private static void trainAnsible(
+      TrainCommand.Runner plumb, ProcessEnvironment environment, String ssh) throws IOException {
+    Path folder = environment.workingDirectory();
+    String site = folder.resolve("site.yml").toString();
+    String hosts = folder.resolve("hosts.yml").toString();
+    requireReachedHosts(
+        plumb.run(environment, "check", "--ansible", site, "-i", hosts, "-e", ssh, "-D"));
+    plumb.run(environment, "apply", "--ansible", site, "-i", hosts, "-e", ssh, "--tags", "in_sync");
+    // The second check sends the questions of the first one ahead.
+    plumb.run(environment, "check", "--ansible", site, "-i", hosts, "-e", ssh);
+  }
+
+  /** A run that was cut short would leave a cache with few classes, and slow starts. */
+  private static void requireReachedHosts(int status) throws IOException {
+    if (status != ExitStatus.DIFFERS.number() && status != ExitStatus.TASK_FAILED.number()) {
+      throw new IOException("The training run ended with status " + status);
+    }
   }
 }

@@ -23,6 +23,7 @@ import dev.plumb.value.Secret;
 import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * Renders the arguments of a task on a host.
@@ -43,6 +44,19 @@ record RenderedArgs(
   @Override
   public Value render(Value value) {
     return templates.render(value, scope);
+  }
+
+  /** Ansible content does without FreeMarker, which takes a tenth of a second to load. */
+  @Override
+  public Optional<Value> variable(String name) {
+    if (!instance.task().isAnsible()) {
+      return ArgContext.super.variable(name);
+    }
+    Place task = instance.task().location().place();
+    return scope
+        .lookup(name)
+        .map(_ -> render(new Value.Text("{{ " + name + " }}", true, task)))
+        .filter(value -> !(value instanceof Value.Null));
   }
 
   @Override

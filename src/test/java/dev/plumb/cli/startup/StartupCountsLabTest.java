@@ -59,7 +59,7 @@ class StartupCountsLabTest {
   }
 
   /** Returns the loaded classes, in order, each with its source. */
-  private List<String> apply(String jvmOptions) throws Exception {
+  private List<String> apply(String jvmOptions, String... more) throws Exception {
     Path loaded = folder.resolve("loaded");
     ProcessBuilder plumb =
         new ProcessBuilder(
@@ -76,6 +76,7 @@ class StartupCountsLabTest {
                 "ansible_port=%d base=%s".formatted(sshd.port(), folder))
             .directory(folder.toFile())
             .redirectErrorStream(true);
+    plumb.command().addAll(List.of(more));
     // Unlike JAVA_TOOL_OPTIONS, it overrides the launcher's options.
     String options = "-Xlog:class+load:file=%s:none:filecount=0 %s".formatted(loaded, jvmOptions);
     plumb.environment().put("_JAVA_OPTIONS", options);
@@ -125,5 +126,20 @@ class StartupCountsLabTest {
         .filteredOn(line -> !line.endsWith(FROM_THE_CACHE) && !line.contains("source: jrt:/"))
         .hasSizeLessThanOrEqualTo(allowed(NOT_IN_THE_CACHE));
     assertThat(classes.size()).isLessThanOrEqualTo(allowed(ALL));
+  }
+
+  @Test
+  void takesJinja2FromASecondCacheWithoutFreeMarker() throws Exception {
+    Files.writeString(
+        folder.resolve("site.yml"),
+        """
+        - hosts: all
+          tasks:
+            - copy: {dest: "{{ base }}/jinja", content: "{{ ansible_system | lower }}", mode: '0644'}
+        """);
+
+    assertThat(apply("-XX:AOTMode=on", "--ansible"))
+        .contains("dev.plumb.jinja.Interpreter " + FROM_THE_CACHE)
+        .noneMatch(line -> line.startsWith("freemarker.core.Environment "));
   }
 }

@@ -11,20 +11,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TrainingRunTest {
 
   /** A failure of it is seen by nobody but as slow starts. */
-  @Test
-  void aTrainingRunReachesItsHostsAndLeavesNothingBehind() {
-    assertThatCode(() -> TrainingRun.run((environment, args) -> new Cli(environment).run(args)))
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTrainingRunReachesItsHostsAndLeavesNothingBehind(boolean ansible) {
+    assertThatCode(
+            () -> TrainingRun.run((environment, args) -> new Cli(environment).run(args), ansible))
         .doesNotThrowAnyException();
   }
 
   /** A task that fails ends the check, and the cache then lacks the classes of the later ones. */
-  @Test
-  void noTaskOfTheCheckFails() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void noTaskOfTheCheckFails(boolean ansible) throws IOException {
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/apt-get")), "apt is not installed");
     List<Integer> statuses = new ArrayList<>();
 
@@ -32,7 +36,8 @@ class TrainingRunTest {
         (environment, args) -> {
           statuses.add(new Cli(environment).run(args));
           return statuses.getLast();
-        });
+        },
+        ansible);
 
     assertThat(statuses).startsWith(ExitStatus.DIFFERS.number(), ExitStatus.DONE.number());
   }

@@ -1,0 +1,2 @@
+- name: restart app
+  ansible.builtin.service: name=ssh state=restarted
