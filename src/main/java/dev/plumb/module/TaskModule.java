@@ -28,6 +28,11 @@ public non-sealed interface TaskModule<S extends Record, T> extends PlumbModule<
     return probe(spec);
   }
 
+  /** Whether what the user wrote is known to only read, even without the playbook's promise. */
+  default boolean onlyReads(S spec) {
+    return false;
+  }
+
   /**
    * The probe for a task whose result nothing reads, without what only {@link #result} needs: such
    * as another digest of a large file.

@@ -97,7 +97,8 @@ class AnsibleContentTest {
   void skipsInACheckWhatNoResultOfACommandCanSelect() {
     String tasks =
         """
-        - {command: "true", changed_when: false, register: found}
+        - {command: sleep 0, changed_when: false, register: found}
+        - {command: "touch {{ found.stdout }}", changed_when: false}
         - {fail: {msg: reached}, when: "found.rc == 0 and (false or wanted)"}
         - {fail: {msg: reached}, when: "not (found.stdout or not wanted)"}
         """;
@@ -106,6 +107,27 @@ class AnsibleContentTest {
         .as(project::output)
         .isZero();
     assertThat(project.run("check", tasks, "--ansible", "-e", "{wanted: true}")).isEqualTo(2);
+  }
+
+  @Test
+  void runsKnownQueriesInACheck() {
+    project.write("version", "v=7");
+    String tasks =
+        """
+        - {shell: "cat DIR/version | sed s/v=//", changed_when: false, register: found}
+        - {command: grep -q v DIR/version, changed_when: tested.rc != 0, register: tested}
+        - {command: touch DIR/touched, changed_when: false}
+        - assert: {that: "found.stdout == '7'"}
+        """
+            .replace("DIR", project.path(""));
+
+    assertThat(project.run("check", tasks, "--ansible")).as(project::output).isZero();
+    assertThat(Path.of(project.path("touched"))).doesNotExist();
+
+    String pending = "- copy: {content: v=8, dest: %s}\n".formatted(project.path("version"));
+    assertThat(project.run("check", pending + tasks.replace("'7'", "'8'"), "--ansible"))
+        .as(project::output)
+        .isEqualTo(2);
   }
 
   @Test

@@ -74,6 +74,12 @@ public final class CommandModule implements InvocationModule<CommandModule.Spec>
     return new CommandInvocation(command, spec.options(), Value.texts(words));
   }
 
+  @Override
+  public boolean onlyReads(Spec spec) {
+    return !spec.options().hasGuards()
+        && ReadOnlyCommands.includes(spec.cmd().map(QuotedWords::split).orElse(spec.argv()));
+  }
+
   /** Ansible starts the program without a shell, and reports the error number of a missing one. */
   @Override
   public Map<String, Value> result(Spec spec, CommandState state, List<Exec> ran) {

@@ -59,6 +59,13 @@ public final class ShellModule implements InvocationModule<ShellModule.Spec> {
   }
 
   @Override
+  public boolean onlyReads(Spec spec) {
+    return !spec.options().hasGuards()
+        && spec.executable().executable().name().matches("(ba|da)?sh")
+        && ReadOnlyCommands.includesLine(spec.cmd());
+  }
+
+  @Override
   public CommandInvocation invocation(Spec spec) {
     return new CommandInvocation(
         Command.of(spec.executable().word(), "-c", spec.cmd()),

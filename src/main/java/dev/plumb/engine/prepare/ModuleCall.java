@@ -9,6 +9,7 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PlayAction;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.module.TaskModule;
+import dev.plumb.playbook.Task;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
@@ -190,5 +191,17 @@ public record ModuleCall<S extends Record, T>(
   /** Returns its effects on the run. */
   public List<Effect> effects() {
     return module instanceof TaskModule<S, T> alone ? alone.effects(spec) : List.of();
+  }
+
+  /**
+   * Returns whether a task of Ansible content only reads without declaring it. Roles seldom do, and
+   * a check would not know what depends on their queries.
+   */
+  public static <S extends Record> boolean isUndeclaredQuery(
+      Task task, TaskModule<S, ?> module, S spec) {
+    return task.isAnsible()
+        && !task.declaredReadOnly()
+        && task.changedWhen().isPresent()
+        && module.onlyReads(spec);
   }
 }

@@ -323,6 +323,7 @@ public final class Preparer {
         return Probe.constant(opaque.unprobed());
       }
       return task.declaredReadOnly()
+              || (predicts && ModuleCall.isUndeclaredQuery(task, alone, spec))
           ? alone.probePromisedReadOnly(spec)
           : task.readsResult() ? alone.probe(spec) : alone.probeWithoutResult(spec);
     }

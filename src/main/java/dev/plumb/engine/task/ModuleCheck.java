@@ -68,6 +68,9 @@ final class ModuleCheck<S extends Record, T> {
   }
 
   private Outcome probeAndPlan() {
+    if (pendingHere && ModuleCall.isUndeclaredQuery(call.instance().task(), module, call.spec())) {
+      return Outcome.unknownUntilApply("an earlier task may change its output");
+    }
     return switch (onHost.probe()) {
       // A pending change of an earlier task may be what makes it readable.
       case Reading.Unreadable<T>(String why) ->

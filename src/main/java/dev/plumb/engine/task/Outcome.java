@@ -68,6 +68,11 @@ public record Outcome(
     return of(Status.SKIPPED, false).withMessage(why);
   }
 
+  /** The outcome of a task with {@code changed_when: false} whose result only an apply shows. */
+  static Outcome notRunInCheck() {
+    return of(Status.SKIPPED, true).withMessage("not run in a check; declared to change nothing");
+  }
+
   public static Outcome unknown(String why) {
     return of(Status.UNKNOWN, true).withMessage(why);
   }

@@ -89,8 +89,7 @@ final class ResultConditions {
     }
     List<Value> conditions = task.changedWhen().get();
     if (outcome.status() == Status.UNKNOWN && task.neverChanges()) {
-      return Outcome.of(Status.SKIPPED, true)
-          .withMessage("not run in a check; declared to change nothing");
+      return Outcome.notRunInCheck();
     }
     if (outcome.status() != Status.OK && outcome.status() != Status.CHANGED) {
       return outcome;

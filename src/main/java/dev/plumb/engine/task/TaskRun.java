@@ -85,7 +85,10 @@ public final class TaskRun {
     for (String name : task.instance().task().variablesSet()) {
       task.host().vars().set(name, new Value.Unknown(why, Place.NONE));
     }
-    return Outcome.unknownUntilApply(why);
+    var deferred = task.instance().task();
+    return deferred.isAnsible() && deferred.neverChanges() && deferred.include().isEmpty()
+        ? Outcome.notRunInCheck()
+        : Outcome.unknownUntilApply(why);
   }
 
   private Outcome runWithRetries(ModuleCall<?, ?> call, List<PreparedTask.Item> rest) {

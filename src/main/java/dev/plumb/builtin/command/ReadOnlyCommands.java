@@ -1,0 +1,118 @@
+package dev.plumb.builtin.command;
+
+import static java.util.Map.entry;
+
+import dev.plumb.host.text.QuotedWords;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Recognizes commands that only read. What it does not know may change the host. */
+final class ReadOnlyCommands {
+
+  /** No argument makes these write a file or start another program. */
+  private static final Set<String> PROGRAMS =
+      Set.of(
+          """
+          [ a2query basename cat cmp cut df dirname dpkg-query echo egrep false fgrep findmnt
+          getenforce getent grep head id ls lsb_release lsblk lsmod md5sum nproc pidof ps readlink
+          realpath sha1sum sha256sum sha512sum stat systemd-detect-virt tail test tr true uname wc
+          which whoami"""
+              .split("\\s"));
+
+  private static final String OPERANDS = "( [^- ][^ ]*)*";
+
+  /** The arguments, each after a space, with which other programs only read. */
+  private static final Map<String, String> USES =
+      Map.ofEntries(
+          entry("apache2", " -[vV]"),
+          entry("apt-mark", " show(auto|hold|manual)" + OPERANDS),
+          entry("awk", "( -F ?[^ ])?( (?!-)((?!system)[^>|@ ])*)*"),
+          entry("command", " -v" + OPERANDS),
+          entry(
+              "dpkg",
+              " (-[lLsS]|--(compare-versions|get-selections|list|print-architecture|status))"
+                  + OPERANDS),
+          entry("fail2ban-client", " -V"),
+          entry("fail2ban-server", " -V"),
+          entry("haproxy", " -vv?"),
+          entry("hostname", "( (-[dfiIs]|--fqdn))?"),
+          entry("httpd", " -[vV]"),
+          entry("java", " -version"),
+          entry("nginx", " -[vV]"),
+          entry("node", " -v"),
+          entry("php", " -[mv]"),
+          entry("postconf", " -[dhn]( \\w+)*"),
+          entry("rpm", " -qa?( \\w[\\w.+-]*)*"),
+          entry("sed", "( -[nEr])* s/[^/\\\\\\[]*/[^/\\\\]*/[gp]*( /[^ ]*)*"),
+          entry("set", "( -[eu]*(o pipefail)?)+"),
+          entry("sort", "( -[hnruV]+)*"),
+          entry("sysctl", "( -n)?( \\w[\\w.]*)+"),
+          entry(
+              "systemctl",
+              "( -q| --quiet)? (cat|get-default|is-[a-z-]+|list-[a-z-]+|show|status)"
+                  + "( (-[pq]|--(all|no-legend|no-pager|property=[^ ]*|quiet|state=\\w+|type=\\w+|value)"
+                  + "|[^- ][^ ]*))*"),
+          entry("systemd-analyze", " (calendar|timespan)" + OPERANDS));
+
+  /** Programs elsewhere may be anything, whatever their names. */
+  private static final Pattern PROGRAM = Pattern.compile("(?:(?:/usr)?/+s?bin/+)?([\\w\\[.+-]+)");
+
+  /**
+   * A separator, a harmless redirection, or a word without substitutions. Only an absolute path may
+   * have wildcards, because other matches could be options.
+   */
+  private static final Pattern TOKEN =
+      Pattern.compile(
+          "\\G[ \\t]*+(?:(?<separator>\\|\\|?|&&|;|\\n)|(?:2>&1|2?> ?/dev/null)(?![^\\s|;&])"
+              + "|(?<word>/[\\w./*?-]*+|(?:[\\w@%+=:,./-]|'[^']*+'|\"[^\"$`\\\\]*+\")++"
+              + "|[\\[\\]])(?![^\\s|;&]))");
+
+  /** Longer commands are no simple questions, and would exhaust the stack of the patterns. */
+  private static final int LONGEST = 500;
+
+  private ReadOnlyCommands() {}
+
+  /** Returns whether a program with these arguments only reads. */
+  static boolean includes(List<String> words) {
+    Matcher program = PROGRAM.matcher(words.getFirst());
+    if (!program.matches()) {
+      return false;
+    }
+    String name = program.group(1);
+    StringBuilder args = new StringBuilder();
+    // In the patterns, a space always begins an argument.
+    words.stream().skip(1).forEach(word -> args.append(' ').append(word.replace(' ', '\t')));
+    return PROGRAMS.contains(name)
+        || (" --version".contentEquals(args) && !name.contains("."))
+        || (USES.containsKey(name)
+            && args.length() <= LONGEST
+            && Pattern.matches(USES.get(name), args));
+  }
+
+  /** Returns whether a line for a POSIX shell consists of commands that only read. */
+  static boolean includesLine(String line) {
+    String text = line.strip() + "\n";
+    if (text.length() > LONGEST) {
+      return false;
+    }
+    Matcher token = TOKEN.matcher(text);
+    List<String> words = new ArrayList<>();
+    int end = 0;
+    while (token.find()) {
+      end = token.end();
+      if (token.group("word") != null) {
+        words.addAll(QuotedWords.split(token.group("word")));
+      } else if (token.group("separator") != null) {
+        if (!words.isEmpty() && !includes(words)) {
+          return false;
+        }
+        words.clear();
+      }
+    }
+    return end == text.length() && words.isEmpty();
+  }
+}

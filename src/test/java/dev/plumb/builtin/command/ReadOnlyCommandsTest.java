@@ -1,0 +1,66 @@
+package dev.plumb.builtin.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ReadOnlyCommandsTest {
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/usr/sbin/nginx -V 2>&1",
+        "systemctl is-active --quiet cron",
+        "systemd-analyze calendar \"*-*-* 06:00\"",
+        "dpkg-query -f '${Version}' --show cron",
+        "awk '$5 < 3071' /etc/ssh/moduli",
+        "set -o pipefail\nredis-server --version | awk '{print $3}' | sed 's/v=//'\n",
+        "grep -q 'a; rm b' /etc/*.conf >/dev/null || true",
+        "[ -e /etc/motd ] && echo yes"
+      })
+  void recognizesQueries(String line) {
+    assertThat(ReadOnlyCommands.includesLine(line)).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "rm a",
+        "/opt/app/cat a",
+        "./deploy --version",
+        "deploy.sh --version",
+        "nginx -t",
+        "cat a > b",
+        "cat a >/dev/null/../b",
+        "cat a>b",
+        "cat a; rm b",
+        "cat a\nrm b",
+        "cat a & rm b",
+        "cat a |& tee b",
+        "cat <(rm b)",
+        "echo $(rm b)",
+        "echo \"`rm b`\"",
+        "echo 'a",
+        "echo \\'; rm b; echo \\'",
+        "echo #'\nrm b\n'",
+        "PATH=. cat a",
+        "awk '{print > \"b\"}' a",
+        "awk 'BEGIN {system(\"rm b\")}'",
+        "awk -f program a",
+        "sed -i s/a/b/ /etc/motd",
+        "sed s/a/b/ /etc/motd -i",
+        "sed 's/a/b/w c'",
+        "sed 's/a/b/e'",
+        "sort -o b",
+        "sort *",
+        "hostname other",
+        "sysctl a.b=1",
+        "systemctl restart cron",
+        "systemctl status -H other",
+        "dpkg -l --pre-invoke=reboot"
+      })
+  void doubtsEverythingElse(String line) {
+    assertThat(ReadOnlyCommands.includesLine(line)).isFalse();
+  }
+}
