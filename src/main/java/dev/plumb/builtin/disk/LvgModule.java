@@ -67,7 +67,7 @@ public final class LvgModule implements TaskModule<LvgModule.Spec, LvgModule.Sta
   /**
    * A device that the task names.
    *
-   * @param real the path without symbolic links, which LVM uses; empty if it is missing
+   * @param real the path that LVM uses for it; empty if it is missing
    * @param content the type of its file system, or {@code partitions}; empty without any
    */
   record Named(String real, String content) {}
