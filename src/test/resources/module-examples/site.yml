@@ -6,6 +6,7 @@
     cluster_name: examples
     db_password: example-password
     monitor_password: ${db_password}
+    replication_password: ${db_password}
     peer_key: c2Vjb25k
     version: "42"
   handlers:
@@ -15,7 +16,7 @@
     - name: programs
       apt:
         name: [acl, apache2, dbus-user-session, docker.io, etcd-client, etcd-server, firewalld, haproxy, libcap2-bin, libpam-systemd, locales, make, mariadb-server,
-               postgresql, python3-venv, supervisor, tzdata, ufw, vim]
+               postgresql, python3-venv, selinux-utils, supervisor, tzdata, ufw, vim]
         update_cache: true
         install_recommends: false
         policy_rc_d: 101
@@ -104,10 +105,10 @@
     - import_tasks: examples/user.yml
     - import_tasks: examples/hostname.yml
     - import_tasks: examples/locale_gen.yml
-    - import_tasks: examples/mount.yml
     - import_tasks: examples/mount_facts.yml
     - import_tasks: examples/pam_limits.yml
     - import_tasks: examples/pamd.yml
+    - import_tasks: examples/selinux.yml
     - import_tasks: examples/sudoers.yml
     - import_tasks: examples/sysctl.yml
     - import_tasks: examples/timezone.yml
@@ -128,6 +129,14 @@
     - import_tasks: examples/shell.yml
     - import_tasks: examples/mysql_db.yml
     - import_tasks: examples/mysql_user.yml
+    - name: the primary is the same server
+      add_host:
+        name: db1
+        ansible_host: ${ansible_host}
+        ansible_user: root
+        ansible_ssh_private_key_file: ${ansible_ssh_private_key_file}
+        ansible_ssh_known_hosts_file: ${ansible_ssh_known_hosts_file}
+    - import_tasks: examples/mysql_replication.yml
     - import_tasks: examples/etcd_certificates.yml
     - import_tasks: examples/etcd_member.yml
     - import_tasks: examples/docker_daemon.yml

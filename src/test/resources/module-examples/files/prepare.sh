@@ -31,6 +31,9 @@ write /etc/wireguard/wg0.conf '[Peer]' 'PublicKey = Zmlyc3Q' '[Peer]' 'PublicKey
 write /etc/tomcat10/server.xml '<Server><Service><Connector port="8080"/></Service></Server>'
 write /etc/supervisor/conf.d/worker.conf '[program:worker]' 'command=sleep infinity' 'autostart=false'
 write /etc/systemd/user/syncthing.service '[Service]' 'ExecStart=sleep infinity' '[Install]' 'WantedBy=default.target'
+write /etc/mysql/conf.d/primary.cnf '[mysqld]' log_bin server_id=1
+write /etc/selinux/config SELINUX=disabled SELINUXTYPE=targeted
+mkdir -p /etc/selinux/targeted/policy
 write /srv/health/health ok
 
 systemctl daemon-reload

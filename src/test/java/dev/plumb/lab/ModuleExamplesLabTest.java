@@ -20,33 +20,47 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Applies the examples of the modules' pages to a new host, except those of not-run.txt. */
+/** Applies the examples of the modules' pages to new hosts, except those of not-run.txt. */
 @OnTheLab
 @Tag("long")
 class ModuleExamplesLabTest {
 
   private static final Path PROJECT = Path.of("src/test/resources/module-examples");
+  private static final Path PROGRAMS =
+      Path.of("src/test/resources/generated/interruptions-programs.sh");
 
-  /** The address of node0 in the examples. */
-  private static final String ADDRESS = "192.168.199.108";
+  /** The lab's network in the examples. */
+  private static final String NETWORK = "192.168.199.";
 
   @TempDir Path directory;
 
   @BeforeEach
   @AfterEach
-  void replacesTheHost() {
-    LabHosts.lab("reset", "node0").endedWith(0);
+  void replacesTheHosts() {
+    LabHosts.lab("reset").endedWith(0);
   }
 
   @Test
-  void succeed() throws IOException {
+  void succeedWithDebiansPrograms() throws IOException {
+    succeed("site.yml", "programs.yml");
+  }
+
+  @Test
+  void succeedWithOtherProgramsAndDisks() throws IOException {
+    succeed("programs.yml", "site.yml");
+  }
+
+  /** Applies a playbook, which must have a result for each example that the other one lacks. */
+  private void succeed(String playbook, String other) throws IOException {
     copyProject();
-    List<String> locations = writeExamples();
+    String elsewhere = Files.readString(PROJECT.resolve(other));
+    List<String> locations =
+        writeExamples().stream().filter(at -> !elsewhere.contains(at.split(":")[0])).toList();
     Path report = directory.resolve("report.json");
 
     LabHosts.Ran run =
         LabHosts.plumb(
-                "apply", directory.resolve("site.yml").toString(), "--report", "json=" + report)
+                "apply", directory.resolve(playbook).toString(), "--report", "json=" + report)
             .endedWith(0);
 
     Value.Entries document =
@@ -68,7 +82,7 @@ class ModuleExamplesLabTest {
         Files.readAllLines(PROJECT.resolve("not-run.txt")).stream()
             .map(line -> line.split(":")[0])
             .collect(Collectors.toSet());
-    String address = LabHosts.address("node0");
+    String network = LabHosts.address("node0").replaceFirst("\\d+$", "");
     Files.createDirectory(directory.resolve("examples"));
     List<String> locations = new ArrayList<>();
     for (PlumbModule<?, ?> module : Modules.all()) {
@@ -78,7 +92,7 @@ class ModuleExamplesLabTest {
       for (int i = 0; i < examples.size(); i++) {
         if (!notRun.contains(module.name()) && !notRun.contains(module.name() + "#" + (i + 1))) {
           locations.add(file + ":" + (lines.size() + 1) + ":");
-          lines.addAll(examples.get(i).replace(ADDRESS, address).lines().toList());
+          lines.addAll(examples.get(i).replace(NETWORK, network).lines().toList());
         }
       }
       Files.write(directory.resolve(file), lines);
@@ -104,5 +118,6 @@ class ModuleExamplesLabTest {
         Files.copy(file, copy);
       }
     }
+    Files.copy(PROGRAMS, directory.resolve("files").resolve(PROGRAMS.getFileName()));
   }
 }

@@ -3,3 +3,9 @@ notes:
     Masters that are stopped or do not serve are started together. Serving ones restart only while the others keep the quorum. All flags are in one environment file, and are compared with those that the master reports: repairing only the file restarts nothing.
   - >-
     The log of a single master cannot be migrated, so growing from one master needs `allow_registry_loss`. From three to five, the three get the larger quorum before the new ones start. More masters in the ensemble than declared are refused.
+examples: |
+  - name: three masters
+    mesos_master:
+      zk: zk://192.168.199.108:2181,192.168.199.109:2181,192.168.199.110:2181/mesos
+      masters: [192.168.199.108, 192.168.199.109, 192.168.199.110]
+      ip: ${ansible_host}
