@@ -110,6 +110,20 @@ class AnsibleContentTest {
   }
 
   @Test
+  void copiesADirectoryWithAContextOnlyToAHostWithoutSelinux() {
+    project.write("scripts/one", "text");
+    boolean hasSelinux = Files.exists(Path.of("/sys/fs/selinux/enforce"));
+
+    assertThat(
+            apply(
+                "- copy: {src: scripts/, dest: %s/, setype: lib_t}\n"
+                    .formatted(project.path("to"))))
+        .as(project::output)
+        .isEqualTo(hasSelinux ? 3 : 0);
+    assertThat(Files.exists(Path.of(project.path("to/one")))).isEqualTo(!hasSelinux);
+  }
+
+  @Test
   void runsKnownQueriesInACheck() {
     project.write("version", "v=7");
     String tasks =

@@ -90,7 +90,11 @@ record CopySpec(
     if (content.isPresent() && access.preservesMode()) {
       throw new IllegalArgumentException("needs \"src\" for \"mode: preserve\"");
     }
-    if (!labels.isUnspecified() && src.orElse(null) instanceof FileSource.Folder) {
+    // Roles name a context for all hosts, also for those without SELinux.
+    boolean dependsOnHost = language == Language.JINJA2 && labels.attributes().isEmpty();
+    if (!labels.isUnspecified()
+        && !dependsOnHost
+        && src.orElse(null) instanceof FileSource.Folder) {
       throw new IllegalArgumentException(
           "sets the SELinux context and attributes of single files only; for a directory, add a"
               + " task \"file\" with \"recurse: true\"");
@@ -130,5 +134,10 @@ record CopySpec(
     List<String> words = new ArrayList<>(Command.shell(HAS_CHECKSUM, "%s", checksum.get()).words());
     validation.validate().ifPresent(next -> words.addAll(next.command().words()));
     return Optional.of(new ValidationCommand(Command.of(words)));
+  }
+
+  @Override
+  public boolean canSetContext() {
+    return !(src.orElse(null) instanceof FileSource.Folder);
   }
 }

@@ -39,6 +39,11 @@ public final class LabelledModule<S extends Record & LabelledModule.Labelled, T>
     default boolean labelsTree() {
       return false;
     }
+
+    /** Whether the task works on a host with SELinux if it asks for a context. */
+    default boolean canSetContext() {
+      return true;
+    }
   }
 
   /**
@@ -218,6 +223,11 @@ public final class LabelledModule<S extends Record & LabelledModule.Labelled, T>
       return Plan.failed(
           "Default SELinux context is not supported",
           "plumb cannot look up the context \"_default\". To restore it, run restorecon.");
+    }
+    if (found.contexts().isPresent() && !spec.canSetContext()) {
+      return Plan.failed(
+          "SELinux context of a directory is not supported",
+          "The module sets the context of single files only. For a directory, add a task \"file\" with \"recurse: true\".");
     }
     return switch (plan) {
       case Plan.InSync<T> _ ->
