@@ -127,6 +127,36 @@ public final class PostgresqlDbModule
       return login.psql(loginDb, PostgresLogin.setRole(sessionRole) + statements);
     }
 
+    /**
+     * Returns the settings that no statement changes. Their columns differ between versions of
+     * PostgreSQL.
+     */
+    List<PostgresSetting> locale() {
+      return Stream.concat(
+              localeProvider.stream()
+                  .map(
+                      provider ->
+                          new PostgresSetting(
+                              "locale_provider",
+                              provider,
+                              "coalesce(to_jsonb(pg_database) ->> 'datlocprovider', 'c') = "
+                                  + literal(
+                                      provider.equalsIgnoreCase("libc")
+                                          ? "c"
+                                          : provider.substring(0, 1).toLowerCase(Locale.ROOT)),
+                              "")),
+              icuLocale.stream()
+                  .map(
+                      locale ->
+                          new PostgresSetting(
+                              "icu_locale",
+                              locale,
+                              "lower(translate(coalesce(to_jsonb(pg_database) ->> 'daticulocale', to_jsonb(pg_database) ->> 'datlocale'), '_', '-')) = "
+                                  + literal(locale.toLowerCase(Locale.ROOT).replace('_', '-')),
+                              "")))
+          .toList();
+    }
+
     List<PostgresSetting> settings() {
       String object = "DATABASE " + quoted(name);
       return Stream.concat(
@@ -218,7 +248,10 @@ public final class PostgresqlDbModule
             spec.psql(
                 "SELECT pg_get_userbyid(datdba), %s, datcollate, datctype, datconnlimit %s"
                     .formatted(encoding, row))),
-        PostgresSetting.differing(spec.settings(), row, spec::psql),
+        PostgresSetting.differing(
+            Stream.concat(spec.settings().stream(), spec.locale().stream()).toList(),
+            row,
+            spec::psql),
         spec.state() == State.RENAME
             ? Probe.output(
                 spec.psql(
@@ -348,6 +381,14 @@ public final class PostgresqlDbModule
           "Database has another encoding",
           "The database %s has the encoding %s with collation %s and character classes %s, which cannot be changed. Dump it, drop it and create it again."
               .formatted(spec.name(), now.encoding(), now.collate(), now.ctype()));
+    }
+    for (PostgresSetting setting : spec.locale()) {
+      if (now.differing().contains(setting.name())) {
+        return Plan.failed(
+            "Database has another locale",
+            "The database %s does not have the %s %s, which cannot be changed. Dump it, drop it and create it again."
+                .formatted(spec.name(), setting.name(), setting.desired()));
+      }
     }
     List<Change> changes = new ArrayList<>();
     String alter = "ALTER DATABASE " + quoted(spec.name());

@@ -65,7 +65,10 @@ public final class PostgresqlPrivsModule
               example = "app",
               aliases = {"db", "login_db"})
           String database,
-      @Arg(doc = "The roles, or PUBLIC.", example = "[app, reports]", aliases = "role")
+      @Arg(
+              doc = "The roles, or PUBLIC, CURRENT_USER, CURRENT_ROLE or SESSION_USER.",
+              example = "[app, reports]",
+              aliases = "role")
           List<String> roles,
       @Arg(
               doc = "The privileges, separated by commas. Not for the type group.",
@@ -141,15 +144,19 @@ public final class PostgresqlPrivsModule
     }
 
     private String sqlIfExists(String role) {
-      return role.equalsIgnoreCase("PUBLIC")
+      return isKeyword(role)
           ? sql(List.of(role))
           : "DO $plumb$ BEGIN IF EXISTS (SELECT FROM pg_roles WHERE rolname = %s) THEN\n%s;\nEND IF; END $plumb$"
               .formatted(literal(role), sql(List.of(role)));
     }
 
+    private static boolean isKeyword(String role) {
+      return role.matches("(?i)PUBLIC|CURRENT_ROLE|CURRENT_USER|SESSION_USER");
+    }
+
     private static String names(List<String> roles) {
       return roles.stream()
-          .map(name -> name.equalsIgnoreCase("PUBLIC") ? "PUBLIC" : quoted(name))
+          .map(name -> isKeyword(name) ? name.toUpperCase(Locale.ROOT) : quoted(name))
           .collect(Collectors.joining(", "));
     }
 
@@ -197,7 +204,9 @@ public final class PostgresqlPrivsModule
             + (only ? ";\nREVOKE ADMIN OPTION FOR " + names(objs) + " FROM " + names(to) : "");
       }
       String what =
-          privs.stream().map(one -> one.toUpperCase(Locale.ROOT)).collect(Collectors.joining(", "));
+          privs.stream()
+              .map(one -> one.toUpperCase(Locale.ROOT).replace("ALTER_SYSTEM", "ALTER SYSTEM"))
+              .collect(Collectors.joining(", "));
       if (type == Type.DEFAULT_PRIVS) {
         return objs.stream()
             .map(kind -> kind.toUpperCase(Locale.ROOT))

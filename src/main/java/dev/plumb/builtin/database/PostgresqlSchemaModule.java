@@ -49,6 +49,10 @@ public final class PostgresqlSchemaModule
 
     Spec {
       login.checkInput(name, owner, sessionRole, comment);
+      // Ansible needs SQL's quotes around a name with a dot.
+      if (name.matches("\"([^\"]|\"\")+\"")) {
+        name = name.substring(1, name.length() - 1).replace("\"\"", "\"");
+      }
       owner = owner.filter(role -> !role.isEmpty());
     }
 

@@ -170,4 +170,22 @@ class DatabaseModulesTest {
     assertThat(database.plan(task.formatted("pgc"), found).plan().toString())
         .contains("--role=owner");
   }
+
+  @Test
+  void takesTheNameOfASchemaInQuotes() {
+    assertThat(ModuleHarness.of(new PostgresqlSchemaModule()).read("{name: '\"a.\"\"b\"'}").name())
+        .isEqualTo("a.\"b");
+  }
+
+  @Test
+  void refusesADatabaseWithAnotherLocale() {
+    var found = new PostgresqlDbModule.Database("app", "UTF8", "C", "C", -1, Set.of("icu_locale"));
+
+    ModuleHarness.of(new PostgresqlDbModule())
+        .withReadOnly("psql")
+        .plan(
+            "{name: shop, icu_locale: de-DE}",
+            new PostgresqlDbModule.Found(Optional.of(found), false))
+        .isBlocked("Database has another locale");
+  }
 }

@@ -25,6 +25,7 @@ class PostgresqlPrivsModuleTest {
           {privs: ALL, type: database, state: absent}      | REVOKE ALL ON DATABASE "db" FROM "app"
           {privs: USAGE, type: schema, objs: s, grant_option: true} | GRANT USAGE ON SCHEMA "s" TO "app" WITH GRANT OPTION
           {privs: SELECT, objs: ALL_IN_SCHEMA}             | GRANT SELECT ON ALL TABLES IN SCHEMA "public" TO "app"
+          {privs: ALTER_SYSTEM, type: parameter, objs: work_mem} | GRANT ALTER SYSTEM ON PARAMETER "work_mem" TO "app"
           {type: group, objs: admins}                      | GRANT "admins" TO "app"
           {privs: EXECUTE, type: function, objs: ['f(int:text)']} | GRANT EXECUTE ON FUNCTION public."f"(int,text) TO "app"
           {privs: ALL, type: database, session_role: 'o"p'} | SET ROLE "o""p";~GRANT ALL ON DATABASE "db" TO "app"
@@ -50,5 +51,15 @@ class PostgresqlPrivsModuleTest {
     assertThat(probe.read(List.of(Exec.Exited.of(0, "1f\n1f\n", "")))).isEqualTo(Reading.of(true));
     assertThat(probe.read(List.of(Exec.Exited.of(0, "1f\n2e\n", "")))).isEqualTo(Reading.of(false));
     privileges.plan(task, true).isInSync();
+  }
+
+  @Test
+  void doesNotQuoteTheRolesThatAreKeywords() {
+    assertThat(
+            privileges
+                .read(
+                    "{database: db, roles: [session_user, Current_Role, app], privs: ALL, type: database}")
+                .statements())
+        .isEqualTo("GRANT ALL ON DATABASE \"db\" TO SESSION_USER, CURRENT_ROLE, \"app\"");
   }
 }
