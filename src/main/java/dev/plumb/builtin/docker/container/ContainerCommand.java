@@ -27,4 +27,14 @@ final class ContainerCommand {
                           + value.kind());
             });
   }
+
+  /** Returns a list as the line that its items make, and nothing for an empty one. */
+  static Optional<Value> joined(Value given) {
+    return given instanceof Value.Items items
+        ? items.list().stream()
+            .map(Value::toString)
+            .reduce((line, word) -> line + " " + word)
+            .map(Value::text)
+        : Optional.of(given);
+  }
 }

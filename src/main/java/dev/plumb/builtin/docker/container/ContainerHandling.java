@@ -65,7 +65,8 @@ record ContainerHandling(
                 "Accepted for Ansible compatibility; ignored: with detach false, the result always has the output.")
         boolean outputLogs,
     @Arg(
-            doc = "Accepted for Ansible compatibility; ignored: a list is a list of words.",
+            doc =
+                "With compatibility, a list in command or entrypoint is joined and split like a line. By default it is a list of words.",
             example = "correct")
         Optional<String> commandHandling,
     @Arg(

@@ -130,6 +130,10 @@ record ContainerSpec(
       Set.of("no", "always", "on-failure", "unless-stopped");
 
   ContainerSpec {
+    if (handling.commandHandling().equals(Optional.of("compatibility"))) {
+      command = command.flatMap(ContainerCommand::joined);
+      entrypoint = entrypoint.flatMap(ContainerCommand::joined);
+    }
     // YAML reads "no" as a boolean.
     restartPolicy =
         restartPolicy

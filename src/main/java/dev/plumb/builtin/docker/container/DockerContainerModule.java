@@ -1,6 +1,7 @@
 package dev.plumb.builtin.docker.container;
 
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.host.text.JsonView;
@@ -87,7 +88,12 @@ public final class DockerContainerModule implements TaskModule<ContainerSpec, Co
   @Override
   public Plan<ContainerState> recheck(ContainerSpec spec, ContainerState after) {
     boolean hasEnded = !(after instanceof ContainerState.Present present && present.running());
-    return hasEnded && spec.options().autoRemove().orElse(false)
+    // Ansible content also starts containers whose command ends at once.
+    boolean wasStarted =
+        spec.language() == Language.JINJA2
+            && spec.state() == ContainerSpec.State.STARTED
+            && after instanceof ContainerState.Present;
+    return hasEnded && (wasStarted || spec.options().autoRemove().orElse(false))
         ? Plan.inSync()
         : plan(spec, after);
   }

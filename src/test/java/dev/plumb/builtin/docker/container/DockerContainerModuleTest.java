@@ -691,4 +691,23 @@ class DockerContainerModuleTest {
         .containsAllEntriesOf(
             made("mounts: [{type: tmpfs, target: /t, tmpfs_mode: '01770'}]").fields().values());
   }
+
+  @Test
+  void acceptsAContainerThatEndsAtOnceInAnsibleContent() {
+    ContainerSpec spec =
+        ModuleHarness.of(container.module()).inAnsibleContent().read("{name: web, image: 'app:1'}");
+    Present ended = running(made(""), false, "");
+
+    assertThat(container.module().recheck(spec, ended)).isInstanceOf(Plan.InSync.class);
+    assertThat(container.module().recheck(spec(""), ended)).isInstanceOf(Plan.Needed.class);
+  }
+
+  @Test
+  void splitsTheItemsOfACommandForCompatibility() {
+    container
+        .plan(
+            spec("command: [sh, '-c \"a b\"']\ncommand_handling: compatibility"),
+            made("command: [sh, -c, a b]"))
+        .isInSync();
+  }
 }
