@@ -64,7 +64,9 @@ class LabHost:
             subprocess.run([LAB, "--name", lab, "up", "--closed", *wanted, f"node{number}"], check=True, stdout=subprocess.DEVNULL)
         return [cls(lab, host) for host in json.loads(subprocess.check_output([LAB, "--name", lab, "status", "--json"]))["hosts"][:count]]
 
-    def inventory(self):
+    def inventory(self, local):
+        if local:
+            return "[testgroup]\ntesthost ansible_connection=local ansible_python_interpreter=/usr/bin/python3\n"
         return (
             "[all:vars]\nansible_python_interpreter=/usr/bin/python3\n\n[testgroup]\ntesthost ansible_host={address} ansible_user=root"
             " ansible_ssh_private_key_file={key} ansible_ssh_common_args='-o UserKnownHostsFile={known_hosts}'\n"

@@ -13,6 +13,7 @@ import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.HostTask;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.TaskInclusion;
+import dev.plumb.engine.task.TaskOutcomes;
 import dev.plumb.engine.task.TaskRun;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.Effect;
@@ -22,11 +23,14 @@ import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Role;
 import dev.plumb.playbook.TaskFlag;
 import dev.plumb.remote.UnreachableException;
+import dev.plumb.value.HostName;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -234,8 +238,23 @@ final class PlayRun {
           .sharedVariables()
           .forEach(name -> first.vars().copy(name, on.stream().map(HostRun::vars).toList()));
     } else {
-      applyEffects(instance, runEach(instance, on));
+      List<HostTask> tasks = runEach(instance, on);
+      if (instance.task().isAnsible() && instance.task().inherited().options().anyErrorsFatal()) {
+        failTogether(tasks);
+      }
+      applyEffects(instance, tasks);
     }
+  }
+
+  /** Lets all hosts share the failure of one, so that all of them run rescue and always. */
+  private static void failTogether(List<HostTask> tasks) {
+    List<HostRun> others =
+        tasks.stream().filter(task -> !task.outcomes().hasFailure()).map(HostTask::host).toList();
+    tasks.stream()
+        .map(HostTask::outcomes)
+        .filter(TaskOutcomes::hasFailure)
+        .findFirst()
+        .ifPresent(failed -> failed.shareFailure(others));
   }
 
   private List<HostTask> runEach(TaskInstance instance, List<HostRun> on) {
@@ -347,10 +366,20 @@ final class PlayRun {
         hosts.forEach(HostRun::clearErrors);
         isStopped = false;
       }
-      case REFRESH_INVENTORY -> shared.inventory().refresh();
+      case REFRESH_INVENTORY -> refreshInventory(instance);
       case CLEAR_FACTS -> on.forEach(host -> host.vars().clearFacts());
       case RESET_CONNECTION -> on.forEach(host -> host.session().reset());
       case NOOP -> {}
+    }
+  }
+
+  /** In Ansible content, the play ends for hosts that the inventory no longer has. */
+  private void refreshInventory(TaskInstance instance) {
+    Set<HostName> removed = new HashSet<>(context.preparer().inputs().inventory().hosts());
+    shared.inventory().refresh();
+    context.preparer().inputs().inventory().hosts().forEach(removed::remove);
+    if (instance.task().isAnsible()) {
+      hosts(host -> removed.contains(host.name())).forEach(HostRun::endPlay);
     }
   }
 

@@ -154,7 +154,7 @@ final class ExpressionEvaluator {
         ? value
         : PyError.undefined(
             () ->
-                "There is no variable \"%s\".%s\nSet it, or specify a default:\n    %s | default('...')"
+                "The variable '%s' is undefined.%s\nSet it, or specify a default:\n    %s | default('...')"
                     .formatted(name, DidYouMean.suggestion(name, host.variables()), name));
   }
 

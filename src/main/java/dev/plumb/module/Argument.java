@@ -232,7 +232,7 @@ public final class Argument {
   /** Returns what stands for the argument in a task that is written at a place and lacks it. */
   Optional<Value> substitute(Place task, ArgContext context) {
     if (fromVariable) {
-      return context.variable(name);
+      return context.variable(name).filter(value -> !(value instanceof Value.Null));
     }
     return task.language() == Language.JINJA2 && !arg.ansibleDefault().isEmpty()
         ? Optional.of(Value.text(arg.ansibleDefault()))

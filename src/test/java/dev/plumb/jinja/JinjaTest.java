@@ -186,7 +186,7 @@ class JinjaTest {
 
     assertThat(undefined.place()).hasToString("site.yml:4:10");
     assertThat(undefined.detail())
-        .startsWith("There is no variable \"prot\".\nDid you mean \"port\"?");
+        .startsWith("The variable 'prot' is undefined.\nDid you mean \"port\"?");
     assertThat(included.place()).hasToString(part + ":2:13");
     assertThat(included.detail())
         .isEqualTo(

@@ -94,6 +94,8 @@ public final class CommandModule implements InvocationModule<CommandModule.Spec>
                     + "['\u2019]?: (.*not found|No such file or directory)")) {
       result.put("rc", Value.number(ENOENT));
       result.put("msg", Value.text("Error executing command."));
+      result.put("stderr", Value.text(""));
+      result.put("stderr_lines", Value.lines(""));
     }
     return result;
   }

@@ -5,26 +5,50 @@ import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.json.JsonReader;
 import dev.plumb.value.Value;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Checks values against a specification, with Ansible's types and their leniency. */
 final class ArgumentSpecValidator {
 
   private final String subject;
-  private final Diagnostics problems;
+  private final Diagnostics problems = new Diagnostics();
+
+  /** The names of missing arguments, by the path of their mapping. */
+  private final Map<String, Set<String>> missing = new LinkedHashMap<>();
+
+  private final List<String> invalid = new ArrayList<>();
 
   /**
    * @param whose {@code The role "etcd"}
    */
-  ArgumentSpecValidator(String whose, Diagnostics problems) {
+  ArgumentSpecValidator(String whose) {
     this.subject = whose;
-    this.problems = problems;
+  }
+
+  Diagnostics problems() {
+    return problems;
+  }
+
+  /** Returns the problems as Ansible lists them: one entry for all that a mapping lacks. */
+  List<String> errors() {
+    List<String> errors = new ArrayList<>();
+    missing.forEach(
+        (within, names) ->
+            errors.add(
+                "missing required arguments: "
+                    + String.join(", ", names)
+                    + (within.isEmpty() ? "" : " found in " + within.replace(".", " -> "))));
+    errors.addAll(invalid);
+    return errors;
   }
 
   /**
@@ -87,6 +111,10 @@ final class ArgumentSpecValidator {
                     : value);
     if (given.isEmpty() || given.get() instanceof Value.Null) {
       if (required) {
+        int dot = name.lastIndexOf('.');
+        missing
+            .computeIfAbsent(name.substring(0, Math.max(0, dot)), _ -> new TreeSet<>())
+            .add(name.substring(dot + 1));
         problems.addError(
             "Missing argument",
             "%s needs \"%s\", %s, and it is not set.".formatted(subject, name, words(type(rules))));
@@ -200,6 +228,7 @@ final class ArgumentSpecValidator {
   }
 
   private void addProblem(String name, Value value, String must) {
+    invalid.add("\"%s\" %s".formatted(name, must));
     Place place = value.place();
     problems.addError("Invalid argument", place, "%s: \"%s\" %s.".formatted(subject, name, must));
   }

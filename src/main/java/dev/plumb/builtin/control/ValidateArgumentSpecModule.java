@@ -1,15 +1,20 @@
 package dev.plumb.builtin.control;
 
-import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ArgContext;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.remote.Exec;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Validates values against an argument specification, as roles have one. */
 public final class ValidateArgumentSpecModule
@@ -28,10 +33,33 @@ public final class ValidateArgumentSpecModule
           @Canonical.Added
           Optional<Value.Entries> variables,
       @Arg(doc = "The role that has the arguments, for messages.", example = "etcd")
-          Optional<String> role) {
+          Optional<String> role,
+      @Arg(
+              doc = "Returned as it is, to identify what was validated.",
+              example = "{type: role, name: etcd}")
+          @Canonical.Added
+          Optional<Value.Entries> validateArgsContext,
+      @Canonical.Added Language language) {
 
-    /** Validates: problems are found before any host is probed, if the values are known. */
+    /**
+     * Validates: problems are found before any host is probed, if the values are known. Ansible
+     * content gets them in the result instead.
+     */
     Spec {
+      if (language != Language.JINJA2) {
+        validate(argumentSpec, providedArguments, variables, role).problems().throwIfErrors();
+      }
+    }
+
+    ArgumentSpecValidator validate() {
+      return validate(argumentSpec, providedArguments, variables, role);
+    }
+
+    private static ArgumentSpecValidator validate(
+        ArgContext.ByVariable argumentSpec,
+        Optional<Value.Entries> providedArguments,
+        Optional<Value.Entries> variables,
+        Optional<String> role) {
       Map<String, Value> values = new LinkedHashMap<>(argumentSpec.values());
       providedArguments.ifPresent(entries -> values.putAll(entries.map()));
       variables
@@ -43,11 +71,11 @@ public final class ValidateArgumentSpecModule
                   values.put(name, items.list().getFirst());
                 }
               });
-      Diagnostics problems = new Diagnostics();
-      new ArgumentSpecValidator(
-              role.map(name -> "The role \"" + name + "\"").orElse("The specification"), problems)
-          .check(argumentSpec.mapping(), values, "");
-      problems.throwIfErrors();
+      ArgumentSpecValidator validator =
+          new ArgumentSpecValidator(
+              role.map(name -> "The role \"" + name + "\"").orElse("The specification"));
+      validator.check(argumentSpec.mapping(), values, "");
+      return validator;
     }
   }
 
@@ -59,5 +87,32 @@ public final class ValidateArgumentSpecModule
             "Validates values against an argument specification. Runs by itself before the first"
                 + " task of a role with meta/argument_specs.yml.")
         .with(ModuleTrait.VALIDATES_ARGUMENTS);
+  }
+
+  @Override
+  public Plan<NoState> plan(Spec spec, NoState state) {
+    List<Diagnostic> problems = spec.validate().problems().all();
+    return problems.isEmpty()
+        ? Plan.inSync()
+        : Plan.failed(
+            Diagnostic.error(
+                problems.getFirst().summary(),
+                problems.getFirst().place(),
+                problems.stream().map(Diagnostic::detail).collect(Collectors.joining("\n"))));
+  }
+
+  @Override
+  public Map<String, Value> result(Spec spec, NoState state, List<Exec> ran) {
+    if (spec.language() != Language.JINJA2) {
+      return Map.of();
+    }
+    Map<String, Value> result = new LinkedHashMap<>();
+    result.put("validate_args_context", spec.validateArgsContext().orElse(Value.Entries.EMPTY));
+    List<String> errors = spec.validate().errors();
+    if (!errors.isEmpty()) {
+      result.put("argument_errors", Value.texts(errors));
+      result.put("argument_spec_data", spec.argumentSpec().mapping());
+    }
+    return result;
   }
 }

@@ -170,7 +170,8 @@ record CopyTree(CopySpec spec, FileSource.Folder source, boolean existingOnly) {
             Optional.empty(),
             Optional.empty(),
             false,
-            FileLabels.NONE);
+            FileLabels.NONE,
+            spec.language());
     return new FileModule()
         .plan(entry, new FileFound(now.entry(), List.of(FOLDER), Optional.empty(), List.of()))
         .map(then -> new TargetFile(then.entry(), now.folder(), now.digest()));

@@ -3,6 +3,7 @@ package dev.plumb.builtin.file;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.FileEntry;
@@ -306,7 +307,16 @@ public final class FileModule implements TaskModule<FileSpec, FileFound>, Change
 
   @Override
   public Map<String, Value> result(FileSpec spec, FileFound found, List<Exec> ran) {
+    return result(spec, found, found, ran);
+  }
+
+  @Override
+  public Map<String, Value> result(
+      FileSpec spec, FileFound before, FileFound found, List<Exec> ran) {
     Map<String, Value> result = found.entry().result(spec.path());
+    if (spec.language() == Language.JINJA2) {
+      result.put("diff", FileDiff.of(spec, before, found));
+    }
     spec.src().ifPresent(target -> result.put("src", Value.text(target)));
     return result;
   }

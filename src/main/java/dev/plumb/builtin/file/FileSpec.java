@@ -1,5 +1,6 @@
 package dev.plumb.builtin.file;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.LabelledModule;
 import dev.plumb.host.files.Permissions;
@@ -68,7 +69,8 @@ record FileSpec(
         Optional<String> accessTimeFormat,
     @Arg(doc = "Accepted for Ansible compatibility; ignored: the module writes no content.")
         boolean unsafeWrites,
-    FileLabels labels)
+    FileLabels labels,
+    @Canonical.Added Language language)
     implements LabelledModule.Labelled {
 
   /** What a path must be. */
@@ -156,7 +158,8 @@ record FileSpec(
         modificationTimeFormat,
         accessTimeFormat,
         unsafeWrites,
-        labels);
+        labels,
+        language);
   }
 
   Permissions access() {

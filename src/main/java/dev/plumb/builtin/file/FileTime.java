@@ -1,5 +1,7 @@
 package dev.plumb.builtin.file;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.plumb.change.Change;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.FileEntry;
@@ -56,8 +58,13 @@ record FileTime(String text) {
     }
     String pattern = format.orElse(DEFAULT_FORMAT);
     DateTimeFormatterBuilder parser = new DateTimeFormatterBuilder().parseCaseInsensitive();
-    for (String part : pattern.splitWithDelimiters("%.", 0)) {
-      if (part.equals("%Y")) {
+    String[] parts = pattern.splitWithDelimiters("%.", -1);
+    for (int i = 0; i < parts.length; i++) {
+      String part = parts[i];
+      if (part.matches("%[mdHMS]") && !adjoinsDirective(parts, i)) {
+        // strptime needs no leading zero.
+        parser.appendPattern(requireNonNull(DIRECTIVES.get(part)).substring(1));
+      } else if (part.equals("%Y")) {
         parser.appendValue(ChronoField.YEAR, 4);
       } else if (part.equals("%f")) {
         parser.appendFraction(ChronoField.NANO_OF_SECOND, 1, 9, false);
@@ -81,6 +88,13 @@ record FileTime(String text) {
   }
 
   /**
+   * @param parts literal text, which may be empty, and directives in turn
+   */
+  private static boolean adjoinsDirective(String[] parts, int i) {
+    return (i > 1 && parts[i - 1].isEmpty()) || (i < parts.length - 2 && parts[i + 1].isEmpty());
+  }
+
+  /**
    * A desired time of a file.
    *
    * @param modification whether it is the time of the last modification, or else of the last access
@@ -98,9 +112,12 @@ record FileTime(String text) {
     }
 
     boolean isSet(FileEntry entry, long seconds) {
-      return entry instanceof FileEntry.Present present
-          && seconds
-              == (modification ? present.attributes().modified() : present.attributes().accessed());
+      return entry instanceof FileEntry.Present present && seconds == of(present);
+    }
+
+    /** Returns the entry's time of this kind. */
+    long of(FileEntry.Present entry) {
+      return modification ? entry.attributes().modified() : entry.attributes().accessed();
     }
 
     Change change(RemotePath path, boolean follow) {

@@ -139,6 +139,8 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
               List.of(Change.of("user", "present", "absent", delete(spec))),
               new UserState.Absent(false));
       case Present found -> converge(spec, found, spec.updatePassword() == UpdatePassword.ALWAYS);
+      case UserState.Unshadowed(Present found) ->
+          absent ? plan(spec, found) : addShadowEntry(spec, found);
       case UserState.Unfinished _ when absent ->
           Plan.of(
               List.of(
@@ -146,6 +148,15 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
               new UserState.Absent(false));
       case UserState.Unfinished(Present found) -> finish(spec, found);
     };
+  }
+
+  /** usermod creates the entry for an expiry date, even an empty one, and moves the hash there. */
+  private static Plan<UserState> addShadowEntry(UserSpec spec, Present found) {
+    Change entry = Change.of("shadow entry", "absent", "present", modify(spec, "-e", ""));
+    return converge(spec, found, spec.updatePassword() == UpdatePassword.ALWAYS)
+            instanceof Plan.Needed<UserState>(List<Change> more, UserState wanted)
+        ? Plan.of(Stream.concat(Stream.of(entry), more.stream()).toList(), wanted)
+        : Plan.of(List.of(entry), found);
   }
 
   private static Plan<UserState> finish(UserSpec spec, Present seen) {

@@ -57,6 +57,13 @@ final class UserProbe {
           exists "${h:-/}"
           """;
 
+  // getent has the same status for a missing entry and for a file that it cannot read.
+  private static final String SHADOW =
+      """
+      # shadow entry of
+      getent shadow "$1" || { status=$?; [ ! -r /etc/shadow ] || echo missing; exit $status; }
+      """;
+
   /** What /etc/shadow has of the user. */
   private record ShadowEntry(Password password, Optional<LocalDate> expiry, PasswordAgeing ageing) {
     static final ShadowEntry NOT_REQUESTED =
@@ -70,9 +77,12 @@ final class UserProbe {
         .and(
             UnfinishedUser.probe(spec),
             (state, unfinished) ->
-                unfinished && state instanceof UserState.Present user
-                    ? new UserState.Unfinished(user)
-                    : state);
+                switch (state) {
+                  case UserState.Present user when unfinished -> new UserState.Unfinished(user);
+                  case UserState.Unshadowed(var user) when unfinished ->
+                      new UserState.Unfinished(user.withPassword(new Password.Hidden()));
+                  default -> state;
+                });
   }
 
   private static Probe<UserState> account(UserSpec spec) {
@@ -92,7 +102,7 @@ final class UserProbe {
             ? Probe.of(Command.of("id", "-nG", "--", name), UserProbe::membership)
             : Probe.constant(List.<String>of()),
         asksForLogin
-            ? Probe.of(Command.of("getent", "shadow", name), UserProbe::login)
+            ? Probe.of(Command.shell(SHADOW, name), UserProbe::login)
             : Probe.constant(ShadowEntry.NOT_REQUESTED),
         Probe.of(
             new CommandBuilder("getent", "group", name)
@@ -154,8 +164,9 @@ final class UserProbe {
                   : Optional.empty(),
               PasswordAgeing.of(fields)));
     }
+    Password absent = fields[0].equals("missing") ? new Password.Missing() : new Password.Hidden();
     return isNotFound(getent)
-        ? Reading.of(new ShadowEntry(new Password.Hidden(), Optional.empty(), PasswordAgeing.NONE))
+        ? Reading.of(new ShadowEntry(absent, Optional.empty(), PasswordAgeing.NONE))
         : unreadable("the password", getent);
   }
 
@@ -203,7 +214,7 @@ final class UserProbe {
     }
     String name = spec.name().value();
     Optional<List<String>> other =
-        accounts.stream().filter(user -> !user.getFirst().equals(name)).findFirst();
+        accounts.stream().filter(entry -> !entry.getFirst().equals(name)).findFirst();
     if (other.isPresent()) {
       return new UserState.TakenId(other.get().getFirst());
     }
@@ -217,21 +228,25 @@ final class UserProbe {
             .map(g -> g.value().equals(gid) || groups.ids().contains(g + ":" + gid))
             .orElse(true);
     // id prints the primary group first.
-    return new UserState.Present(
-        Optional.of(Integer.valueOf(account.get(2))),
-        Optional.of(Integer.valueOf(gid)),
-        membership.isEmpty() ? gid : membership.getFirst(),
-        isInGroup,
-        membership.isEmpty()
-            ? Set.of()
-            : groups.spelled(membership, spec.otherGroups().orElse(Set.of())),
-        account.get(4),
-        account.get(5),
-        account.get(6),
-        login.password(),
-        login.expiry(),
-        files.hasHome(),
-        login.ageing(),
-        files.key());
+    UserState.Present user =
+        new UserState.Present(
+            Optional.of(Integer.valueOf(account.get(2))),
+            Optional.of(Integer.valueOf(gid)),
+            membership.isEmpty() ? gid : membership.getFirst(),
+            isInGroup,
+            membership.isEmpty()
+                ? Set.of()
+                : groups.spelled(membership, spec.otherGroups().orElse(Set.of())),
+            account.get(4),
+            account.get(5),
+            account.get(6),
+            login.password(),
+            login.expiry(),
+            files.hasHome(),
+            login.ageing(),
+            files.key());
+    return login.password() instanceof Password.Missing
+        ? new UserState.Unshadowed(user.withPassword(Password.Hash.of(Secret.of(account.get(1)))))
+        : user;
   }
 }

@@ -65,6 +65,9 @@ sealed interface UserState {
   /** The creation of the user or of its home directory was interrupted. */
   record Unfinished(Present user) implements UserState {}
 
+  /** The task sets what /etc/shadow holds, and the user has no entry there. */
+  record Unshadowed(Present user) implements UserState {}
+
   /** Another user has the requested ID. */
   record TakenId(String owner) implements UserState {}
 
@@ -97,5 +100,8 @@ sealed interface UserState {
 
     /** Only root may read it. */
     record Hidden() implements Password {}
+
+    /** /etc/shadow is readable, and has no entry. */
+    record Missing() implements Password {}
   }
 }

@@ -7,6 +7,8 @@ import dev.plumb.inventory.Inventory;
 import dev.plumb.inventory.InventoryListing;
 import dev.plumb.inventory.InventoryLoader;
 import dev.plumb.inventory.LiveInventory;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.playbook.yaml.Decryption;
 import dev.plumb.process.ProcessEnvironment;
@@ -88,7 +90,15 @@ public final class Inventories {
         inventory,
         playbooks.stream()
             .flatMap(playbook -> playbook.plays().stream())
+            .takeWhile(play -> !addsHostsFromLocalhost(play))
             .map(play -> play.hosts().toString()));
+  }
+
+  /** Ansible content may create its hosts first, for the later plays. */
+  private static boolean addsHostsFromLocalhost(Play play) {
+    return Inventory.isLoopback(play.hosts().toString())
+        && play.tasks().stream()
+            .anyMatch(task -> task.isAnsible() && task.has(ModuleTrait.CHANGES_INVENTORY));
   }
 
   private static void requireSources(LiveInventory inventory, Stream<String> patterns) {

@@ -53,10 +53,7 @@ record RenderedArgs(
       return ArgContext.super.variable(name);
     }
     Place task = instance.task().location().place();
-    return scope
-        .lookup(name)
-        .map(_ -> render(new Value.Text("{{ " + name + " }}", true, task)))
-        .filter(value -> !(value instanceof Value.Null));
+    return scope.lookup(name).map(_ -> render(new Value.Text("{{ " + name + " }}", true, task)));
   }
 
   @Override

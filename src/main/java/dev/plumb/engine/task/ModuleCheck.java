@@ -12,6 +12,7 @@ import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.predict.Reasons;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.session.HostSession;
+import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Step;
@@ -150,7 +151,7 @@ final class ModuleCheck<S extends Record, T> {
           onHost.inSync(state, List.of());
       case Plan.Action<T>(_, var verdict) ->
           verdict == Plan.CheckVerdict.UNKNOWN
-              ? Outcome.unknown("not run in a check")
+              ? notRun()
               : pending
                   .findForAction(impact, onPendingContent)
                   .map(dependency -> preview(unknownAfter(dependency), impact))
@@ -186,15 +187,38 @@ final class ModuleCheck<S extends Record, T> {
         && Value.bool(false).equals(onHost.result(state, List.of()).get("changed"));
   }
 
+  /** No later run follows a task that only checks in an apply, so Ansible content skips it. */
+  private Outcome notRun() {
+    if (task.context().mode().check() || !call.instance().task().isAnsible() || task.isWithheld()) {
+      return Outcome.unknown("not run in a check");
+    }
+    return withoutOutput(Outcome.skipped("not run in a check"));
+  }
+
+  /** Adds the keys that a command has in Ansible even if it does not run. */
+  private Outcome withoutOutput(Outcome outcome) {
+    if (!call.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE)) {
+      return outcome;
+    }
+    return outcome
+        .with("rc", Value.number(0))
+        .with("msg", Value.text("Command would have run if not in check mode"))
+        .with("stdout", Value.text(""))
+        .with("stderr", Value.text(""))
+        .with("stdout_lines", Value.lines(""))
+        .with("stderr_lines", Value.lines(""));
+  }
+
   /** In an apply, later tasks of Ansible content read the result of a task that only checks. */
   private Outcome withResult(Outcome changed, T before, T expected) {
     return task.context().mode().check()
             || !call.instance().task().isAnsible()
             || call.instance().task().register().isEmpty()
         ? changed
-        : Outcome.of(Status.CHANGED, false)
-            .with(changed.changes())
-            .with(module.result(call.spec(), before, expected, List.of()));
+        : withoutOutput(
+            Outcome.of(Status.CHANGED, false)
+                .with(changed.changes())
+                .with(module.result(call.spec(), before, expected, List.of())));
   }
 
   /** Shows what a blocked task does if earlier tasks turn out to provide what is missing. */

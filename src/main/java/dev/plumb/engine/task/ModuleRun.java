@@ -173,7 +173,12 @@ final class ModuleRun<S extends Record, T> {
     }
     boolean same = compares && after.equals(Optional.of(before));
     return (same ? Outcome.of(Status.OK, false) : changed)
-        .with(withBackup(onHost.result(after.orElse(before), results.own()), results));
+        .with(
+            withBackup(
+                task.isAnsible()
+                    ? module.result(call.spec(), before, after.orElse(before), results.own())
+                    : onHost.result(after.orElse(before), results.own()),
+                results));
   }
 
   /** Returns the outcome of an action that reports what it did. */

@@ -191,6 +191,7 @@ public record Outcome(
     if (!changes.isEmpty()) {
       all.putIfAbsent("diff", diff());
     }
+    all.remove("diff", Value.nothing());
     if (status == Status.SKIPPED && message.isPresent()) {
       all.put("skip_reason", Value.text(message.get()));
     }

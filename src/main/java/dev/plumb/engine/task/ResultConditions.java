@@ -64,7 +64,7 @@ final class ResultConditions {
     if (!fails) {
       return outcome.failed()
           ? new Outcome(
-              outcome.changes().isEmpty() ? Status.OK : Status.CHANGED,
+              hasChanged(outcome) ? Status.CHANGED : Status.OK,
               outcome.changes(),
               outcome.message(),
               Optional.empty(),
@@ -81,6 +81,11 @@ final class ResultConditions {
                     "These conditions of \"failed_when\" hold: " + conditions + "."))
             .with(outcome.result())
             .with(outcome.changes());
+  }
+
+  /** In Ansible, the failure of a module is no change, unless it ran a command for the user. */
+  private boolean hasChanged(Outcome failed) {
+    return !failed.changes().isEmpty() && (!task.isAnsible() || failed.result().containsKey("rc"));
   }
 
   private Outcome applyChangedWhen(ModuleCall<?, ?> call, Outcome outcome) {

@@ -74,7 +74,12 @@ public final class TaskOutcomes {
         : items.isEmpty() ? Outcome.skipped(Outcome.INTERRUPTED) : items.getFirst();
   }
 
-  /** Applies a failure to the other hosts on whose behalf the task ran. */
+  /** Returns whether the task failed, and the failure is not ignored. */
+  public boolean hasFailure() {
+    return failure.isPresent();
+  }
+
+  /** Applies a failure to other hosts, such as those on whose behalf the task ran. */
   public void shareFailure(List<HostRun> others) {
     failure.ifPresent(
         end ->

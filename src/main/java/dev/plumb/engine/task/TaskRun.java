@@ -1,21 +1,31 @@
 package dev.plumb.engine.task;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
+import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.TaskModule;
+import dev.plumb.playbook.Task;
+import dev.plumb.playbook.TaskFlag;
 import dev.plumb.value.Value;
 import java.time.LocalDateTime;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Runs a task of a task module on one host, with its loop and retries. */
 public final class TaskRun {
+
+  private static final String INCLUDED_FILES = "ansible_included_var_files";
 
   private final HostTask task;
   private final RunHosts hosts;
@@ -121,15 +131,49 @@ public final class TaskRun {
             InventoryUpdater.asInAnsible(checkOrApply(onHost, notification), task, call);
         Outcome timed =
             ResultTimes.add(outcome, call.instance().task(), start, context.events().now());
-        Outcome evaluated = task.evaluate(call, timed, notification);
+        Outcome evaluated = task.evaluate(call, withoutUnwantedDiff(timed, call), notification);
         if (evaluated.status() == Status.OK || evaluated.status() == Status.CHANGED) {
           task.addEffects(call);
+          yield withIncludedVars(evaluated, call);
         }
         yield evaluated;
       }
       case ClusterModule<S, T> _ ->
           throw new IllegalStateException("must be run for all hosts at once");
     };
+  }
+
+  /** As in Ansible, the diff that a built-in module returns exists only in diff mode. */
+  private Outcome withoutUnwantedDiff(Outcome outcome, ModuleCall<?, ?> call) {
+    return outcome.result().containsKey("diff")
+            && call.instance().task().isAnsible()
+            && !(call.module() instanceof OpaqueModule)
+            && !context.mode().diffs(call.instance())
+        ? outcome.with("diff", Value.nothing())
+        : outcome;
+  }
+
+  /** Adds what an include of variables has read to its result. */
+  private static Outcome withIncludedVars(Outcome outcome, ModuleCall<?, ?> call) {
+    Task include = call.instance().task();
+    if (!include.has(ModuleTrait.INCLUDES_VARS) || !include.isAnsible()) {
+      return outcome;
+    }
+    for (List<TaskInstance> setters : call.instance().included(call)) {
+      for (TaskInstance setter : setters) {
+        if (setter.task().args() instanceof Value.Entries args) {
+          Map<String, Value> vars = new LinkedHashMap<>(args.map());
+          Value files = requireNonNull(vars.remove(INCLUDED_FILES));
+          // A setter that merges has the file's own values in a variable.
+          Value facts =
+              setter.task().has(TaskFlag.KEEPS_TEMPLATES)
+                  ? Value.map(vars)
+                  : setter.task().inherited().vars().get("included_vars").orElseThrow();
+          return outcome.with(INCLUDED_FILES, files).with("ansible_facts", facts);
+        }
+      }
+    }
+    return outcome;
   }
 
   private Outcome checkOrApply(HostCall<?, ?> onHost, Notification notification) {

@@ -48,7 +48,9 @@ final class DataLookups {
       case "together" -> rows(SetFilters.zip(lists(terms), true, Py.NONE));
       case "subelements" -> subelements(terms);
       case "sequence" ->
-          each(terms.isEmpty() ? List.of("") : terms, term -> sequence(Py.str(term), args));
+          each(
+              terms.isEmpty() && !args.named().isEmpty() ? List.of("") : terms,
+              term -> sequence(Py.str(term), args));
       case "random_choice" ->
           terms.isEmpty()
               ? terms

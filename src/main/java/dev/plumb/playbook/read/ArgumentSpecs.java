@@ -50,12 +50,28 @@ final class ArgumentSpecs {
    */
   List<Task> ofRole(Role role, String entryPoint, Place asked, InheritedKeywords around) {
     Path meta = Path.of(role.folder(), "meta");
+    String entry = entryPoint.replaceFirst("\\.ya?ml$", "");
+    Value context =
+        Value.object(
+            "type",
+            "role",
+            "name",
+            role.name(),
+            "argument_spec_name",
+            entry,
+            "path",
+            Path.of(role.folder()).toAbsolutePath());
     return RoleReader.file(meta, "argument_specs")
         .or(() -> RoleReader.file(meta, "main"))
-        .flatMap(file -> options(file, entryPoint.replaceFirst("\\.ya?ml$", ""), asked))
+        .flatMap(file -> options(file, entry, asked))
         .map(
             options ->
-                task(options, Optional.of(role.name()), asked, around.inRole(role, role.folder())))
+                task(
+                    options,
+                    Optional.of(role.name()),
+                    context,
+                    asked,
+                    around.inRole(role, role.folder())))
         .orElse(List.of());
   }
 
@@ -81,17 +97,27 @@ final class ArgumentSpecs {
           "The file %s.yml next to the playbook must have the options of the play, by its name or by the value of \"%s\":\n    argument_specs: {\"%s\": {options: {}}}"
               .formatted(meta, PLAY_KEYWORD, name.get()));
     }
-    return options.map(found -> task(found, Optional.empty(), asked, around)).orElse(List.of());
+    Value context = Value.object("type", "play", "name", name.get());
+    return options
+        .map(found -> task(found, Optional.empty(), context, asked, around))
+        .orElse(List.of());
   }
 
   private List<Task> task(
-      Value.Entries options, Optional<String> role, Place asked, InheritedKeywords around) {
+      Value.Entries options,
+      Optional<String> role,
+      Value context,
+      Place asked,
+      InheritedKeywords around) {
     if (options.map().isEmpty()) {
       return List.of();
     }
     Map<String, Value> args = new LinkedHashMap<>();
     args.put("argument_spec", rules(options));
     role.ifPresent(name -> args.put("role", Value.text(name)));
+    if (asked.language() == Language.JINJA2) {
+      args.put("validate_args_context", context);
+    }
     Map<String, Value> task = new LinkedHashMap<>();
     task.put(
         "name",

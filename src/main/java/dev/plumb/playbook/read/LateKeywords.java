@@ -62,7 +62,7 @@ final class LateKeywords implements Include {
   private static Optional<Value> template(Value.Entries entry, String key) {
     return KEYWORDS.contains(key)
         ? entry.get(key).filter(value -> value instanceof Value.Text text && text.template())
-        : entry.get(key).flatMap(ActionKeyword::computedModule);
+        : entry.get(key).flatMap(ActionKeyword::computedModule).map(LateKeywords::asString);
   }
 
   /** Returns the task that includes the entry. */
@@ -84,6 +84,11 @@ final class LateKeywords implements Include {
             task ->
                 task.selectedAlways()
                     .withInclude(new LateKeywords(loading.later(), playbookFolder, entry, around)));
+  }
+
+  /** A module that is no string matters only if the entry runs. */
+  private static Value asString(Value name) {
+    return Value.written(lenient(name).replaceFirst("}}$", "| string }}"), name.place());
   }
 
   /** An undefined variable matters only if the conditions of the entry hold. */

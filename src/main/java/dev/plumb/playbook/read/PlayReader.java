@@ -58,7 +58,7 @@ final class PlayReader {
         around
             .withoutVars()
             .inFolder(SearchPath.parentFolder(file))
-            .mergedWith(fields, Value.Entries.EMPTY)
+            .mergedWith(loading.fields(entries, context), Value.Entries.EMPTY)
             .withoutVars();
     Path folder = Path.of(SearchPath.parentFolder(file)).normalize();
     loading.layout().visit(folder);

@@ -212,6 +212,18 @@ class UserModulesTest {
     }
 
     @Test
+    void createsAMissingShadowEntryFirst() {
+      UserState found = new UserState.Unshadowed(with(Password.Hash.of(Secret.of("x"))));
+
+      user.plan("{name: etcd, expires: -1}", found)
+          .needs(
+              """
+              shadow entry: absent -> present
+                run usermod -e  -- etcd
+              """);
+    }
+
+    @Test
     void locksAPasswordAndKeepsItsHash() {
       UserState.Present open = with(Password.Hash.of(Secret.of("$6$s$a")));
       UserState.Present locked = with(Password.Hash.of(Secret.of("!$6$s$a")));
@@ -328,7 +340,7 @@ class UserModulesTest {
           .containsExactly(
               "getent passwd deploy",
               "id -nG -- deploy",
-              "getent shadow deploy",
+              "shadow entry of deploy",
               "getent group deploy deploy sudo",
               "home directory of deploy ",
               "test -e /var/lib/plumb/unfinished/user.deploy");
