@@ -157,6 +157,10 @@ final class TableLookups {
         row.clear();
       }
     }
-    return term.options().has("default") ? List.of(term.options().get("default")) : List.of();
+    if (!term.options().has("default")) {
+      return List.of();
+    }
+    Object fallback = term.options().get("default");
+    return fallback instanceof List<?> items ? items : List.of(fallback);
   }
 }
