@@ -1,6 +1,7 @@
 package dev.plumb.builtin.git;
 
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.FileErrors;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.Permissions;
@@ -20,9 +21,11 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -68,7 +71,8 @@ public final class GitConfigModule implements TaskModule<GitConfigModule.Spec, L
               doc = "Whether the value replaces all others of the setting or is one of several.",
               example = "add",
               defaultValue = "replace-all")
-          AddMode addMode) {
+          AddMode addMode,
+      @Canonical.Added Language language) {
 
     Spec {
       value = value.filter(text -> !text.isEmpty());
@@ -190,5 +194,21 @@ public final class GitConfigModule implements TaskModule<GitConfigModule.Spec, L
   @Override
   public Map<String, Value> result(Spec spec, List<String> now, List<Exec> ran) {
     return Map.of("config_value", Value.text(now.isEmpty() ? "" : now.getLast()));
+  }
+
+  @Override
+  public Map<String, Value> result(
+      Spec spec, List<String> before, List<String> after, List<Exec> ran) {
+    Map<String, Value> result = new LinkedHashMap<>(result(spec, after, ran));
+    if (spec.language() == Language.JINJA2
+        && plan(spec, before) instanceof Plan.Needed<List<String>>(var _, var desired)) {
+      result.put("diff", Value.object("before", inDiff(before), "after", inDiff(desired)));
+    }
+    return result;
+  }
+
+  /** Ansible has a line for one value or none, and a list for several. */
+  private static Value inDiff(List<String> values) {
+    return values.size() > 1 ? Value.texts(values) : Value.text(String.join("", values) + "\n");
   }
 }

@@ -40,7 +40,10 @@ public final class DpkgDivertModule
               defaultValue = "LOCAL")
           String holder,
       @Arg(doc = "Whether to also rename an existing file.") boolean rename,
-      @Arg(doc = "Whether to replace a diversion with another name or holder.") boolean force,
+      @Arg(
+              doc = "Whether to replace a diversion with another name or holder.",
+              ansibleDefault = "true")
+          boolean force,
       @Arg(doc = "Whether the diversion exists.", example = "absent", defaultValue = "present")
           Presence state) {
 

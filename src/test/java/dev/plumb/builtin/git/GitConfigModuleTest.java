@@ -38,4 +38,16 @@ class GitConfigModuleTest {
         "Invalid arguments: The module git_config must have \"repo\" with the scope local, \"file\""
             + " with the scope file, and neither with others.");
   }
+
+  @Test
+  void returnsAnsiblesDiffInAnsibleContent() {
+    GitConfigModule module = new GitConfigModule();
+    var spec =
+        ModuleHarness.of(module)
+            .inAnsibleContent()
+            .read("{name: user.name, value: Ann, scope: global}");
+
+    assertThat(module.result(spec, List.of(), List.of("Ann"), List.of()))
+        .containsEntry("diff", Value.object("before", "\n", "after", "Ann\n"));
+  }
 }

@@ -53,4 +53,17 @@ class DpkgDivertModuleTest {
         .needs(
             "diversion: /etc/a.distrib -> absent\n  run dpkg-divert --no-rename --remove /etc/a\n");
   }
+
+  @Test
+  void replacesADiversionWithoutForceInAnsibleContent() {
+    divert
+        .inAnsibleContent()
+        .plan("{path: /etc/a}", Optional.of(new Diversion("/etc/a.distrib", "screen")))
+        .needs(
+            """
+            diversion: /etc/a.distrib -> /etc/a.distrib
+              run dpkg-divert --no-rename --remove /etc/a
+              run dpkg-divert --no-rename --local --divert /etc/a.distrib --add /etc/a
+            """);
+  }
 }

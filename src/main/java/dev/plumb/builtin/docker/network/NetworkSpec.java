@@ -90,7 +90,8 @@ record NetworkSpec(
     @Canonical.Added
         @Arg(
             doc =
-                "Whether to disconnect the containers of a local network that must be removed or recreated. A recreated one gets them back.")
+                "Whether to disconnect the containers of a local network that must be removed or recreated. A recreated one gets them back.",
+            ansibleDefault = "true")
         boolean force,
     @Canonical.Added DockerClient.Unused unused,
     @Canonical.Added DockerClient client)

@@ -12,6 +12,7 @@ notes:
 returns:
   image.Id, image.RepoTags: The image.
 differences:
+  - "`build` has no `container_limits`."
   - "`build.path` is on the control machine. In Ansible content it is on the host, and each host builds a missing image; with `force_source`, also one whose files or arguments have changed, but not for a newer base image."
   - "All hosts of a play get the same image. With `source: load`, that is the image of the first host that has one, so use a new tag for a new file."
 unsupported:

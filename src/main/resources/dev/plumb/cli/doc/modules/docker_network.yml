@@ -6,7 +6,7 @@ notes:
 returns:
   network.Id, network.Name, network.Driver, network.Scope: The network; also with these keys in lower case.
 differences:
-  - A network that has containers is removed or recreated only with `force`.
+  - A network that has containers is removed or recreated only with `force`, which is the default in Ansible content.
   - "`force` does not recreate a network that has the desired settings."
 unsupported:
   tls_hostname: The program docker verifies the name in `docker_host`.

@@ -553,4 +553,14 @@ class DockerNetworkModuleTest {
               + " which takes subnet, gateway, iprange, ip_range and aux_addresses.");
     }
   }
+
+  @Test
+  void disconnectsContainersByDefaultInAnsibleContent() {
+    assertThat(
+            ClusterHarness.of(new DockerNetworkModule())
+                .inAnsibleContent()
+                .read("{name: app, state: absent}")
+                .force())
+        .isTrue();
+  }
 }
