@@ -1,9 +1,8 @@
 package dev.plumb.builtin.crypto;
 
 import dev.plumb.module.Arg;
-import java.net.InetAddress;
+import dev.plumb.value.IpNetwork;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,13 +128,16 @@ record CsrReferences(
       case "email:" -> "IMPLICIT:1,IA5STRING:" + value;
       case "DNS:" -> "IMPLICIT:2,IA5STRING:" + value;
       case "URI:" -> "IMPLICIT:6,IA5STRING:" + value;
-      case "IP:" ->
-          "IMPLICIT:7,FORMAT:HEX,OCTETSTRING:"
-              + HexFormat.of().formatHex(InetAddress.ofLiteral(value).getAddress());
+      case "IP:" -> "IMPLICIT:7,FORMAT:HEX,OCTETSTRING:" + hexadecimal(IpNetwork.of(value));
       default ->
           throw new IllegalArgumentException(
               "must have names of the types DNS, IP, email and URI in \"authority_cert_issuer\", but was given \"%s\""
                   .formatted(name));
     };
+  }
+
+  private static String hexadecimal(IpNetwork ip) {
+    String digits = ip.address().toString(16);
+    return "0".repeat(ip.bits() / 4 - digits.length()) + digits;
   }
 }

@@ -167,6 +167,7 @@ crl_distribution_points: [{full_name: ['URI:http://ca/web.crl'], reasons: [ca_co
             "0A:1B",
             "keyid:2C:3D",
             "DNS:ca",
+            "IP Address:192.0.2.1",
             "serial:10:00",
             "URI:http://ca/web.crl",
             "CA Compromise",
