@@ -58,6 +58,12 @@ class JinjaTest {
         text, Place.of(new SourceText("site.yml", text).in(Language.JINJA2), 1, 1));
   }
 
+  @Test
+  void yieldsEachItemOfADefaultOfCsvfile() {
+    assertThat(render("{{ lookup('csvfile', 'k', file='elements.csv', default=['x', 'y']) }}"))
+        .isEqualTo("x,y");
+  }
+
   private String render(String text) {
     return templates.render(jinja(text), scope).toString();
   }
