@@ -23,6 +23,7 @@ import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
@@ -68,7 +69,12 @@ public final class OpensshKeypairModule
               example = "absent",
               defaultValue = "present")
           Presence state,
-      Permissions access) {
+      Permissions access,
+      @Canonical.Added
+          @Arg(
+              doc = "Accepted for Ansible compatibility; ignored: ssh-keygen makes the keys.",
+              example = "opensshbin")
+          Optional<String> backend) {
 
     Spec {
       // Such a key has one size, whatever ssh-keygen is given.
