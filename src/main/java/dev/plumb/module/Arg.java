@@ -37,6 +37,12 @@ public @interface Arg {
   /** For a path on the host: the argument whose directory it starts in, in Ansible content. */
   String ansibleRelativeTo() default "";
 
+  /**
+   * For a directory of the control machine: whether it is on the host in Ansible content. The
+   * module then gets its path, without entries.
+   */
+  boolean ansibleOnHost() default false;
+
   /** Whether it receives the module's value when that is a plain text: {@code command: uptime}. */
   boolean freeForm() default false;
 
@@ -98,6 +104,11 @@ public @interface Arg {
     @Override
     public String ansibleDefault() {
       return "";
+    }
+
+    @Override
+    public boolean ansibleOnHost() {
+      return false;
     }
 
     @Override

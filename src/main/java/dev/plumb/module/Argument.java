@@ -324,8 +324,9 @@ public final class Argument {
     if (unwrapped() == LocalDestination.class) {
       return asDeclared(List.of(context.destination(text(value))));
     }
-    if (unwrapped() == FileTree.class && raw.place().language() == Language.JINJA2) {
-      // Ansible's modules see only the host: the module gets the path, and no files.
+    if (unwrapped() == FileTree.class
+        && arg.ansibleOnHost()
+        && raw.place().language() == Language.JINJA2) {
       return asDeclared(List.of(new FileTree(text(HostPaths.withHome(value, context)), List.of())));
     }
     if (unwrapped() == FileTree.class) {

@@ -81,6 +81,11 @@ final class FileChangingModule<S extends Record, T>
     return withObstacles(spec, module.probePromisedReadOnly(spec));
   }
 
+  @Override
+  public boolean onlyReads(S spec) {
+    return module.onlyReads(spec);
+  }
+
   private Probe<Found<T>> withObstacles(S spec, Probe<T> probe) {
     return probe.and(
         Probe.all(files.targets(spec).stream().map(FileObstacles::probe).toList()), Found::new);

@@ -400,6 +400,19 @@ class AnsibleContentTest {
   }
 
   @Test
+  void leavesOutAKeywordThatIsOmitted() {
+    applies(
+        """
+        - {command: echo ran, check_mode: "{{ dry | default(omit) }}", register: alone}
+        - command: echo ran
+          diff: "{{ omit }}"
+          check_mode: "{{ true }}"
+          register: beside
+        - assert: {that: [alone.stdout == 'ran', beside is skipped]}
+        """);
+  }
+
+  @Test
   void rendersKeywordsWithTheVariablesOfAHost() {
     project.write("roles/web/defaults/main.yml", "dry: false\nweb_tags: [web]\n");
     project.write(

@@ -13,6 +13,7 @@ import dev.plumb.value.FileTree;
 import dev.plumb.value.Value;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,7 +41,22 @@ final class HarnessArgs<S extends Record> {
   }
 
   S read(String yaml) {
-    return reader.read(TestValues.yaml(yaml), place, context());
+    return reader.read(placed(TestValues.yaml(yaml)), place, context());
+  }
+
+  /** Nested arguments have the language of their own place. */
+  private Value placed(Value value) {
+    return switch (value) {
+      case Value.Text text -> new Value.Text(text.text(), text.template(), place);
+      case Value.Items items ->
+          new Value.Items(items.list().stream().map(this::placed).toList(), place);
+      case Value.Entries entries -> {
+        Map<String, Value> members = new LinkedHashMap<>(entries.map());
+        members.replaceAll((_, member) -> placed(member));
+        yield new Value.Entries(members, Map.of(), false, place);
+      }
+      default -> value;
+    };
   }
 
   void inAnsibleContent() {

@@ -153,6 +153,11 @@ public final class LabelledModule<S extends Record & LabelledModule.Labelled, T>
     return labelled(spec, module.probePromisedReadOnly(spec));
   }
 
+  @Override
+  public boolean onlyReads(S spec) {
+    return module.onlyReads(spec);
+  }
+
   private Probe<Found<T>> labelled(S spec, Probe<T> probe) {
     if (targets(spec).isEmpty()) {
       return probe.map(state -> new Found<>(state, Optional.empty(), Optional.empty()));

@@ -91,12 +91,14 @@ final class LateKeywords implements Include {
     return Value.written(lenient(name).replaceFirst("}}$", "| string }}"), name.place());
   }
 
-  /** An undefined variable matters only if the conditions of the entry hold. */
+  /** An undefined variable matters only if the conditions of the entry hold; omit is no value. */
   private static String lenient(Value template) {
     return template
         .toString()
         .strip()
-        .replaceFirst("(?s)^\\{\\{((?:(?!}}).)*)}}$", "{{ ($1) | default('undefined') }}");
+        .replaceFirst(
+            "(?s)^\\{\\{((?:(?!}}).)*)}}$",
+            "{{ [($1) | default('undefined')] | reject('sameas', omit) | join }}");
   }
 
   @Override

@@ -21,7 +21,8 @@ record ImageBuild(
                     + " Files in its .dockerignore are excluded. Of the permissions, only the"
                     + " executable bit is kept. In Ansible content, a directory on the host.",
             example = "app",
-            ignoreFile = ".dockerignore")
+            ignoreFile = ".dockerignore",
+            ansibleOnHost = true)
         Optional<FileTree> path,
     @Arg(
             doc = "The Dockerfile in the context, used as it is.",
