@@ -172,7 +172,7 @@ public final class ServiceModule implements TaskModule<ServiceSpec, ServiceFound
     ActiveState active = found.active();
     if (spec.state().equals(Optional.of(ServiceSpec.State.STOPPED))) {
       active = spec.noBlock() ? ActiveState.INACTIVE : active;
-    } else if (spec.noBlock() || active == ActiveState.INACTIVE) {
+    } else if (!spec.verifiesStart() || active == ActiveState.INACTIVE) {
       // The step has failed unless systemd skipped the unit for its conditions.
       active = ActiveState.ACTIVE;
     }
@@ -198,7 +198,7 @@ public final class ServiceModule implements TaskModule<ServiceSpec, ServiceFound
               "The task needs a running systemd or, for a service, OpenRC or System V init. systemctl printed:\n    "
                   + none.why());
       case UnitState.Manager manager ->
-          manager.needsReload()
+          manager.needsReload() && (spec.daemonReload() || spec.daemonReexec())
               ? Plan.of(List.of(reload(spec)), new UnitState.Manager(false))
               : Plan.inSync();
       case UnitState.NotFound _ -> planNotFound(spec);

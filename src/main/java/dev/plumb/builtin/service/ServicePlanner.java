@@ -25,6 +25,8 @@ final class ServicePlanner {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(100);
 
   private static final ShellScript LAUNCH = ShellScript.of(ServicePlanner.class, "unit-launch.sh");
+  private static final ShellScript REQUEST =
+      ShellScript.of(ServicePlanner.class, "unit-request.sh");
   private static final ShellScript ENABLE = ShellScript.of(ServicePlanner.class, "unit-enable.sh");
 
   private final ServiceSpec spec;
@@ -200,7 +202,7 @@ final class ServicePlanner {
     switch (found.active()) {
       case ACTIVE, RELOADING, REFRESHING -> {}
       case ACTIVATING -> {
-        if (spec.noBlock()) {
+        if (!spec.verifiesStart()) {
           break;
         }
         Step.Await up =
@@ -289,11 +291,12 @@ final class ServicePlanner {
             : spec.scope().systemctl(words));
   }
 
-  /** Starts or reloads the unit, and prints its log if that fails or the unit ends at once. */
+  /** Starts or reloads the unit, and prints its log if that fails. */
   private Step launch(String verb) {
+    ShellScript script = spec.verifiesStart() ? LAUNCH : REQUEST;
     return spec.noBlock()
         ? systemctl(verb)
-        : new Step.Run(spec.scope().script(LAUNCH.text(), verb, "--", unit.value()));
+        : new Step.Run(spec.scope().script(script.text(), verb, "--", unit.value()));
   }
 
   private static String enabling(boolean wanted) {

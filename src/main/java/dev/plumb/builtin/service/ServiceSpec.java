@@ -1,5 +1,6 @@
 package dev.plumb.builtin.service;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.module.Arg;
 import dev.plumb.remote.Command;
@@ -83,7 +84,8 @@ record ServiceSpec(
             doc = "Further words for an init script, after the action. Not used with systemd.",
             example = "eth0",
             aliases = "args")
-        Optional<String> arguments) {
+        Optional<String> arguments,
+    @Canonical.Added Language language) {
 
   /**
    * A unit as a task names it.
@@ -118,7 +120,9 @@ record ServiceSpec(
     if (scope != ManagerScope.SYSTEM && !restartWhenNewer.isEmpty()) {
       throw new IllegalArgumentException("must have \"scope: system\" for \"restart_when_newer\"");
     }
-    if (name.isEmpty() && (asksAUnit || !(daemonReload || daemonReexec))) {
+    // Roles compute daemon_reload, so it can be false.
+    if (name.isEmpty()
+        && (asksAUnit || !(daemonReload || daemonReexec || language == Language.JINJA2))) {
       throw new IllegalArgumentException(
           "must have a \"name\" (only \"daemon_reload: true\" can do without)");
     }
@@ -138,6 +142,14 @@ record ServiceSpec(
   /** Returns the step that waits for {@link #sleep}. */
   Step pause() {
     return new Step.Await(Command.of("true"), sleep.plusSeconds(30), Duration.ofSeconds(1), sleep);
+  }
+
+  /**
+   * Returns whether a started unit must be seen running. Ansible's roles often start a service that
+   * ends at once, because they configure it only afterwards.
+   */
+  boolean verifiesStart() {
+    return !noBlock && language != Language.JINJA2;
   }
 
   Optional<UnitName> unit() {

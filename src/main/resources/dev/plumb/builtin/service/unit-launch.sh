@@ -17,9 +17,4 @@ if [ "$status" = 0 ]; then
   esac
   echo "$unit did not keep running after the $verb." >&2
 fi
-log=$(journalctl --quiet --no-pager --output=cat --lines=12 "${scope:--}-unit=$unit" 2>/dev/null)
-if [ -n "$log" ]; then
-  echo 'Its log ends with:' >&2
-  printf '%s\n' "$log" >&2
-fi
-exit 1
+# include unit-failure.sh

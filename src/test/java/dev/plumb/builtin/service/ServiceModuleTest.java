@@ -2,6 +2,7 @@ package dev.plumb.builtin.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.change.Plan;
 import dev.plumb.change.Plan.CheckVerdict;
 import dev.plumb.host.systemd.ActiveState;
 import dev.plumb.host.systemd.LoadState;
@@ -98,6 +99,27 @@ class ServiceModuleTest {
     void waitsForAUnitThatIsStarting() {
       plan("{name: etcd, state: started}", unit(ActiveState.ACTIVATING, UnitFileState.ENABLED))
           .waits("wait until systemctl is-active --quiet -- etcd.service");
+    }
+
+    @Test
+    void acceptsAUnitOfAnsibleContentThatDoesNotKeepRunning() {
+      String started = "{name: etcd, state: started}";
+      service.inAnsibleContent();
+
+      plan(started, unit(ActiveState.ACTIVATING, UnitFileState.ENABLED)).isInSync();
+      assertThat(
+              new ServiceModule()
+                  .recheck(
+                      service.read(started),
+                      new ServiceFound(unit(ActiveState.FAILED, UnitFileState.ENABLED))))
+          .isEqualTo(Plan.inSync());
+    }
+
+    @Test
+    void doesNothingForAReloadThatAnsibleContentSwitchesOff() {
+      service.inAnsibleContent();
+
+      plan("{daemon_reload: false}", new UnitState.Manager(true)).isInSync();
     }
 
     @Test
