@@ -18,45 +18,71 @@ final class ReadOnlyCommands {
       Set.of(
           """
           [ a2query basename cat cmp cut df dirname dpkg-query echo egrep false fgrep findmnt
-          getenforce getent grep head id ls lsb_release lsblk lsmod md5sum nproc pidof ps readlink
+          getenforce getent getfacl grep groups head id ls lsattr
+          lsb_release lsblk lsmod md5sum nproc pidof ps readlink
           realpath sha1sum sha256sum sha512sum stat systemd-detect-virt tail test tr true uname wc
           which whoami"""
               .split("\\s"));
 
   private static final String OPERANDS = "( [^- ][^ ]*)*";
 
+  /**
+   * A command of sed. A slash in brackets is left out: implementations differ on whether it ends
+   * the pattern.
+   */
+  private static final String SUBSTITUTION =
+      "s/([^/\\\\\\[ \n]|\\\\[^ \n]|\\[\\^?+[^\\]\\[/\\\\ \n]+])*/([^/\\\\ \n]|\\\\[^ \n])*/[gp]*";
+
   /** The arguments, each after a space, with which other programs only read. */
   private static final Map<String, String> USES =
       Map.ofEntries(
           entry("apache2", " -[vV]"),
+          entry("apt-config", " dump" + OPERANDS),
           entry("apt-mark", " show(auto|hold|manual)" + OPERANDS),
           entry("awk", "( -F ?[^ ])?( (?!-)((?!system)[^>|@ ])*)*"),
           entry("command", " -v" + OPERANDS),
+          entry("crontab", "( -u \\w[\\w.-]*)? -l( -u \\w[\\w.-]*)?"),
           entry(
               "dpkg",
-              " (-[lLsS]|--(compare-versions|get-selections|list|print-architecture|status))"
+              " (-[lLsS]|--(compare-versions|get-selections|list|print-architecture|print-foreign-architectures|status))"
                   + OPERANDS),
           entry("fail2ban-client", " -V"),
           entry("fail2ban-server", " -V"),
+          entry(
+              "find",
+              "( (-(a|o|not|empty|group|i?name|m(ax|in)depth|mtime|nogroup|nouser|path|perm|print[0f]?|prune|size|type|user|xdev|\\d+)|[^- ][^ ]*))*"),
           entry("haproxy", " -vv?"),
           entry("hostname", "( (-[dfiIs]|--fqdn))?"),
           entry("httpd", " -[vV]"),
           entry("java", " -version"),
+          entry("locale", "( -a)?"),
+          entry("localectl", "( (status|list-[a-z0-9-]+))?"),
+          entry("logrotate", " (-d|--debug)( (-s|--state) /[^ ]*)?" + OPERANDS),
+          entry("nft", " list( \\w+)+"),
           entry("nginx", " -[vV]"),
           entry("node", " -v"),
+          entry("openssl", " version"),
+          entry("passwd", " (-S|--status)" + OPERANDS),
           entry("php", " -[mv]"),
           entry("postconf", " -[dhn]( \\w+)*"),
           entry("rpm", " -qa?( \\w[\\w.+-]*)*"),
-          entry("sed", "( -[nEr])* s/[^/\\\\\\[]*/[^/\\\\]*/[gp]*( /[^ ]*)*"),
+          entry("sed", "( -[nEr]+)*( -e)? " + SUBSTITUTION + "( /[^ ]*)*"),
           entry("set", "( -[eu]*(o pipefail)?)+"),
           entry("sort", "( -[hnruV]+)*"),
+          entry("ssh", " (-V|-Q \\w[\\w-]*)"),
+          entry("sshd", " -[tTV]( -f /[^ ]*)?"),
+          entry("sudo", " -V"),
           entry("sysctl", "( -n)?( \\w[\\w.]*)+"),
           entry(
               "systemctl",
               "( -q| --quiet)? (cat|get-default|is-[a-z-]+|list-[a-z-]+|show|status)"
                   + "( (-[pq]|--(all|no-legend|no-pager|property=[^ ]*|quiet|state=\\w+|type=\\w+|value)"
                   + "|[^- ][^ ]*))*"),
-          entry("systemd-analyze", " (calendar|timespan)" + OPERANDS));
+          entry("systemd-analyze", " (calendar|timespan)" + OPERANDS),
+          entry("timedatectl", "( (status|show)( (-p \\w+|--property=\\w+|--value))*)?"),
+          entry("ufw", " (status( (numbered|verbose))?|version)"),
+          entry("update-alternatives", " --(display|get-selections|list|query)" + OPERANDS),
+          entry("visudo", " -c( -f|f)?( /[^ ]*)?"));
 
   /** Programs elsewhere may be anything, whatever their names. */
   private static final Pattern PROGRAM = Pattern.compile("(?:(?:/usr)?/+s?bin/+)?([\\w\\[.+-]+)");

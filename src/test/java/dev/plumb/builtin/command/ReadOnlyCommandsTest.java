@@ -17,6 +17,10 @@ class ReadOnlyCommandsTest {
         "awk '$5 < 3071' /etc/ssh/moduli",
         "set -o pipefail\nredis-server --version | awk '{print $3}' | sed 's/v=//'\n",
         "grep -q 'a; rm b' /etc/*.conf >/dev/null || true",
+        "ssh -V 2>&1 | sed -r 's/^[^_]*_([0-9]+\\.[0-9]).*/\\1/'",
+        "/usr/sbin/sshd -t -f /etc/ssh/sshd_config",
+        "logrotate -d -s /var/lib/logrotate/status /etc/logrotate.conf",
+        "find /etc/cron.d -type f -name '*.old'",
         "[ -e /etc/motd ] && echo yes"
       })
   void recognizesQueries(String line) {
@@ -52,6 +56,15 @@ class ReadOnlyCommandsTest {
         "sed s/a/b/ /etc/motd -i",
         "sed 's/a/b/w c'",
         "sed 's/a/b/e'",
+        "sed 's/a/b\\\\/w c/'",
+        "sed 's/[/]/b/w c'",
+        "sed s/a -i -e s/b/",
+        "find /etc -name a -delete",
+        "find /etc -fprint b",
+        "logrotate /etc/logrotate.conf",
+        "nft list 'ruleset; flush ruleset'",
+        "crontab -u root a",
+        "sshd -f /etc/other",
         "sort -o b",
         "sort *",
         "hostname other",
