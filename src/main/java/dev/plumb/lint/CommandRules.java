@@ -27,6 +27,7 @@ record CommandRules(
   private static final Pattern LITERAL =
       Pattern.compile("'[^']*'|\"(?:\\\\.|[^\"\\\\])*\"|\\$\\{[^}]*}|\\\\.", Pattern.DOTALL);
 
+  private static final Pattern JINJA_TAG = Pattern.compile("\\{\\{.*?}}|\\{%.*?%}", Pattern.DOTALL);
   private static final Pattern PIPE = Pattern.compile("(?<![|>])\\|(?!\\|)");
   private static final Pattern SEVERAL_COMMANDS = Pattern.compile("[|;&<>`\\n]|\\$\\(");
 
@@ -37,7 +38,8 @@ record CommandRules(
    */
   void check(Task task, Value.Entries args, boolean handler, Set<String> registered) {
     String line = line(args).strip();
-    String operators = LITERAL.matcher(line).replaceAll("_");
+    String withoutJinja = task.isAnsible() ? JINJA_TAG.matcher(line).replaceAll("_") : line;
+    String operators = LITERAL.matcher(withoutJinja).replaceAll("_");
     boolean shell = task.has(ModuleTrait.RUNS_SHELL);
     if (!handler && !isGuarded(task, args, registered)) {
       found.accept(

@@ -14,6 +14,7 @@ import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.playbook.Role;
 import dev.plumb.playbook.Task;
+import dev.plumb.value.FileMode;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -33,6 +34,10 @@ import java.util.stream.Stream;
  * Finds valid but suspicious parts of playbooks. Every finding is a warning of a {@link LintRule}.
  */
 public final class Lint {
+
+  /** Values of settings about passwords, such as {@code update_password}. */
+  private static final Set<String> SWITCHES =
+      Set.of("yes", "no", "true", "false", "always", "on_create");
 
   private static final Pattern NONDETERMINISTIC =
       Pattern.compile("\\.now\\b|\\brandom\\b|\\buuid\\b");
@@ -161,6 +166,10 @@ public final class Lint {
     task.inherited().environment().forEach(this::quotes);
     task.loop().map(Loop::over).ifPresent(this::quotes);
     checkDeterminism(args);
+    if (task.isAnsible()) {
+      args.get("mode").ifPresent(this::decimalMode);
+      args.get("directory_mode").ifPresent(this::decimalMode);
+    }
     changedMeanings(args);
     task.inherited().when().forEach(when -> changedMeanings(when.expression()));
     if (task.has(ModuleTrait.TAKES_COMMAND_LINE)) {
@@ -199,6 +208,17 @@ public final class Lint {
     };
   }
 
+  private void decimalMode(Value mode) {
+    if (mode instanceof Value.Num(Number number, _)
+        && FileMode.lacksLeadingZero(number.intValue())) {
+      warn(
+          LintRule.DECIMAL_MODE,
+          mode.place(),
+          "The number %1$s sets the mode %2$s. For octal digits, write:\n    \"0%1$s\""
+              .formatted(number, new FileMode(number.intValue())));
+    }
+  }
+
   private void unused(Value.Entries vars, VariableUsage usage) {
     for (String name : vars.map().keySet()) {
       if (!usage.uses(name) && !name.startsWith("ansible_")) {
@@ -217,6 +237,7 @@ public final class Lint {
           entry.getValue() instanceof Value.Text text
               && !text.template()
               && !text.text().isBlank()
+              && !SWITCHES.contains(text.text())
               && !text.place().source().isHidden()
               && !wasEncrypted.test(text.text());
       if (literal && Redaction.isSecretName(entry.getKey())) {

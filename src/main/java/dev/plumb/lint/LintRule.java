@@ -15,6 +15,7 @@ public enum LintRule {
   CHANGED_MEANING("Meaning has changed"),
   COMMAND_INSTEAD_OF_MODULE("Command instead of module"),
   CRLF_TEMPLATE("Template with CRLF line endings"),
+  DECIMAL_MODE("Mode is a decimal number"),
   JINJA("Jinja2 expression"),
   LITERAL_SECRET("Secret in plain text"),
   MISSING_MODE("Missing mode"),

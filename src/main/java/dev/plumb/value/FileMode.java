@@ -1,5 +1,6 @@
 package dev.plumb.value;
 
+import dev.plumb.diagnostic.Language;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -16,18 +17,14 @@ public record FileMode(int bits) {
 
   /**
    * Reads a mode from YAML, where a bare 0644 is the octal number and a bare 644 the decimal one.
+   * Only Ansible content can have a decimal number that looks like octal digits.
    *
    * @throws IllegalArgumentException with a sentence that starts with "must"
    */
   public static FileMode of(Value value) {
     if (value instanceof Value.Num number) {
       int bits = number.exact().intValue();
-      boolean usualMode = List.of(400, 440, 444, 500, 1755, 1770, 1777).contains(bits);
-      boolean usualSetId = List.of(2700, 2750, 2755, 2770, 2775).contains(bits);
-      if (usualMode
-          || usualSetId
-          || bits > 07777
-          || (bits > 0777 && Integer.toString(bits).matches("[0-7]{3}"))) {
+      if (bits > 07777 || (lacksLeadingZero(bits) && value.place().language() != Language.JINJA2)) {
         throw new IllegalArgumentException(
             "must be a mode in octal digits, in quotes: \"0" + bits + "\"");
       }
@@ -43,6 +40,13 @@ public record FileMode(int bits) {
           "must be a mode in octal digits such as \"0644\", but was \"" + octal + "\"");
     }
     return new FileMode(Integer.parseInt(octal.replace("o", ""), 8));
+  }
+
+  /** Returns whether the decimal digits of a number were probably meant as octal ones. */
+  public static boolean lacksLeadingZero(int number) {
+    return List.of(400, 440, 444, 500, 1755, 1770, 1777, 2700, 2750, 2755, 2770, 2775)
+            .contains(number)
+        || (number > 0777 && Integer.toString(number).matches("[0-7]{3}"));
   }
 
   /** Returns four octal digits: {@code 0644}. */

@@ -371,4 +371,26 @@ class LintCommandTest {
     assertThat(lint()).isEqualTo(5);
     assertThat(told()).contains("There is no rule \"unusd\".", "There is no rule \"latest\".");
   }
+
+  @Test
+  void warnsAboutADecimalModeOfAnsibleContent() throws IOException {
+    write("site.yml", "- hosts: all\n  tasks: [file: {path: /srv/a, mode: 644}]\n");
+
+    assertThat(lint("--ansible")).isZero();
+    assertThat(told()).contains("The number 644 sets the mode 1204.", "1 warning");
+  }
+
+  @Test
+  void takesNoFilterForAPipeAndNoSwitchForASecret() throws IOException {
+    write(
+        "site.yml",
+        """
+        - hosts: all
+          tasks:
+            - {shell: "make -j{{ jobs | default(1) }}", changed_when: false}
+            - user: {name: app, update_password: on_create}
+        """);
+
+    assertThat(lint("--ansible", "--strict")).as(this::told).isZero();
+  }
 }

@@ -11,6 +11,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +42,12 @@ class LintPageTest {
     Path file = Files.writeString(folder.resolve("site.yml"), playbook);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     PrintStream stream = new PrintStream(out, true, StandardCharsets.UTF_8);
+    List<String> words = new ArrayList<>(List.of("lint", file.toString(), "--format", "github"));
+    if (playbook.startsWith("# with --ansible")) {
+      words.add("--ansible");
+    }
     new Cli(TestEnvironments.of(stream, stream, false, Map.of(), folder, Optional.empty()))
-        .run("lint", file.toString(), "--format", "github");
+        .run(words.toArray(String[]::new));
     return out.toString(StandardCharsets.UTF_8)
         .lines()
         .map(line -> line.replaceFirst("^::(\\w+) .* \\[(.*)]::.*", "$1 $2"))
