@@ -13,6 +13,7 @@ import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.TaskOutcomes;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.inventory.LiveInventory;
+import dev.plumb.playbook.Become;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.playbook.Rollout;
@@ -174,6 +175,7 @@ final class EngineRun {
             Value.map(Map.of()),
             List.of(),
             true,
+            Become.UNSET,
             Rollout.DEFAULT,
             Value.Entries.EMPTY,
             Value.Entries.EMPTY,

@@ -13,6 +13,7 @@ import java.util.Map;
  * @param vars the play's own variables, not yet rendered
  * @param prompts variables to prompt for before the run
  * @param gatherFacts whether facts are allowed; they are gathered only when used
+ * @param become the play's own keywords, which its tasks have inherited
  * @param rollout the order and batches of hosts
  * @param tasks the tasks with roles and imports resolved and inherited keywords merged
  * @param roleDefaults the defaults of all roles, which every task of the play sees
@@ -26,6 +27,7 @@ public record Play(
     Value.Entries vars,
     List<Prompt> prompts,
     boolean gatherFacts,
+    Become become,
     Rollout rollout,
     Value.Entries roleDefaults,
     Value.Entries roleVars,
@@ -46,6 +48,7 @@ public record Play(
         vars,
         prompts,
         gatherFacts,
+        become,
         rollout,
         roleDefaults,
         roleVars,
@@ -62,6 +65,7 @@ public record Play(
         vars.overriddenBy(Value.map(answers)),
         List.of(),
         gatherFacts,
+        become,
         rollout,
         roleDefaults,
         roleVars,

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.module.ModuleRegistry;
+import dev.plumb.playbook.Become;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.playbook.Rollout;
@@ -62,6 +63,7 @@ public final class SingleTask {
             Value.map(Map.of()),
             List.of(),
             true,
+            Become.UNSET,
             Rollout.DEFAULT,
             Value.Entries.EMPTY,
             Value.Entries.EMPTY,

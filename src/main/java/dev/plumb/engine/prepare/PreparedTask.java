@@ -6,6 +6,7 @@ import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * A task prepared for a host without asking the host.
@@ -56,9 +57,14 @@ public record PreparedTask(
               "Home directory not found",
               "Function failed");
 
+      private static final Pattern FAILED_FILE_LOOKUP =
+          Pattern.compile(
+              "The lookup \"([\\w.]+\\.)?(csvfile|file|first_found|ini|template|unvault)\" failed");
+
       /** Returns whether the cause may be a file that an earlier task creates. */
       public static boolean mayLackFile(Diagnostic problem) {
-        return SUMMARIES.contains(problem.summary());
+        return SUMMARIES.contains(problem.summary())
+            || FAILED_FILE_LOOKUP.matcher(problem.detail()).lookingAt();
       }
     }
   }

@@ -49,7 +49,7 @@ public final class HostSessions {
   private final Set<HostName> withSession = ConcurrentHashMap.newKeySet();
   private final AtomicInteger globalStepCount = new AtomicInteger();
   private final AtomicInteger waitCount = new AtomicInteger();
-  private final Map<HostName, HostSession> forFacts = new ConcurrentHashMap<>();
+  private final Map<HostName, FactsAccess> forFacts = new ConcurrentHashMap<>();
   private final Map<List<Object>, PendingChanges> pendingByMachine = new ConcurrentHashMap<>();
   private final Map<Target, HostSession> byTarget = new ConcurrentHashMap<>();
   private final Map<HostName, Object> delegationLocks = new ConcurrentHashMap<>();
@@ -112,17 +112,20 @@ public final class HostSessions {
     return to(target);
   }
 
-  /**
-   * Sets the session of the last play that gathers facts; returns whether it was another before.
-   */
-  public boolean useForFacts(HostName host, HostSession session) {
-    HostSession before = forFacts.put(host, session);
-    return before != null && !before.equals(session);
+  /** Where and as which user facts are gathered. */
+  public record FactsAccess(HostSession session, RunAs as) {}
+
+  /** Sets the last play that gathers facts; returns whether the one before had another access. */
+  public boolean useForFacts(HostName host, Play play, HostSession session) {
+    FactsAccess access = new FactsAccess(session, connectionVars.factsUser(vars.host(host), play));
+    FactsAccess before = forFacts.put(host, access);
+    return before != null && !before.equals(access);
   }
 
   /** Returns where facts are gathered: a play that only uses them may have another connection. */
-  public HostSession forFacts(HostName host, Play play) {
-    return Optional.ofNullable(forFacts.get(host)).orElseGet(() -> session(host, play));
+  public FactsAccess forFacts(HostName host, Play play) {
+    return Optional.ofNullable(forFacts.get(host))
+        .orElseGet(() -> new FactsAccess(session(host, play), RunAs.LOGIN));
   }
 
   private HostSession to(Target target) {

@@ -61,7 +61,8 @@ public final class FactsGatherer implements RunVars.FactsSource {
   /** Adds the facts to the next request to a host, if a task is known to use them. */
   public void prefetch(HostVars host, Play play) {
     if (host.needsFactsBeforeChange()) {
-      sessions.forFacts(host.host(), play).prefetch(RunAs.LOGIN, probe(module));
+      HostSessions.FactsAccess access = sessions.forFacts(host.host(), play);
+      access.session().prefetch(access.as(), probe(module));
     }
   }
 
@@ -127,9 +128,8 @@ public final class FactsGatherer implements RunVars.FactsSource {
       TaskModule<S, T> gatherer, HostVars host, Play play) {
     // The language of the play decides some names; the probe is the same.
     S spec = spec(gatherer, play.place());
-    return switch (sessions
-        .forFacts(host.host(), play)
-        .query(Cause.FACTS, RunAs.LOGIN, gatherer.probe(spec))) {
+    HostSessions.FactsAccess access = sessions.forFacts(host.host(), play);
+    return switch (access.session().query(Cause.FACTS, access.as(), gatherer.probe(spec))) {
       case Reading.Observed<T>(T state) -> gatherer.facts(spec, state);
       case Reading.Unreadable<T>(String why) ->
           throw new BadInputException(

@@ -45,6 +45,7 @@ public final class HostRun implements HandlerHost {
   private boolean isStoppedByOther;
   private boolean playEnded;
   private boolean hasPendingChange;
+  private boolean hasUnreadInclude;
 
   /** The role whose remaining tasks are skipped. Each use of a role is another object. */
   private @Nullable Role endedRole;
@@ -86,7 +87,7 @@ public final class HostRun implements HandlerHost {
     continueWith(sessions.session(name(), play));
     if (play.gatherFacts()) {
       vars.factsDue(true);
-      if (vars.expireFacts(sessions.useForFacts(name(), session))) {
+      if (vars.expireFacts(sessions.useForFacts(name(), play, session))) {
         prepared.clear();
       }
     }
@@ -227,6 +228,15 @@ public final class HostRun implements HandlerHost {
   /** Returns whether an apply would have changed this host before, or might have. */
   boolean hasPendingChange() {
     return hasPendingChange;
+  }
+
+  void addUnreadInclude() {
+    hasUnreadInclude = true;
+  }
+
+  /** Returns whether a check has left out an include, which may define any variable. */
+  boolean hasUnreadInclude() {
+    return hasUnreadInclude;
   }
 
   /** Counts the end of a task for the recap. */

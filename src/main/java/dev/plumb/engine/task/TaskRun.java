@@ -78,13 +78,17 @@ public final class TaskRun {
       case PreparedTask.Item.Skipped(Optional<Value> _, String why) -> Outcome.skipped(why);
       case PreparedTask.Item.Deferred(Optional<Value> _, String why) -> deferred(why);
       case PreparedTask.Item.Invalid(Optional<Value> _, List<Diagnostic> problems) ->
-          context.mode().check()
-                  && hosts.havePendingChange()
-                  && PreparedTask.Item.Invalid.mayLackFile(problems.getFirst())
+          context.mode().check() && mayVanishInApply(problems.getFirst())
               ? Outcome.unknownUntilApply(problems.getFirst().summary())
               : Outcome.invalid(problems);
       case PreparedTask.Item.Ready(ModuleCall<?, ?> call) -> runWithRetries(call, rest);
     };
+  }
+
+  /** Returns whether a file or variable may be missing only because a check leaves tasks out. */
+  private boolean mayVanishInApply(Diagnostic problem) {
+    return (hosts.havePendingChange() && PreparedTask.Item.Invalid.mayLackFile(problem))
+        || (task.host().hasUnreadInclude() && problem.summary().equals("Undefined variable"));
   }
 
   /** Returns the outcome of a call whose arguments or condition only an apply can determine. */
@@ -96,6 +100,9 @@ public final class TaskRun {
       task.host().vars().set(name, new Value.Unknown(why, Place.NONE));
     }
     var deferred = task.instance().task();
+    if (deferred.include().isPresent()) {
+      task.host().addUnreadInclude();
+    }
     return deferred.isAnsible() && deferred.neverChanges() && deferred.include().isEmpty()
         ? Outcome.notRunInCheck()
         : Outcome.unknownUntilApply(why);
@@ -132,6 +139,13 @@ public final class TaskRun {
         Outcome timed =
             ResultTimes.add(outcome, call.instance().task(), start, context.events().now());
         Outcome evaluated = task.evaluate(call, withoutUnwantedDiff(timed, call), notification);
+        if (context.mode().check()
+            && outcome.status() == Status.CHANGED
+            && evaluated.status() == Status.OK
+            && !outcome.changes().isEmpty()) {
+          // changed_when hides the change from the report, but later tasks may need its files.
+          hosts.addPendingChange();
+        }
         if (evaluated.status() == Status.OK || evaluated.status() == Status.CHANGED) {
           task.addEffects(call);
           yield withIncludedVars(evaluated, call);

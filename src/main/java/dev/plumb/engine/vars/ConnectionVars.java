@@ -1,10 +1,12 @@
 package dev.plumb.engine.vars;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Task;
 import dev.plumb.remote.BecomeOptions;
 import dev.plumb.remote.LoginOptions;
+import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Target;
 import dev.plumb.remote.ssh.SshArguments;
 import dev.plumb.remote.ssh.SshDirective;
@@ -70,6 +72,23 @@ public final class ConnectionVars {
   public static boolean leadElsewhere(Task task) {
     return leadElsewhere(task.inherited().vars().map().keySet())
         || leadElsewhere(task.inherited().connection().map().keySet());
+  }
+
+  /** Returns who gathers the facts of a play: in Ansible content, the user that it becomes. */
+  public RunAs factsUser(HostVars host, Play play) {
+    if (play.place().language() != Language.JINJA2) {
+      return RunAs.LOGIN;
+    }
+    HostScope scope = new HostScope(run, host, play, Optional.empty(), Map.of(), _ -> false, true);
+    try {
+      return new UserVars(options, templates, scope)
+          .becomeUser(play.become())
+          .map(RunAs::user)
+          .orElse(RunAs.LOGIN);
+    } catch (UnknownValueException | BadInputException _) {
+      // The user depends on the facts themselves, or has an error that the tasks report.
+      return RunAs.LOGIN;
+    }
   }
 
   /**

@@ -99,6 +99,7 @@ final class PlayReader {
                 vars,
                 prompts,
                 gatherFacts,
+                inner.inherited().become(),
                 rollout,
                 around
                     .inherited()

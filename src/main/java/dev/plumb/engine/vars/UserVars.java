@@ -1,0 +1,48 @@
+package dev.plumb.engine.vars;
+
+import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.playbook.Become;
+import dev.plumb.template.Templates;
+import dev.plumb.value.UserName;
+import dev.plumb.value.Value;
+import java.util.Optional;
+
+/** Reads the users that the variables and keywords of a task or a play name. */
+public record UserVars(ConnectionOptions connection, Templates templates, HostScope scope) {
+
+  /**
+   * Returns the user to become, if any. As in Ansible, a variable overrides the keyword, and the
+   * keyword overrides the command line.
+   */
+  public Optional<UserName> becomeUser(Become keywords) {
+    boolean become =
+        scope
+            .lookup("ansible_become")
+            .or(keywords::become)
+            .map(value -> templates.holds(value, scope))
+            .orElse(connection.become());
+    if (!become) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        scope
+            .lookup("ansible_become_user")
+            .or(keywords::user)
+            .map(value -> userName(value, "become_user"))
+            .or(() -> connection.becomeUser().map(UserName::of))
+            .orElse(UserName.ROOT));
+  }
+
+  public Optional<UserName> loginUser() {
+    return scope.lookup("ansible_user").map(value -> userName(value, "remote_user"));
+  }
+
+  private UserName userName(Value written, String keyword) {
+    try {
+      return UserName.of(templates.render(written, scope).toString());
+    } catch (IllegalArgumentException e) {
+      throw new BadInputException(
+          "Invalid user name", written.place(), "\"" + keyword + "\" " + e.getMessage() + ".");
+    }
+  }
+}

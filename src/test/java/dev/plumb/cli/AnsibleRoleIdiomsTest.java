@@ -1,0 +1,93 @@
+package dev.plumb.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Forms that public roles and projects rely on. */
+class AnsibleRoleIdiomsTest {
+
+  private Project project;
+
+  @BeforeEach
+  void createProject(@TempDir Path folder) {
+    project = new Project(folder);
+    project.variables.put("HOME", project.path("home"));
+  }
+
+  private void exits(int status, String command, String playbook) {
+    String site = project.write("site.yml", playbook.replace("DIR", project.path("")));
+    assertThat(
+            project.plumb(
+                command, site, "--ansible", "-i", "web,", "-c", "local", "--lock-timeout", "600"))
+        .as(project::output)
+        .isEqualTo(status);
+  }
+
+  @Test
+  void gathersFactsAsTheUserThatThePlayBecomes() {
+    assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
+    exits(
+        0,
+        "apply",
+        """
+        - hosts: all
+          become: true
+          become_user: nobody
+          tasks:
+            - assert: {that: "ansible_user_id == ansible_env.USER == 'nobody'"}
+              become: false
+        - hosts: all
+          tasks:
+            - assert: {that: "ansible_user_id == 'root'"}
+        """);
+  }
+
+  @Test
+  void takesAModeWithoutALeadingZeroAsADecimalNumber() {
+    exits(
+        0,
+        "apply",
+        """
+        - hosts: all
+          vars: {modes: {b: 400}}
+          tasks:
+            - {copy: {content: a, dest: DIR/a, mode: 770}, register: a}
+            - {file: {path: DIR/b, state: touch, mode: "{{ modes.b }}"}, register: b}
+            - {file: {path: DIR/c, state: touch, mode: "{{ modes.c | default(440) }}"}, register: c}
+            - assert: {that: "[a.mode, b.mode, c.mode] == ['01402', '0620', '0670']"}
+        """);
+  }
+
+  @Test
+  void doesNotFailACheckForALocalFileThatAnEarlierTaskWouldWrite() {
+    exits(
+        2,
+        "check",
+        """
+        - hosts: all
+          tasks:
+            - {copy: {content: a, dest: DIR/key}, delegate_to: localhost, changed_when: false}
+            - copy: {content: "{{ lookup('ansible.builtin.file', 'key') }}", dest: DIR/b}
+        """);
+  }
+
+  @Test
+  void doesNotFailACheckForAVariableOfAnIncludeThatOnlyAnApplyCanName() {
+    project.write("1.yml", "cipher: aes\n");
+    exits(
+        2,
+        "check",
+        """
+        - hosts: all
+          tasks:
+            - {command: /opt/app/version, register: version, changed_when: false}
+            - include_vars: "{{ version.stdout }}.yml"
+            - copy: {content: "{{ cipher }}", dest: DIR/a}
+        """);
+  }
+}
