@@ -140,7 +140,12 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
             .noneMatch(
                 ending ->
                     ending instanceof Exec.Exited exited
-                        && exited.out().lines().anyMatch(line -> line.startsWith("Get:")));
+                        && exited.out().lines().anyMatch(AptModule::fetchesList));
+  }
+
+  /** Some mirrors and proxies send the unchanged Release files again for each request. */
+  private static boolean fetchesList(String line) {
+    return line.startsWith("Get:") && !line.matches(".* (InRelease|Release(\\.gpg)?)( .*)?");
   }
 
   /** Returns what the steps of a task printed, as a part of its result. */

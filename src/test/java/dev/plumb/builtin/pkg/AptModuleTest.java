@@ -178,8 +178,16 @@ class AptModuleTest {
       AptSpec own = apt.read("update_cache: true");
       AptSpec spec = apt.inAnsibleContent().read("update_cache: true");
       AptState lists = aged(V1, Duration.ofDays(1));
-      List<Exec> same = List.of(Exec.Exited.of(0, "Hit:1 http://mirror bookworm InRelease\n", ""));
-      List<Exec> newer = List.of(Exec.Exited.of(0, "Get:1 http://mirror bookworm InRelease\n", ""));
+      List<Exec> same =
+          List.of(
+              Exec.Exited.of(
+                  0,
+                  "Hit:1 http://mirror bookworm InRelease\nGet:2 http://proxy bookworm InRelease [151 kB]\n",
+                  ""));
+      List<Exec> newer =
+          List.of(
+              Exec.Exited.of(
+                  0, "Get:2 http://mirror bookworm/main amd64 Packages [8790 kB]\n", ""));
       AptModule module = new AptModule();
 
       assertThat(module.result(spec, lists, same))
