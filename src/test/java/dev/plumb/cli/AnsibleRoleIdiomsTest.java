@@ -90,4 +90,25 @@ class AnsibleRoleIdiomsTest {
             - copy: {content: "{{ cipher }}", dest: DIR/a}
         """);
   }
+
+  @Test
+  void findsNoDriftInTasksThatOnlyReadWhatACheckLeftOut() {
+    String playbook =
+        """
+        - hosts: all
+          tasks:
+            - {command: /opt/app/verify, register: verified, changed_when: false}
+            - debug: {var: verified.stdout}
+            - set_fact: {report: "{{ verified.stdout }}"}
+            - {file: {path: DIR/a, state: touch}, changed_when: false}
+            - {stat: {path: DIR/a}, register: a}
+        """;
+
+    exits(0, "check", playbook);
+    exits(2, "check", playbook + "    - assert: {that: verified.rc == 0}\n");
+    exits(
+        2, "check", playbook + "    - {file: {path: DIR/b, state: touch}, when: report == 'a'}\n");
+    exits(
+        2, "check", playbook + "    - {file: {path: DIR/b, state: touch}, when: a.stat.exists}\n");
+  }
 }

@@ -107,6 +107,18 @@ public final class HostTask {
     return withheld || context.mode().checks(instance);
   }
 
+  /**
+   * Returns the outcome of a call whose result only an apply shows. If nothing would change before
+   * it, a task of Ansible content that only reads is no sign of drift: the tasks that use its
+   * result are unknown.
+   */
+  Outcome unknownUntilApply(String why, boolean onlyReads) {
+    boolean harmless =
+        task.isAnsible() && !host.hasPendingChange() && onlyReads && task.changedWhen().isEmpty();
+    Outcome unknown = Outcome.unknownUntilApply(why);
+    return harmless ? unknown.with(Status.SKIPPED) : unknown;
+  }
+
   boolean isWithheld() {
     return withheld;
   }

@@ -14,6 +14,7 @@ import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.OpaqueModule;
+import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
@@ -262,7 +263,8 @@ final class ModuleCheck<S extends Record, T> {
   }
 
   private Outcome unknownAfter(Dependency dependency) {
-    return Outcome.unknownUntilApply("the earlier task " + describe(dependency));
+    return task.unknownUntilApply(
+        "the earlier task " + describe(dependency), module instanceof ReadOnlyModule);
   }
 
   private String describe(Dependency dependency) {

@@ -105,7 +105,9 @@ public final class TaskRun {
     }
     return deferred.isAnsible() && deferred.neverChanges() && deferred.include().isEmpty()
         ? Outcome.notRunInCheck()
-        : Outcome.unknownUntilApply(why);
+        : task.unknownUntilApply(
+            why,
+            deferred.has(ModuleTrait.PRINTS_MESSAGE) || deferred.has(ModuleTrait.SETS_VARIABLES));
   }
 
   private Outcome runWithRetries(ModuleCall<?, ?> call, List<PreparedTask.Item> rest) {
