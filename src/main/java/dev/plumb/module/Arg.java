@@ -31,6 +31,9 @@ public @interface Arg {
   /** The value when Ansible content lacks it, if Ansible's default is another than plumb's. */
   String ansibleDefault() default "";
 
+  /** The argument whose value this one takes when Ansible content sets only that one. */
+  String ansibleDefaultFrom() default "";
+
   /** Whether the variable of the same name is the value when the argument is absent. */
   boolean orVariable() default false;
 
@@ -58,7 +61,7 @@ public @interface Arg {
   /**
    * For components of type {@code FileSource}: the argument that, when true, makes the text a path
    * on the host itself, usually {@code remote_src}. One with a {@code !} does so when false; a
-   * space separates several.
+   * space separates several. {@code name=word} does so when an enum has that value.
    */
   String onHostWhen() default "";
 
@@ -103,6 +106,11 @@ public @interface Arg {
 
     @Override
     public String ansibleDefault() {
+      return "";
+    }
+
+    @Override
+    public String ansibleDefaultFrom() {
       return "";
     }
 

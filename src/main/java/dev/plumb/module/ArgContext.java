@@ -28,6 +28,11 @@ public interface ArgContext {
   /** The value with its templates rendered. */
   Value render(Value value);
 
+  /** Returns the arguments that follow from the task's keywords, unless the task sets them. */
+  default Value.Entries impliedArgs() {
+    return Value.Entries.EMPTY;
+  }
+
   /** The named file on this machine. */
   Content file(String name, Place place);
 

@@ -157,6 +157,11 @@ public final class ArgReader<S extends Record> {
    * values among those without a template, and, if none has one, values that contradict each other.
    */
   public List<Diagnostic> check(Value given, Place place) {
+    return check(given, place, Value.Entries.EMPTY);
+  }
+
+  /** As {@link #check(Value, Place)}, with the {@link ArgContext#impliedArgs}. */
+  public List<Diagnostic> check(Value given, Place place, Value.Entries implied) {
     if (LiteralContext.isTemplate(given, args)) {
       return List.of(); // one template yields all arguments
     }
@@ -172,7 +177,7 @@ public final class ArgReader<S extends Record> {
     }
     if (!problems.hasErrors() && !literal.isIncomplete() && !LiteralContext.hasTemplate(entries)) {
       try {
-        make(entries, place, literal, problems);
+        make(withImplied(entries, implied), place, literal, problems);
       } catch (BadInputException e) {
         problems.addAll(e.diagnostics());
       }
@@ -224,9 +229,13 @@ public final class ArgReader<S extends Record> {
         withoutOmitted(renderNames(entries(written, place, problems), context), context);
     names.check(entries, place, problems);
     problems.throwIfErrors();
-    S spec = make(entries, place, context, problems);
+    S spec = make(withImplied(entries, context.impliedArgs()), place, context, problems);
     problems.throwIfErrors();
     return Objects.requireNonNull(spec);
+  }
+
+  private static Value.Entries withImplied(Value.Entries entries, Value.Entries implied) {
+    return implied.map().isEmpty() ? entries : implied.overriddenBy(entries);
   }
 
   /** Ansible content may pass an argument that plumb does not have, as long as it has no value. */
@@ -275,6 +284,7 @@ public final class ArgReader<S extends Record> {
                       .find(arg, entries)
                       .filter(raw -> !Argument.isOmitted(raw, context))
                       .map(raw -> inDirectory(arg, raw, entries, context))
+                      .or(() -> fromOther(arg, entries, place, context))
                       .or(() -> arg.substitute(place, context));
               if (value.isEmpty() && arg.required()) {
                 problems.add(names.missing(arg, place));
@@ -308,6 +318,15 @@ public final class ArgReader<S extends Record> {
       throw new IllegalStateException(
           "The spec of " + owner + " cannot be made. This is a bug in plumb.", e);
     }
+  }
+
+  /** Returns the value of the argument that {@link Arg#ansibleDefaultFrom} names. */
+  private Optional<Value> fromOther(
+      Argument arg, Value.Entries entries, Place task, ArgContext context) {
+    Argument other = names.get(arg.ansibleDefaultFrom());
+    return other == null || task.language() != Language.JINJA2
+        ? Optional.empty()
+        : names.find(other, entries).filter(raw -> !Argument.isOmitted(raw, context));
   }
 
   /** Prefixes a relative path with the directory that {@link Arg#ansibleRelativeTo} names. */
@@ -355,7 +374,7 @@ public final class ArgReader<S extends Record> {
    */
   private boolean isAnySet(String conditions, Value.Entries entries, ArgContext context) {
     for (String name : conditions.split(" ")) {
-      Argument arg = names.get(name.replace("!", ""));
+      Argument arg = names.get(name.replace("!", "").split("=")[0]);
       if (arg == null) {
         continue;
       }
@@ -365,8 +384,10 @@ public final class ArgReader<S extends Record> {
           value.isPresent()
               ? convert(arg, value.get(), false, context, new Diagnostics())
               : arg.absentValue(context);
-      if (Boolean.valueOf(!name.startsWith("!"))
-          .equals(actual instanceof Optional<?> given ? given.orElse(null) : actual)) {
+      if (actual instanceof Enum<?> choice
+          ? name.equalsIgnoreCase(arg.name() + "=" + choice.name())
+          : Boolean.valueOf(!name.startsWith("!"))
+              .equals(actual instanceof Optional<?> given ? given.orElse(null) : actual)) {
         return true;
       }
     }

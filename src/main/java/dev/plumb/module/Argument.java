@@ -62,6 +62,7 @@ public final class Argument {
   private final String onHostWhen;
   private final String asStoredWhen;
   private final String relativeTo;
+  private final String defaultFrom;
   private final boolean hostPath;
   private final boolean fromVariable;
 
@@ -88,6 +89,7 @@ public final class Argument {
     this.defaultValue = defaultValue;
     this.rest = arg.rest();
     this.onHostWhen = arg.onHostWhen();
+    this.defaultFrom = arg.ansibleDefaultFrom();
     this.relativeTo = arg.ansibleRelativeTo();
     this.asStoredWhen = arg.asStoredWhen();
     this.fromVariable = arg.orVariable();
@@ -223,6 +225,10 @@ public final class Argument {
 
   String ansibleRelativeTo() {
     return relativeTo;
+  }
+
+  String ansibleDefaultFrom() {
+    return defaultFrom;
   }
 
   String asStoredWhen() {

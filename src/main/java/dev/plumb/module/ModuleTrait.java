@@ -103,7 +103,7 @@ public enum ModuleTrait {
   CHANGES_INVENTORY,
   /** Adds a host to the inventory, once per play, with its arguments as the host's variables. */
   ADDS_HOST,
-  /** Copies to the host of the task itself, so that it cannot be delegated. */
+  /** Copies to the host of the task itself; {@code delegate_to} names where the files come from. */
   USES_OWN_HOST,
   /**
    * Leaves its command running on the host; the playbook declares it.

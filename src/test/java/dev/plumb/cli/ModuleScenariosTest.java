@@ -40,6 +40,7 @@ class ModuleScenariosTest {
     "requests, curl",
     "archives, curl",
     "git, git",
+    "rsync, rsync",
     "certificates, openssl"
   })
   void holds(String scenario, String program) throws IOException {

@@ -25,11 +25,12 @@ import java.util.stream.Stream;
  * Copies a directory of the control machine with everything in it.
  *
  * @param existingOnly whether to adjust what the host has, directories too, and to create nothing
+ * @param keepsModes whether files that exist keep their modes
  */
-record CopyTree(CopySpec spec, FileSource.Folder source, boolean existingOnly) {
+record CopyTree(CopySpec spec, FileSource.Folder source, boolean existingOnly, boolean keepsModes) {
 
   CopyTree(CopySpec spec, FileSource.Folder source) {
-    this(spec, source, false);
+    this(spec, source, false, false);
   }
 
   /** More missing entries than these are created together. */
@@ -179,7 +180,11 @@ record CopyTree(CopySpec spec, FileSource.Folder source, boolean existingOnly) {
 
   private Plan<TargetFile> file(RemotePath path, FileTree.Entry.File file, TargetFile now) {
     return new FilePlacement(
-            spec.options(path, file.mode()),
+            spec.options(
+                path,
+                keepsModes && now.entry() instanceof FileEntry.Regular old
+                    ? old.attributes().mode()
+                    : file.mode()),
             new FilePlacement.FromController(file.content(), Optional.empty()),
             spec.force())
         .plan(now);

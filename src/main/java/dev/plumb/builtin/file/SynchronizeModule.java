@@ -38,14 +38,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Copies a directory to the host and keeps both identical, without rsync. */
+/**
+ * Copies a directory to the host and keeps both identical. Only files that are on a host need
+ * {@link Rsync}.
+ */
 public final class SynchronizeModule
     implements TaskModule<SynchronizeModule.Spec, SynchronizeModule.Found>,
         ChangesFiles<SynchronizeModule.Spec> {
 
   /** The direction. */
   enum Mode {
-    PUSH
+    PUSH,
+    PULL
   }
 
   record Spec(
@@ -54,7 +58,8 @@ public final class SynchronizeModule
                   "The file or directory next to the playbook or in the role's files. With a slash"
                       + " at the end, only the contents of the directory are meant.",
               example = "site/",
-              from = Arg.Source.FILE)
+              from = Arg.Source.FILE,
+              onHostWhen = "remote_src mode=pull")
           FileSource src,
       @Arg(doc = "The path on the host.", example = "/srv/site") Destination dest,
       @Arg(doc = "Whether to remove files that src does not have.") boolean delete,
@@ -62,18 +67,39 @@ public final class SynchronizeModule
           boolean existingOnly,
       @Arg(doc = "Whether to copy what links in src lead to, instead of the links.")
           boolean copyLinks,
-      @Arg(doc = "The direction; only push is supported.", example = "push", defaultValue = "push")
+      @Arg(
+              doc = "With peer: push copies to it, pull from it.",
+              example = "push",
+              defaultValue = "push")
           Mode mode,
       @Arg(
               doc =
-                  "Options of rsync. --exclude=PATTERN omits files; others are errors, except"
+                  "Options of rsync. Without remote_src, --exclude=PATTERN omits files; others are errors, except"
                       + " for those without an effect on the files.",
               example = "['--exclude=.git']")
           List<String> rsyncOpts,
-      RsyncOptions ignored) {
+      RsyncOptions ignored,
+      @Canonical.Added Rsync.Args rsync,
+      @Canonical.Added Language language) {
 
     Spec {
-      var _ = new RsyncExcludes(rsyncOpts);
+      if (!rsync.remoteSrc()) {
+        var _ = new RsyncExcludes(rsyncOpts);
+        if (mode == Mode.PULL) {
+          throw new IllegalArgumentException(
+              "cannot pull to the control machine; use \"fetch\", or name the receiving host in \"delegate_to\"");
+        }
+      }
+    }
+
+    /** Stored digests have the name of the component, so it cannot change. */
+    RsyncOptions options() {
+      return ignored;
+    }
+
+    /** Returns whether an upload goes without a feature. Outside Ansible content, it has all. */
+    private boolean omits(boolean feature) {
+      return !feature && language == Language.JINJA2;
     }
 
     /** Returns a test for paths below the source; those of directories end with a slash. */
@@ -86,13 +112,14 @@ public final class SynchronizeModule
     }
 
     private FileTree included(FileTree tree) {
-      if (rsyncOpts.isEmpty()) {
+      if (rsyncOpts.isEmpty() && options().links()) {
         return tree;
       }
       Predicate<String> excluded = excluded();
       return new FileTree(
           tree.name(),
           tree.entries().stream()
+              .filter(entry -> !(entry instanceof FileTree.Entry.Link && omits(options().links())))
               .filter(
                   entry ->
                       !excluded.test(
@@ -102,6 +129,10 @@ public final class SynchronizeModule
 
     /** The same as a task of module {@code copy}, which does all but the removal. */
     CopySpec copy() {
+      return copy(Optional.of(new ModeChange.Copied(Optional.empty())));
+    }
+
+    private CopySpec copy(Optional<ModeChange.Copied> fileMode) {
       return new CopySpec(
           dest,
           Optional.of(
@@ -111,10 +142,7 @@ public final class SynchronizeModule
           true,
           Optional.empty(),
           false,
-          new CopiedPermissions(
-              Optional.of(new ModeChange.Copied(Optional.empty())),
-              Optional.empty(),
-              Optional.empty()),
+          new CopiedPermissions(fileMode, Optional.empty(), Optional.empty()),
           Optional.empty(),
           Optional.of(copyLinks),
           true,
@@ -138,47 +166,96 @@ public final class SynchronizeModule
     }
   }
 
-  /** Arguments about the transport, which plumb's own connection replaces. */
+  /** What to copy, and how rsync transports it. */
   record RsyncOptions(
       @Arg(
-              doc =
-                  "Accepted for Ansible compatibility; ignored: modes and links are always copied,"
-                      + " owners and times never.",
+              doc = "In Ansible content: the default of the next six arguments.",
               defaultValue = "true")
           boolean archive,
-      @Arg(doc = "Accepted; see archive.", defaultValue = "true") boolean recursive,
-      @Arg(doc = "Accepted; see archive.", defaultValue = "true") boolean links,
-      @Arg(doc = "Accepted; see archive.", defaultValue = "true") boolean perms,
-      @Arg(doc = "Accepted; see archive.", defaultValue = "false") boolean times,
-      @Arg(doc = "Accepted; see archive.", defaultValue = "false") boolean owner,
-      @Arg(doc = "Accepted; see archive.", defaultValue = "false") boolean group,
-      @Arg(doc = "Accepted; ignored: files are always compared by digest.") boolean checksum,
-      @Arg(doc = "Accepted for Ansible compatibility; ignored.", defaultValue = "true")
+      @Arg(
+              doc = "Whether to copy directories.",
+              defaultValue = "true",
+              ansibleDefaultFrom = "archive")
+          boolean recursive,
+      @Arg(
+              doc = "Whether to copy symbolic links.",
+              defaultValue = "true",
+              ansibleDefaultFrom = "archive")
+          boolean links,
+      @Arg(
+              doc = "Whether existing files get the mode of their source.",
+              defaultValue = "true",
+              ansibleDefaultFrom = "archive")
+          boolean perms,
+      @Arg(
+              doc = "With remote_src: whether to copy modification times.",
+              defaultValue = "false",
+              ansibleDefault = "true",
+              ansibleDefaultFrom = "archive")
+          boolean times,
+      @Arg(
+              doc = "With remote_src: whether to copy owners.",
+              defaultValue = "false",
+              ansibleDefault = "true",
+              ansibleDefaultFrom = "archive")
+          boolean owner,
+      @Arg(
+              doc = "With remote_src: whether to copy groups.",
+              defaultValue = "false",
+              ansibleDefault = "true",
+              ansibleDefaultFrom = "archive")
+          boolean group,
+      @Arg(
+              doc =
+                  "With remote_src and times: whether to compare files by digest, as in all other cases.")
+          boolean checksum,
+      @Arg(doc = "With peer: whether to compress the transfer.", defaultValue = "true")
           boolean compress,
-      @Arg(doc = "Accepted for Ansible compatibility; ignored.") boolean partial,
-      @Arg(doc = "Accepted for Ansible compatibility; ignored.") boolean useSshArgs,
-      @Arg(doc = "Accepted for Ansible compatibility; ignored.", defaultValue = "true")
+      @Arg(doc = "With remote_src: whether to keep partly copied files.") boolean partial,
+      @Arg(
+              doc =
+                  "Accepted for Ansible compatibility; ignored: the SSH configuration of the host applies.")
+          boolean useSshArgs,
+      @Arg(doc = "Whether to log in as the user that peer names.", defaultValue = "true")
           boolean setRemoteUser,
-      @Arg(doc = "Accepted for Ansible compatibility; ignored.", example = "sudo rsync")
+      @Arg(doc = "The command that starts rsync on the peer.", example = "sudo rsync")
           Optional<String> rsyncPath,
-      @Canonical.Added @Arg(doc = "Accepted for Ansible compatibility; ignored.", example = "false")
-          Optional<Boolean> delayUpdates,
-      @Canonical.Added @Arg(doc = "Accepted for Ansible compatibility; ignored.", example = "60")
-          Optional<Integer> rsyncTimeout,
       @Canonical.Added
-          @Arg(doc = "Accepted; ignored: the connection of the task is used.", example = "22")
+          @Arg(
+              doc = "With remote_src: whether to rename all new files at the end (default: true).",
+              example = "false")
+          Optional<Boolean> delayUpdates,
+      @Canonical.Added
+          @Arg(
+              doc = "With remote_src: the seconds without data after which rsync fails.",
+              example = "60")
+          Optional<Integer> rsyncTimeout,
+      @Canonical.Added @Arg(doc = "The SSH port of the peer.", example = "22")
           Optional<Integer> destPort,
-      @Canonical.Added @Arg(doc = "Accepted; see dest_port.", example = "~/.ssh/deploy")
+      @Canonical.Added
+          @Arg(
+              doc = "The key for the peer, on the host that runs rsync.",
+              example = "~/.ssh/deploy")
           Optional<String> privateKey,
-      @Canonical.Added @Arg(doc = "Accepted; see dest_port.") boolean verifyHost,
-      @Canonical.Added @Arg(doc = "Accepted; see dest_port.") boolean sshConnectionMultiplexing) {}
+      @Canonical.Added
+          @Arg(
+              doc =
+                  "Whether ssh verifies the host key of the peer (default: true; in Ansible content, false).",
+              example = "false",
+              ansibleDefault = "false")
+          Optional<Boolean> verifyHost,
+      @Canonical.Added @Arg(doc = "Whether ssh can share its connection to the peer.")
+          boolean sshConnectionMultiplexing) {}
+
+  /** What a probe finds. */
+  sealed interface Found permits Uploaded, Rsync.DryRun {}
 
   /**
    * What the host has.
    *
    * @param others the paths below the directory; those of directories end with a slash
    */
-  record Found(CopyFound copy, Set<String> others) {}
+  record Uploaded(CopyFound copy, Set<String> others) implements Found {}
 
   private final CopyModule copy = new CopyModule();
 
@@ -187,17 +264,23 @@ public final class SynchronizeModule
     return ModuleInfo.of(
             "synchronize",
             Spec.class,
-            "Copies a directory to the host and keeps both identical, without rsync.")
+            "Copies a directory to the host and keeps both identical. Files of the control machine need no rsync.")
         .with(ModuleTrait.USES_OWN_HOST);
   }
 
   @Override
   public Footprint footprint(Spec spec) {
+    if (spec.rsync().remoteSrc()) {
+      return new Rsync(spec).footprint();
+    }
     return copy.footprint(spec.copy()).with(Footprint.Reach.NAMED_FILES);
   }
 
   @Override
   public Probe<Found> probe(Spec spec) {
+    if (spec.rsync().remoteSrc()) {
+      return new Rsync(spec).probe();
+    }
     Probe<Set<String>> others =
         spec.cleaned()
             .map(
@@ -213,7 +296,7 @@ public final class SynchronizeModule
                             "%y%P\\0"),
                         SynchronizeModule::paths))
             .orElse(Probe.constant(Set.of()));
-    return copy.probeWithoutResult(spec.copy()).and(others, Found::new);
+    return copy.probeWithoutResult(spec.copy()).and(others, Uploaded::new);
   }
 
   private static Reading<Set<String>> paths(Exec.Exited find) {
@@ -231,13 +314,27 @@ public final class SynchronizeModule
 
   @Override
   public List<ChangedPath> targets(Spec spec) {
-    return copy.targets(spec.copy());
+    return spec.rsync().remoteSrc() ? List.of() : copy.targets(spec.copy());
   }
 
   @Override
   public Plan<Found> plan(Spec spec, Found found) {
+    return switch (found) {
+      case Rsync.DryRun run -> new Rsync(spec).plan(run);
+      case Uploaded files -> planUpload(spec, files);
+    };
+  }
+
+  /** rsync verifies its transfer, and a source on a host may have changed since. */
+  @Override
+  public Plan<Found> recheck(Spec spec, Found after) {
+    return after instanceof Rsync.DryRun ? Plan.inSync() : plan(spec, after);
+  }
+
+  private Plan<Found> planUpload(Spec spec, Uploaded found) {
     // A pattern can match the source itself.
-    if (spec.excluded().test("")) {
+    if (spec.excluded().test("")
+        || (spec.src() instanceof FileSource.Folder && spec.omits(spec.options().recursive()))) {
       return Plan.inSync();
     }
     List<String> surplus =
@@ -247,7 +344,7 @@ public final class SynchronizeModule
     Plan<CopyFound> copying = copying(spec, found.copy());
     if (surplus.isEmpty()
         || !(copying instanceof Plan.InSync || copying instanceof Plan.Needed<CopyFound>)) {
-      return copying.map(after -> new Found(after, rest));
+      return copying.map(after -> new Uploaded(after, rest));
     }
     List<Change> changes = new ArrayList<>();
     CopyFound after = found.copy();
@@ -264,19 +361,24 @@ public final class SynchronizeModule
             surplus.stream()
                 .map(path -> FileCommands.remove(root.child(path), path.endsWith("/")))
                 .toArray(Step[]::new)));
-    return Plan.of(changes, new Found(after, rest));
+    return Plan.of(changes, new Uploaded(after, rest));
   }
 
   private Plan<CopyFound> copying(Spec spec, CopyFound found) {
     CopySpec all = spec.copy();
-    if (!spec.existingOnly()) {
-      return copy.plan(all, found);
-    }
+    boolean keepsModes = spec.omits(spec.options().perms());
     if (all.src().orElseThrow() instanceof FileSource.Folder folder) {
-      return new CopyTree(all, folder, true).plan(found);
+      return spec.existingOnly() || keepsModes
+          ? new CopyTree(all, folder, spec.existingOnly(), keepsModes).plan(found)
+          : copy.plan(all, found);
     }
     TargetFile at = found.isFolder() ? found.inside().orElseThrow() : found.at();
-    return at.entry() instanceof FileEntry.Present ? copy.plan(all, found) : Plan.inSync();
+    if (keepsModes && at.entry() instanceof FileEntry.Regular) {
+      return copy.plan(spec.copy(Optional.empty()), found);
+    }
+    return !spec.existingOnly() || at.entry() instanceof FileEntry.Present
+        ? copy.plan(all, found)
+        : Plan.inSync();
   }
 
   /** Returns what only the host has; of a directory that is removed, only the directory itself. */
@@ -308,6 +410,8 @@ public final class SynchronizeModule
 
   @Override
   public Map<String, Value> result(Spec spec, Found found, List<Exec> ran) {
-    return copy.result(spec.copy(), found.copy(), ran);
+    return found instanceof Uploaded files
+        ? copy.result(spec.copy(), files.copy(), ran)
+        : new Rsync(spec).result(ran);
   }
 }

@@ -51,6 +51,7 @@ record NamedFiles(ModuleRegistry modules, Play play) {
 
   private Stream<Value> names(Task task, Arg.Source from) {
     return modules.find(task.module()).stream()
+        .filter(_ -> DelegatedCopy.args(task).map().isEmpty())
         .flatMap(module -> module.reader().localNames(task.args(), from).stream())
         .filter(name -> !name.toString().startsWith("~"));
   }

@@ -279,6 +279,12 @@ public final class Preparer {
               .delegateTo()
               .map(value -> delegate(value, scope))
               .filter(other -> !other.equals(host.host()));
+      Value.Entries implied = DelegatedCopy.args(task);
+      if (task.has(ModuleTrait.USES_OWN_HOST) && delegate.isPresent()) {
+        // The files of the control machine take the usual way to the host.
+        delegate = delegate.filter(other -> !other.value().equals("localhost"));
+        implied = delegate.isEmpty() ? Value.Entries.EMPTY : argsToReachHost(local);
+      }
       S spec =
           entry
               .reader()
@@ -295,6 +301,7 @@ public final class Preparer {
                           scope,
                           delegate.map(run::host).orElse(host),
                           runAs,
+                          implied,
                           true));
       // A field would let the probe keep this preparation alive.
       Task own = task;
@@ -326,6 +333,13 @@ public final class Preparer {
               || (predicts && ModuleCall.isUndeclaredQuery(task, alone, spec))
           ? alone.probePromisedReadOnly(spec)
           : task.readsResult() ? alone.probe(spec) : alone.probeWithoutResult(spec);
+    }
+
+    private Value.Entries argsToReachHost(Map<String, Value> local) {
+      // The scope of the call has the connection variables of the delegate.
+      HostScope own = scope(local);
+      return DelegatedCopy.argsToReach(
+          host.host(), name -> own.lookup(name).map(value -> templates.render(value, own)));
     }
 
     private HostName delegate(Value written, HostScope scope) {

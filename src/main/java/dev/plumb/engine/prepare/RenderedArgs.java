@@ -38,6 +38,7 @@ record RenderedArgs(
     HostScope scope,
     HostVars target,
     RunAs runAs,
+    Value.Entries impliedArgs,
     boolean decrypts)
     implements ArgContext {
 
@@ -73,7 +74,8 @@ record RenderedArgs(
 
   @Override
   public ArgContext withoutDecryption() {
-    return new RenderedArgs(templates, files, redaction, instance, scope, target, runAs, false);
+    return new RenderedArgs(
+        templates, files, redaction, instance, scope, target, runAs, impliedArgs, false);
   }
 
   @Override
@@ -139,6 +141,10 @@ record RenderedArgs(
    */
   @Override
   public String absolutePath(String path) {
+    if (impliedArgs.get(DelegatedCopy.PEER).isPresent()) {
+      throw new IllegalArgumentException(
+          "must be an absolute path in a copy between two hosts, but was \"" + path + "\"");
+    }
     String written = path.replaceFirst("^\\$HOME(?=/|$)", "~");
     if (written.matches("(?s)\\$[A-Za-z_].*")) {
       throw new IllegalArgumentException(

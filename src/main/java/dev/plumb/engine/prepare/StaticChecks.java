@@ -102,7 +102,11 @@ public final class StaticChecks {
     problems.addAll(defects(task, modules));
     Optional<ModuleRegistry.RegisteredModule<?, ?>> entry = modules.find(task.module());
     if (entry.isPresent() && (all || !task.isGuarded())) {
-      problems.addAll(entry.get().reader().check(task.args(), task.location().module()));
+      problems.addAll(
+          entry
+              .get()
+              .reader()
+              .check(task.args(), task.location().module(), DelegatedCopy.args(task)));
       Stream.concat(expressions(task), entry.get().reader().expressions(task.args()).stream())
           .forEach(value -> problems.addAll(templates.checkExpression(value)));
       if (all || task.inherited().when().stream().allMatch(WhenCondition::isTrue)) {
@@ -148,17 +152,7 @@ public final class StaticChecks {
           "There is no module \"%s\".%s\nTo see all modules, run:\n    plumb doc"
               .formatted(task.module(), DidYouMean.suggestion(task.module(), modules.names())));
     }
-    task.inherited()
-        .options()
-        .delegateTo()
-        .filter(_ -> task.has(ModuleTrait.USES_OWN_HOST))
-        .ifPresent(
-            value ->
-                problems.addError(
-                    "Task cannot be delegated",
-                    value.place(),
-                    "%s copies from the control machine to the host of the task. Remove \"delegate_to\" if it names localhost. To copy files of another host, use \"fetch\" and \"copy\"."
-                        .formatted(task.module())));
+
     return problems.all();
   }
 

@@ -2,6 +2,7 @@ package dev.plumb.builtin.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.change.Plan;
 import dev.plumb.module.LocalModuleRunner;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.value.Content;
@@ -71,7 +72,7 @@ class SynchronizeModuleTest {
             + " \"rsync_opts\".");
     synchronize.rejects(
         "{src: site, dest: /srv, mode: pull}",
-        "Invalid argument: The argument \"mode\" must be one of push, but was \"pull\".");
+        "Invalid arguments: The module synchronize cannot pull to the control machine; use \"fetch\", or name the receiving host in \"delegate_to\".");
   }
 
   /** The expectations are the results of rsync 3. */
@@ -110,5 +111,33 @@ class SynchronizeModuleTest {
                 .formatted(src, folder, options));
 
     assertThat(Files.exists(path)).isEqualTo(kept);
+  }
+
+  @Test
+  void followsArchiveInAnsibleContent(@TempDir Path folder) throws IOException {
+    Files.writeString(folder.resolve("run"), "old");
+    String task = "{src: site/, dest: " + folder + ", archive: false";
+    assertThat(LocalModuleRunner.in(folder).check(synchronize.inAnsibleContent(), task + "}"))
+        .isInstanceOf(Plan.InSync.class);
+
+    LocalModuleRunner.in(folder).apply(synchronize.inAnsibleContent(), task + ", recursive: true}");
+
+    assertThat(folder.resolve("run")).hasContent("1");
+    assertThat(Files.isExecutable(folder.resolve("run"))).isFalse();
+  }
+
+  @Test
+  void pullsFromAPeer() {
+    assertThat(
+            synchronize
+                .module()
+                .probe(
+                    synchronize.read(
+                        "{src: /a/, dest: /b, remote_src: true, peer: me@db, dest_port: 2222, mode: pull}"))
+                .questions()
+                .getFirst()
+                .words())
+        .contains("--dry-run", "ssh -o BatchMode=yes -S none -p 2222")
+        .endsWith("me@db:/a/", "/b");
   }
 }

@@ -1,6 +1,9 @@
-unsupported:
-  mode=pull: Copy files from a host with fetch, or pack a directory with archive first.
-  dirs, link_dest: "These need rsync: run it with command."
+returns:
+  cmd, rc, msg, stdout_lines: "With remote_src: the command line of rsync, its status, and its lines of changes."
+differences:
+  - Files of the control machine travel over plumb's own connection, and their owners and times are not copied. `recursive`, `links` and `perms` apply to them only in Ansible content.
+  - "`delegate_to` names the host that runs rsync. Between two hosts, paths must be absolute, and the delegate needs its own key for the task's host."
+  - "`mode: pull` cannot copy to the control machine. Use `fetch`, and pack a directory with `archive` first."
 examples: |
   - name: copy the website
     synchronize:
