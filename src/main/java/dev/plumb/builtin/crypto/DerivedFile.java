@@ -31,7 +31,8 @@ import java.util.stream.Stream;
  * @param source what the result calls the first input
  * @param inputs the files that it is made from; all must exist
  * @param functions the shell functions {@code make}, which writes the new file to its standard
- *     output, and {@code show}, which prints the comparable part of its standard input
+ *     output and gets the argument {@code final} unless that is only compared, and {@code show},
+ *     which prints the comparable part of its standard input
  * @param environment for both functions
  * @param input their standard input
  */
@@ -79,7 +80,7 @@ record DerivedFile(
 
   private static final String PLACE =
       """
-      fill() { make; }
+      fill() { make final; }
       received() { [ -s "$staged_file" ] || no "openssl printed nothing"; }
       """;
 

@@ -15,6 +15,7 @@ import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
+import java.net.IDN;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -154,7 +155,10 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
                   .map(part -> "DNS:" + part.getValue())
                   .toList()
               : subjectAltName;
-      config.extension("subjectAltName", subjectAltNameCritical, config.generalNames(names));
+      config.extension(
+          "subjectAltName",
+          subjectAltNameCritical,
+          config.generalNames(names.stream().map(OpensslCsrModule::inAscii).toList()));
       config.extension("keyUsage", keyUsageCritical, keyUsage);
       config.extension("extendedKeyUsage", extendedKeyUsageCritical, extendedKeyUsage);
       config.extension(
@@ -320,5 +324,12 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
     return spec.returnContent()
         ? Map.of("csr", content.isEmpty() ? Value.nothing() : Value.text(content))
         : Map.of();
+  }
+
+  /** A certificate has international domain names in Punycode. */
+  private static String inAscii(String name) {
+    return name.matches("DNS:.*\\P{ASCII}.*")
+        ? "DNS:" + IDN.toASCII(name.substring("DNS:".length()), IDN.ALLOW_UNASSIGNED)
+        : name;
   }
 }

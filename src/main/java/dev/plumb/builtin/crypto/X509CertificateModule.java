@@ -1,6 +1,7 @@
 package dev.plumb.builtin.crypto;
 
 import dev.plumb.builtin.crypto.x509.CertificateFields;
+import dev.plumb.builtin.crypto.x509.CertificateTime;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.LabelledModule;
@@ -16,6 +17,7 @@ import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
 import java.security.cert.CertificateException;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +59,10 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
           Optional<RemotePath> privatekeyPath,
       @Arg(doc = "Its passphrase.", example = "${key_passphrase}")
           Optional<Secret> privatekeyPassphrase,
-      @Arg(doc = "How long the certificate is valid.", example = "+52w", defaultValue = "+3650d")
+      @Arg(
+              doc = "The end of its validity: from now, or as 20301231235959Z.",
+              example = "+52w",
+              defaultValue = "+3650d")
           String selfsignedNotAfter,
       @Arg(doc = "The digest of its signature.", example = "sha512", defaultValue = "sha256")
           String selfsignedDigest,
@@ -69,7 +74,10 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
           Optional<RemotePath> owncaPrivatekeyPath,
       @Arg(doc = "Its passphrase.", example = "${ca_passphrase}")
           Optional<Secret> owncaPrivatekeyPassphrase,
-      @Arg(doc = "How long the certificate is valid.", example = "+52w", defaultValue = "+3650d")
+      @Arg(
+              doc = "The end of its validity: from now, or as 20301231235959Z.",
+              example = "+52w",
+              defaultValue = "+3650d")
           String owncaNotAfter,
       @Arg(doc = "The digest of its signature.", example = "sha512", defaultValue = "sha256")
           String owncaDigest,
@@ -97,6 +105,14 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
               defaultValue = "true")
           boolean owncaCreateAuthorityKeyIdentifier,
       @Canonical.Added @Arg(doc = "Whether the result has the certificate.") boolean returnContent,
+      @Canonical.Added
+          @Arg(
+              doc = "With provider selfsigned: the start of its validity (default: now).",
+              example = "-1d",
+              aliases = "selfsigned_notBefore")
+          Optional<CertificateTime> selfsignedNotBefore,
+      @Canonical.Added @Arg(doc = "The same with provider ownca.", example = "20250101000000Z")
+          Optional<CertificateTime> owncaNotBefore,
       @Canonical.Added CryptoBackend backend,
       Permissions access,
       WriteOptions write,
@@ -117,11 +133,14 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
                 + " \"ownca_privatekey_path\" with ownca");
       }
       for (String period : List.of(selfsignedNotAfter, owncaNotAfter)) {
-        if (period.length() < 3 || !PERIOD.matcher(period).matches()) {
+        try {
+          var _ = CertificateTime.of(period);
+        } catch (IllegalArgumentException e) {
           throw new IllegalArgumentException(
-              "must have a period of weeks and days such as \"+52w\" or \"+365d\", but was given \""
+              "must have a time such as \"+52w\" or \"20301231235959Z\", but was given \""
                   + period
-                  + "\"");
+                  + "\"",
+              e);
         }
       }
       if (!(selfsignedDigest + owncaDigest).matches("\\w+")) {
@@ -137,9 +156,27 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
       return isSelfSigned(provider);
     }
 
+    private String notAfter() {
+      return isSelfSigned() ? selfsignedNotAfter : owncaNotAfter;
+    }
+
     int days() {
-      Matcher period = PERIOD.matcher(isSelfSigned() ? selfsignedNotAfter : owncaNotAfter);
-      return period.matches() ? 7 * number(period.group(1)) + number(period.group(2)) : 0;
+      Matcher period = PERIOD.matcher(notAfter());
+      return period.matches() ? 7 * number(period.group(1)) + number(period.group(2)) : 1;
+    }
+
+    /**
+     * Returns start and end as two sums for the shell, unless the period is whole days from now.
+     */
+    String dates() {
+      Optional<CertificateTime> start = isSelfSigned() ? selfsignedNotBefore : owncaNotBefore;
+      return start.isEmpty() && PERIOD.matcher(notAfter()).matches()
+          ? ""
+          : start.map(Spec::seconds).orElse("now") + " " + seconds(CertificateTime.of(notAfter()));
+    }
+
+    private static String seconds(CertificateTime time) {
+      return (time.isRelative() ? "now+" : "") + time.from(Instant.EPOCH).getEpochSecond();
     }
 
     private static int number(String digits) {
@@ -157,6 +194,9 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
     String identifiers() {
       KeyIdentifier own =
           isSelfSigned() ? selfsignedCreateSubjectKeyIdentifier : owncaCreateSubjectKeyIdentifier;
+      if (isSelfSigned() && own == KeyIdentifier.CREATE_IF_NOT_PROVIDED) {
+        return "";
+      }
       boolean ofAuthority =
           isSelfSigned() ? own != KeyIdentifier.NEVER_CREATE : owncaCreateAuthorityKeyIdentifier;
       return switch (own) {
@@ -210,6 +250,8 @@ public final class X509CertificateModule implements DerivedFileModule<X509Certif
             spec.key().value(),
             "PLUMB_DIGEST",
             spec.isSelfSigned() ? spec.selfsignedDigest() : spec.owncaDigest(),
+            "PLUMB_DATES",
+            spec.dates(),
             "PLUMB_DAYS",
             String.valueOf(spec.days())),
         Bytes.utf8(

@@ -2,14 +2,18 @@ package dev.plumb.builtin.crypto;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.builtin.crypto.x509.CertificateFields;
 import dev.plumb.module.LocalModuleRunner;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -137,8 +141,7 @@ class CertificateModulesTest {
             + " \"ownca_privatekey_path\" with ownca.");
     certificate.rejects(
         "{path: /a, csr_path: /b, provider: selfsigned, privatekey_path: /k, selfsigned_not_after: 2030}",
-        INVALID
-            + "a period of weeks and days such as \"+52w\" or \"+365d\", but was given \"2030\".");
+        INVALID + "a time such as \"+52w\" or \"20301231235959Z\", but was given \"2030\".");
   }
 
   @Test
@@ -224,5 +227,42 @@ crl_distribution_points: [{full_name: ['URI:http://ca/web.crl'], reasons: [ca_co
                         "{path: DIR/web.crt, csr_path: DIR/web.csr, provider: selfsigned, privatekey_path: DIR/web.key}")))
         .containsKeys("serial_number", "notBefore", "notAfter")
         .doesNotContainKey("certificate");
+  }
+
+  @Test
+  void signsForAGivenPeriod() {
+    request(
+        "{path: DIR/ca.csr, privatekey_path: DIR/ca.key, common_name: ca, organization_name: o, email_address: a@example.org, basic_constraints: ['CA:TRUE']}");
+    request("{path: DIR/web.csr, privatekey_path: DIR/web.key, subject_alt_name: ['DNS:web']}");
+    certificate(
+        "{path: DIR/ca.crt, csr_path: DIR/ca.csr, provider: selfsigned, privatekey_path: DIR/ca.key, selfsigned_not_before: -3d, selfsigned_not_after: +2h}");
+    certificate(
+        "{path: DIR/bare.crt, provider: selfsigned, privatekey_path: DIR/ca.key, selfsigned_not_after: 20600101000000Z}");
+    certificate(
+        "{path: DIR/web.crt, csr_path: DIR/web.csr, provider: ownca, ownca_path: DIR/ca.crt, ownca_privatekey_path: DIR/ca.key, ownca_not_before: 20181023133742Z, ownca_not_after: 20191023133742Z}");
+
+    assertThat(text("x509", "bare.crt")).contains("Jan  1 00:00:00 2060");
+    assertThat(text("x509", "web.crt"))
+        .contains(
+            "Not Before: Oct 23 13:37:42 2018", "Not After : Oct 23 13:37:42 2019", "DNS:web");
+  }
+
+  @Test
+  void keepsWhatTheRequestHasWithoutASubject() throws IOException, CertificateException {
+    request(
+        "{path: DIR/web.csr, privatekey_path: DIR/other.key, subject_alt_name: ['DNS:*.bücher.example'], authority_key_identifier: '44:55'}");
+    LocalModuleRunner.in(folder)
+        .apply(
+            certificate.inAnsibleContent(),
+            task(
+                "{path: DIR/web.crt, csr_path: DIR/web.csr, provider: selfsigned, privatekey_path: DIR/web.key, selfsigned_not_before: -1d}"));
+
+    assertThat(
+            CertificateFields.read(
+                    Bytes.utf8(Files.readString(folder.resolve("web.crt"))),
+                    CertificateFields.NameEncoding.IGNORE)
+                .toMap())
+        .containsEntry("subject_alt_name", Value.texts(List.of("DNS:*.xn--bcher-kva.example")))
+        .containsEntry("authority_key_identifier", Value.text("44:55"));
   }
 }

@@ -3,12 +3,10 @@ package dev.plumb.builtin.crypto.x509;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.IpNetwork;
 import dev.plumb.value.Value;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.IDN;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -25,6 +23,7 @@ import org.bouncycastle.asn1.ASN1Integer;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.ASN1Sequence;
+import org.bouncycastle.asn1.DLSequence;
 import org.bouncycastle.asn1.x500.AttributeTypeAndValue;
 import org.bouncycastle.asn1.x500.RDN;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -39,8 +38,14 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyUsage;
 
-/** The fields of a certificate, with the names that Ansible and OpenSSL give them. */
-public record CertificateFields(Certificate certificate, NameEncoding nameEncoding) {
+/**
+ * The fields of a certificate, with the names that Ansible and OpenSSL give them.
+ *
+ * @param certificate without its issuer
+ * @param original the whole certificate
+ */
+public record CertificateFields(
+    Certificate certificate, X500Name issuer, ASN1Sequence original, NameEncoding nameEncoding) {
 
   /** How international domain names are reported. */
   public enum NameEncoding {
@@ -117,12 +122,31 @@ public record CertificateFields(Certificate certificate, NameEncoding nameEncodi
   public static CertificateFields read(Bytes file, NameEncoding nameEncoding)
       throws CertificateException {
     int pem = file.text().indexOf("-----BEGIN CERTIFICATE-----");
-    Bytes first = pem < 0 ? file : Bytes.utf8(file.text().substring(pem));
-    byte[] der =
-        CertificateFactory.getInstance("X.509")
-            .generateCertificate(new ByteArrayInputStream(first.toArray()))
-            .getEncoded();
-    return new CertificateFields(Certificate.getInstance(der), nameEncoding);
+
+    try {
+      byte[] der =
+          pem < 0
+              ? file.toArray()
+              : Base64.getMimeDecoder().decode(file.text().substring(pem).split("-----", 4)[2]);
+      if (der.length == 0) {
+        throw new CertificateException("empty");
+      }
+      ASN1Sequence original = ASN1Sequence.getInstance(der);
+      // Parsers reject an empty issuer, which a self-signed certificate without a subject has.
+      ASN1Encodable[] parts = original.toArray();
+      ASN1Encodable[] signed = ASN1Sequence.getInstance(parts[0]).toArray();
+      int at = signed[0] instanceof ASN1Integer ? 2 : 3; // version 1 has no field for the version
+      X500Name issuer = X500Name.getInstance(signed[at]);
+      signed[at] = new X500Name("CN=issuer");
+      parts[0] = new DLSequence(signed);
+      return new CertificateFields(
+          Certificate.getInstance(new DLSequence(parts)), issuer, original, nameEncoding);
+    } catch (IllegalArgumentException
+        | IllegalStateException
+        | ClassCastException
+        | IndexOutOfBoundsException e) {
+      throw new CertificateException(e);
+    }
   }
 
   private Instant notBefore() {
@@ -155,9 +179,9 @@ public record CertificateFields(Certificate certificate, NameEncoding nameEncodi
         Value.text(name(certificate.getSignatureAlgorithm().getAlgorithm())));
     fields.put("not_before", Value.text(CertificateTime.FORMAT.format(notBefore())));
     fields.put("not_after", Value.text(CertificateTime.FORMAT.format(notAfter())));
-    fields.put("fingerprints", PublicKeyInfo.fingerprints(certificate.getEncoded()));
+    fields.put("fingerprints", PublicKeyInfo.fingerprints(original.getEncoded()));
     addName(fields, "subject", certificate.getSubject());
-    addName(fields, "issuer", certificate.getIssuer());
+    addName(fields, "issuer", issuer);
     PublicKeyInfo key = PublicKeyInfo.of(certificate.getSubjectPublicKeyInfo().getEncoded());
     fields.put("public_key", Value.text(key.pem()));
     fields.put("public_key_type", Value.text(key.type()));

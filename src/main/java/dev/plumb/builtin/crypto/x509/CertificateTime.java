@@ -34,6 +34,10 @@ public record CertificateTime(String text) {
     }
   }
 
+  public boolean isRelative() {
+    return RELATIVE.matcher(text).matches();
+  }
+
   public Instant from(Instant now) {
     Matcher relative = RELATIVE.matcher(text);
     if (!relative.matches()) {

@@ -11,7 +11,7 @@ differences:
 unsupported:
   csr_content, privatekey_content, ownca_content, ownca_privatekey_content: "Keys and requests are read from files on the host, and stay there: use copy."
   provider=acme, acme_accountkey_path, acme_chain, acme_challenge_path, acme_directory: Run an ACME client with command.
-  selfsigned_not_before, ownca_not_before, ignore_timestamps: A certificate is valid from its creation, and is replaced when it has expired.
+  ignore_timestamps: Times apply to a new certificate. One that exists is replaced when it has expired, or with `force`.
   selfsigned_version, ownca_version: Certificates have version 3.
 examples: |
   - name: sign a request with its own key
