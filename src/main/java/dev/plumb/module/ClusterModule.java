@@ -28,6 +28,14 @@ public non-sealed interface ClusterModule<S extends Record, T> extends PlumbModu
    */
   ClusterPlan<T> plan(Map<HostName, S> specs, Map<HostName, T> states);
 
+  /**
+   * Plans what no probe can find done, such as the rotation of a token. Asked once, when {@link
+   * #plan} is first in sync; then that is asked again. Pure.
+   */
+  default ClusterPlan<T> planActions(Map<HostName, S> specs, Map<HostName, T> states) {
+    return new ClusterPlan.InSync<>();
+  }
+
   /** How many rounds of changes may be needed at most, for this many hosts. */
   int rounds(int hosts);
 

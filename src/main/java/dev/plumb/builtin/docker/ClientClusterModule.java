@@ -32,9 +32,18 @@ public record ClientClusterModule<S extends Record & DockerClient.Owner, T>(
 
   @Override
   public ClusterPlan<T> plan(Map<HostName, S> specs, Map<HostName, T> states) {
+    return withClients(specs, module.plan(specs, states));
+  }
+
+  @Override
+  public ClusterPlan<T> planActions(Map<HostName, S> specs, Map<HostName, T> states) {
+    return withClients(specs, module.planActions(specs, states));
+  }
+
+  private ClusterPlan<T> withClients(Map<HostName, S> specs, ClusterPlan<T> plan) {
     Function<HostName, DockerClient> clients =
         host -> Objects.requireNonNull(specs.get(host)).client();
-    return switch (module.plan(specs, states)) {
+    return switch (plan) {
       case ClusterPlan.Needed<T>(List<HostChange> changes, Map<HostName, T> expected) ->
           new ClusterPlan.Needed<>(
               changes.stream()

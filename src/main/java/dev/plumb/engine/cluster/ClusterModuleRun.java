@@ -44,6 +44,11 @@ final class ClusterModuleRun<S extends Record, T> {
   private final ClusterProgress<S, T> progress;
   private boolean locked;
 
+  /** Whether the last plan was for the actions. */
+  private boolean plannedActions;
+
+  private boolean acted;
+
   /** The result of probing a host. */
   private sealed interface ProbeResult<T> {
     record Read<T>(Reading<T> reading) implements ProbeResult<T> {}
@@ -77,7 +82,9 @@ final class ClusterModuleRun<S extends Record, T> {
     for (int round = 0; !progress.states().isEmpty(); round++) {
       switch (plan()) {
         case ClusterPlan.InSync<T> _ -> {
-          return progress.checkOutcomes(Optional.empty());
+          return returnsPredictions()
+              ? progress.inSync()
+              : progress.checkOutcomes(Optional.empty());
         }
         case ClusterPlan.Needed<T>(List<HostChange> needed, Map<HostName, T> expected) -> {
           if (progress.planBug(needed, round, specs.size()) instanceof Next.Done done) {
@@ -85,6 +92,7 @@ final class ClusterModuleRun<S extends Record, T> {
           }
           needed.forEach(change -> progress.addChange(change.host(), withFileTexts(change)));
           progress.states().putAll(expected);
+          acted |= plannedActions;
         }
         // A pending change may bring what the plan waits for.
         case ClusterPlan.Waiting<T>(HostName _, Step.Await _, Diagnostic timeoutReason) -> {
@@ -102,6 +110,12 @@ final class ClusterModuleRun<S extends Record, T> {
       }
     }
     return progress.checkOutcomes(Optional.empty());
+  }
+
+  /** No later run follows a task that only checks in an apply, so Ansible content gets a result. */
+  private boolean returnsPredictions() {
+    return !context.mode().check()
+        && progress.participants().getFirst().call().instance().task().isAnsible();
   }
 
   Map<HostName, Outcome> apply() {
@@ -127,6 +141,7 @@ final class ClusterModuleRun<S extends Record, T> {
             next = applyRound(needed);
           }
           rounds++;
+          acted |= plannedActions;
           waited.clear();
         }
         case ClusterPlan.Waiting<T>(HostName host, Step.Await until, Diagnostic timeoutReason) -> {
@@ -192,7 +207,9 @@ final class ClusterModuleRun<S extends Record, T> {
   }
 
   private ClusterPlan<T> plan() {
-    return module.plan(specs, progress.states());
+    ClusterPlan<T> plan = module.plan(specs, progress.states());
+    plannedActions = !acted && plan instanceof ClusterPlan.InSync;
+    return plannedActions ? module.planActions(specs, progress.states()) : plan;
   }
 
   /** Applies a round's changes one after the other, and probes all hosts again. */

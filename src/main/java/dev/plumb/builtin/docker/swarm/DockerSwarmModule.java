@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Manages the nodes of a docker swarm. */
 public final class DockerSwarmModule implements ClusterModule<SwarmSpec, SwarmState> {
@@ -62,9 +63,71 @@ public final class DockerSwarmModule implements ClusterModule<SwarmSpec, SwarmSt
                     : planOwnSwarm(view));
   }
 
+  @Override
+  public ClusterPlan<SwarmState> planActions(
+      Map<HostName, SwarmSpec> specs, Map<HostName, SwarmState> states) {
+    boolean renews =
+        specs.values().stream()
+            .anyMatch(spec -> spec.force() && spec.state() == SwarmSpec.State.PRESENT);
+    List<NodeRole> tokens =
+        Stream.of(NodeRole.values())
+            .filter(
+                role ->
+                    specs.values().stream()
+                        .anyMatch(
+                            spec ->
+                                role == NodeRole.MANAGER
+                                    ? spec.rotateManagerToken()
+                                    : spec.rotateWorkerToken()))
+            .toList();
+    if (!renews && tokens.isEmpty()) {
+      return new ClusterPlan.InSync<>();
+    }
+    SwarmView view = new SwarmView(new TreeMap<>(specs), new TreeMap<>(states));
+    HostName manager = view.guide().orElse(null);
+    if (manager == null) {
+      return blocked(
+              "No manager was reached",
+              "Only a manager can renew the swarm or its tokens. Run the task on one.")
+          .orElseThrow();
+    }
+    List<Change> changes = new ArrayList<>();
+    if (renews) {
+      if (view.member(manager).nodes().stream()
+              .filter(node -> node.vote() != SwarmNode.Vote.NONE)
+              .count()
+          > 1) {
+        return ClusterPlan.refused(
+            "Swarm has other managers",
+            "\"force\" would split the swarm in two. Remove it; to restore a lost quorum, set \"recover_from\".");
+      }
+      changes.add(
+          Change.of(
+              "swarm",
+              "present",
+              "renewed",
+              SwarmSteps.recover(view.spec(manager)),
+              SwarmSteps.awaitLeader()));
+    }
+    tokens.forEach(
+        role ->
+            changes.add(
+                Change.of(role + " token", "present", "rotated", SwarmSteps.rotateToken(role))));
+    return new ClusterPlan.Needed<>(
+        changes.stream().map(change -> new HostChange(manager, change)).toList(), states);
+  }
+
   /** The settings come last: only a swarm that has a leader takes them. */
   private static ClusterPlan<SwarmState> planOwnSwarm(SwarmView view) {
     ClusterPlan<SwarmState> membership = new SwarmPlanner(view).plan();
+    // Ansible does not wait for nodes, and a single one has no quorum to protect.
+    if (membership instanceof ClusterPlan.Waiting
+        && view.shared().language() == Language.JINJA2
+        && view.specs().size() == 1
+        && view.shared().state() == SwarmSpec.State.PRESENT
+        && view.guide().filter(host -> view.member(host).nodes().size() == 1).isPresent()) {
+      membership = new ClusterPlan.InSync<>();
+    }
     List<SwarmSettings> declared =
         view.specs().values().stream()
             .filter(spec -> spec.state() == SwarmSpec.State.PRESENT && !spec.settings().isEmpty())
@@ -76,6 +139,14 @@ public final class DockerSwarmModule implements ClusterModule<SwarmSpec, SwarmSt
               "Hosts declare different swarms",
               "The hosts of the task that have settings of the swarm must have the same ones.")
           .orElseThrow();
+    }
+    // A setting may be why a node is not ready, such as too short a period of heartbeats.
+    if (membership instanceof ClusterPlan.Waiting
+        && !declared.isEmpty()
+        && view.guide().isPresent()
+        && planSettings(view, view.guide().get(), declared.getFirst())
+            instanceof ClusterPlan.Needed<SwarmState> settings) {
+      return settings;
     }
     if (!(membership instanceof ClusterPlan.InSync) || declared.isEmpty()) {
       return membership;
@@ -103,6 +174,15 @@ public final class DockerSwarmModule implements ClusterModule<SwarmSpec, SwarmSt
               "Ticks do not fit",
               "The swarm's \"election_tick\" must be greater than its \"heartbeat_tick\". Set both.")
           .orElseThrow();
+    }
+    if (found.isTrue("RootRotationInProgress")
+        && changes.stream().anyMatch(change -> change.property().equals("ca_force_rotate"))) {
+      return new ClusterPlan.Waiting<>(
+          manager,
+          SwarmSteps.awaitRotation(),
+          Diagnostic.error(
+              "CA is still being replaced",
+              "The last rotation ends when all nodes have new certificates. Start or remove the nodes that are down."));
     }
     Value.Entries desired = settings.setIn(found.object("Spec"));
     Step update =
@@ -231,7 +311,7 @@ public final class DockerSwarmModule implements ClusterModule<SwarmSpec, SwarmSt
               ? "This node is already part of a swarm."
               : "New node is added to swarm cluster";
       case PRESENT ->
-          changes.stream().anyMatch(change -> change.after().equals("founded"))
+          changes.stream().anyMatch(change -> change.after().matches("founded|renewed"))
               ? "New Swarm cluster created: "
                   + (state instanceof Member member ? member.swarmId() : "")
               : changes.isEmpty() ? "No modification" : "Swarm cluster updated";

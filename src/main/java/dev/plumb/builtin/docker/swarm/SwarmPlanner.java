@@ -31,7 +31,8 @@ final class SwarmPlanner {
       return view.newcomers().isEmpty() ? new ClusterPlan.InSync<>() : found();
     }
     List<HostName> managers = view.members(Member::manager);
-    if (view.specs().values().stream().allMatch(SwarmSpec::force)
+    if (view.specs().values().stream()
+            .allMatch(spec -> spec.force() && spec.state() == SwarmSpec.State.ABSENT)
         && (view.members(member -> !member.nodes().isEmpty()).isEmpty() || takesAllManagers())) {
       return view.leave(List.copyOf(view.members().keySet()), true);
     }

@@ -73,8 +73,12 @@ record SwarmSpec(
     @Arg(
             doc =
                 "Whether state: absent may dissolve the swarm with all of its services, or take a"
-                    + " manager out of a swarm that has no quorum.")
+                    + " manager out of a swarm that has no quorum. With state: present, whether the only manager starts a new cluster from its data, which is always a change.")
         boolean force,
+    @Arg(doc = "Whether to replace the token with which managers join. Always a change.")
+        boolean rotateManagerToken,
+    @Arg(doc = "Whether to replace the token with which workers join. Always a change.")
+        boolean rotateWorkerToken,
     @Arg(doc = "For state: join, the addresses of managers.", example = "['192.168.199.108:2377']")
         List<String> remoteAddrs,
     @Arg(doc = "For state: join, the token, which decides the role.", example = "SWMTKN-1-example")
@@ -114,10 +118,11 @@ record SwarmSpec(
       throw new IllegalArgumentException(
           "must have \"state: join\" for \"remote_addrs\" and \"join_token\"");
     }
-    if (state != State.ABSENT && force) {
-      throw new IllegalArgumentException(
-          "must have \"state: absent\" for \"force\"; to restore a lost quorum, set"
-              + " \"recover_from\"");
+    if (state == State.JOIN && force) {
+      throw new IllegalArgumentException("must not have \"force\" for \"state: join\"");
+    }
+    if (state != State.PRESENT && (rotateManagerToken || rotateWorkerToken)) {
+      throw new IllegalArgumentException("must have \"state: present\" to rotate a token");
     }
     if (!name.orElse("default").equals("default")) {
       throw new IllegalArgumentException(

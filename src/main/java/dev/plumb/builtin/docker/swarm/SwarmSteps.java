@@ -28,6 +28,11 @@ final class SwarmSteps {
             .option("--data-path-port", spec.dataPathPort())
             .option("--default-addr-pool-mask-length", spec.subnetSize());
     spec.defaultAddrPool().forEach(pool -> init.add("--default-addr-pool", pool));
+    // docker ignores the size without a pool.
+    init.addIf(
+        spec.subnetSize().isPresent() && spec.defaultAddrPool().isEmpty(),
+        "--default-addr-pool",
+        "10.0.0.0/8");
     return init.step();
   }
 
@@ -79,6 +84,13 @@ final class SwarmSteps {
 
   static Step update(SwarmSpec spec, long version, Value.Entries settings) {
     return spec.api().post("/swarm/update?version=" + version, settings);
+  }
+
+  static Step rotateToken(NodeRole role) {
+    return new Step.Run(
+        Command.shell(
+            "# docker swarm join-token --rotate\ndocker swarm join-token --rotate --quiet \"$1\" >/dev/null",
+            role.toString()));
   }
 
   static Step label(SwarmNode node, HostName host) {
@@ -134,6 +146,12 @@ final class SwarmSteps {
             """,
             node.id(),
             pattern));
+  }
+
+  static Step.Await awaitRotation() {
+    return await(
+        Command.shell(
+            "# docker info shows no rotation of the CA\ndocker info --format '{{.Swarm.Cluster.RootRotationInProgress}}' | grep -qx false"));
   }
 
   static Step.Await awaitLeader() {

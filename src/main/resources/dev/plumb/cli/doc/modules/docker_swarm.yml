@@ -3,11 +3,10 @@ returns:
   swarm_facts: "On a manager, what docker reports of the swarm. `JoinTokens` has `Manager` and `Worker`, which reports mask."
   actions: The changes on this host; in Ansible content, Ansible's sentence.
 differences:
-  - "`force` with `state: present` is an error: it would make a new swarm of one manager. `recover_from` restores a quorum."
+  - "`force` with `state: present` is refused if the swarm has several managers: it would split it. `recover_from` restores a quorum."
   - "`docker_host` cannot begin with `ssh://`."
 unsupported:
   node_id, state=remove: One task manages all members, by their hosts.
   tls_hostname: The program docker verifies the name in `docker_host`.
   use_ssh_client: Run the task on the manager instead.
   autolock_managers, signing_ca_cert, signing_ca_key: A lost key locks the swarm for good. Use `docker swarm update` and `docker swarm ca`.
-  rotate_manager_token, rotate_worker_token: A rotation is no state that a task can keep. Use `docker swarm join-token --rotate`.

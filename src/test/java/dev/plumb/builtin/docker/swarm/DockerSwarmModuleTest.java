@@ -404,4 +404,42 @@ class DockerSwarmModuleTest {
     assertThat(swarm.module().result(new HostName("node0"), spec, on(0, manager(0)), List.of()))
         .containsEntry("actions", Value.texts(List.of("No modification")));
   }
+
+  private ClusterPlan<SwarmState> actions(String yaml, SwarmNode... nodes) {
+    HostName host = new HostName("node0");
+    return swarm.module().planActions(Map.of(host, swarm.read(yaml)), Map.of(host, on(0, nodes)));
+  }
+
+  @Test
+  void renewsOnlyASwarmOfOneManager() {
+    running(List.of("{force: true}"), manager(0)).plan().isInSync();
+    assertThat(actions("{force: true}", manager(0), worker(1)).toString())
+        .contains("--force-new-cluster");
+    assertThat(actions("{force: true}", manager(0), manager(1), lost(2)))
+        .isInstanceOf(ClusterPlan.Refused.class);
+  }
+
+  @Test
+  void rotatesOnlyTheNamedToken() {
+    assertThat(actions("{rotate_worker_token: true}", manager(0)).toString())
+        .contains("worker token")
+        .doesNotContain("manager token");
+    assertThat(actions(MANAGER, manager(0))).isInstanceOf(ClusterPlan.InSync.class);
+  }
+
+  @Test
+  void changesSettingsBeforeItWaitsForANode() {
+    assertThat(
+            changes(
+                running(
+                    List.of("{dispatcher_heartbeat_period: 5000000000}"),
+                    node(0, NodeRole.MANAGER, "down", Vote.REACHABLE))))
+        .containsExactly("node0: dispatcher_heartbeat_period: default -> 5000000000");
+  }
+
+  @Test
+  void namesThePoolForASubnetSize() {
+    assertThat(SwarmSteps.found(swarm.read("subnet_size: 26")).toString())
+        .contains("--default-addr-pool 10.0.0.0/8");
+  }
 }
