@@ -32,6 +32,7 @@ class Page:
     """What the generated page of a module states."""
 
     takes: dict[str, str] = dataclasses.field(default_factory=dict)
+    ignored: set[str] = dataclasses.field(default_factory=set)
     returns: set[str] = dataclasses.field(default_factory=set)
     reasons: dict[str, str] = dataclasses.field(default_factory=dict)
 
@@ -47,6 +48,8 @@ class Page:
                     page.returns.update(name.split(".")[0] for name in quoted(cells[0]))
                 elif not section:
                     page.takes.update(dict.fromkeys(quoted(cells[0]), cells[1]))
+                    if "; ignored" in line:
+                        page.ignored.update(quoted(cells[0]))
             elif refusal := re.fullmatch(r"- Not supported: ((?:`[^`]+`(?:, )?)+)\. (.*)", line):
                 page.reasons.update(dict.fromkeys(quoted(refusal[1]), refusal[2]))
         return page
@@ -61,6 +64,7 @@ def compare(pages: dict[str, str], modules: list[str], cache: pathlib.Path | Non
     documents = ansible_documents(sorted(pages), cache)
     chosen = modules or [*MOST_USED, *(name for name in pages if name.startswith(FAMILIES))]
     counts: dict[str, collections.Counter[str]] = {kind: collections.Counter() for kind in KINDS}
+    ignored: list[str] = []
     for module in chosen:
         if module not in documents or module not in pages:
             print(f"{module}: not a module of both")
@@ -70,10 +74,13 @@ def compare(pages: dict[str, str], modules: list[str], cache: pathlib.Path | Non
         for kind, name, has in items(documents[module], page):
             reason = page.reasons.get(name, "")
             counts[kind]["has" if has else "refused" if reason else "missing"] += 1
+            if kind == "argument" and name in page.ignored:
+                ignored.append(f"{module}.{name}")
             if not has:
                 lacking[kind, reason].append(name)
         for (kind, reason), names in lacking.items():
             print(f"{module}, {kind}: {', '.join(names)}. {reason or 'NO REASON'}")
+    print(f"\n{len(ignored)} arguments count although plumb ignores them: {', '.join(ignored)}")
     print(f"\n{'':14}Ansible  plumb   share  refused with a reason  without a reason")
     for kind, count in counts.items():
         if total := count.total():

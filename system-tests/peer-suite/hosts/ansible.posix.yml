@@ -1,1 +1,1 @@
-packages: [acl]
+packages: [acl, rsync]

@@ -1,6 +1,6 @@
 # Debian 12 has no compose 2 and no buildx.
 release: 13
-packages: [apache2-utils, busybox-static, docker-buildx, docker-cli, docker-compose, docker-registry, docker.io, python3-cryptography, python3-docker, python3-requests]
+packages: [apache2-utils, busybox-static, docker-buildx, docker-cli, docker-compose, docker-registry, docker.io, python3-cryptography, python3-docker, python3-requests, python3-yaml]
 renewed: [/files/, /root/.docker/, /var/lib/containerd/]
 # No public registry is reachable. The tests' images are made of busybox, in a registry on port 5000; ports 5001 and 5002 require a login.
 start: |
