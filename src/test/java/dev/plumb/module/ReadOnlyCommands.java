@@ -137,7 +137,7 @@ final class ReadOnlyCommands {
                           String.join(" ", args)
                               .matches(
                                   "(node (ls|inspect)|context inspect|\\$kind ls|swarm join-token --quiet \\$role$|"
-                                      + "compose (version|(\"\\$@\" )?config))\\b.*"))));
+                                      + "compose (version|(\"\\$@\" )?(config|ps|images)))\\b.*"))));
 
   /** Words of the shell itself that change nothing beyond the shell. */
   private static final Set<String> BUILTINS =

@@ -43,6 +43,11 @@ public record ClientModule<S extends Record & DockerClient.Owner, T>(TaskModule<
   }
 
   @Override
+  public Probe<T> probeWithoutResult(S spec) {
+    return spec.client().appliedTo(module.probeWithoutResult(spec));
+  }
+
+  @Override
   public T withPrerequisites(S spec, T found, EarlierTasks earlier) {
     return module.withPrerequisites(spec, found, earlier);
   }

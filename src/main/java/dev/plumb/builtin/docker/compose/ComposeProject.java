@@ -66,8 +66,23 @@ sealed interface ComposeProject {
       List<Container> containers,
       int networks,
       int volumes,
-      SortedMap<String, String> unrenamed)
-      implements ComposeProject {}
+      SortedMap<String, String> unrenamed,
+      ComposeListing listing)
+      implements ComposeProject {
+
+    public Known(
+        SortedMap<String, Service> services,
+        List<Container> containers,
+        int networks,
+        int volumes,
+        SortedMap<String, String> unrenamed) {
+      this(services, containers, networks, volumes, unrenamed, ComposeListing.NONE);
+    }
+
+    Known with(ComposeListing listed) {
+      return new Known(services, containers, networks, volumes, unrenamed, listed);
+    }
+  }
 
   /** The separator of the four parts of the answer. */
   String PART = "\0";

@@ -74,15 +74,19 @@ record ComposeSpec(
         boolean awaitStart,
     @Arg(doc = "The most seconds to wait.", example = "60") Optional<Integer> waitTimeout,
     @Canonical.Added
-        @Arg(doc = "Accepted for Ansible compatibility; ignored: compose gets no input.")
+        @Arg(
+            doc =
+                "Whether to confirm the questions of compose 2.32 and newer, such as to replace a volume and lose its data.")
         boolean assumeYes,
     @Canonical.Added
         @Arg(doc = "Accepted for Ansible compatibility; ignored: compose reports missing files.")
         boolean checkFilesExisting,
     @Canonical.Added
         @Arg(
-            doc = "Accepted for Ansible compatibility; ignored: a change is one of the containers.")
-        boolean ignoreBuildEvents,
+            doc =
+                "With build always: whether only a change of the containers is a change (default: true).",
+            example = "false")
+        Optional<Boolean> ignoreBuildEvents,
     @Canonical.Added DockerClient client)
     implements DockerClient.Owner {
 
@@ -167,6 +171,7 @@ record ComposeSpec(
         .addIf(build == ImagePolicy.NEVER, "--no-build")
         .addIf(recreate == Recreate.ALWAYS, "--force-recreate")
         .addIf(recreate == Recreate.NEVER, "--no-recreate")
+        .addIf(assumeYes, "-y")
         .addIf(renewAnonVolumes, "--renew-anon-volumes")
         .addIf(removeOrphans, "--remove-orphans")
         .option("--timeout", timeout)

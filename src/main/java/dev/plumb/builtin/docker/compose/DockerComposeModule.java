@@ -46,6 +46,19 @@ public final class DockerComposeModule implements TaskModule<ComposeSpec, Compos
       ! docker container inspect -- "$1" >/dev/null 2>&1 || exec docker rename -- "$1" "${1#*_}"
       """;
 
+  // --no-trunc requires compose 2.23. The probe of the project reports errors.
+  private static final String LIST =
+      """
+      # docker compose ps and images
+      trap 'exit 0' EXIT
+      %sprintf '%%s' "$PLUMB_COMPOSE" | docker compose "$@" ps --all --format json --no-trunc ||
+        printf '%%s' "$PLUMB_COMPOSE" | docker compose "$@" ps --all --format json || exit
+      printf '\\0'
+      printf '%%s' "$PLUMB_COMPOSE" | docker compose "$@" images --format json || exit
+      printf '\\0'
+      """
+          .formatted(DockerInspection.FAIL_IF_STOPPED);
+
   /** A line of compose's progress that reports the start of an action. */
   private static final Pattern ACTION =
       Pattern.compile(
@@ -86,13 +99,23 @@ public final class DockerComposeModule implements TaskModule<ComposeSpec, Compos
 
   @Override
   public Probe<ComposeProject> probe(ComposeSpec spec) {
-    List<String> options = spec.project(new CommandBuilder("compose")).build().words();
+    return probeWithoutResult(spec)
+        .and(
+            Probe.of(
+                withDefinition(spec, Command.shell(LIST, options(spec))), ComposeListing::parse),
+            (project, listing) -> project instanceof Known known ? known.with(listing) : project);
+  }
+
+  @Override
+  public Probe<ComposeProject> probeWithoutResult(ComposeSpec spec) {
     return Probe.of(
-        withDefinition(
-            spec,
-            ComposeProject.QUERY.command(
-                options.subList(1, options.size()).toArray(String[]::new))),
-        ComposeProject::parse);
+        withDefinition(spec, ComposeProject.QUERY.command(options(spec))), ComposeProject::parse);
+  }
+
+  private static String[] options(ComposeSpec spec) {
+    return spec.project(new CommandBuilder("compose")).build().words().stream()
+        .skip(1)
+        .toArray(String[]::new);
   }
 
   @Override
@@ -105,7 +128,12 @@ public final class DockerComposeModule implements TaskModule<ComposeSpec, Compos
         actions.add(Value.object("what", what, "id", line.group(2), "status", line.group(3)));
       }
     }
-    return Map.of("actions", Value.list(actions));
+    Map<String, Value> result = new TreeMap<>(Map.of("actions", Value.list(actions)));
+    if (state instanceof Known known) {
+      known.listing().containers().ifPresent(all -> result.put("containers", Value.list(all)));
+      known.listing().images().ifPresent(all -> result.put("images", Value.list(all)));
+    }
+    return result;
   }
 
   /** In the environment, because it may contain secrets. */
@@ -251,6 +279,12 @@ public final class DockerComposeModule implements TaskModule<ComposeSpec, Compos
                         ? "absent"
                         : starts ? "running" : "stopped",
                     changes.isEmpty() ? steps.toArray(Step[]::new) : new Step[0])));
+    if (changes.isEmpty()
+        && spec.build() == ComposeSpec.ImagePolicy.ALWAYS
+        && !spec.ignoreBuildEvents().orElse(true)) {
+      return Plan.of(
+          List.of(Change.of("images", "present", "built", steps.toArray(Step[]::new))), project);
+    }
     if (!changes.isEmpty() && !spec.alwaysActs()) {
       return Plan.of(changes, expected(spec, project, starts));
     }

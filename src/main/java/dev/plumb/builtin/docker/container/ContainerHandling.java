@@ -71,19 +71,31 @@ record ContainerHandling(
         Optional<String> commandHandling,
     @Arg(
             doc =
-                "Accepted for Ansible compatibility; ignored: what the task does not declare is not compared.",
+                "With compatibility, auto_remove, init, interactive, memory, paused, privileged, read_only and tty are off unless the task sets them. By default they are not compared.",
             example = "no_defaults")
         Optional<String> containerDefaultBehavior,
     @Arg(
             doc =
-                "Accepted for Ansible compatibility; ignored: defaults come from the declared image.",
+                "The image whose defaults a strict comparison allows. current-image is an error where it would differ: if the image is not compared.",
             example = "desired-image")
         Optional<String> imageComparison,
     @Arg(
             doc =
-                "Accepted for Ansible compatibility; ignored: labels of the image are no difference.",
+                "With fail, the task fails if it compares labels strictly and lacks a label of the image.",
             example = "ignore")
         Optional<String> imageLabelMismatch) {
+
+  ContainerHandling {
+    if (containerDefaultBehavior.equals(Optional.of("compatibility")) && paused.isEmpty()) {
+      paused = Optional.of(false);
+    }
+    if (imageComparison.equals(Optional.of("current-image"))
+        && comparisons.getOrDefault("image", comparisons.get("*")) == Comparison.IGNORE
+        && comparisons.containsValue(Comparison.STRICT)) {
+      throw new IllegalArgumentException(
+          "does not support \"image_comparison: current-image\" with an ignored image and a strict comparison; use allow_more_present");
+    }
+  }
 
   /** How an argument is compared. */
   enum Comparison {

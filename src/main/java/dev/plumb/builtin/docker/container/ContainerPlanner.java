@@ -49,6 +49,10 @@ final class ContainerPlanner {
           "sysctls",
           "tmpfs");
 
+  /** The arguments that {@code container_default_behavior: compatibility} turns off. */
+  private static final List<String> OFF_BY_DEFAULT =
+      List.of("auto_remove", "init", "interactive", "memory", "privileged", "read_only", "tty");
+
   private final ContainerSpec spec;
   private final ContainerSteps steps;
   private final ContainerFields requested;
@@ -119,6 +123,13 @@ final class ContainerPlanner {
       return new Plan.Needed<>(
           List.of(change("container", "present", "absent", steps.remove(removesItself(found)))),
           new Absent(found.currentImage()));
+    }
+    List<String> forbidden = forbiddenLabels(found);
+    if (!forbidden.isEmpty()) {
+      return Plan.failed(
+          "Labels cannot be removed",
+          "The image has the labels %s, which its containers inherit. Add them to \"labels\", or set \"image_label_mismatch: ignore\"."
+              .formatted(String.join(", ", forbidden)));
     }
     boolean runs =
         switch (spec.state()) {
@@ -198,7 +209,7 @@ final class ContainerPlanner {
               .getOrDefault("network_mode", "")
               .matches("host|none|container:.*");
       case "restart_policy", "memory", "memory_reservation", "cpus" ->
-          !difference.after().equals("0");
+          !difference.after().matches("0|not declared");
       default -> false;
     };
   }
@@ -239,6 +250,7 @@ final class ContainerPlanner {
                 found.recordedFields().contains(field)
                     && (replace || declared.contains(argument(field))));
     surplus(found).forEach(fields::remove);
+    leftOn(found).forEach(fields::remove);
     fields.putAll(requested.values());
     if (replace) {
       return replaced(fields, runs, spec.imageName().orElseThrow(), found.currentImage());
@@ -299,6 +311,7 @@ final class ContainerPlanner {
     } else {
       differences.addAll(removed(found, declared::contains));
     }
+    leftOn(found).forEach(field -> differences.add(Change.of(field, "set", "not declared")));
     for (String field : surplus(found)) {
       if (differences.stream().noneMatch(known -> known.property().equals(field))) {
         differences.add(Change.of(field, "set", "not declared"));
@@ -367,6 +380,34 @@ final class ContainerPlanner {
             field ->
                 !field.matches("labels dev\\.plumb\\..*|networks \\S+ alias .*")
                     && !(field.startsWith("env ") && spec.handling().envFile().isPresent()))
+        .toList();
+  }
+
+  private List<String> leftOn(Present found) {
+    return OFF_BY_DEFAULT.stream()
+        .filter(
+            _ -> spec.handling().containerDefaultBehavior().equals(Optional.of("compatibility")))
+        .filter(
+            field ->
+                !declared.contains(field)
+                    && !found.fields().values().getOrDefault(field, "none").matches("none|false|0"))
+        .toList();
+  }
+
+  /** Returns the labels of the image that {@code image_label_mismatch: fail} forbids. */
+  private List<String> forbiddenLabels(Present found) {
+    if (!spec.handling().imageLabelMismatch().equals(Optional.of("fail"))
+        || spec.handling().comparison("labels") != ContainerHandling.Comparison.STRICT) {
+      return List.of();
+    }
+    return found.currentImage().stream()
+        .flatMap(image -> image.fields().values().keySet().stream())
+        .filter(
+            field ->
+                field.startsWith("labels ")
+                    && !field.startsWith("labels dev.plumb.")
+                    && !requested.values().containsKey(field))
+        .map(field -> field.substring("labels ".length()))
         .toList();
   }
 

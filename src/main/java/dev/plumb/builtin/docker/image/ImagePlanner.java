@@ -251,7 +251,7 @@ final class ImagePlanner {
   private void planNames(HostName host, Image then) {
     for (String other : spec.additionalNames()) {
       Optional<Image> old = images(host).at(other);
-      if (!old.equals(Optional.of(then))) {
+      if (old.isEmpty() || (spec.forceTag().orElse(true) && !old.get().equals(then))) {
         change(
             host,
             Change.of(

@@ -63,8 +63,11 @@ record ImageSpec(
         boolean forceSource,
     @Canonical.Added
         @Arg(
-            doc = "Accepted for Ansible compatibility; ignored: additional names are always moved.")
-        boolean forceTag,
+            doc =
+                "Whether to move an additional name that another image has (default: true; in Ansible content, false).",
+            example = "false",
+            ansibleDefault = "false")
+        Optional<Boolean> forceTag,
     @Canonical.Added
         @Arg(
             doc = "For source: pull. The platform of a missing image.",

@@ -1,10 +1,14 @@
 package dev.plumb.builtin.docker.registry;
 
 import dev.plumb.builtin.docker.DockerClient;
+import dev.plumb.builtin.docker.EngineApi;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Language;
+import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.files.FileErrors;
 import dev.plumb.host.text.JsonView;
+import dev.plumb.json.JsonWriter;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -26,6 +30,7 @@ import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +65,8 @@ public final class DockerLoginModule
       @Arg(doc = "Whether docker is logged in.", example = "absent", defaultValue = "present")
           Presence state,
       @Canonical.Added DockerClient.Unused unused,
-      @Canonical.Added DockerClient client)
+      @Canonical.Added DockerClient client,
+      @Canonical.Added Language language)
       implements DockerClient.Owner {
 
     Spec {
@@ -113,6 +119,9 @@ public final class DockerLoginModule
     /** A program keeps the logins, such as a key ring. */
     record InStore() implements State {}
 
+    /** The registry rejects the task's user or password. */
+    record Rejected(String why) implements State {}
+
     /** Docker is not installed. */
     record NoDocker() implements State {}
   }
@@ -123,6 +132,17 @@ public final class DockerLoginModule
       command -v docker >/dev/null || exit 127
       exec cat -- "${1:-${DOCKER_CONFIG:-$HOME/.docker}/config.json}"
       """;
+
+  // Unlike "docker login", the request stores nothing. The input has the login as docker stores it,
+  // then the request.
+  private static final String VERIFY =
+      """
+      # verify docker login
+      read -r stored
+      case $(cat -- "${1:-${DOCKER_CONFIG:-$HOME/.docker}/config.json}" 2>/dev/null) in *"$stored"*) exit 0 ;; esac
+      %s%sapi /auth --data-binary @- >/dev/null
+      """
+          .formatted(DockerInspection.FAIL_IF_STOPPED, EngineApi.FUNCTION);
 
   @Override
   public ModuleInfo<Spec> info() {
@@ -143,9 +163,34 @@ public final class DockerLoginModule
 
   @Override
   public Probe<State> probe(Spec spec) {
+    String file = spec.configPath().map(RemotePath::value).orElse("");
+    Probe<State> stored =
+        Probe.of(Command.shell(QUERY, file), answer -> parse(spec.registry(), answer));
+    return spec.language() == Language.JINJA2 && spec.state() == Presence.PRESENT
+        ? stored.and(rejection(spec, file), (state, rejected) -> rejected.orElse(state))
+        : stored;
+  }
+
+  /** Tries a password that docker does not have. Other errors are left to the login itself. */
+  private static Probe<Optional<State>> rejection(Spec spec, String file) {
+    String user = spec.username().orElseThrow();
+    String password = spec.password().orElseThrow().reveal();
+    String input =
+        "\"%s\"\n%s"
+            .formatted(
+                Base64.getEncoder()
+                    .encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8)),
+                JsonWriter.write(
+                    Value.object(
+                        "username", user, "password", password, "serveraddress", spec.registry())));
     return Probe.of(
-        Command.shell(QUERY, spec.configPath().map(RemotePath::value).orElse("")),
-        answer -> parse(spec.registry(), answer));
+        Command.shell(VERIFY, file).withInput(Bytes.utf8(input)).withTimeout(Duration.ofMinutes(2)),
+        answer ->
+            Reading.of(
+                JsonView.parseObject(answer.err())
+                    .map(error -> error.text("message"))
+                    .filter(message -> message.matches("(?is).*unauthorized.*"))
+                    .map(State.Rejected::new)));
   }
 
   static Reading<State> parse(String registry, Exec.Exited answer) {
@@ -179,6 +224,10 @@ public final class DockerLoginModule
 
   @Override
   public Plan<State> plan(Spec spec, State state) {
+    if (state instanceof State.Rejected(String why)) {
+      return Plan.blocked(
+          "Login rejected", "Check \"username\" and \"password\". docker reports:\n    " + why);
+    }
     if (state instanceof State.NoDocker) {
       return spec.state() == Presence.ABSENT
           ? Plan.inSync()

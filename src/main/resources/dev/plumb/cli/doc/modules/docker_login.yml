@@ -1,7 +1,7 @@
 returns:
   login_result.serveraddress, login_result.username: The login.
 differences:
-  - A check does not contact the registry, so it does not notice a wrong password.
+  - A check tries a new password only in Ansible content, and only if the host has curl.
   - The registry is not asked if Docker has the same user and password.
 unsupported:
   tls_hostname: The program docker verifies the name in `docker_host`.

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.plumb.builtin.docker.compose.ComposeProject.Container;
 import dev.plumb.builtin.docker.compose.ComposeProject.Known;
 import dev.plumb.builtin.docker.compose.ComposeProject.Service;
+import dev.plumb.change.Plan;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -181,5 +183,40 @@ class DockerComposeModuleTest {
                     new TreeMap<>())));
     assertThat(ComposeProject.parse(Exec.Exited.of(126, "", "")))
         .isEqualTo(Reading.of(new ComposeProject.NoCompose()));
+  }
+
+  @Test
+  void readsTheListsOfOldAndNewVersions() {
+    String web =
+        "{\"Name\":\"web-1\",\"Labels\":\"a=b=c\",\"Networks\":\"x,y\",\"Publishers\":null}";
+    assertThat(ComposeListing.readContainers(web))
+        .isEqualTo(ComposeListing.readContainers("[" + web + "]"))
+        .containsExactly(
+            Value.object(
+                "Name",
+                "web-1",
+                "Labels",
+                Map.of("a", "b=c"),
+                "Networks",
+                List.of("x", "y"),
+                "Publishers",
+                List.of(),
+                "Names",
+                List.of("web-1")));
+    assertThat(ComposeListing.readImages("{\"web-1\":{\"Tag\":\"a\"}}"))
+        .isEqualTo(ComposeListing.readImages("[{\"Tag\":\"a\"}]"))
+        .hasSize(1);
+  }
+
+  @Test
+  void countsABuildAsAChangeOnRequest() {
+    assertThat(
+            compose
+                .module()
+                .plan(
+                    compose.read(
+                        "{project_src: /a, services: [web], build: always, ignore_build_events: false}"),
+                    project(WEB)))
+        .isInstanceOf(Plan.Needed.class);
   }
 }

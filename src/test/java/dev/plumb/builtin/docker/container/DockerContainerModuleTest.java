@@ -710,4 +710,30 @@ class DockerContainerModuleTest {
             made("command: [sh, -c, a b]"))
         .isInSync();
   }
+
+  @Test
+  void turnsOffWhatIsNotDeclaredForCompatibility() {
+    String task = "container_default_behavior: compatibility";
+    assertThat(changes(task, with(made(""), "privileged", "false"))).isEmpty();
+    assertThat(changes(task, with(made(""), "privileged", "true")))
+        .map(DockerContainerModuleTest::told)
+        .containsExactly("privileged: set -> not declared");
+  }
+
+  @Test
+  void failsOnRequestForLabelsOfTheImage() {
+    ContainerFields labelled = IMAGE.fields().with("labels vendor", "x");
+    container
+        .plan(
+            spec("image_label_mismatch: fail\ncomparisons: {labels: strict}"),
+            new Present(
+                true,
+                "",
+                ID,
+                "app:1",
+                labelled,
+                new TreeSet<>(),
+                Optional.of(new ImageDefaults(ID, labelled))))
+        .isBlocked("Labels cannot be removed");
+  }
 }

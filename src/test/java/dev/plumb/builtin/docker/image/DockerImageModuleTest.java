@@ -511,4 +511,12 @@ class DockerImageModuleTest {
                 .words())
         .containsExactly("docker", "pull", "--platform", "arm64", "--", "app:1");
   }
+
+  @Test
+  void movesANameOnlyWithForceTag() {
+    Images both = amd64(Map.of("app:1", BASE, "app:2", new Image(OTHER, Map.of())));
+    String task = "name: app:1\nsource: local\nrepository: app:2\nforce_tag: ";
+    assertThat(changes(image.read(task + false), both)).isEmpty();
+    assertThat(changes(image.read(task + true), both)).hasSize(1);
+  }
 }

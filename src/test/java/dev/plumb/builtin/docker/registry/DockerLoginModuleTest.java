@@ -6,8 +6,10 @@ import dev.plumb.builtin.docker.registry.DockerLoginModule.State;
 import dev.plumb.change.Plan;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.remote.Exec;
+import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Secret;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,5 +120,17 @@ class DockerLoginModuleTest {
     login.rejects(
         "{username: u}",
         "Invalid arguments: The module docker_login must have \"username\" and \"password\".");
+  }
+
+  @Test
+  void triesANewPasswordInAnsibleContent() {
+    Probe<State> probe = login.module().probe(login.inAnsibleContent().read(ARGS + "}"));
+    Exec none = Exec.Exited.of(0, "{}", "");
+    assertThat(probe.questions().getLast().words().toString()).doesNotContain("p:w");
+    assertThat(
+            probe.read(List.of(none, Exec.Exited.of(1, "", "{\"message\":\"401 Unauthorized\"}"))))
+        .isEqualTo(Reading.of(new State.Rejected("401 Unauthorized")));
+    assertThat(probe.read(List.of(none, Exec.Exited.of(69, "", "curl is not installed."))))
+        .isEqualTo(Reading.of(new State.LoggedOut()));
   }
 }
