@@ -213,6 +213,8 @@ public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Set<S
     boolean dumps = spec.state() == State.DUMP;
     Command program =
         new CommandBuilder(dumps ? "mysqldump" : "mysql")
+            // The login puts config_file there.
+            .addIf(spec.transfer().restrictConfigFile(), "--defaults-file=~/.my.cnf")
             .add(spec.login().options().toArray(String[]::new))
             .addIf(
                 spec.encoding().isPresent(),

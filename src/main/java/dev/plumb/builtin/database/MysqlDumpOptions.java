@@ -38,7 +38,7 @@ record MysqlDumpOptions(
         boolean unsafeLoginPassword,
     @Arg(
             doc =
-                "Accepted for Ansible compatibility; ignored: config_file replaces ~/.my.cnf, and the host's global files apply.")
+                "Whether a dump or an import reads only config_file, which must then exist, and not the host's global option files.")
         boolean restrictConfigFile,
     @Arg(
             doc =

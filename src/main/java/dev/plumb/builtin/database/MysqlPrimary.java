@@ -99,9 +99,10 @@ record MysqlPrimary(
   List<String> options(String prefix) {
     Map<String, Optional<?>> all = new LinkedHashMap<>();
     all.put(prefix + "_HOST", primaryHost);
-    all.put(prefix + "_PORT", primaryPort);
+
     all.put(prefix + "_USER", primaryUser);
     all.put(prefix + "_PASSWORD", primaryPassword);
+    all.put(prefix + "_PORT", primaryPort);
     all.put(prefix + "_CONNECT_RETRY", primaryConnectRetry);
     all.put(prefix + "_LOG_FILE", primaryLogFile);
     all.put(prefix + "_LOG_POS", primaryLogPos);

@@ -51,7 +51,11 @@ public final class MysqlReplicationModule
           Optional<String> connectionName,
       @Arg(doc = "On MySQL: the channel, if the replica has several.", example = "eu")
           Optional<String> channel,
-      @Arg(doc = "Accepted for Ansible compatibility; ignored: an error always fails the task.")
+      @Arg(
+              doc =
+                  "Whether startreplica fails on a server that has no primary (in Ansible content: false). Other errors always fail the task.",
+              defaultValue = "true",
+              ansibleDefault = "false")
           boolean failOnError,
       MysqlLogin login) {
 
@@ -153,7 +157,7 @@ public final class MysqlReplicationModule
 
   @Override
   public Plan<Server> plan(Spec spec, Server server) {
-    if (spec.mode() == Mode.STARTREPLICA && server.status().isEmpty()) {
+    if (spec.mode() == Mode.STARTREPLICA && server.status().isEmpty() && spec.failOnError()) {
       return Plan.blocked(
           "Server is no replica",
           "The server has no primary. Set one in an earlier task, with the mode changeprimary.");
@@ -219,6 +223,9 @@ public final class MysqlReplicationModule
       result.put(
           spec.mode() == Mode.GETREPLICA ? "Is_Replica" : "Is_Primary",
           Value.bool(!after.status().isEmpty()));
+    }
+    if (spec.mode() == Mode.STARTREPLICA && before.status().isEmpty()) {
+      result.put("msg", Value.text("The server has no primary, so nothing was started."));
     }
     result.put(
         "queries",

@@ -99,7 +99,7 @@ public final class MysqlUserModule
       @Canonical.Added
           @Arg(
               doc =
-                  "Accepted for Ansible compatibility; ignored: plumb selects no default database.")
+                  "Whether the changes are made in the database mysql, so that its replication filters apply.")
           boolean forceContext,
       @Canonical.Added MysqlPlugin authentication,
       @Canonical.Added MysqlAccountOptions options) {
@@ -172,6 +172,9 @@ public final class MysqlUserModule
 
     Step run(List<String> statements) {
       List<String> all = new ArrayList<>();
+      if (forceContext) {
+        all.add("USE mysql");
+      }
       if (!sqlLogBin.orElse(true)) {
         all.add("SET sql_log_bin = 0");
       }

@@ -10,6 +10,7 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Reading;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -187,5 +188,18 @@ class DatabaseModulesTest {
             "{name: shop, icu_locale: de-DE}",
             new PostgresqlDbModule.Found(Optional.of(found), false))
         .isBlocked("Database has another locale");
+  }
+
+  @Test
+  void startsNothingWithoutAPrimary() {
+    MysqlReplicationModule module = new MysqlReplicationModule();
+    MysqlReplicationModule.Server alone =
+        new MysqlReplicationModule.Server("10.11.0-MariaDB", Map.of());
+    assertThat(module.plan(ModuleHarness.of(module).read("mode: startreplica"), alone))
+        .isInstanceOf(Plan.Blocked.class);
+    assertThat(
+            module.plan(
+                ModuleHarness.of(module).read("{mode: startreplica, fail_on_error: false}"), alone))
+        .isInstanceOf(Plan.InSync.class);
   }
 }

@@ -3,7 +3,7 @@ returns:
   Is_Replica: "With getreplica: whether the server has a primary. The columns of its status are keys too."
   queries: The statements that the task ran, without passwords.
 differences:
-  - "`startreplica` and `stopreplica` are changes only if a thread is in the other state. An error always fails the task."
+  - "`startreplica` and `stopreplica` are changes only if a thread is in the other state. An error of a statement always fails the task."
   - The statements of MySQL 8 follow its manual; only MariaDB was tested.
 examples: |
   - name: read the position of the primary
