@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -296,6 +297,16 @@ public final class GetUrlModule
       // Ansible asks the server, which answers so.
       result.put("status_code", Value.number(304));
       result.put("msg", Value.text("file already exists"));
+    }
+    return result;
+  }
+
+  /** A download that was only predicted has no answer of the server. */
+  @Override
+  public Map<String, Value> result(GetUrlSpec spec, Found before, Found found, List<Exec> ran) {
+    Map<String, Value> result = result(spec, found, ran);
+    if (ran.isEmpty()) {
+      result.keySet().removeAll(Set.of("status_code", "msg"));
     }
     return result;
   }

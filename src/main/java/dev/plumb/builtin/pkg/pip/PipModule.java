@@ -217,10 +217,13 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
       boolean same =
           spec.state() == State.ABSENT
               ? now.isEmpty()
-              : now.filter(one::accepts).isPresent()
+              : found
+                      .conditionalsMet()
+                      .filter(_ -> one.isConditional())
+                      .orElse(now.filter(one::accepts).isPresent())
                   && spec.state() != State.FORCEREINSTALL
                   && !(spec.state() == State.LATEST && found.outdated().contains(one.name()));
-      certain &= one.isKnown();
+      certain &= one.isKnown() && (!one.hasMarker() || found.conditionalsMet().isPresent());
       if (!same) {
         moved.add(spec.state() == State.ABSENT ? one.name() : one.text());
         changes.add(
@@ -243,7 +246,14 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
     }
     // Only pip can find out which package a URL installs.
     return certain || changes.isEmpty()
-        ? Plan.of(changes, new PipState(true, after, Set.of(), found.requirements()))
+        ? Plan.of(
+            changes,
+            new PipState(
+                true,
+                after,
+                Set.of(),
+                found.requirements(),
+                found.conditionalsMet().map(_ -> true)))
         : new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES);
   }
 
@@ -293,6 +303,15 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
   @Override
   public Map<String, Value> result(Spec spec, PipState found, List<Exec> ran) {
     Map<String, Value> result = AptModule.output(ran);
+    // The probe cannot compare a URL, or the files that a requirements file includes.
+    if (spec.state() != State.ABSENT
+        && ran.size() == 1
+        && ran.getFirst() instanceof Exec.Exited pip
+        && pip.succeeded()
+        && pip.out().contains("Requirement already satisfied")
+        && !pip.out().contains("Successfully installed")) {
+      result.put("changed", Value.bool(false));
+    }
     result.putAll(
         Value.object(
                 "name",

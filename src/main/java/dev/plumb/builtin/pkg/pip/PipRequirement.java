@@ -23,7 +23,7 @@ record PipRequirement(String text, String name, List<String> limits, boolean isK
 
   static PipRequirement of(String line) {
     String text = line.strip();
-    Matcher found = FORMAT.matcher(text);
+    Matcher found = FORMAT.matcher(text.replaceFirst("\\s*;.*", ""));
     if (found.matches()) {
       List<String> limits =
           Arrays.stream(found.group(2).split(","))
@@ -35,6 +35,16 @@ record PipRequirement(String text, String name, List<String> limits, boolean isK
     }
     Matcher egg = EGG.matcher(text);
     return new PipRequirement(text, egg.find() ? normal(egg.group(1)) : "", List.of(), false);
+  }
+
+  /** Returns whether an environment marker decides if it applies. */
+  boolean hasMarker() {
+    return isKnown && text.contains(";");
+  }
+
+  /** Returns whether the list of versions cannot show that it is met: it has a marker or extras. */
+  boolean isConditional() {
+    return hasMarker() || (isKnown && text.contains("["));
   }
 
   /** Returns the name as pip compares it. */

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,12 +25,26 @@ import java.util.stream.Stream;
  * @param installed versions by name
  * @param outdated names of packages with a newer version; only if the task asks for the latest
  * @param requirements the lines of the file, if the task names one and it exists
+ * @param conditionalsMet whether all requirements with markers or extras are met, if pip reports it
  */
 record PipState(
     boolean hasPip,
     Map<String, String> installed,
     Set<String> outdated,
-    Optional<List<String>> requirements) {
+    Optional<List<String>> requirements,
+    Optional<Boolean> conditionalsMet) {
+
+  PipState(
+      boolean hasPip,
+      Map<String, String> installed,
+      Set<String> outdated,
+      Optional<List<String>> requirements) {
+    this(hasPip, installed, outdated, requirements, Optional.empty());
+  }
+
+  /** A line of a requirements file that names no package. */
+  private static final String SETTING =
+      "(-i|-f|--((extra-)?index-url|no-index|find-links|trusted-host|pre|require-hashes|(no|only|prefer)-binary))\\b.*";
 
   private static final Pattern INDEX_OPTION =
       Pattern.compile(
@@ -50,12 +65,22 @@ record PipState(
             .flatMap(option -> Stream.of(option.group().strip().split("\\s+")))
             .toList());
     Command question =
-        QUERY.command(words.toArray(String[]::new)).withTimeout(Duration.ofMinutes(5));
+        QUERY
+            .command(words.toArray(String[]::new))
+            .withTimeout(Duration.ofMinutes(5))
+            .withEnvironment(
+                Map.of(
+                    "PLUMB_CONDITIONAL",
+                    spec.packages().stream()
+                        .filter(one -> PipRequirement.of(one).isConditional())
+                        .collect(Collectors.joining("\n")),
+                    "PLUMB_NO_DEPS",
+                    spec.extraArgs().orElse("").contains("--no-dep") ? "yes" : ""));
     return Probe.of(spec.chdir().map(question::inFolder).orElse(question), PipState::parse);
   }
 
   static Reading<PipState> parse(Exec.Exited answer) {
-    String[] parts = answer.out().split("\0", 3);
+    String[] parts = answer.out().split("\0", 4);
     if (!answer.succeeded()) {
       return Reading.unreadable("pip could not be asked: " + answer.err().strip());
     }
@@ -66,8 +91,12 @@ record PipState(
                 parts[0]
                     .lines()
                     .skip(1)
-                    .map(line -> line.replaceFirst("(^|\\s+)#.*$", "").strip())
-                    .filter(line -> !line.isEmpty())
+                    .map(
+                        line ->
+                            line.replaceFirst("(^|\\s+)#.*$", "")
+                                .replaceAll("--hash[= ]\\S+|\\\\$", "")
+                                .strip())
+                    .filter(line -> !line.isEmpty() && !line.matches(SETTING))
                     .toList());
     if (parts.length < 2 || parts[1].isBlank()) {
       return Reading.of(new PipState(false, Map.of(), Set.of(), file));
@@ -77,7 +106,10 @@ record PipState(
             true,
             versions(parts[1]),
             parts.length < 3 || parts[2].isBlank() ? Set.of() : versions(parts[2]).keySet(),
-            file));
+            file,
+            parts.length < 4 || parts[3].isBlank()
+                ? Optional.empty()
+                : Optional.of(parts[3].strip().equals("met"))));
   }
 
   private static Map<String, String> versions(String json) {

@@ -10,5 +10,13 @@ printf '\0'
 command -v "$pip" >/dev/null || exit 0
 "$pip" --disable-pip-version-check --no-cache-dir list --format=json || exit 2
 printf '\0'
-[ "$latest" = true ] || exit 0
-"$pip" --disable-pip-version-check --no-cache-dir list --outdated --format=json "$@" || exit 2
+[ "$latest" != true ] || "$pip" --disable-pip-version-check --no-cache-dir list --outdated --format=json "$@" || exit 2
+printf '\0'
+# Only pip can evaluate markers and extras. Without any source of packages, it succeeds if nothing is missing.
+[ ! -f "$file" ] || PLUMB_CONDITIONAL=$(sed -E 's/(^|[[:space:]])#.*//; s/--hash[= ][^ ]+//g; s/\\$//' <"$file" | grep -E '^ *[[:alnum:]][^/@]*[[;][^/@]*$')
+[ "$PLUMB_CONDITIONAL" ] || exit 0
+unset PIP_FIND_LINKS
+printf '%s\n' "$PLUMB_CONDITIONAL" | PIP_CONFIG_FILE=/dev/null PIP_BREAK_SYSTEM_PACKAGES=1 \
+  "$pip" --disable-pip-version-check --no-cache-dir install --dry-run --no-index ${PLUMB_NO_DEPS:+--no-deps} -r /dev/stdin >/dev/null 2>&1
+# Before 22.2, pip has no --dry-run and exits with 2.
+case $? in 0) echo met ;; 1) echo unmet ;; esac

@@ -135,4 +135,34 @@ class PipModuleTest {
         .isBlocked("File does not exist")
         .fixableByEarlierTask();
   }
+
+  @Test
+  void letsPipDecideAboutMarkersAndExtras() {
+    String task = "{name: ['old; python_version < \"3\"', 'web[tls]']}";
+    pip.plan(
+            task,
+            new PipState(true, Map.of("web", "1"), Set.of(), Optional.empty(), Optional.of(true)))
+        .isInSync();
+    assertThat(
+            pip.plan(
+                    "{name: ['web[tls]']}",
+                    new PipState(
+                        true, Map.of("web", "1"), Set.of(), Optional.empty(), Optional.of(false)))
+                .plan())
+        .isInstanceOf(Plan.Needed.class);
+  }
+
+  @Test
+  void readsRequirementsWithHashesAndSettings() {
+    assertThat(
+            PipState.parse(
+                Exec.Exited.of(
+                    0,
+                    "file\n--no-index\na==1 \\\n  --hash=sha256:00 \\\n  --hash=sha256:11\n\0[]\0\0met\n",
+                    "")))
+        .isEqualTo(
+            Reading.of(
+                new PipState(
+                    true, Map.of(), Set.of(), Optional.of(List.of("a==1")), Optional.of(true))));
+  }
 }
