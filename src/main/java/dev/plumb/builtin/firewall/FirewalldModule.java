@@ -2,6 +2,7 @@ package dev.plumb.builtin.firewall;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.lockout.ConfirmedChange;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
@@ -83,8 +84,9 @@ public final class FirewalldModule
       @Canonical.Added
           @Arg(
               doc =
-                  "Whether only the permanent configuration is changed while firewalld does not run.")
-          boolean offline) {
+                  "Whether only the permanent configuration is changed while firewalld does not run. In Ansible content, a task that is only permanent needs no daemon.")
+          boolean offline,
+      @Canonical.Added Language language) {
 
     Spec {
       zone = zone.filter(name -> !name.isEmpty());
@@ -113,6 +115,7 @@ public final class FirewalldModule
             "must have \"permanent: true\" for a zone, its \"target\", and \"offline\"");
       }
       immediate = (immediate || !permanent) && settings > 0 && target.isEmpty();
+      offline |= language == Language.JINJA2 && !immediate;
     }
 
     /** A switch that is false turns the state around. */
@@ -157,7 +160,12 @@ public final class FirewalldModule
                         verb.equals("query")
                             ? "--get-target"
                             : "--set-target=" + (adds ? name : "default"))
-                .orElseGet(() -> "--" + verb + "-" + setting().orElseThrow()));
+                .orElseGet(
+                    () ->
+                        "--"
+                            + (adds && iface.isPresent() ? "change" : verb)
+                            + "-"
+                            + setting().orElseThrow()));
         timeout
             .filter(time -> adds && !inPermanent && time.isPositive())
             .ifPresent(time -> words.add("--timeout=" + time.toSeconds()));
@@ -166,6 +174,18 @@ public final class FirewalldModule
       return offline
           ? Command.shell(PERHAPS_OFFLINE, options)
           : new CommandBuilder("firewall-cmd").add(options).build();
+    }
+
+    /** Returns the steps of a provisional change of the running firewall. */
+    List<Step> provisional(Command change) {
+      boolean moves = enabled() && iface.isPresent();
+      return ConfirmedChange.steps(
+          moves ? Command.shell(SAVE_ZONE, iface.orElseThrow()) : Command.of("true"),
+          change,
+          moves
+              ? Command.shell(RESTORE_ZONE, iface.orElseThrow())
+              : command(enabled() ? "remove" : "add", false),
+          Duration.ofSeconds(30));
     }
   }
 
@@ -182,6 +202,12 @@ public final class FirewalldModule
           .formatted(port, proto, toport, toaddr.map(":toaddr="::concat).orElse(""));
     }
   }
+
+  // An interface leaves its former zone. Status 2 means that it has none.
+  private static final String SAVE_ZONE =
+      "firewall-cmd --get-zone-of-interface=\"$1\" || [ $? = 2 ]";
+  private static final String RESTORE_ZONE =
+      "if read -r zone; then firewall-cmd --zone=\"$zone\" --change-interface=\"$1\"; else firewall-cmd --remove-interface=\"$1\"; fi";
 
   /** Without the daemon, there is no running firewall to differ from the task. */
   private static final String PERHAPS_OFFLINE =
@@ -262,11 +288,7 @@ public final class FirewalldModule
       List<Step> steps =
           spec.enabled() && (spec.service().isPresent() || spec.port().isPresent())
               ? List.of(new Step.Run(change))
-              : ConfirmedChange.steps(
-                  Command.of("true"),
-                  change,
-                  spec.command(spec.enabled() ? "remove" : "add", false),
-                  Duration.ofSeconds(30));
+              : spec.provisional(change);
       changes.add(change("running", state.running(), spec.enabled(), steps));
     }
     if (state.permanent() != spec.enabled()) {

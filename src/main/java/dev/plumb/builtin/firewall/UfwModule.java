@@ -39,7 +39,21 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
   /** What the number of a rule counts from. */
   enum InsertOrigin {
     ZERO,
-    FIRST_IPV4
+    FIRST_IPV4,
+    LAST_IPV4,
+    FIRST_IPV6,
+    LAST_IPV6;
+
+    /** Returns the number of that rule. ufw counts the rules of IPv4 first. */
+    int number(int ipv4, int ipv6) {
+      return switch (this) {
+        case ZERO -> 0;
+        case FIRST_IPV4 -> 1;
+        case LAST_IPV4 -> Math.max(ipv4, 1);
+        case FIRST_IPV6 -> ipv4 + 1;
+        case LAST_IPV6 -> ipv4 + Math.max(ipv6, 1);
+      };
+    }
   }
 
   /** What a rule or a policy does with a packet. */
@@ -125,7 +139,7 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
       @Canonical.Added
           @Arg(
               doc =
-                  "What \"insert\" counts from: with zero the first rule is 1, with first-ipv4 it is 0.",
+                  "What \"insert\" counts from: with zero the first rule is 1, otherwise the named rule is 0. A rule beyond the last one is appended.",
               example = "first-ipv4",
               defaultValue = "zero")
           InsertOrigin insertRelativeTo) {
@@ -160,13 +174,19 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
       return text.filter(value -> !value.isEmpty());
     }
 
+    /** Returns the number that the rule gets, unless it is appended. */
+    Optional<Integer> position(State found) {
+      int ipv4 = Integer.parseInt(found.policies().getOrDefault("ipv4", "0"));
+      int ipv6 = Integer.parseInt(found.policies().getOrDefault("ipv6", "0"));
+      return insert
+          .map(offset -> offset + insertRelativeTo.number(ipv4, ipv6))
+          .filter(number -> number == 1 || number <= ipv4 + ipv6);
+    }
+
     /** The words of the rule behind {@code ufw}. */
-    Command command(String... options) {
+    Command command(Optional<Integer> at, String... options) {
       boolean in = direction.orElse(Direction.IN).isIn();
-      Optional<Integer> position =
-          insert
-              .filter(_ -> !delete)
-              .map(number -> insertRelativeTo == InsertOrigin.ZERO ? number : number + 1);
+      Optional<Integer> position = at.filter(_ -> !delete);
       return new CommandBuilder("ufw")
           .add(options)
           .addIf(route, "route")
@@ -196,7 +216,8 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
   /**
    * What ufw reports.
    *
-   * @param policies by direction, and the level of {@code logging}
+   * @param policies by direction, the level of {@code logging}, and the numbers of rules for {@code
+   *     ipv4} and {@code ipv6}
    * @param ruleIsSet whether the rule is as the task asks for
    */
   record State(
@@ -211,7 +232,8 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
   private static final Command SAVE = Command.shell("cd /etc/ufw && tar -cf - user*.rules");
   private static final Command RESTORE = Command.shell("cd /etc/ufw && tar -xpf - && ufw reload");
 
-  // The policies are in a file, since "ufw status" lists none while ufw is disabled.
+  // The policies are in a file, since "ufw status" lists none while ufw is disabled. The rules of
+  // an application count as one.
   private static final String QUERY =
       """
       # ufw status
@@ -219,6 +241,7 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
       s=$(ufw status) || exit
       printf '%s\\n' "$s" | head -n 1
       tr -d '"' </etc/ufw/ufw.conf | sed -n 's/^LOGLEVEL=/LOG /p'
+      awk '/^### tuple/ { sub(/ comment=.*/, ""); if (NF > 10) $5 = $6 = $8 = ""; if (!seen[FILENAME $0]++) n[FILENAME ~ /6/]++ } END { print "V4", n[0] + 0; print "V6", n[1] + 0 }' /etc/ufw/user*.rules
       exec sed -n 's/^DEFAULT_\\([A-Z]*\\)_POLICY="\\([A-Z]*\\)"/\\1 \\2/p' /etc/default/ufw
       """;
 
@@ -296,7 +319,11 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
     }
     return status.and(
         Probe.of(
-            Command.shell(TRY_RULE, spec.command("--dry-run").words().toArray(String[]::new))
+            Command.shell(
+                    TRY_RULE,
+                    spec.command(spec.insert().map(_ -> 1), "--dry-run")
+                        .words()
+                        .toArray(String[]::new))
                 .inEnglish(),
             UfwModule::parseRule),
         (state, set) -> new State(state.installed(), state.enabled(), state.policies(), set));
@@ -311,7 +338,19 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
     }
     Map<String, String> policies = new TreeMap<>();
     Map<String, String> names =
-        Map.of("INPUT", "incoming", "OUTPUT", "outgoing", "FORWARD", "routed", "LOG", "logging");
+        Map.of(
+            "INPUT",
+            "incoming",
+            "OUTPUT",
+            "outgoing",
+            "FORWARD",
+            "routed",
+            "LOG",
+            "logging",
+            "V4",
+            "ipv4",
+            "V6",
+            "ipv6");
     Map<String, String> verdicts = Map.of("ACCEPT", "allow", "DROP", "deny", "REJECT", "reject");
     answer
         .out()
@@ -368,7 +407,7 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
                   adds
                       ? verdict == Verdict.ALLOW
                       : verdict == Verdict.DENY || verdict == Verdict.REJECT,
-                  spec.command(),
+                  spec.command(spec.position(state)),
                   RESTORE)));
     }
     if (spec.policy().isPresent()) {

@@ -1,6 +1,7 @@
 package dev.plumb.builtin.system;
 
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -9,8 +10,10 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
+import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Canonical;
 import java.util.Optional;
 
 /** Enables and disables modules of Apache on Debian and its relatives. */
@@ -21,9 +24,18 @@ public final class Apache2ModuleModule implements TaskModule<Apache2ModuleModule
       @Arg(doc = "Whether Apache loads it.", example = "absent", defaultValue = "present")
           Presence state,
       @Arg(doc = "Whether to disable a module that Debian's configuration needs.") boolean force,
-      @Arg(doc = "Accepted for Ansible compatibility; ignored.", example = "php_module")
+      @Arg(
+              doc = "Accepted for Ansible compatibility; ignored: a2query needs only the name.",
+              example = "php_module")
           Optional<String> identifier,
-      @Arg(doc = "Accepted for Ansible compatibility; ignored.") boolean ignoreConfigcheck) {
+      @Arg(
+              doc =
+                  "In Ansible content: whether a change can leave an invalid configuration, as between two MPMs. Otherwise it is never checked.")
+          boolean ignoreConfigcheck,
+      @Canonical.Added
+          @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb has no such warning.")
+          boolean warnMpmAbsent,
+      @Canonical.Added Language language) {
 
     Spec {
       if (!name.matches("[\\w.-]+")) {
@@ -70,13 +82,13 @@ public final class Apache2ModuleModule implements TaskModule<Apache2ModuleModule
   @Override
   public Plan<Boolean> plan(Spec spec, Boolean enabled) {
     boolean wanted = spec.state() == Presence.PRESENT;
-    return Plan.converge(
-        "enabled",
-        enabled,
-        wanted,
+    Step change =
         new CommandBuilder(wanted ? "a2enmod" : "a2dismod")
             .addIf(spec.force(), "--force")
             .add("--quiet", spec.name())
-            .uninterruptedStep());
+            .uninterruptedStep();
+    return spec.language() == Language.JINJA2 && !spec.ignoreConfigcheck()
+        ? Plan.converge("enabled", enabled, wanted, change, Step.run("apache2ctl", "-t"))
+        : Plan.converge("enabled", enabled, wanted, change);
   }
 }

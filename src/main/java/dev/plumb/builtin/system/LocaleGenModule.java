@@ -34,6 +34,8 @@ public final class LocaleGenModule
   private static final RemotePath FILE = RemotePath.of("/etc/locale.gen");
   private static final RemotePath SUPPORTED = RemotePath.of("/usr/share/i18n/SUPPORTED");
 
+  private static final RemotePath OWN = RemotePath.of("/usr/local/share/i18n/SUPPORTED");
+
   record Spec(
       @Arg(doc = "The locales.", example = "[en_US.UTF-8, de_DE.UTF-8]") List<String> name,
       @Arg(doc = "Whether they exist.", example = "absent", defaultValue = "present")
@@ -80,7 +82,8 @@ public final class LocaleGenModule
   public Probe<State> probe(Spec spec) {
     return Probe.combine(
         TextFile.probe(FILE).map(TextFile::text),
-        TextFile.probe(SUPPORTED).map(TextFile::text),
+        TextFile.probe(SUPPORTED)
+            .and(TextFile.probe(OWN), (packaged, own) -> packaged.text() + own.text()),
         Probe.output("locale", "-a")
             .map(out -> out.lines().map(LocaleGenModule::plain).collect(Collectors.toSet())),
         State::new);

@@ -126,4 +126,26 @@ class FirewallModulesTest {
   void doesNotEnableTheFirewallForAReload() {
     ufw.plan("state: reloaded", new UfwModule.State(false, Map.of(), true)).isInSync();
   }
+
+  @Test
+  void countsPositionsFromTheRulesOfAnIpVersion() {
+    UfwModule.State found = new UfwModule.State(true, Map.of("ipv4", "3", "ipv6", "2"), false);
+    ModuleHarness<UfwModule.Spec, UfwModule.State> rules = ModuleHarness.of(new UfwModule());
+    String task = "{rule: allow, port: 22, insert: %d, insert_relative_to: %s}";
+    assertThat(rules.read(task.formatted(-1, "last-ipv4")).position(found)).contains(2);
+    assertThat(rules.read(task.formatted(0, "first-ipv6")).position(found)).contains(4);
+    assertThat(rules.read(task.formatted(1, "last-ipv6")).position(found)).isEmpty();
+  }
+
+  @Test
+  void movesAnInterfaceWithoutTheDaemon() {
+    assertThat(
+            ModuleHarness.of(new FirewalldModule())
+                .inAnsibleContent()
+                .read("{zone: dmz, interface: eth1, state: enabled, permanent: true}")
+                .command("add", true)
+                .words()
+                .toString())
+        .contains("firewall-offline-cmd", "--change-interface=eth1");
+  }
 }

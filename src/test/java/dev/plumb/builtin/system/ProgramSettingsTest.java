@@ -129,4 +129,17 @@ class ProgramSettingsTest {
               run a2dismod --force --quiet autoindex
             """);
   }
+
+  @Test
+  void checksApachesConfigurationInAnsibleContent() {
+    assertThat(apache.inAnsibleContent().plan("name: ssl", false).plan().toString())
+        .contains("apache2ctl -t");
+    assertThat(
+            apache
+                .inAnsibleContent()
+                .plan("{name: ssl, ignore_configcheck: true}", false)
+                .plan()
+                .toString())
+        .doesNotContain("apache2ctl");
+  }
 }
