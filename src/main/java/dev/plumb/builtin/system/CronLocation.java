@@ -4,6 +4,7 @@ import dev.plumb.builtin.system.CronModule.State;
 import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Footprint;
@@ -42,8 +43,10 @@ record CronLocation(Optional<UserName> user, Optional<String> cronFile) {
       file=$(mktemp "${TMPDIR:-/tmp}/crontab.XXXXXXXX") && cat >"$file" && printf %s "$file"
       """;
 
-  CronLocation {
-    if (cronFile.isPresent() && !cronFile.get().matches("/.+|[\\w-][\\w.-]*")) {
+  /** Ansible accepts any name, although not every cron reads such a file. */
+  static void checkName(Optional<String> cronFile, Language language) {
+    String name = language == Language.JINJA2 ? "[^./\\p{Cntrl}][^/\\p{Cntrl}]*" : "[\\w-][\\w.-]*";
+    if (cronFile.isPresent() && !cronFile.get().matches("/.+|" + name)) {
       throw new IllegalArgumentException(
           "needs a path or a name in /etc/cron.d in \"cron_file\", but was given \"%s\""
               .formatted(cronFile.get()));

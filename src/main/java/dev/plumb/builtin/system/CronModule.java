@@ -1,6 +1,7 @@
 package dev.plumb.builtin.system;
 
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ChangesFiles;
 import dev.plumb.module.EarlierTasks;
@@ -85,7 +86,8 @@ public final class CronModule
               ansibleDefault = "ansible")
           @Canonical.Added
           Optional<Crontab.Marker> marker,
-      @Canonical.Added CronOptions options) {
+      @Canonical.Added CronOptions options,
+      @Canonical.Added Language language) {
 
     Spec {
       cronFile = cronFile.filter(file -> !file.isEmpty());
@@ -102,7 +104,7 @@ public final class CronModule
       if ((name + job.orElse("")).contains("\n")) {
         throw new IllegalArgumentException("takes a name and a job of one line each");
       }
-      var _ = new CronLocation(user, cronFile);
+      CronLocation.checkName(cronFile, language);
       if (fields.stream().anyMatch(field -> !field.matches("\\S+"))) {
         throw new IllegalArgumentException("takes time fields without spaces");
       }

@@ -1,6 +1,7 @@
 package dev.plumb.builtin.system;
 
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -10,6 +11,7 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -34,7 +36,8 @@ public final class CronvarModule implements TaskModule<CronvarModule.Spec, CronM
                   "A separate file instead of the user's crontab: a name in /etc/cron.d, or a path.",
               example = "etcd")
           Optional<String> cronFile,
-      CronOptions options) {
+      CronOptions options,
+      @Canonical.Added Language language) {
 
     Spec {
       cronFile = cronFile.filter(file -> !file.isEmpty());
@@ -45,7 +48,7 @@ public final class CronvarModule implements TaskModule<CronvarModule.Spec, CronM
       if (state == Presence.PRESENT && value.filter(text -> !text.contains("\n")).isEmpty()) {
         throw new IllegalArgumentException("must have a \"value\" of one line for state present");
       }
-      var _ = new CronLocation(user, cronFile);
+      CronLocation.checkName(cronFile, language);
     }
 
     CronLocation location() {

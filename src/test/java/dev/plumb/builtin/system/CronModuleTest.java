@@ -225,4 +225,12 @@ class CronModuleTest {
 
     assertThat(folder).isEmptyDirectory();
   }
+
+  @Test
+  void acceptsAnyFileNameInAnsibleContent() {
+    cron.inAnsibleContent();
+
+    assertThat(cron.read("{name: a, state: absent, cron_file: 'tägliche jobs'}").cronFile())
+        .contains("tägliche jobs");
+  }
 }

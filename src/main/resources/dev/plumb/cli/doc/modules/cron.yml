@@ -2,6 +2,7 @@ returns:
   jobs, envs: The names of the jobs and of the variables in the table.
   backup_file: The copy, with `backup`.
 differences:
+  - Outside Ansible content, a name in `cron_file` must consist of ASCII letters, digits and `_.-`. Debian's cron ignores files with other names, and those with a dot.
   - "Outside of Ansible content, a new job is marked with `#plumb: NAME`, which Ansible does not recognize. Jobs under `#Ansible: NAME` are changed too."
 examples: |
   - name: nightly backup
