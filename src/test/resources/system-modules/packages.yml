@@ -28,6 +28,14 @@
     - apt: {name: demo, state: absent, purge: true}
     - shell: rm -r /srv/debs/* /etc/apt/sources.list.d/demo.list
 
+    - file: {path: /srv/of-root, state: directory, mode: "0755"}
+    - name: a key in a home directory of root, which stays when the user is created again
+      user: {name: lodger, uid: 3900, home: /srv/of-root, generate_ssh_key: true, ssh_key_type: ed25519, state: "${item}"}
+      loop: [present, absent, present, absent]
+      register: lodger
+    - assert: {that: ["lodger.results[0].ssh_public_key == lodger.results[2].ssh_public_key"]}
+    - shell: test "$(stat -c %u:%a /srv/of-root /srv/of-root/.ssh | xargs)" = "0:755 3900:700" && rm -r /srv/of-root
+
     - group: {name: crew, gid_min: 3000, gid_max: 3999}
       register: crew
     - user: {name: casey, group: crew, uid_min: 4000, shell: "", generate_ssh_key: true, ssh_key_type: ed25519, ssh_key_passphrase: key-phrase}

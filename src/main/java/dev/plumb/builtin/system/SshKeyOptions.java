@@ -49,6 +49,7 @@ record SshKeyOptions(
       [ -e "$KEY.pub" ] || [ ! -e "$KEY.plumb-new.pub" ] || exit 0
       case $KEY in /*) echo "$KEY" ;; *) echo "$HOME/$KEY" ;; esac
       if [ -e "$KEY.pub" ]; then head -n 1 -- "$KEY.pub"; else echo; fi
+      [ -e "$KEY" ] || KEY=$KEY.pub
       ssh-keygen -l -f "$KEY" </dev/null'
       """;
 

@@ -1,11 +1,28 @@
 # title: create SSH key of
 
+# include remote/enter.sh
+IFS=: read -r _ _ uid gid _ home _ <<E
+$(getent passwd "$1")
+E
+case $KEY in /*) file=$KEY ;; *) file=$home/$KEY ;; esac
+# The home directory can belong to root, as that of www-data does.
+if ! su -s /bin/sh "$1" -c 'umask 077; cd && mkdir -p -- "$(dirname -- "$KEY")"' 2>/dev/null && [ -d "$home" ] && [ ! -e "${file%/*}" ]; then
+  (
+    enter "${file%/*}"
+    umask 077
+    mkdir -- "./$entry_name" && into "$entry_name" || exit
+    [ -O . ] && vacant || swapped "$entry_path"
+    chown "$uid:$gid" .
+  ) || exit
+fi
 su -s /bin/sh "$1" -c '
 umask 077
-cd && mkdir -p -- "$(dirname -- "$KEY")" || exit
+cd || exit
 new=$KEY.plumb-new
 # An interrupted run may have moved only the first file.
-if [ -e "$KEY" ]; then [ ! -e "$KEY.pub" ] && exec mv -- "$new.pub" "$KEY.pub"; exit; fi
+if [ -e "$KEY" ] && [ ! -e "$KEY.pub" ] && [ -e "$new.pub" ]; then exec mv -- "$new.pub" "$KEY.pub"; fi
+# A new user can get a home directory that has keys.
+if [ -e "$KEY" ] || [ -e "$KEY.pub" ]; then exit 0; fi
 rm -f -- "$new" "$new.pub"
 set -- -q -t "$TYPE" -f "$new"
 [ -z "$BITS" ] || set -- "$@" -b "$BITS"

@@ -10,7 +10,7 @@ differences:
   - A `password` that is not a hash is refused; Ansible writes it to `/etc/shadow` with a warning.
   - A new user with an empty password is locked. `name` must not be a number.
   - An ID that is in use is reported before any change.
-  - Paths are written without repeated and trailing slashes. SSH keys are created as the user.
+  - Paths are written without repeated and trailing slashes. SSH keys are created and read as the user; root only creates their directory, if the user cannot.
   - It calls the programs of the package `shadow`; on Alpine, install that first.
 examples: |
   - name: a user that may use docker
