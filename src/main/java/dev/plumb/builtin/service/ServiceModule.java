@@ -2,6 +2,7 @@ package dev.plumb.builtin.service;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.systemd.ActiveState;
 import dev.plumb.host.systemd.LoadState;
 import dev.plumb.host.systemd.UnitFileState;
@@ -31,6 +32,8 @@ import java.util.stream.Stream;
 
 /** Keeps a service running or stopped, enabled or not, masked or not, and up to date. */
 public final class ServiceModule implements TaskModule<ServiceSpec, ServiceFound> {
+
+  private static final String RELOAD = "daemon_reload";
 
   @Override
   public ModuleInfo<ServiceSpec> info() {
@@ -233,7 +236,7 @@ public final class ServiceModule implements TaskModule<ServiceSpec, ServiceFound
   }
 
   static Change reload(ServiceSpec spec) {
-    return Change.of("daemon_reload", "outdated", "current", spec.scope().reload());
+    return Change.of(RELOAD, "outdated", "current", spec.scope().reload());
   }
 
   @Override
@@ -265,6 +268,26 @@ public final class ServiceModule implements TaskModule<ServiceSpec, ServiceFound
       result.put("status", Value.of(new TreeMap<>(state.properties())));
     }
     return result;
+  }
+
+  /** In Ansible, a task that only makes systemd read its files or execute itself is no change. */
+  @Override
+  public Map<String, Value> result(
+      ServiceSpec spec, ServiceFound before, ServiceFound state, List<Exec> ran) {
+    Map<String, Value> result = result(spec, state, ran);
+    if (spec.language() == Language.JINJA2 && leavesUnitAlone(spec, before.unit())) {
+      result.put("changed", Value.bool(false));
+    }
+    return result;
+  }
+
+  private static boolean leavesUnitAlone(ServiceSpec spec, UnitState before) {
+    return switch (planUnit(spec, before)) {
+      case Plan.InSync<UnitState> _ -> true;
+      case Plan.Needed<UnitState> needed ->
+          needed.changes().stream().allMatch(change -> change.property().equals(RELOAD));
+      default -> false;
+    };
   }
 
   static String word(Enum<?> constant) {

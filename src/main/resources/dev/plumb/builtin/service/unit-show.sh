@@ -9,6 +9,8 @@ case $scope:$2 in
     exit 0 ;;
 esac
 shown=$(systemctl $scope show --property="$1" -- "$2") || exit
+# In a chroot, systemctl shows nothing.
+[ "$shown" ] || exit 0
 if [ "$3" ]; then
   # systemd caches the state of a unit file, while is-enabled reads the links. The first value counts.
   # A link of a system unit that systemd takes for enabled saves that process.

@@ -13,6 +13,7 @@ import dev.plumb.module.ModuleHarness;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Reading;
 import dev.plumb.value.RemotePath;
+import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Nested;
@@ -240,6 +241,19 @@ class ServiceModuleTest {
       plan("{name: etcd, daemon_reload: true}", unit(ActiveState.ACTIVE, UnitFileState.ENABLED))
           .isInSync();
       plan("daemon_reload: true", new UnitState.Manager(false)).isInSync();
+    }
+
+    @Test
+    void reportsNoChangeForOnlyAReloadInAnsibleContent() {
+      service.inAnsibleContent();
+      ServiceSpec spec = service.read("{name: etcd, state: started, daemon_reload: true}");
+      ServiceFound running = new ServiceFound(outdated(ActiveState.ACTIVE));
+      ServiceFound stopped = new ServiceFound(outdated(ActiveState.INACTIVE));
+
+      assertThat(new ServiceModule().result(spec, running, running, List.of()))
+          .containsEntry("changed", Value.bool(false));
+      assertThat(new ServiceModule().result(spec, stopped, running, List.of()))
+          .doesNotContainKey("changed");
     }
 
     @Test
