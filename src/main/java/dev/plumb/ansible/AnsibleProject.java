@@ -94,6 +94,16 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
   }
 
   @Override
+  public Optional<Boolean> sharesRoleVariables() {
+    return config.own("private_role_vars").map(given -> given.text().equals("false"));
+  }
+
+  @Override
+  public boolean requiresHandlers() {
+    return !config.is("error_on_missing_handler", "false");
+  }
+
+  @Override
   public Value.Entries playKeywords() {
     return config.playKeywords();
   }

@@ -89,7 +89,7 @@ record ConfigKey(List<String> keys, String variable, Type type, Use use, String 
       defaults.lookup_plugins LOOKUP_PLUGINS search_path own plugins/lookup
       defaults.action_plugins ACTION_PLUGINS search_path own plugins/action
       defaults.allow_broken_conditionals ALLOW_BROKEN_CONDITIONALS boolean fixed false
-      defaults.error_on_missing_handler ERROR_ON_MISSING_HANDLER boolean fixed true
+      defaults.error_on_missing_handler ERROR_ON_MISSING_HANDLER boolean own error_on_missing_handler
       defaults.error_on_undefined_vars ERROR_ON_UNDEFINED_VARS boolean fixed true
       defaults.executable EXECUTABLE string fixed /bin/sh
       defaults.fact_caching CACHE_PLUGIN string fixed (.*\\.)?memory
@@ -101,7 +101,7 @@ record ConfigKey(List<String> keys, String variable, Type type, Use use, String 
       defaults.playbook_dir PLAYBOOK_DIR string fixed -
       defaults.playbook_vars_root PLAYBOOK_VARS_ROOT string fixed top
       defaults.precedence PRECEDENCE string fixed -
-      defaults.private_role_vars PRIVATE_ROLE_VARS boolean fixed false
+      defaults.private_role_vars PRIVATE_ROLE_VARS boolean own private_role_vars
       defaults.vars_plugins VARS_PLUGINS string fixed -
       defaults.vars_plugins_enabled VARS_ENABLED string fixed (.*\\.)?host_group_vars
       defaults.vault_id_match VAULT_ID_MATCH boolean fixed false

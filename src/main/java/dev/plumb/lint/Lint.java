@@ -326,7 +326,7 @@ public final class Lint {
       List<String> names = new ArrayList<>(handler.listen());
       String name = handler.name().toString();
       names.add(name);
-      handler.location().role().ifPresent(role -> names.add(role.name() + " : " + name));
+      handler.location().role().ifPresent(role -> role.qualify(name).forEach(names::add));
       if (!isComputed(name) && names.stream().noneMatch(notified::contains)) {
         warn(
             LintRule.UNUSED,

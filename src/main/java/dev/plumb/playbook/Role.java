@@ -1,8 +1,11 @@
 package dev.plumb.playbook;
 
 import dev.plumb.value.Value;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +17,8 @@ import java.util.stream.Stream;
  * @param vars override the play's variables
  * @param params set where the role is used; override {@code vars}
  * @param parent the role that uses this one, whose variables it sees
+ * @param entries those that lead to this use of the role; none for its handlers, which serve all
+ *     uses
  */
 public record Role(
     String name,
@@ -21,7 +26,18 @@ public record Role(
     Value.Entries defaults,
     Value.Entries vars,
     Value.Entries params,
-    Optional<Role> parent) {
+    Optional<Role> parent,
+    List<RoleEntry> entries) {
+
+  private static final Pattern COLLECTION =
+      Pattern.compile(".*/ansible_collections/(\\w+)/(\\w+)/roles/.*");
+
+  /** Returns the role as its handlers have it. */
+  public Role forHandlers() {
+    return entries.isEmpty()
+        ? this
+        : new Role(name, folder, defaults, vars, params, parent.map(Role::forHandlers), List.of());
+  }
 
   /** Returns a variable of this role, or of the nearest role that uses it. */
   public Optional<Value> find(Function<Role, Value.Entries> level, String variable) {
@@ -34,5 +50,17 @@ public record Role(
   /** Returns this role and those that use it, the outermost last. */
   public Stream<Role> withParents() {
     return Stream.concat(Stream.of(this), parent.stream().flatMap(Role::withParents));
+  }
+
+  /** Returns the collection that contains the role, as {@code NAMESPACE.NAME}. */
+  public Optional<String> collection() {
+    Matcher found = COLLECTION.matcher(folder);
+    return found.matches() ? Optional.of(found.group(1) + "." + found.group(2)) : Optional.empty();
+  }
+
+  /** Returns the notifications for a handler or topic that address only this role. */
+  public Stream<String> qualify(String handler) {
+    String inRole = name + " : " + handler;
+    return Stream.concat(Stream.of(inRole), collection().stream().map(each -> each + "." + inRole));
   }
 }

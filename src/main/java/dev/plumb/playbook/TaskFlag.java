@@ -14,7 +14,9 @@ public enum TaskFlag {
   /** Leaves its command running on the host. */
   RUNS_IN_BACKGROUND(ModuleTrait.RUNS_IN_BACKGROUND),
   /** Ends only its role on a host, not the play. */
-  ENDS_ROLE(null);
+  ENDS_ROLE(null),
+  /** Does not fail if it notifies a handler that does not exist. */
+  IGNORES_UNKNOWN_HANDLERS(null);
 
   private final @Nullable ModuleTrait trait;
 

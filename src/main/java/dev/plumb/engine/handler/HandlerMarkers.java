@@ -1,7 +1,10 @@
 package dev.plumb.engine.handler;
 
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.playbook.Task;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.RunAs;
 import dev.plumb.remote.StateFolder;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -9,6 +12,7 @@ import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -27,6 +31,16 @@ public final class HandlerMarkers {
   private static final int DIGEST_LENGTH = 12;
 
   private HandlerMarkers() {}
+
+  /**
+   * Returns the user who writes the markers of a call. In Ansible content, a module that only reads
+   * has none, so a task such as {@code debug} can notify handlers without a connection.
+   */
+  static Optional<RunAs> owner(ModuleCall<?, ?> call) {
+    return call.module() instanceof ReadOnlyModule && call.instance().task().isAnsible()
+        ? Optional.empty()
+        : Optional.of(call.runAs());
+  }
 
   /** Returns the marker's name: readable, and distinct for handlers of different roles. */
   static String name(Task handler) {

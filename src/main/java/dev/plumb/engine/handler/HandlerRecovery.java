@@ -31,6 +31,8 @@ final class HandlerRecovery {
 
   /** Returns the users whose markers may name a handler of this play. */
   private List<RunAs> markerOwners(HandlerHost host) {
+    // A handler that notifies another writes markers, whichever task has led to it.
+    boolean chained = handlers.stream().anyMatch(handler -> !handler.task().notifies().isEmpty());
     return instances.stream()
         .flatMap(TaskInstance::withIncluded)
         .filter(instance -> !instance.task().notifies().isEmpty())
@@ -38,6 +40,7 @@ final class HandlerRecovery {
         .flatMap(
             item ->
                 item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
+                        && (chained || HandlerMarkers.owner(call).isPresent())
                     ? Stream.of(call.runAs())
                     : Stream.empty())
         .distinct()

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The notified handlers of a host, and the markers that name them there. */
@@ -23,6 +24,9 @@ public final class HostHandlers {
   /** For each handler that a handler notified, all that led to it. */
   private final Map<TaskInstance, Set<TaskInstance>> causes = new HashMap<>();
 
+  /** The handlers among the notified and handled ones that an apply is certain to run. */
+  private final Set<TaskInstance> certain = new HashSet<>();
+
   private final Set<String> ownMarkers = new HashSet<>();
 
   /**
@@ -30,18 +34,24 @@ public final class HostHandlers {
    *
    * @param cause the task that does so. Handlers that notify each other in a cycle run once.
    */
-  void notify(TaskInstance handler, RunAs as, TaskInstance cause) {
+  void notify(TaskInstance handler, Optional<RunAs> markerOwner, TaskInstance cause) {
     Set<TaskInstance> earlier = new HashSet<>(causes.getOrDefault(cause, Set.of()));
     earlier.add(cause);
     if (!earlier.contains(handler)) {
       causes.computeIfAbsent(handler, _ -> new HashSet<>()).addAll(earlier);
-      restore(handler, as);
+      add(handler, markerOwner);
     }
   }
 
   /** Notifies a handler that an earlier run left pending. */
   void restore(TaskInstance handler, RunAs as) {
-    notified.computeIfAbsent(handler, _ -> new LinkedHashSet<>()).add(as);
+    add(handler, Optional.of(as));
+  }
+
+  private void add(TaskInstance handler, Optional<RunAs> markerOwner) {
+    certain.add(handler);
+    Set<RunAs> owners = notified.computeIfAbsent(handler, _ -> new LinkedHashSet<>());
+    markerOwner.ifPresent(owners::add);
   }
 
   /** Notifies a handler in a check, for a task of which only an apply shows whether it does. */
@@ -64,7 +74,7 @@ public final class HostHandlers {
 
   /** Returns whether a handler runs in a check although an apply may not notify it. */
   public boolean isPossible(TaskInstance handler) {
-    return handled.containsKey(handler) && handled.get(handler).isEmpty();
+    return handled.containsKey(handler) && !certain.contains(handler);
   }
 
   /** Returns whether a handler ran, even if it failed, and its markers are still on the host. */
@@ -75,6 +85,7 @@ public final class HostHandlers {
   /** Forgets that a handler ran; returns the users whose markers to remove. */
   Set<RunAs> clearHandled(TaskInstance handler) {
     causes.remove(handler);
+    certain.remove(handler);
     Set<RunAs> users = handled.remove(handler);
     return users == null ? Set.of() : users;
   }

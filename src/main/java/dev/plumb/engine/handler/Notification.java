@@ -3,6 +3,7 @@ package dev.plumb.engine.handler;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.RunAs;
@@ -22,26 +23,26 @@ public final class Notification {
   private final TaskInstance cause;
   private final HandlerHost host;
   private final RunAs as;
+  private final Optional<RunAs> markerOwner;
 
   private boolean written;
   private boolean kept = true;
   private List<String> newMarkers = List.of();
 
   /**
-   * @param cause the task that notifies them, which may be a handler itself
-   * @param as the user that makes the changes and owns the markers
+   * @param call notifies them; its task may be a handler itself
    */
   Notification(
       List<TaskInstance> handlers,
       Optional<Diagnostic> unknownHandler,
-      TaskInstance cause,
-      HandlerHost host,
-      RunAs as) {
+      ModuleCall<?, ?> call,
+      HandlerHost host) {
     this.unknownHandler = unknownHandler;
     this.handlers = handlers;
-    this.cause = cause;
+    this.cause = call.instance();
     this.host = host;
-    this.as = as;
+    this.as = call.runAs();
+    this.markerOwner = HandlerMarkers.owner(call);
   }
 
   /**
@@ -58,7 +59,7 @@ public final class Notification {
               : host.session().executeBookkeeping(Cause.HANDLER_MARKERS, as, own));
       return List.of();
     }
-    return handlers.isEmpty() || written
+    return handlers.isEmpty() || written || markerOwner.isEmpty()
         ? List.of()
         : List.of(
             HandlerMarkers.write(
@@ -100,7 +101,7 @@ public final class Notification {
   /** Notifies the handlers or removes their markers. */
   public void notifyHandlers(Status judged) {
     if (judged == Status.CHANGED) {
-      handlers.forEach(handler -> host.handlers().notify(handler, as, cause));
+      handlers.forEach(handler -> host.handlers().notify(handler, markerOwner, cause));
     } else if ((judged == Status.OK || !kept) && !newMarkers.isEmpty()) {
       host.session()
           .executeBookkeeping(

@@ -4,6 +4,7 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.playbook.Location;
 import dev.plumb.playbook.Task;
+import dev.plumb.playbook.WhenCondition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,28 +59,61 @@ final class NotifiedHandlers {
       }
     }
     Optional<TaskInstance> named = called;
+    List<TaskInstance> listeners = listeners(name, distinct, nameOf);
     return distinct.stream()
-        .filter(
-            handler ->
-                named.filter(handler::equals).isPresent() || handler.task().listen().contains(name))
+        .filter(handler -> named.filter(handler::equals).isPresent() || listeners.contains(handler))
         .toList();
   }
 
-  /** Keeps the last one of the handlers that a role brings again with other conditions. */
+  /** In Ansible content, a listener replaces those of the same name in earlier roles. */
+  private static List<TaskInstance> listeners(
+      String topic, List<TaskInstance> handlers, Function<TaskInstance, String> nameOf) {
+    List<TaskInstance> listeners = new ArrayList<>();
+    for (TaskInstance handler : handlers) {
+      Task task = handler.task();
+      if (task.listen().contains(topic)) {
+        boolean isNamed = !("." + task.module()).endsWith("." + task.name());
+        listeners.removeIf(
+            earlier ->
+                task.isAnsible()
+                    && earlier.task().isAnsible()
+                    && !earlier.task().location().role().equals(task.location().role())
+                    && isNamed
+                    && nameOf.apply(earlier).equals(nameOf.apply(handler)));
+        listeners.add(handler);
+      }
+    }
+    return listeners;
+  }
+
+  /**
+   * Keeps the last one of the handlers that a role brings again with other conditions. Includes of
+   * Ansible content share the first one, so that it runs once for all of them.
+   */
   private static List<TaskInstance> lastUses(List<TaskInstance> handlers) {
     SequencedMap<List<Object>, TaskInstance> last = new LinkedHashMap<>();
     for (TaskInstance handler : handlers) {
       Task task = handler.task();
       Location at = task.location();
-      last.putLast(
+      List<Object> key =
           List.of(
               at.place().toString(),
               at.role(),
               task.inherited().vars(),
-              task.inherited().connection()),
-          handler);
+              task.inherited().connection());
+      TaskInstance earlier = last.get(key);
+      if (earlier == null
+          || !dependsOnlyOnIncludes(earlier.task())
+          || !dependsOnlyOnIncludes(task)) {
+        last.putLast(key, handler);
+      }
     }
     return List.copyOf(last.values());
+  }
+
+  private static boolean dependsOnlyOnIncludes(Task handler) {
+    return handler.isAnsible()
+        && handler.inherited().when().stream().allMatch(WhenCondition::ofInclude);
   }
 
   private static boolean areFromSameList(Task one, Task other) {

@@ -83,7 +83,7 @@ public final class PlayHandlers {
     if (!unknown.isEmpty() && !cause.task().isAnsible()) {
       throw new BadInputException(unknown);
     }
-    return new Notification(notified, unknown.stream().findFirst(), cause, host, call.runAs());
+    return new Notification(notified, unknown.stream().findFirst(), call, host);
   }
 
   /** Notifies the handlers of a task whose result a check does not know. */

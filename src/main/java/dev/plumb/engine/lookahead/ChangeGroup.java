@@ -16,6 +16,7 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.playbook.ExecutionOptions;
 import dev.plumb.playbook.Loop;
 import dev.plumb.playbook.Play;
+import dev.plumb.playbook.StartedRoles;
 import dev.plumb.playbook.Task;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
@@ -63,6 +64,7 @@ public final class ChangeGroup {
   private final List<EarlyChange<?, ?>> planned = new ArrayList<>();
 
   private final Forecast forecast;
+  private final StartedRoles roles = new StartedRoles();
 
   /** So many of the first calls are in sync after the last of them. */
   private int verifiedCalls = 1;
@@ -101,8 +103,11 @@ public final class ChangeGroup {
   private boolean accepts(TaskInstance instance) {
     Task other = instance.task();
     ExecutionOptions options = other.inherited().options();
+    roles.add(other);
     // Handlers run between plays.
     return instance.play() == play
+        // Whether it runs depends on the earlier tasks of the group.
+        && !roles.isRepeat(other)
         && !ConnectionVars.leadElsewhere(other)
         && options.delegateTo().isEmpty()
         && options.throttle().isEmpty()

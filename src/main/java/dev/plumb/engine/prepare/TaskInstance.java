@@ -247,7 +247,10 @@ public final class TaskInstance {
     return notification.equals(ownName)
         || task.location()
             .role()
-            .filter(role -> notification.equals(role.name() + " : " + ownName))
+            .filter(
+                role ->
+                    notification.endsWith(ownName)
+                        && role.qualify(ownName).anyMatch(notification::equals))
             .isPresent();
   }
 

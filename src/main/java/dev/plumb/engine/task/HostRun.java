@@ -18,6 +18,7 @@ import dev.plumb.engine.vars.RunVars;
 import dev.plumb.playbook.Block;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Role;
+import dev.plumb.playbook.StartedRoles;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
@@ -41,6 +42,7 @@ public final class HostRun implements HandlerHost {
   private HostSession session;
 
   private BlockState blockState = new BlockState();
+  private StartedRoles startedRoles = new StartedRoles();
   private volatile boolean isUnreachable;
   private boolean isStoppedByOther;
   private boolean playEnded;
@@ -83,6 +85,7 @@ public final class HostRun implements HandlerHost {
   /** Begins a play, which has its own connection variables and, as in Ansible, new facts. */
   public void begin(Play play, HostSessions sessions) {
     playEnded = false;
+    startedRoles = new StartedRoles();
     endedRole = null;
     continueWith(sessions.session(name(), play));
     if (play.gatherFacts()) {
@@ -100,6 +103,10 @@ public final class HostRun implements HandlerHost {
 
   public UpcomingTasks upcoming() {
     return upcoming;
+  }
+
+  StartedRoles startedRoles() {
+    return startedRoles;
   }
 
   public LoginGuard login() {
@@ -166,6 +173,7 @@ public final class HostRun implements HandlerHost {
     return !isUnreachable
         && !playEnded
         && !isInEndedRole(instance)
+        && !startedRoles.isRepeat(instance.task())
         && blockState.shouldRun(instance.task().location().blocks());
   }
 

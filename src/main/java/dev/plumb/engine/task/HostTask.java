@@ -1,5 +1,7 @@
 package dev.plumb.engine.task;
 
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
@@ -12,6 +14,7 @@ import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.module.OpaqueModule;
 import dev.plumb.playbook.Task;
+import dev.plumb.playbook.TaskFlag;
 import dev.plumb.value.UnknownValueException;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,9 +149,11 @@ public final class HostTask {
     }
     notification.notifyHandlers(evaluated.status());
     if (evaluated.status() == Status.CHANGED && notification.unknownHandler().isPresent()) {
-      return Outcome.failed(notification.unknownHandler().get())
-          .with(evaluated.result())
-          .with(evaluated.changes());
+      Diagnostic unknown = notification.unknownHandler().get();
+      if (!task.has(TaskFlag.IGNORES_UNKNOWN_HANDLERS)) {
+        return Outcome.failed(unknown).with(evaluated.result()).with(evaluated.changes());
+      }
+      context.events().publish(new Event.Warned(unknown.asWarning()));
     }
     // A change has the mark already.
     if (call.module() instanceof OpaqueModule<?, ?> opaque

@@ -109,6 +109,9 @@ public final class TaskOutcomes {
         };
     events.ended(end, excuse, hidden);
     host.count(end.status(), excuse);
+    if (end.status() != Status.SKIPPED && end.status() != Status.UNREACHABLE) {
+      host.startedRoles().add(task);
+    }
     if (context.mode().check()
         && (end.status() == Status.CHANGED || end.status() == Status.UNKNOWN)) {
       host.addPendingChange();

@@ -7,14 +7,9 @@ import dev.plumb.value.Value;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The variables about roles that only Ansible content has. */
 final class RoleNames {
-
-  private static final Pattern COLLECTION =
-      Pattern.compile(".*/ansible_collections/(\\w+)/(\\w+)/roles/.*");
 
   private RoleNames() {}
 
@@ -35,10 +30,7 @@ final class RoleNames {
                               .withParents()
                               .map(each -> Path.of(each.folder()).toAbsolutePath().toString())
                               .toList()));
-      case "ansible_collection_name" ->
-          role.map(each -> COLLECTION.matcher(each.folder()))
-              .filter(Matcher::matches)
-              .map(found -> Value.text(found.group(1) + "." + found.group(2)));
+      case "ansible_collection_name" -> role.flatMap(Role::collection).map(Value::text);
       default -> Optional.empty();
     };
   }

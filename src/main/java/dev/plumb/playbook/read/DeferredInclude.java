@@ -74,7 +74,10 @@ final class DeferredInclude implements Include {
                       name,
                       RoleEntryPoints.of(args),
                       new RoleReader.Variables(
-                          Value.Entries.EMPTY, params, IncludeArgs.isSet(args, "public", false)),
+                          Value.Entries.EMPTY,
+                          params,
+                          IncludeArgs.isSet(
+                              args, "public", lists.roles().isShared(requestedAt, false))),
                       requestedAt,
                       inherited,
                       handlers);

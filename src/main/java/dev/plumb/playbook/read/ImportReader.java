@@ -157,11 +157,17 @@ final class ImportReader {
                   requireArg(what.get(), "name"),
                   RoleEntryPoints.of(what.get()),
                   word.equals(IMPORT_ROLE)
-                      ? new RoleReader.Variables(fields.vars("vars"), Value.Entries.EMPTY, true)
+                      ? new RoleReader.Variables(
+                          fields.vars("vars"),
+                          Value.Entries.EMPTY,
+                          !fields.isAnsible()
+                              || IncludeArgs.isSet(
+                                  what.get(), "public", lists.roles().isShared(asked, true)))
                       : new RoleReader.Variables(
                           Value.Entries.EMPTY,
                           fields.vars("vars"),
-                          IncludeArgs.isSet(what.get(), "public", false)),
+                          IncludeArgs.isSet(
+                              what.get(), "public", lists.roles().isShared(asked, false))),
                   asked,
                   around.mergedWith(
                       include ? conditional(entries) : fields,
@@ -220,7 +226,8 @@ final class ImportReader {
     keys.put(
         include,
         shares && args instanceof Value.Entries given
-            ? Value.object("public", true).overriddenBy(given)
+            ? Value.object("public", lists.roles().isShared(entries.place(), true))
+                .overriddenBy(given)
             : args);
     places.put(include, entries.keyPlace(key));
     Value.Entries renamed = new Value.Entries(keys, places, false, entries.place());

@@ -285,7 +285,7 @@ final class PlayReader {
       TaskListReader lists, Fields fields, InheritedKeywords inner, Handlers handlers) {
     List<Task> tasks = new ArrayList<>();
     for (Value entry : fields.listOnly("roles")) {
-      tasks.addAll(lists.roles().readEntry(entry, "roles", inner, true, handlers));
+      tasks.addAll(lists.roles().readOfPlay(entry, inner, handlers));
     }
     return tasks;
   }

@@ -38,6 +38,16 @@ public interface ProjectLayout {
     return false;
   }
 
+  /** Returns whether a play sees the variables of its roles, if a setting decides that. */
+  default Optional<Boolean> sharesRoleVariables() {
+    return Optional.empty();
+  }
+
+  /** Returns whether a task of Ansible content fails if it notifies an unknown handler. */
+  default boolean requiresHandlers() {
+    return true;
+  }
+
   /** Returns the keywords of plays that do not set them. */
   default Value.Entries playKeywords() {
     return Value.Entries.EMPTY;

@@ -6,6 +6,7 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.playbook.PlaybookKeywords;
 import dev.plumb.playbook.Remedy;
 import dev.plumb.playbook.Role;
+import dev.plumb.playbook.RoleEntry;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.Value;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds roles and reads their tasks, handlers and variables. */
 final class RoleReader {
@@ -62,11 +64,34 @@ final class RoleReader {
    */
   record Variables(Value.Entries vars, Value.Entries params, boolean shared) {}
 
+  /**
+   * Returns whether the rest of the play sees the variables of a role that does not set {@code
+   * public}.
+   *
+   * @param usually the answer unless a setting of Ansible decides
+   */
+  boolean isShared(Place asked, boolean usually) {
+    return asked.language() == Language.JINJA2
+        ? loading.layout().sharesRoleVariables().orElse(usually)
+        : usually;
+  }
+
   /** Reads the tasks of one use of a role and adds its handlers to {@code handlers}. */
   List<Task> read(
       String name,
       RoleEntryPoints parts,
       Variables variables,
+      Place asked,
+      InheritedKeywords caller,
+      Handlers handlers) {
+    return read(name, parts, variables, Optional.empty(), asked, caller, handlers);
+  }
+
+  private List<Task> read(
+      String name,
+      RoleEntryPoints parts,
+      Variables variables,
+      Optional<RoleEntry> entry,
       Place asked,
       InheritedKeywords caller,
       Handlers handlers) {
@@ -93,7 +118,11 @@ final class RoleReader {
               vars(folder, "defaults", parts.defaults(), asked),
               loading.combine(own, variables.vars()),
               variables.params(),
-              around.role());
+              around.role(),
+              Stream.concat(
+                      around.role().stream().flatMap(outer -> outer.entries().stream()),
+                      entry.stream())
+                  .toList());
       List<Task> tasks = new ArrayList<>();
       InheritedKeywords inner = around.inRole(role, folder.toString());
       if (variables.shared() || !meta.isAnsible()) {
@@ -105,8 +134,11 @@ final class RoleReader {
       tasks.addAll(loading.inRole(role, () -> readRole(complete, parts, asked, around, handlers)));
       if (variables.shared()) {
         sharedDefaults = loading.combine(sharedDefaults, role.defaults());
-        // As in Ansible, the rest of the play prefers the values of the role's files.
-        sharedVars = loading.combine(loading.combine(sharedVars, variables.vars()), own);
+        // Since Ansible 2.15, the variables next to a role's name stay in that role.
+        if (asked.language() != Language.JINJA2) {
+          sharedVars = loading.combine(sharedVars, variables.vars());
+        }
+        sharedVars = loading.combine(sharedVars, own);
       }
       return tasks;
     } finally {
@@ -130,7 +162,8 @@ final class RoleReader {
             loading.combine(sharedDefaults, role.defaults()),
             loading.combine(sharedVars, role.vars()),
             role.params(),
-            role.parent());
+            role.parent(),
+            role.entries());
     sharedDefaults = playDefaults;
     sharedVars = playVars;
     return complete;
@@ -140,7 +173,13 @@ final class RoleReader {
       Role role, RoleEntryPoints parts, Place asked, InheritedKeywords around, Handlers handlers) {
     if (handlers.addRole(role, around.inherited().when())) {
       handlers.addAll(
-          tasks(role, "handlers", parts.handlers(), around.forHandlers(), asked, handlers));
+          tasks(
+              role.forHandlers(),
+              "handlers",
+              parts.handlers(),
+              around.forHandlers(),
+              asked,
+              handlers));
     }
     List<Task> tasks = new ArrayList<>();
     if (parts.validates()) {
@@ -233,20 +272,26 @@ final class RoleReader {
         meta instanceof Value.Entries entries ? entries : Value.Entries.EMPTY, "");
   }
 
+  /** Reads the tasks of an entry in the roles of a play. */
+  List<Task> readOfPlay(Value entry, InheritedKeywords inner, Handlers handlers) {
+    return readEntry(entry, "roles", inner, isShared(entry.place(), true), handlers);
+  }
+
   /**
    * Reads the tasks of an entry in a list of roles. As in Ansible, a repeated use with the same
-   * parameters has no tasks, unless the role allows duplicates.
+   * parameters does not run, unless the role allows duplicates.
    *
    * @param list its name in errors: {@code roles}
    * @param shared whether the rest of the play sees the role's variables
    */
-  List<Task> readEntry(
+  private List<Task> readEntry(
       Value entry, String list, InheritedKeywords inner, boolean shared, Handlers handlers) {
     switch (entry) {
       case Value.Text name when !name.template() -> {
         return readUnlessUsed(
             name.text(),
             new Variables(Value.Entries.EMPTY, Value.Entries.EMPTY, shared),
+            Value.Entries.EMPTY,
             name.place(),
             inner,
             handlers);
@@ -278,7 +323,12 @@ final class RoleReader {
         return name.map(
                 n ->
                     readUnlessUsed(
-                        n, variables, entries.get(key).orElseThrow().place(), own, handlers))
+                        n,
+                        variables,
+                        entries,
+                        entries.get(key).orElseThrow().place(),
+                        own,
+                        handlers))
             .orElse(List.of());
       }
       default -> {
@@ -332,7 +382,12 @@ final class RoleReader {
   }
 
   private List<Task> readUnlessUsed(
-      String name, Variables variables, Place asked, InheritedKeywords around, Handlers handlers) {
+      String name,
+      Variables variables,
+      Value.Entries entry,
+      Place asked,
+      InheritedKeywords around,
+      Handlers handlers) {
     Optional<Path> folder = finder.find(name, around, asked);
     if (folder.isEmpty()) {
       return List.of();
@@ -352,9 +407,30 @@ final class RoleReader {
                 variables,
                 around.inherited().when().stream().filter(when -> !when.isTrue()).toList(),
                 around.inherited().tags()));
-    return isNew || meta(folder.get(), asked).flag("allow_duplicates").orElse(false)
-        ? read(name, RoleEntryPoints.MAIN, variables, asked, around, handlers)
-        : List.of();
+    if (asked.language() != Language.JINJA2 || allowsDuplicates(folder.get(), asked)) {
+      return isNew || allowsDuplicates(folder.get(), asked)
+          ? read(name, RoleEntryPoints.MAIN, variables, asked, around, handlers)
+          : List.of();
+    }
+    // A host may have skipped the earlier entry. Reading all dependencies again could take
+    // exponential time.
+    if (!isNew && !openRoles.isEmpty() && entry.get("when").isEmpty()) {
+      return List.of();
+    }
+    Fields own = loading.fields(entry, "");
+    RoleEntry once =
+        new RoleEntry(
+            List.of(
+                folder.get().toAbsolutePath().normalize(),
+                variables.vars(),
+                variables.params(),
+                own.asList("when"),
+                own.asList("tags")));
+    return read(name, RoleEntryPoints.MAIN, variables, Optional.of(once), asked, around, handlers);
+  }
+
+  private boolean allowsDuplicates(Path folder, Place asked) {
+    return meta(folder, asked).flag("allow_duplicates").orElse(false);
   }
 
   private void reportCycle(Path folder, Place asked) {

@@ -70,7 +70,27 @@ final class TaskReader {
     if (read.result().isEmpty()) {
       loading.problems().addAll(read.errors());
     }
-    return read.result().map(task -> task.withDefects(read.errors()));
+    return read.result()
+        .map(task -> task.withDefects(read.errors()))
+        .map(
+            task ->
+                loading.layout().requiresHandlers()
+                    ? task
+                    : task.with(TaskFlag.IGNORES_UNKNOWN_HANDLERS));
+  }
+
+  /** In Ansible content, a topic is no template, and can be prefixed with the handler's role. */
+  private static List<String> topics(Fields fields, InheritedKeywords own) {
+    if (!fields.isAnsible()) {
+      return fields.names("listen");
+    }
+    return fields.texts("listen").stream()
+        .map(Value::toString)
+        .flatMap(
+            topic ->
+                Stream.concat(
+                    Stream.of(topic), own.role().stream().flatMap(role -> role.qualify(topic))))
+        .toList();
   }
 
   private Optional<Task> readKeys(Value.Entries entries, InheritedKeywords around) {
@@ -89,7 +109,7 @@ final class TaskReader {
     Optional<String> register = fields.variable("register");
     Optional<List<Value>> failedWhen = conditions(fields, "failed_when");
     Optional<Retry> retry = retry(fields);
-    List<String> listen = fields.names("listen");
+    List<String> listen = topics(fields, own);
     boolean background =
         fields.has("async") && fields.number("poll", 1).toString().strip().equals("0");
     return moduleKey.map(

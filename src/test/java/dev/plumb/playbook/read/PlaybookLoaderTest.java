@@ -381,7 +381,8 @@ class PlaybookLoaderTest {
             Value.Entries.EMPTY,
             Value.Entries.EMPTY,
             Value.Entries.EMPTY,
-            Optional.empty());
+            Optional.empty(),
+            List.of());
     assertThat(SearchPath.of(Optional.of(role), "roles/r/tasks", "site.yml").files("a.conf"))
         .map(Path::toString)
         .containsExactly(
