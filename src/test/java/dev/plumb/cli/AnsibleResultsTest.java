@@ -2,6 +2,8 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -191,7 +193,8 @@ class AnsibleResultsTest {
         """
         - {copy: {dest: DIR/a, content: a, validate: "false %s"}, register: copied, failed_when: false}
         - {command: "false", register: ran, failed_when: false}
-        - assert: {that: [copied is not changed, ran is changed]}
+        - {command: no-such-program, register: missing, failed_when: false}
+        - assert: {that: [copied is not changed, ran is changed, missing is not changed]}
         """);
   }
 
@@ -213,5 +216,65 @@ class AnsibleResultsTest {
         .as(project::output)
         .isZero();
     assertThat(project.output()).contains("on made");
+  }
+
+  @Test
+  void takesTheAddressOfTheDelegateIfTheHostHasNone() {
+    project.write("host_vars/db.yml", "{ansible_host: '{{ own }}', own: db.invalid}");
+    project.write("host_vars/web.yml", "own: web.invalid");
+    String play =
+        """
+        tasks:
+          - assert:
+              that:
+                - ansible_host == item.1
+                - ansible_delegated_vars[item.0].ansible_host == item.1
+            delegate_to: "{{ item.0 }}"
+            loop: [[db, db.invalid], [other, other]]
+            when: inventory_hostname == 'web'
+          - assert: {that: ansible_host == 'db.invalid'}
+            delegate_to: other
+            when: inventory_hostname == 'db'
+        """;
+
+    assertThat(play("web,db", play)).as(project::output).isZero();
+  }
+
+  @Test
+  void needsNoConnectionToNotifyFromATaskThatOnlyReads() {
+    String play =
+        """
+        vars: {ansible_connection: chroot, ansible_host: DIR/missing}
+        tasks: [{debug: {}, changed_when: true, notify: report}]
+        handlers: [{name: report, debug: {msg: handled}}]
+        """;
+
+    assertThat(play("web,", play)).as(project::output).isZero();
+    assertThat(project.output()).contains("handled");
+  }
+
+  @Test
+  void returnsTimesWithFractions() {
+    applies(
+        """
+        - command: touch -d @1700000000.25 DIR/timed
+        - {stat: {path: DIR/timed}, register: one}
+        - {find: {paths: DIR, patterns: timed}, register: all}
+        - assert: {that: [one.stat.mtime == 1700000000.25, "all.files[0].mtime | string == '1700000000.25'"]}
+        """);
+  }
+
+  @Test
+  void readsADirectoryOfVariablesBeforeItsSubdirectories() throws IOException {
+    project.write("settings/z.yml", "last: top");
+    project.write("settings/old-1.yml", "old: 1");
+    project.write("elsewhere/a.yml", "last: linked");
+    Files.createSymbolicLink(Path.of(project.path("settings/a")), Path.of("../elsewhere"));
+
+    applies(
+        """
+        - include_vars: {dir: settings, ignore_files: ['-[0-9].yml']}
+        - assert: {that: [last == 'linked', old is undefined]}
+        """);
   }
 }

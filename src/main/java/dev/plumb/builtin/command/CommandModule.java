@@ -93,6 +93,7 @@ public final class CommandModule implements InvocationModule<CommandModule.Spec>
                     + Pattern.quote(program)
                     + "['\u2019]?: (.*not found|No such file or directory)")) {
       result.put("rc", Value.number(ENOENT));
+      result.put("changed", Value.bool(false));
       result.put("msg", Value.text("Error executing command."));
       result.put("stderr", Value.text(""));
       result.put("stderr_lines", Value.lines(""));

@@ -1,6 +1,8 @@
 package dev.plumb.builtin.file;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.DigestAlgorithm;
+import dev.plumb.host.files.FileAttributes;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
@@ -38,12 +40,15 @@ final class StatDetails {
           Map.entry('t', "notail"),
           Map.entry('u', "undelete"));
 
+  private static final List<String> TIMES = List.of("atime", "mtime", "ctime");
+
   private StatDetails() {}
 
   static Probe<Map<String, Value>> probe(StatSpec spec) {
     String wanted =
         (spec.follow() ? "L" : "")
             + (spec.getMime() ? "m" : "")
+            + (spec.language() == Language.JINJA2 ? "t" : "")
             + (spec.getAttributes() ? "a" : "")
             + (spec.getSelinuxContext() ? "c" : "");
     String path = spec.path().value();
@@ -68,7 +73,11 @@ final class StatDetails {
         .forEach(line -> lines.put(line[0], line[line.length - 1]));
     Map<String, Value> details = new TreeMap<>();
     if (lines.containsKey("blocks")) {
-      details.putAll(blocks(lines.get("blocks").split(" ")));
+      String[] numbers = lines.get("blocks").split(" ");
+      details.putAll(blocks(numbers));
+      for (int i = 4; i < numbers.length; i++) {
+        details.put(TIMES.get(i - 4), FileAttributes.exactTime(numbers[i]));
+      }
     }
     if (spec.getMime()) {
       details.putAll(mime(lines.getOrDefault("mime", "")));

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.file;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.DigestAlgorithm;
 import dev.plumb.module.Arg;
 import dev.plumb.value.Canonical;
@@ -37,4 +38,5 @@ record StatSpec(
         @Arg(doc = "Whether to return selinux_context, as a list of user, role, type and level.")
         boolean getSelinuxContext,
     @Canonical.Added @Arg(doc = "Whether to return md5, as Ansible did before 2.16.")
-        boolean getMd5) {}
+        boolean getMd5,
+    @Canonical.Added Language language) {}

@@ -85,7 +85,10 @@ final class ResultConditions {
 
   /** In Ansible, the failure of a module is no change, unless it ran a command for the user. */
   private boolean hasChanged(Outcome failed) {
-    return !failed.changes().isEmpty() && (!task.isAnsible() || failed.result().containsKey("rc"));
+    return !failed.changes().isEmpty()
+        && (!task.isAnsible()
+            || (failed.result().containsKey("rc")
+                && !Value.bool(false).equals(failed.result().get("changed"))));
   }
 
   private Outcome applyChangedWhen(ModuleCall<?, ?> call, Outcome outcome) {

@@ -38,6 +38,7 @@ public final class HostScope implements Scope {
   public static final String NO_HOME = "Home directory not found";
 
   private static final String HOSTVARS = "hostvars.";
+  private static final String DELEGATED_VARS = "ansible_delegated_vars";
   private static final String LOCALHOST = "localhost";
 
   private static final Set<String> ADDED_FACTS =
@@ -74,6 +75,7 @@ public final class HostScope implements Scope {
 
   private final HostDependence dependence = new HostDependence();
   private Optional<HostName> delegate = Optional.empty();
+  private boolean hasDelegateAddress;
   private boolean usedMissingFacts;
   private boolean usedTaskResults;
   private boolean usedHostVars;
@@ -188,7 +190,7 @@ public final class HostScope implements Scope {
         return magic;
       }
     }
-    if (delegate.isPresent() && name.equals("ansible_delegated_vars")) {
+    if (delegate.isPresent() && name.equals(DELEGATED_VARS)) {
       usedTaskResults = true;
       return Optional.of(delegatedVars(delegate.get()));
     }
@@ -224,14 +226,27 @@ public final class HostScope implements Scope {
         .or(() -> name.equals("ansible_host") ? Optional.of(address()) : Optional.empty());
   }
 
-  /** As in Ansible, a task sees the address of its host even if nothing sets it. */
+  /** As in Ansible, a task sees the address that it connects to if nothing sets another. */
   private Value address() {
     dependence.addMore();
+    if (delegate.isPresent() && task.filter(Task::isAnsible).isPresent()) {
+      usedTaskResults = true;
+      hasDelegateAddress = true;
+      return address(delegate.get());
+    }
     return lookup("ansible_ssh_host").orElseGet(() -> Value.text(host.host().value()));
+  }
+
+  private Value address(HostName other) {
+    Value.Entries vars = run.varsOf(run.host(other), notYetSet);
+    return vars.get("ansible_host")
+        .or(() -> vars.get("ansible_ssh_host"))
+        .orElse(Value.text(other.value()));
   }
 
   private Value delegatedVars(HostName other) {
     Map<String, Value> all = new LinkedHashMap<>(run.varsOf(run.host(other), notYetSet).map());
+    all.putIfAbsent("ansible_host", address(other));
     // As in Ansible, the task still runs for its own host.
     all.put("inventory_hostname", Value.text(host.host().value()));
     return Value.map(Map.of(other.value(), Value.map(all)));
@@ -345,6 +360,12 @@ public final class HostScope implements Scope {
   /** As in Ansible, the variables in {@code hostvars} are rendered with those of their host. */
   @Override
   public Optional<Scope> scopeOf(String path) {
+    if (hasDelegateAddress && path.equals("ansible_host")) {
+      return scopeOf(HOSTVARS + delegate.orElseThrow());
+    }
+    if (delegate.isPresent() && path.startsWith(DELEGATED_VARS + ".")) {
+      return scopeOf(HOSTVARS + delegate.get());
+    }
     if (!path.startsWith(HOSTVARS)) {
       return Optional.empty();
     }

@@ -1,8 +1,10 @@
 package dev.plumb.host.files;
 
+import dev.plumb.diagnostic.Place;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,5 +78,13 @@ public record FileAttributes(
   FileAttributes withGroup(String to) {
     return new FileAttributes(
         mode, uid, gid, owner, to, links, inode, device, size, accessed, modified, changed);
+  }
+
+  /**
+   * Returns seconds with a fraction, as stat or find print them in any locale, as Python's float.
+   */
+  public static Value exactTime(String printed) {
+    BigDecimal seconds = BigDecimal.valueOf(Double.parseDouble(printed.replace(',', '.')));
+    return new Value.Num(seconds.setScale(Math.max(1, seconds.scale())), Place.NONE);
   }
 }

@@ -1,14 +1,17 @@
 package dev.plumb.playbook.read;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.BoundedRegex;
 import dev.plumb.value.PythonPattern;
 import dev.plumb.value.Value;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -36,12 +39,24 @@ final class VarsDirectory {
     boolean skipsOthers =
         args.getOrDefault("ignore_unknown_extensions", "").matches("(?i)true|yes|on|1");
     Value.Entries vars = Value.Entries.EMPTY;
+    boolean ansible = asked.language() == Language.JINJA2;
+    List<Pattern> endings = ansible ? endings(ignored, loading, asked) : List.of();
     List<Path> read = new ArrayList<>();
     try {
       Pattern wanted = PythonPattern.compile(matching);
-      for (Path file : files(directory, args.getOrDefault("depth", "0"))) {
+      List<Path> files = files(directory, args.getOrDefault("depth", "0"), ansible);
+      if (ansible && args.containsKey("dir")) {
+        // include_vars reads the files of a directory before those of its subdirectories.
+        files =
+            files.stream()
+                .sorted(Comparator.comparing(file -> String.valueOf(file.getParent())))
+                .toList();
+      }
+      for (Path file : files) {
         String name = file.getFileName().toString();
-        if (!BoundedRegex.matcher(wanted, name).find() || ignored.contains(name)) {
+        if (!BoundedRegex.matcher(wanted, name).find()
+            || ignored.contains(name)
+            || endsWithAny(name, endings)) {
           continue;
         }
         int dot = name.lastIndexOf('.');
@@ -67,11 +82,35 @@ final class VarsDirectory {
   }
 
   /**
+   * In Ansible, each entry of {@code ignore_files} is a regular expression for the end of a name.
+   */
+  private static boolean endsWithAny(String name, List<Pattern> endings) {
+    return endings.stream().anyMatch(ending -> BoundedRegex.matcher(ending, name).find());
+  }
+
+  private static List<Pattern> endings(List<String> ignored, LoadContext loading, Place asked) {
+    List<Pattern> endings = new ArrayList<>();
+    for (String each : ignored) {
+      try {
+        if (!each.isEmpty()) {
+          endings.add(PythonPattern.compile(each + "$"));
+        }
+      } catch (PatternSyntaxException e) {
+        report(loading, asked, "An entry of \"ignore_files\" is not a regular expression: " + each);
+      }
+    }
+    return endings;
+  }
+
+  /**
    * @param depth the number of levels; 0 for all
    */
-  private static List<Path> files(Path directory, String depth) throws IOException {
+  private static List<Path> files(Path directory, String depth, boolean follow) throws IOException {
+    FileVisitOption[] options =
+        follow ? new FileVisitOption[] {FileVisitOption.FOLLOW_LINKS} : new FileVisitOption[0];
     int levels = Integer.parseInt(depth);
-    try (Stream<Path> all = Files.walk(directory, levels == 0 ? Integer.MAX_VALUE : levels)) {
+    try (Stream<Path> all =
+        Files.walk(directory, levels == 0 ? Integer.MAX_VALUE : levels, options)) {
       return all.filter(Files::isRegularFile).sorted().toList();
     }
   }

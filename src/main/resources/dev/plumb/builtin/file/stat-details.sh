@@ -3,11 +3,12 @@
 # A detail that the host cannot provide is empty, as in Ansible.
 wanted=$1
 shift
+case $wanted in *t*) times=' %.9X %.9Y %.9Z' ;; *) times= ;; esac
 for path; do
   target=$path
   case $wanted in *L*) [ ! -L "$path" ] || target=$(readlink -f -- "$path") ;; esac
   if [ -e "$target" ] || [ -L "$target" ]; then
-    stat -c 'blocks %b %o %t %T' -- "$target"
+    stat -c "blocks %b %o %t %T$times" -- "$target"
     # file describes a link itself; it opens neither pipes nor devices.
     case $wanted in *m*) echo "mime $(file -b --mime -- "$target")" ;; esac
     case $wanted in *c*) [ ! -e /sys/fs/selinux/enforce ] || stat -c 'context %C' -- "$target" ;; esac

@@ -46,7 +46,7 @@ public final class FindModule implements ReadOnlyModule<FindSpec, FoundFiles> {
         found.files().stream()
             .filter(found::accepts)
             .limit(spec.limit().orElse(Integer.MAX_VALUE))
-            .map(file -> file.toValue(found.digests()))
+            .map(file -> file.toValue(found.digests(), spec.language()))
             .toList();
     return Map.of(
         "files",

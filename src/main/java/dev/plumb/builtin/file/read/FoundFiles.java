@@ -232,8 +232,14 @@ record FoundFiles(
       return Long.parseLong(fields.get(field).split("\\.")[0]);
     }
 
+    private Value time(int field, Language language) {
+      return language == Language.JINJA2
+          ? FileAttributes.exactTime(fields.get(field))
+          : Value.number(seconds(field));
+    }
+
     /** As Ansible's find reports it. */
-    Value toValue(Map<String, String> digests) {
+    Value toValue(Map<String, String> digests, Language language) {
       Map<String, Value> found = new LinkedHashMap<>();
       found.put("path", Value.text(path()));
       found.put("mode", Value.text(mode().toString()));
@@ -246,9 +252,9 @@ record FoundFiles(
       found.put("isfifo", Value.bool(kind().equals("p")));
       found.put("issock", Value.bool(kind().equals("s")));
       found.put("size", Value.number(number(2)));
-      found.put("atime", Value.number(seconds(3)));
-      found.put("ctime", Value.number(seconds(4)));
-      found.put("mtime", Value.number(seconds(5)));
+      found.put("atime", time(3, language));
+      found.put("ctime", time(4, language));
+      found.put("mtime", time(5, language));
       found.put("uid", Value.number(number(6)));
       found.put("gid", Value.number(number(7)));
       found.put("inode", Value.number(number(8)));

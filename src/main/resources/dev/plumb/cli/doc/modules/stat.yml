@@ -13,7 +13,7 @@ returns:
   stat.attributes, stat.attr_flags, stat.version: What lsattr reports.
   stat.selinux_context: With get_selinux_context, on a host with SELinux.
 differences:
-  - Times are integers.
+  - Outside Ansible content, times are integers.
 examples: |
   - name: does a file exist?
     stat:
