@@ -118,7 +118,7 @@ public final class LocaleGenModule
       listed = listed(listed, line.get(), present);
       if (present) {
         generated.add(plain(name));
-      } else {
+      } else if (!name.equals("C.UTF-8")) { // libc itself has that one
         generated.remove(plain(name));
       }
     }

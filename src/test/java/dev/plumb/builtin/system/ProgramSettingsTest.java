@@ -142,4 +142,13 @@ class ProgramSettingsTest {
                 .toString())
         .doesNotContain("apache2ctl");
   }
+
+  @Test
+  void leavesTheLocaleOfLibc() {
+    locale
+        .plan(
+            "{name: C.UTF-8, state: absent}",
+            new LocaleGenModule.State("", "C.UTF-8 UTF-8\n", Set.of("c.utf8")))
+        .isInSync();
+  }
 }
