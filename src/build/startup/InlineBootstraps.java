@@ -2,11 +2,15 @@ import static java.lang.classfile.ClassFile.ACC_PRIVATE;
 import static java.lang.classfile.ClassFile.ACC_STATIC;
 import static java.lang.classfile.ClassFile.ACC_SYNTHETIC;
 import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_String;
 import static java.lang.constant.ConstantDescs.CD_boolean;
 import static java.lang.constant.ConstantDescs.CD_int;
+import static java.lang.constant.ConstantDescs.CD_void;
+import static java.lang.constant.ConstantDescs.INIT_NAME;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
@@ -15,6 +19,7 @@ import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.Label;
 import java.lang.classfile.TypeKind;
 import java.lang.classfile.attribute.RuntimeVisibleTypeAnnotationsAttribute;
+import java.lang.classfile.constantpool.Utf8Entry;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDesc;
@@ -33,15 +38,16 @@ import java.util.stream.Stream;
 /**
  * A step of the build: {@code java InlineBootstraps.java CLASSES CLASSPATH} replaces {@code
  * invokedynamic} in a directory of class files. Pattern switches become chains of instanceof;
- * equals and hashCode of records compare and hash their components. The JVM would generate hidden
- * classes for each, which no start-up cache contains: see docs/adr/0004.
+ * equals, hashCode and toString of records compare, hash and print their components. The JVM would
+ * generate hidden classes for each, which no start-up cache contains: see docs/adr/0004.
  *
  * <p>The behaviour is that of java.lang.runtime.SwitchBootstraps.typeSwitch and ObjectMethods.
- * Switches with constant labels and toString stay unchanged. The step is idempotent.
+ * Switches with constant labels stay unchanged. The step is idempotent.
  */
 final class InlineBootstraps {
 
   private static final ClassDesc OBJECTS = ClassDesc.of("java.util.Objects");
+  private static final ClassDesc BUILDER = ClassDesc.of("java.lang.StringBuilder");
 
   private final ClassFile format;
 
@@ -100,7 +106,7 @@ final class InlineBootstraps {
                                   name(i),
                                   call.typeSymbol(),
                                   ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC,
-                                  code -> body(call, code));
+                                  code -> body(call, simpleName(model), code));
                             }
                           })));
       if (!found.isEmpty()) {
@@ -121,13 +127,14 @@ final class InlineBootstraps {
     return owner.equals("SwitchBootstraps")
             && name.equals("typeSwitch")
             && call.bootstrapArgs().stream().allMatch(ClassDesc.class::isInstance)
-        || owner.equals("ObjectMethods") && (name.equals("equals") || name.equals("hashCode"));
+        || owner.equals("ObjectMethods");
   }
 
-  private static void body(InvokeDynamicInstruction call, CodeBuilder code) {
+  private static void body(InvokeDynamicInstruction call, String simpleName, CodeBuilder code) {
     switch (call.name().stringValue()) {
       case "equals" -> compare(call.typeSymbol().parameterType(0), components(call), code);
       case "hashCode" -> hash(components(call), code);
+      case "toString" -> print(simpleName, components(call), code);
       default -> choose(call.bootstrapArgs(), code);
     }
   }
@@ -193,6 +200,42 @@ final class InlineBootstraps {
           .iadd();
     }
     code.ireturn();
+  }
+
+  private static String simpleName(ClassModel model) {
+    return model.findAttribute(Attributes.innerClasses()).stream()
+        .flatMap(attribute -> attribute.classes().stream())
+        .filter(inner -> inner.innerClass().equals(model.thisClass()))
+        .flatMap(inner -> inner.innerName().stream())
+        .map(Utf8Entry::stringValue)
+        .findFirst()
+        .orElse(model.thisClass().asSymbol().displayName());
+  }
+
+  /** record -> "Name[a=1, b=2]". */
+  private static void print(
+      String simpleName, List<DirectMethodHandleDesc> components, CodeBuilder code) {
+    code.new_(BUILDER).dup().loadConstant(simpleName + "[");
+    code.invokespecial(BUILDER, INIT_NAME, MethodTypeDesc.of(CD_void, CD_String));
+    String separator = "";
+    for (DirectMethodHandleDesc component : components) {
+      append(CD_String, code.loadConstant(separator + component.methodName() + "="));
+      load(0, component, code);
+      append(type(component), code);
+      separator = ", ";
+    }
+    append(CD_String, code.loadConstant("]"));
+    code.invokevirtual(BUILDER, "toString", MethodTypeDesc.of(CD_String)).areturn();
+  }
+
+  private static void append(ClassDesc type, CodeBuilder code) {
+    ClassDesc parameter =
+        switch (TypeKind.from(type)) {
+          case BYTE, SHORT -> CD_int;
+          case REFERENCE -> CD_Object;
+          default -> type;
+        };
+    code.invokevirtual(BUILDER, "append", MethodTypeDesc.of(BUILDER, parameter));
   }
 
   private static void load(int slot, DirectMethodHandleDesc component, CodeBuilder code) {

@@ -637,7 +637,7 @@ class ArchitectureTest {
   static final ArchRule onlyClassesThatFewRunsLoadNameBouncyCastle =
       noClasses()
           .that()
-          .haveNameNotMatching(".*\\.(CertificateFields|PublicKeyInfo|Sntrup|KeyWrap|Bcrypt)")
+          .haveNameNotMatching(".*\\.(CertificateFields|PublicKeyInfo|Sntrup|KeyWrap|Bcrypt)([$]+Lambdas)?")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.bouncycastle..");

@@ -1,6 +1,5 @@
 package dev.plumb.build;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.value.Value;
@@ -11,9 +10,6 @@ import java.lang.classfile.CodeModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.constant.ClassDesc;
-import java.net.URISyntaxException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -78,7 +74,9 @@ class InlineBootstrapsTest {
       Stream<Object> chosen = Stream.of(new Dot(), new Line(0), new Line(7)).map(Answers::name);
       Stream<Object> any = Stream.of("", "text", 7, 7L, List.of()).map(Answers::kind);
       Stream<Object> nothing = Stream.of(kind(null));
-      return Stream.of(equal, hashes, none, chosen, any, nothing)
+      Stream<Object> texts =
+          Stream.concat(EACH.stream(), Stream.of(new None())).map(Record::toString);
+      return Stream.of(equal, hashes, texts, none, chosen, any, nothing)
           .flatMap(Function.identity())
           .toList();
     }
@@ -106,59 +104,20 @@ class InlineBootstrapsTest {
 
   @Test
   void recordsAndSwitchesDoWhatTheyDidBefore(@TempDir Path folder) throws Exception {
-    Path here = folder(getClass());
-    Path copy = folder.resolve(here.relativize(classFile(here, getClass())));
-    Files.createDirectories(copy.getParent());
-    try (Stream<Path> files = Files.list(classFile(here, getClass()).getParent())) {
-      for (Path file : (Iterable<Path>) files::iterator) {
-        Files.copy(file, folder.resolve(here.relativize(file).toString()));
-      }
-    }
+    BuildStep step = new BuildStep("InlineBootstraps", getClass(), folder);
+    step.copyClasses();
     assertThat(bootstraps(folder)).isNotEmpty();
 
-    inline(folder);
-    inline(folder); // every build repeats the step
+    step.run();
+    step.run(); // every build repeats the step
 
     assertThat(bootstraps(folder)).isEmpty();
-    try (URLClassLoader changed =
-        new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader()) {
-          @Override
-          protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            return name.startsWith(InlineBootstrapsTest.class.getName())
-                ? findLoadedClass(name) == null ? findClass(name) : findLoadedClass(name)
-                : super.loadClass(name, resolve);
-          }
-        }) {
-      Object answers =
-          changed.loadClass(Answers.class.getName()).getDeclaredConstructor().newInstance();
-      assertThat(((Callable<?>) answers).call()).isEqualTo(new Answers().call());
-    }
-  }
-
-  private static void inline(Path folder) throws IOException {
-    Process step =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "src/build/startup/InlineBootstraps.java",
-                folder.toString(),
-                System.getProperty("java.class.path"))
-            .redirectErrorStream(true)
-            .start();
-    assertThat(new String(step.getInputStream().readAllBytes(), UTF_8)).isEmpty();
+    assertThat(step.call(Answers.class)).isEqualTo(new Answers().call());
   }
 
   @Test
   void noneIsLeftInWhatTheBuildMade() throws Exception {
-    assertThat(bootstraps(folder(Value.class))).isEmpty();
-  }
-
-  private static Path folder(Class<?> type) throws URISyntaxException {
-    return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
-  }
-
-  private static Path classFile(Path folder, Class<?> type) {
-    return folder.resolve(type.getName().replace('.', '/') + ".class");
+    assertThat(bootstraps(BuildStep.directoryOf(Value.class))).isEmpty();
   }
 
   /** The classes that have something for the step to write out. */
@@ -188,7 +147,7 @@ class InlineBootstrapsTest {
       case "SwitchBootstraps" ->
           call.name().equalsString("typeSwitch")
               && call.bootstrapArgs().stream().allMatch(ClassDesc.class::isInstance);
-      case "ObjectMethods" -> !call.name().equalsString("toString");
+      case "ObjectMethods" -> true;
       default -> false;
     };
   }
