@@ -1,5 +1,6 @@
 package dev.plumb.engine.lookahead;
 
+import dev.plumb.change.Plan;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -8,6 +9,7 @@ import dev.plumb.engine.session.CallSteps;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.LookaheadWindow;
 import dev.plumb.engine.vars.ConnectionVars;
+import dev.plumb.module.TaskModule;
 import dev.plumb.remote.RunAs;
 import dev.plumb.state.Reading;
 import java.util.ArrayList;
@@ -57,12 +59,47 @@ public record Lookahead(
       probes.add(call);
     }
     // A request has one user, and its steps invalidate the whole cache.
-    probes.addAll(
+    List<ModuleCall<?, ?>> following =
         calls(
             LookaheadWindow.sizeAfterChange(group.changes().size()),
             call.runAs()::equals,
-            _ -> false));
+            _ -> false);
+    probes.addAll(group.changes().isEmpty() ? following : upToNextGroup(following, group));
     return new Batch(call, steps, group, probes);
+  }
+
+  /**
+   * Leaves out the calls whose probes the next change would invalidate: those that follow a call
+   * that differs too, and that cannot join its group. A wrong guess costs one round trip.
+   */
+  private List<ModuleCall<?, ?>> upToNextGroup(List<ModuleCall<?, ?>> calls, Batch.Group group) {
+    ModuleCall<?, ?> last = group.changes().getLast().call();
+    boolean afterGroup = false;
+    boolean expectsChange = false;
+    for (int i = 0; i < calls.size(); i++) {
+      ModuleCall<?, ?> call = calls.get(i);
+      if (expectsChange && !canJoinGroup(call)) {
+        return calls.subList(0, i);
+      }
+      expectsChange = expectsChange || (afterGroup && differs(call));
+      afterGroup |= call.instance() == last.instance() && call.index() == last.index();
+    }
+    return calls;
+  }
+
+  private static <S extends Record, T> boolean canJoinGroup(ModuleCall<S, T> call) {
+    return call.module() instanceof TaskModule<S, T> module
+        && Forecast.startingWith(call, module).isPresent();
+  }
+
+  /** Counts only calls that can join a group: a query may succeed once its files are written. */
+  private <S extends Record, T> boolean differs(ModuleCall<S, T> call) {
+    return canJoinGroup(call)
+        && call.module() instanceof TaskModule<S, T> module
+        && session
+            .cachedState(call)
+            .filter(state -> !(module.plan(call.spec(), state) instanceof Plan.InSync<T>))
+            .isPresent();
   }
 
   /**
