@@ -1,5 +1,6 @@
 package dev.plumb.cli;
 
+import dev.plumb.cli.startup.Preloading;
 import dev.plumb.process.ProcessEnvironment;
 import java.io.IOException;
 import java.net.URL;
@@ -17,6 +18,7 @@ public final class Main {
     // Messages are in English. The tables of other locales would also take long to load.
     Locale.setDefault(Locale.US);
     URL.setURLStreamHandlerFactory(Main::handler); // startup: no-http-handler
+    Preloading.begin(args); // startup: head-start
     int status = new Cli(ProcessEnvironment.ofProcess()).run(args);
     // System.exit searches all jars for a logger, but only it writes the start-up cache.
     if (args.length == 0 || !args[0].equals("train")) { // startup: halt

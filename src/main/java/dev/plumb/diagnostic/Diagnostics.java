@@ -29,7 +29,7 @@ public final class Diagnostics {
   }
 
   public boolean hasErrors() {
-    return found.stream().anyMatch(d -> d.severity() == Severity.ERROR);
+    return !found.isEmpty() && found.stream().anyMatch(d -> d.severity() == Severity.ERROR);
   }
 
   /** Throws all collected problems if one of them is an error. */

@@ -1,7 +1,7 @@
 package dev.plumb.diagnostic;
 
+import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -41,13 +41,17 @@ public final class DidYouMean {
   private static Optional<String> similar(String given, Collection<String> known) {
     String wanted = given.toLowerCase(Locale.ROOT);
     int limit = Math.max(1, given.length() / 3);
-    return known.stream()
-        .filter(name -> Math.abs(name.length() - wanted.length()) <= limit && name.length() <= 1000)
-        .filter(name -> distance(wanted, name.toLowerCase(Locale.ROOT)) <= limit)
-        .min(
-            Comparator.comparingInt(
-                    (String name) -> distance(wanted, name.toLowerCase(Locale.ROOT)))
-                .thenComparing(Comparator.naturalOrder()));
+    String best = null;
+    for (String name : known) {
+      if (Math.abs(name.length() - wanted.length()) <= limit && name.length() <= 1000) {
+        int distance = distance(wanted, name.toLowerCase(Locale.ROOT), limit);
+        if (distance < limit || (distance == limit && (best == null || name.compareTo(best) < 0))) {
+          best = name;
+          limit = distance;
+        }
+      }
+    }
+    return Optional.ofNullable(best);
   }
 
   /** Returns {@code Did you mean "x"?} on a new line, or an empty text. */
@@ -60,27 +64,35 @@ public final class DidYouMean {
     return "\nDid you mean \"" + name + "\"?";
   }
 
-  /** The optimal string alignment distance. */
-  private static int distance(String a, String b) {
-    int[][] d = new int[a.length() + 1][b.length() + 1];
-    for (int i = 0; i <= a.length(); i++) {
-      d[i][0] = i;
-    }
-    for (int j = 0; j <= b.length(); j++) {
-      d[0][j] = j;
-    }
-    for (int i = 1; i <= a.length(); i++) {
-      for (int j = 1; j <= b.length(); j++) {
-        int cost = a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1;
-        d[i][j] = Math.min(Math.min(d[i - 1][j] + 1, d[i][j - 1] + 1), d[i - 1][j - 1] + cost);
-        if (i > 1
-            && j > 1
-            && a.charAt(i - 1) == b.charAt(j - 2)
-            && a.charAt(i - 2) == b.charAt(j - 1)) {
-          d[i][j] = Math.min(d[i][j], d[i - 2][j - 2] + 1);
+  /**
+   * Returns the optimal string alignment distance, or any number above the limit if it exceeds
+   * that. A run without errors gets here too, when it renders a task before its variables are
+   * included.
+   */
+  private static int distance(String one, String other, int limit) {
+    char[] a = one.toCharArray();
+    char[] b = other.toCharArray();
+    int[] older = new int[b.length + 1];
+    int[] last = new int[b.length + 1];
+    Arrays.setAll(last, j -> j);
+    for (int i = 1; i <= a.length; i++) {
+      int[] row = new int[b.length + 1];
+      row[0] = i;
+      int least = i;
+      for (int j = 1; j <= b.length; j++) {
+        int cost = a[i - 1] == b[j - 1] ? 0 : 1;
+        row[j] = Math.min(Math.min(last[j], row[j - 1]) + 1, last[j - 1] + cost);
+        if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1]) {
+          row[j] = Math.min(row[j], older[j - 2] + 1);
         }
+        least = Math.min(least, row[j]);
       }
+      if (least > limit) {
+        return least;
+      }
+      older = last;
+      last = row;
     }
-    return d[a.length()][b.length()];
+    return last[b.length];
   }
 }

@@ -39,6 +39,21 @@ final class ArgConversion {
   private static final Pattern WORDS =
       Pattern.compile("[^\\s,\"'{}()\\[\\]]+(,\\s*[^\\s,\"'{}()\\[\\]]+)+");
 
+  /** What needs no BigDecimal, whose initialization is slow. */
+  private static final Pattern DIGITS = Pattern.compile("\\d{1,18}");
+
+  private static final ClassValue<Method> FACTORIES =
+      new ClassValue<>() {
+        @Override
+        protected Method computeValue(Class<?> type) {
+          try {
+            return factory(type);
+          } catch (NoSuchMethodException e) {
+            throw unusable(type, e);
+          }
+        }
+      };
+
   private ArgConversion() {}
 
   static Object convert(Type type, Value value) {
@@ -143,7 +158,10 @@ final class ArgConversion {
       return number;
     }
     try {
-      return new BigDecimal(text(value).strip()).longValueExact();
+      String text = text(value).strip();
+      return DIGITS.matcher(text).matches()
+          ? Long.parseLong(text)
+          : new BigDecimal(text).longValueExact();
     } catch (ArithmeticException | NumberFormatException e) {
       throw mustBe(long.class, value, e);
     }
@@ -192,29 +210,38 @@ final class ArgConversion {
     throw new IllegalArgumentException("must be " + describe(type) + ", but was \"" + text + "\"");
   }
 
-  private static Object byFactory(Class<?> type, Value value) {
+  private static Method factory(Class<?> type) throws NoSuchMethodException {
+    Method factory;
     try {
-      Method factory;
-      Object argument;
-      try {
-        factory = type.getMethod("of", String.class);
-        argument = text(value);
-      } catch (NoSuchMethodException _) {
-        factory = type.getMethod("of", Value.class);
-        argument = value instanceof Value.Items ? value : scalar(value);
-      }
-      if (!Modifier.isStatic(factory.getModifiers())) {
-        throw new NoSuchMethodException("static of(String)");
-      }
-      factory.setAccessible(true);
-      return factory.invoke(null, argument);
+      factory = type.getMethod("of", String.class);
+    } catch (NoSuchMethodException _) {
+      factory = type.getMethod("of", Value.class);
+    }
+    if (!Modifier.isStatic(factory.getModifiers())) {
+      throw new NoSuchMethodException("static of(String)");
+    }
+    factory.setAccessible(true);
+    return factory;
+  }
+
+  private static IllegalStateException unusable(Class<?> type, Exception cause) {
+    return new IllegalStateException(
+        type + " cannot be an argument. This is a bug in plumb.", cause);
+  }
+
+  private static Object byFactory(Class<?> type, Value value) {
+    Method factory = FACTORIES.get(type);
+    try {
+      return factory.getParameterTypes()[0] == String.class
+          ? factory.invoke(null, text(value))
+          : factory.invoke(null, value instanceof Value.Items ? value : scalar(value));
     } catch (InvocationTargetException e) {
       if (e.getCause() instanceof IllegalArgumentException why) {
         throw why;
       }
       throw new IllegalStateException(e);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException(type + " cannot be an argument. This is a bug in plumb.", e);
+      throw unusable(type, e);
     }
   }
 

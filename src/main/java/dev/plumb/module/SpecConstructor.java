@@ -1,9 +1,9 @@
 package dev.plumb.module;
 
+import dev.plumb.value.RecordComponents;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a spec of the values of its components. */
@@ -16,7 +16,7 @@ interface SpecConstructor<S> {
     try {
       Constructor<S> constructor =
           spec.getDeclaredConstructor(
-              Stream.of(spec.getRecordComponents())
+              RecordComponents.of(spec).stream()
                   .map(RecordComponent::getType)
                   .toArray(Class<?>[]::new));
       constructor.setAccessible(true);

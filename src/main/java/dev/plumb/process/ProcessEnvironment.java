@@ -256,15 +256,27 @@ public record ProcessEnvironment(
 
   /** Describes this process to people on other machines. */
   public static String description() {
-    String machine;
-    try {
-      // The JVM would ask the name service.
-      machine = Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
-    } catch (IOException _) {
-      machine = "an unknown machine";
+    return Description.TEXT;
+  }
+
+  /** Determined once, when it is first used: each request that changes a host has it. */
+  private static final class Description {
+
+    private static final String TEXT =
+        System.getProperty("user.name")
+            + "@"
+            + machine()
+            + ", process "
+            + ProcessHandle.current().pid();
+
+    private static String machine() {
+      try {
+        // The JVM would ask the name service.
+        return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+      } catch (IOException _) {
+        return "an unknown machine";
+      }
     }
-    return "%s@%s, process %d"
-        .formatted(System.getProperty("user.name"), machine, ProcessHandle.current().pid());
   }
 
   /** The version in the manifest of the jar; classes that run without their jar have none. */

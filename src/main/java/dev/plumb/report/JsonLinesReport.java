@@ -20,6 +20,8 @@ import java.util.function.ToIntFunction;
 /** The events of a run, one JSON object per line, each written at once. */
 public final class JsonLinesReport implements EventSink {
 
+  private static final JsonFactory JSON = new JsonFactory();
+
   private final Writer out;
   private final String name;
   private final String version;
@@ -96,7 +98,7 @@ public final class JsonLinesReport implements EventSink {
   public void accept(Event event) {
     StringWriter line = new StringWriter();
     try {
-      try (JsonGenerator json = new JsonFactory().createGenerator(line)) {
+      try (JsonGenerator json = JSON.createGenerator(line)) {
         json.writeStartObject();
         json.writeStringField("time", ReportJson.time(clock.instant()));
         if (!write(event, json)) {

@@ -81,7 +81,7 @@ public final class Canonical {
 
   private static String record(Record structure) {
     List<String> texts = new ArrayList<>();
-    for (RecordComponent component : structure.getClass().getRecordComponents()) {
+    for (RecordComponent component : RecordComponents.of(structure.getClass())) {
       Object value = component(structure, component);
       if (!isLeftOut(component, value)) {
         // The name keeps added components apart, of which any may be left out.
@@ -106,7 +106,7 @@ public final class Canonical {
       case Boolean truth -> !truth;
       case Enum<?> choice -> choice.equals(choice.getDeclaringClass().getEnumConstants()[0]);
       case Record group ->
-          List.of(group.getClass().getRecordComponents()).stream()
+          RecordComponents.of(group.getClass()).stream()
               .allMatch(component -> isUnset(component(group, component)));
       default -> false;
     };
@@ -120,7 +120,7 @@ public final class Canonical {
   }
 
   private static void addParts(Record structure, SortedMap<String, String> parts) {
-    for (RecordComponent component : structure.getClass().getRecordComponents()) {
+    for (RecordComponent component : RecordComponents.of(structure.getClass())) {
       Object value = component(structure, component);
       if (isLeftOut(component, value)) {
         continue;

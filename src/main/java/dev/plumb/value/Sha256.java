@@ -36,9 +36,23 @@ public record Sha256(String hex) {
   /** Returns a new digest, for content in chunks. */
   public static MessageDigest digest() {
     try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every Java platform has SHA-256.", e);
+      return (MessageDigest) Prototype.UNUSED.clone();
+    } catch (CloneNotSupportedException _) {
+      return Prototype.create();
+    }
+  }
+
+  /** Copying a digest is faster than searching the providers for one. */
+  private static final class Prototype {
+
+    private static final MessageDigest UNUSED = create();
+
+    private static MessageDigest create() {
+      try {
+        return MessageDigest.getInstance("SHA-256");
+      } catch (NoSuchAlgorithmException e) {
+        throw new IllegalStateException("Every Java platform has SHA-256.", e);
+      }
     }
   }
 

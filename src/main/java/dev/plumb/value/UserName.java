@@ -1,13 +1,17 @@
 package dev.plumb.value;
 
+import java.util.regex.Pattern;
+
 /** The name of a user or a group on a host, or its number. */
 public record UserName(String value) {
+
+  /** Names that shadow's useradd accepts, plus upper case and a final $ (Samba), plus numbers. */
+  private static final Pattern VALID = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,31}\\$?");
 
   public static final UserName ROOT = new UserName("root");
 
   public UserName {
-    // Names that shadow's useradd accepts, plus upper case and a final $ (Samba), plus numbers.
-    if (!value.matches("[A-Za-z0-9_][A-Za-z0-9_.-]{0,31}\\$?")) {
+    if (!VALID.matcher(value).matches()) {
       throw new IllegalArgumentException(
           "must be a user or group name such as \"etcd\", but was \"" + value + "\"");
     }

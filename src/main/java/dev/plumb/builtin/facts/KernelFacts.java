@@ -2,7 +2,6 @@ package dev.plumb.builtin.facts;
 
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Value;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,7 +49,7 @@ final class KernelFacts {
   }
 
   private static Value decimal(String text) {
-    return new Value.Num(new BigDecimal(text), Place.NONE);
+    return new Value.Num(Double.valueOf(text), Place.NONE);
   }
 
   /** Of a repeated parameter, cmdline has the last value and proc_cmdline has all. */

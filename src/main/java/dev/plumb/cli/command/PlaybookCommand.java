@@ -268,7 +268,6 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
         return status;
       }
     }
-    Wiring.prepareConnections(); // startup: head-start
     ModuleRegistry modules = RunModules.registry(options.playbooks(), hosts.project(), environment);
     if (options.listing().isPresent()) {
       list(

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -32,19 +33,25 @@ record AppliedTask(SortedMap<String, String> declared, SortedMap<String, String>
   /** What stands for any version of a package, which is only known afterwards. */
   private static final List<String> ANY_VALUE = List.of(digest("installed"), digest("present"));
 
-  private static final String UNSET = digest(Canonical.text(Optional.empty()));
+  private static final String UNSET_TEXT = Canonical.text(Optional.empty());
+  private static final String UNSET = digest(UNSET_TEXT);
+  private static final Pattern WORD = Pattern.compile("\\w+");
 
-  static AppliedTask of(ModuleCall<?, ?> call, List<Change> changes) {
+  /**
+   * @param parts the {@link Canonical#parts} of the task's spec
+   */
+  static AppliedTask of(Map<String, String> parts, List<Change> changes) {
     SortedMap<String, String> declared = new TreeMap<>();
-    Canonical.parts(call.spec()).forEach((name, text) -> declared.put(name, digest(text)));
+    // A task leaves most arguments out.
+    parts.forEach(
+        (name, text) -> declared.put(name, text.equals(UNSET_TEXT) ? UNSET : digest(text)));
     SortedMap<String, String> made = new TreeMap<>();
     changes.forEach(change -> made.put(word(change.property()), digest(change.after())));
     return new AppliedTask(declared, made);
   }
 
   /** Identifies a task, wherever it is in the playbook. */
-  static String key(ModuleCall<?, ?> call) {
-    Map<String, String> parts = Canonical.parts(call.spec());
+  static String key(ModuleCall<?, ?> call, Map<String, String> parts) {
     return digest(
         call.instance().task().location().role().map(Role::name).orElse("")
             + "\n"
@@ -150,7 +157,7 @@ record AppliedTask(SortedMap<String, String> declared, SortedMap<String, String>
 
   /** The name of a property may contain a path, and any character. */
   private static String word(String property) {
-    return property.matches("\\w+") ? property : digest(property);
+    return WORD.matcher(property).matches() ? property : digest(property);
   }
 
   private static String digest(String text) {

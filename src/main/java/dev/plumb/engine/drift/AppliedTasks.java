@@ -16,6 +16,7 @@ import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.HostName;
 import java.util.Collections;
 import java.util.HashMap;
@@ -87,10 +88,11 @@ public final class AppliedTasks {
     if (notesAll.isPresent()
         && call.hasQuestions()
         && (!changes.isEmpty() || notesAll.get().test(host))) {
+      Map<String, String> parts = Canonical.parts(call.spec());
       notes
           .computeIfAbsent(
               new NotesOwner(session, call.runAs()), _ -> new ConcurrentLinkedQueue<>())
-          .add(AppliedTask.of(call, changes).line(AppliedTask.key(call)));
+          .add(AppliedTask.of(parts, changes).line(AppliedTask.key(call, parts)));
     }
   }
 
@@ -115,9 +117,10 @@ public final class AppliedTasks {
     Optional<Map<String, String>> noted =
         known.computeIfAbsent(new NotesOwner(session, call.runAs()), owner -> read(owner, warn));
     if (noted.isPresent()) {
-      String key = AppliedTask.key(call);
+      Map<String, String> parts = Canonical.parts(call.spec());
+      String key = AppliedTask.key(call, parts);
       AppliedTask last = AppliedTask.read(noted.get().getOrDefault(key, "")).get(key);
-      AppliedTask now = AppliedTask.of(call, List.of());
+      AppliedTask now = AppliedTask.of(parts, List.of());
       changes.forEach(
           change -> origins.put(change, last == null ? Origin.PENDING : last.origin(change, now)));
     }

@@ -10,6 +10,7 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.FileSource;
+import dev.plumb.value.RecordComponents;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.lang.reflect.RecordComponent;
@@ -93,7 +94,7 @@ final class GuessedFootprint {
       case Collection<?> list -> list.forEach(inner -> add(names, inner));
       case RemotePath _, FileSource _, Value _ -> arguments.add(new SetArgument(names, value));
       case Record structure -> {
-        for (RecordComponent component : structure.getClass().getRecordComponents()) {
+        for (RecordComponent component : RecordComponents.of(structure.getClass())) {
           List<String> inner = new ArrayList<>(names);
           inner.add(component.getName());
           add(inner, Canonical.component(structure, component));

@@ -6,10 +6,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The names and parameters of a family of functions. */
 public final class Signatures {
+
+  private static final Pattern BLANKS = Pattern.compile("\\s+");
 
   private record Declared(String name, List<String> parameters) {}
 
@@ -26,7 +29,7 @@ public final class Signatures {
       String parameters = entry.substring(open + 1);
       Declared declared =
           new Declared(
-              names[0], parameters.isEmpty() ? List.of() : List.of(parameters.split("\\s+")));
+              names[0], parameters.isEmpty() ? List.of() : List.of(BLANKS.split(parameters)));
       for (String name : names) {
         byName.put(name, declared);
       }

@@ -1,7 +1,6 @@
 package dev.plumb.jinja.syntax;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -166,7 +165,7 @@ public final class TemplateLexer {
     String block = options.start("block");
     // The longest delimiter wins.
     List<String> starts = new ArrayList<>(List.of(variable, block, options.start("comment")));
-    starts.sort(Comparator.comparingInt(start -> -start.length()));
+    starts.sort((one, other) -> other.length() - one.length());
     Optional<Matcher> comment = line("comment", "(?:(?<![^\n])|(?<=\\S))[ \t]*", "");
     Optional<Matcher> statement = line("statement", "(?<![^\n])[ \t]*", "\\s*(?:\n|\\z)");
     for (int open = at; open < template.length(); open = Math.max(open + 1, at)) {

@@ -5,7 +5,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -27,7 +26,7 @@ final class PathPattern {
     }
     return found.stream()
         .filter(Files::isRegularFile)
-        .sorted(Comparator.comparing(Path::toString))
+        .sorted((one, other) -> one.toString().compareTo(other.toString()))
         .toList();
   }
 

@@ -2,6 +2,7 @@ package dev.plumb.transport.shell;
 
 import dev.plumb.remote.Command;
 import dev.plumb.value.Bytes;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -106,10 +107,11 @@ final class Subshell {
   }
 
   private static boolean holdsNul(Command command, List<String> words) {
-    return words.stream().anyMatch(word -> word.indexOf('\0') >= 0)
-        || command.folder().stream().anyMatch(folder -> folder.indexOf('\0') >= 0)
-        || command.environment().entrySet().stream()
-            .anyMatch(e -> e.getKey().indexOf('\0') >= 0 || e.getValue().indexOf('\0') >= 0);
+    List<String> texts = new ArrayList<>(words);
+    command.folder().ifPresent(texts::add);
+    texts.addAll(command.environment().keySet());
+    texts.addAll(command.environment().values());
+    return texts.stream().anyMatch(text -> text.indexOf('\0') >= 0);
   }
 
   private static boolean isIdentifier(String name) {

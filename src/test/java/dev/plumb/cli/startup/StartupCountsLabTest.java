@@ -104,11 +104,16 @@ class StartupCountsLabTest {
     assertThat(before.size()).isLessThanOrEqualTo(allowed(BEFORE_THE_CONNECTION));
   }
 
-  /** Each costs 25 ms or more: a table of large numbers, and a search of all jars. */
   @Test
   void initializesNoExpensiveSubsystem() throws Exception {
+    assertNoExpensiveSubsystem();
+  }
+
+  /** Each costs 25 ms or more: a table of large numbers, and a search of all jars. */
+  private void assertNoExpensiveSubsystem(String... options) throws Exception {
     Path initialized = folder.resolve("initialized");
-    apply("-Xlog:class+init:file=" + initialized);
+
+    apply("-Xlog:class+init:file=" + initialized, options);
 
     assertThat(Files.readAllLines(initialized))
         .filteredOn(line -> line.contains(" Initializing '"))
@@ -141,5 +146,6 @@ class StartupCountsLabTest {
     assertThat(apply("-XX:AOTMode=on", "--ansible"))
         .contains("dev.plumb.jinja.Interpreter " + FROM_THE_CACHE)
         .noneMatch(line -> line.startsWith("freemarker.core.Environment "));
+    assertNoExpensiveSubsystem("--ansible");
   }
 }

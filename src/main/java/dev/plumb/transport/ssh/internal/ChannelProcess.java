@@ -1,6 +1,7 @@
 package dev.plumb.transport.ssh.internal;
 
 import dev.plumb.transport.RemoteProcess;
+import dev.plumb.transport.WaitingThread;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -32,15 +33,14 @@ public record ChannelProcess(Session session, Session.Command command) implement
   @Override
   public void close() {
     // Closing waits for the host's answer.
-    Thread.ofPlatform()
-        .daemon()
-        .start(
-            () -> {
-              try {
-                session.close();
-              } catch (IOException _) {
-                // Gone already.
-              }
-            });
+    WaitingThread.start(
+        "plumb-close",
+        () -> {
+          try {
+            session.close();
+          } catch (IOException _) {
+            // Gone already.
+          }
+        });
   }
 }

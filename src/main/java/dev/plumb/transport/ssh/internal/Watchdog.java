@@ -1,5 +1,6 @@
 package dev.plumb.transport.ssh.internal;
 
+import dev.plumb.transport.WaitingThread;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
@@ -24,7 +25,7 @@ public final class Watchdog {
   }
 
   public void start(long millis) {
-    Thread.ofPlatform().daemon().name("plumb-guard").start(() -> watch(millis));
+    WaitingThread.start("plumb-guard", () -> watch(millis));
   }
 
   private void watch(long millis) {

@@ -24,6 +24,9 @@
   ansible.builtin.fail:
     msg: Not supported
   when: ansible_os_family == 'Windows' or not app_options.enabled | bool
+- name: A module of another system
+  pkgng: {name: app}
+  when: ansible_os_family == 'FreeBSD'
 - ansible.builtin.import_tasks: files.yml
 - ansible.builtin.include_tasks: system.yml
   when: app_users | length > 0

@@ -5,6 +5,12 @@
   changed_when: false
   failed_when: who.rc not in [0, 1]
   check_mode: false
+- name: What a program reports
+  ansible.builtin.command: "{{ app_program }} --version"
+  register: reported
+  changed_when: false
+  until: reported is succeeded
+  ignore_errors: true
 - name: Show it
   ansible.builtin.debug: {msg: "{{ who.stdout_lines | first }}"}
   when: [who is succeeded, who is not changed, passwords.stat.exists, who.stdout is search('.')]
@@ -26,4 +32,4 @@
   register: installed
   until: installed is succeeded
 - name: Packages of Debian
-  ansible.builtin.apt: {name: "{{ app_packages }}"}
+  ansible.builtin.apt: {name: "{{ app_packages }}", update_cache: true, cache_valid_time: 86400}

@@ -1,1 +1,2 @@
 app_packages: [coreutils]
+app_program: id
