@@ -1,5 +1,6 @@
 package dev.plumb.engine.vars;
 
+import java.util.Collections;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.playbook.Play;
@@ -65,7 +66,7 @@ public final class ConnectionVars {
 
   /** Returns whether variables with these names need another connection. */
   public static boolean leadElsewhere(Set<String> names) {
-    return names.stream().anyMatch(ROUTE::contains);
+    return !Collections.disjoint(ROUTE, names);
   }
 
   /** Returns whether a task needs another connection than the others of its host. */
