@@ -637,7 +637,8 @@ class ArchitectureTest {
   static final ArchRule onlyClassesThatFewRunsLoadNameBouncyCastle =
       noClasses()
           .that()
-          .haveNameNotMatching(".*\\.(CertificateFields|PublicKeyInfo|Sntrup|KeyWrap|Bcrypt)([$]+Lambdas)?")
+          .haveNameNotMatching(
+              ".*\\.(CertificateFields|PublicKeyInfo|Sntrup|KeyWrap|Bcrypt)([$]+Lambdas)?")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.bouncycastle..");

@@ -1,6 +1,5 @@
 package dev.plumb.engine.vars;
 
-import java.util.Collections;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.playbook.Play;
@@ -17,6 +16,7 @@ import dev.plumb.value.Secret;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
