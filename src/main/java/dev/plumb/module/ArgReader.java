@@ -238,7 +238,10 @@ public final class ArgReader<S extends Record> {
     return implied.map().isEmpty() ? entries : implied.overriddenBy(entries);
   }
 
-  /** Ansible content may pass an argument that plumb does not have, as long as it has no value. */
+  /**
+   * Ansible content may name an argument twice, and pass one that plumb does not have as long as it
+   * has no value.
+   */
   private Value.Entries withoutOmitted(Value.Entries entries, ArgContext context) {
     if (entries.place().language() != Language.JINJA2 || args.stream().anyMatch(Argument::rest)) {
       return entries;
@@ -250,6 +253,7 @@ public final class ArgReader<S extends Record> {
             arg ->
                 names.get(arg.getKey()) == null
                     && context.render(arg.getValue()) instanceof Value.Null);
+    names.removeRepeated(given, context);
     return new Value.Entries(given, entries.keyPlaces(), false, entries.place());
   }
 

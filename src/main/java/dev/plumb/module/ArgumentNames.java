@@ -3,6 +3,7 @@ package dev.plumb.module;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.DidYouMean;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Value;
 import java.util.HashSet;
@@ -60,7 +61,7 @@ final class ArgumentNames {
                     meant.map(DidYouMean::suggestion).orElse("")));
       } else if (arg != null) {
         String first = seen.putIfAbsent(arg.name(), key);
-        if (first != null) {
+        if (first != null && entries.place().language() != Language.JINJA2) {
           problems.addError(
               "Argument given twice",
               entries.keyPlace(key),
@@ -72,6 +73,30 @@ final class ArgumentNames {
     for (Argument arg : args) {
       if (arg.required() && find(arg, entries).isEmpty() && !misspelled.contains(arg)) {
         problems.add(missing(arg, place));
+      }
+    }
+  }
+
+  /**
+   * Keeps one name of each argument that a task of Ansible content names twice: as in Ansible, the
+   * last alias that is not omitted.
+   */
+  void removeRepeated(Map<String, Value> given, ArgContext context) {
+    for (Argument arg : args) {
+      String kept = null;
+      for (String name : arg.names()) {
+        Value value = given.get(name);
+        if (value == null) {
+          continue;
+        }
+        if (kept == null) {
+          kept = name;
+        } else if (context.render(value) instanceof Value.Null) {
+          given.remove(name);
+        } else {
+          given.remove(kept);
+          kept = name;
+        }
       }
     }
   }

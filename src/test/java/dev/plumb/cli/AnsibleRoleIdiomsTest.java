@@ -111,4 +111,19 @@ class AnsibleRoleIdiomsTest {
     exits(
         2, "check", playbook + "    - {file: {path: DIR/b, state: touch}, when: a.stat.exists}\n");
   }
+
+  @Test
+  void takesTheAliasOfAnArgumentUnlessItIsOmitted() {
+    exits(
+        0,
+        "apply",
+        """
+        - hosts: all
+          tasks:
+            - file: {path: "{{ omit }}", dest: DIR/a, state: touch}
+            - file: {path: DIR/b, dest: "{{ other | default(omit) }}", state: touch}
+            - file: dest=DIR/c path=DIR/d state=touch
+            - assert: {that: "['DIR/a', 'DIR/b', 'DIR/c', 'DIR/d'] | select('exists') | map('basename') | join == 'abc'"}
+        """);
+  }
 }

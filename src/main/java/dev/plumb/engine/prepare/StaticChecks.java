@@ -123,7 +123,7 @@ public final class StaticChecks {
     for (Diagnostic problem : problems.all()) {
       String context = "in task \"" + task.name() + "\"";
       Diagnostic located =
-          problem.context().isEmpty()
+          problem.context().isEmpty() || problem.context().startsWith(context)
               ? problem.withContext(context)
               : new Diagnostic(
                   problem.severity(),

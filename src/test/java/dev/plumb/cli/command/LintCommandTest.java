@@ -393,4 +393,13 @@ class LintCommandTest {
 
     assertThat(lint("--ansible", "--strict")).as(this::told).isZero();
   }
+
+  @Test
+  void namesTheTaskOfAnUnknownModuleOnce() throws IOException {
+    write("site.yml", "- hosts: all\n  tasks: [{name: a, no_such: {}}]\n");
+
+    lint("--ansible");
+
+    assertThat(told()).containsOnlyOnce("in task");
+  }
 }
