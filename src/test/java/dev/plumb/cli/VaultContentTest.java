@@ -104,6 +104,29 @@ class VaultContentTest {
   }
 
   @Test
+  void createsTheDirectoriesOfANewFile() throws IOException {
+    byte[] editor = SavedForm.CLEAN.of("#!/bin/sh\nprintf a >>\"$1\"\n");
+    project.variables.put("EDITOR", project.program("editor", editor));
+
+    assertThat(vault("create", "group_vars/all/vault.yml")).isZero();
+    assertThat(vault("edit", "group_vars/all/vault.yml")).isZero();
+
+    assertThat(vault("view", "group_vars/all/vault.yml")).isZero();
+    assertThat(project.printed()).containsExactly('a', 'a');
+  }
+
+  @Test
+  void startsNoEditorIfItCannotCreateTheDirectory() {
+    project.write("group_vars", "a file");
+    project.variables.put("EDITOR", "touch " + project.path("started"));
+
+    assertThat(vault("create", "group_vars/all/vault.yml")).isEqualTo(5);
+
+    assertThat(project.output()).contains("cannot be created or is not writable.");
+    assertThat(project.file("started")).doesNotExist();
+  }
+
+  @Test
   void changesNoFileIfOneOfThemFails() {
     String first = encrypted("a");
     project.write("first", first);

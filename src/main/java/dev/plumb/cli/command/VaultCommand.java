@@ -227,12 +227,21 @@ public final class VaultCommand implements Subcommand<VaultCommand.Options> {
     }
     // Before the editor, so that a failure does not discard what the user typed.
     VaultPassword password = encryptionPassword(options);
-    if (!Files.isWritable(file.toAbsolutePath().resolveSibling(""))) {
+    if (!ensureWritableDirectory(file.toAbsolutePath().resolveSibling(""))) {
       throw new BadInputException(
-          "File not written", "The directory of \"" + name + "\" is missing or not writable.");
+          "File not written",
+          "The directory of \"" + name + "\" cannot be created or is not writable.");
     }
     PrivateFiles.edit(Bytes.EMPTY, file, environment.variables())
         .ifPresent(content -> PrivateFiles.write(file, Vault.encrypt(content, password)));
+  }
+
+  private static boolean ensureWritableDirectory(Path directory) {
+    try {
+      return Files.isWritable(Files.createDirectories(directory));
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   private static Vault.Decrypted decrypt(Vault vault, Path file, String name) {
