@@ -233,7 +233,7 @@ final class JinjaVariables {
               .get(name)
               .or(() -> rendering.scope().complete(entries, path, Optional.of(name)).get(name));
       if (found.isEmpty() && entries.open()) {
-        throw new UnknownValueException("\"" + path + "." + name + "\" is known after apply");
+        throw new UnknownValueException("\"" + path + "." + name + "\" depends on an earlier task");
       }
       return found;
     }
@@ -251,7 +251,7 @@ final class JinjaVariables {
     @Override
     public Collection<?> keys() {
       if (entries.open()) {
-        throw new UnknownValueException("what \"" + path + "\" holds is known after apply");
+        throw new UnknownValueException("\"" + path + "\" depends on an earlier task");
       }
       Value.Entries all = rendering.scope().complete(entries, path, Optional.empty());
       return all.map().keySet().stream().map(name -> PyValues.key(all, name)).toList();

@@ -85,7 +85,7 @@ final class Models {
         return rendering.model(found, path + "." + key);
       }
       if (value.open()) {
-        throw new UnknownValueException("\"" + path + "." + key + "\" is known after apply");
+        throw new UnknownValueException("\"" + path + "." + key + "\" depends on an earlier task");
       }
       boolean isResult = value.map().containsKey("changed");
       return isResult && key.equals("skipped") && rendering.assumesNotSkipped()
@@ -147,7 +147,7 @@ final class Models {
     /** Returns all entries, which are unknown for an open mapping. */
     private Map<String, Value> entries() {
       if (value.open()) {
-        throw new UnknownValueException("what \"" + path + "\" holds is known after apply");
+        throw new UnknownValueException("\"" + path + "\" depends on an earlier task");
       }
       return rendering.scope().complete(value, path, Optional.empty()).map();
     }

@@ -212,6 +212,20 @@ class EverydayPlaybooksTest {
   }
 
   @Test
+  void explainsWhyTheResultOfACommandIsUnknown() throws IOException {
+    String playbook =
+        """
+        - hosts: a
+          tasks:
+            - {command: "true", register: c}
+            - debug: {var: c.rc}
+        """;
+
+    assertThat(plumb("check", playbook))
+        .contains("known after apply: \"c.rc\" depends on an earlier task\n");
+  }
+
+  @Test
   void runsTasksOnTheControlMachine() throws IOException {
     write(
         "hosts.yml",
