@@ -70,6 +70,23 @@ class DocumentedCommandsTest {
     assertThat(run).as(LIST.toString()).containsExactlyInAnyOrderElementsOf(documented);
   }
 
+  @Test
+  void areLeftOnlyToScriptsAndTestsThatExist() throws IOException {
+    Set<String> tests;
+    try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
+      tests = files.map(file -> file.getFileName().toString()).collect(Collectors.toSet());
+    }
+
+    assertThat(
+            Files.readAllLines(LIST).stream()
+                .map(line -> line.split(" => "))
+                .filter(columns -> columns.length == 2)
+                .map(columns -> columns[1]))
+        .isNotEmpty()
+        .allMatch(
+            runner -> tests.contains(runner + ".java") || Files.isExecutable(Path.of(runner)));
+  }
+
   private static List<Path> pages() throws IOException {
     try (Stream<Path> docs = Files.walk(Path.of("docs"))) {
       return Stream.concat(
