@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.value.RecordComponents;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.lang.reflect.RecordComponent;
@@ -24,17 +25,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ArgReader<S extends Record> {
 
-  /** Asked for each argument on each host, and reflection parses the annotations each time. */
+  /** Asked for each argument on each host. */
   private static final ClassValue<Boolean> IS_GROUP =
       new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
           return type.isRecord()
-              && Stream.of(type.getRecordComponents())
+              && RecordComponents.of(type).stream()
                   .allMatch(
                       component ->
                           component.isAnnotationPresent(Arg.class)
                               || component.getType() == Language.class);
+        }
+      };
+
+  private static final ClassValue<ArgReader<?>> OF_MAPPINGS =
+      new ClassValue<>() {
+        @Override
+        protected ArgReader<?> computeValue(Class<?> type) {
+          return new ArgReader<>(type.asSubclass(Record.class), owner(type));
         }
       };
 
@@ -43,6 +52,7 @@ public final class ArgReader<S extends Record> {
   private final List<Part> parts;
   private final List<Argument> args;
   private final ArgumentNames names;
+  private final boolean takesRest;
 
   /** What a component of the record is read from. */
   private sealed interface Part {
@@ -87,7 +97,7 @@ public final class ArgReader<S extends Record> {
   ArgReader(Class<S> spec, String owner) {
     this(
         owner,
-        Stream.of(spec.getRecordComponents()).map(component -> part(component, owner)).toList(),
+        RecordComponents.of(spec).stream().map(component -> part(component, owner)).toList(),
         SpecConstructor.of(spec));
   }
 
@@ -116,6 +126,7 @@ public final class ArgReader<S extends Record> {
     this.parts = parts;
     this.constructor = constructor;
     this.args = parts.stream().flatMap(part -> part.args().stream()).toList();
+    this.takesRest = args.stream().anyMatch(Argument::rest);
     this.names = new ArgumentNames(owner, args);
   }
 
@@ -135,8 +146,7 @@ public final class ArgReader<S extends Record> {
 
   /** Reads a mapping that is the value of an argument. */
   static Record group(Class<?> type, Value value, ArgContext context) {
-    return new ArgReader<>(type.asSubclass(Record.class), owner(type))
-        .read(value, value.place(), context);
+    return OF_MAPPINGS.get(type).read(value, value.place(), context);
   }
 
   /** The last word of its name: {@code build} for ImageBuild. */
@@ -243,7 +253,7 @@ public final class ArgReader<S extends Record> {
    * has no value.
    */
   private Value.Entries withoutOmitted(Value.Entries entries, ArgContext context) {
-    if (entries.place().language() != Language.JINJA2 || args.stream().anyMatch(Argument::rest)) {
+    if (entries.place().language() != Language.JINJA2 || takesRest) {
       return entries;
     }
     Map<String, Value> given = new LinkedHashMap<>(entries.map());
@@ -259,7 +269,7 @@ public final class ArgReader<S extends Record> {
 
   /** Renders the names of variables to set, which may contain templates. */
   private Value.Entries renderNames(Value.Entries entries, ArgContext context) {
-    if (args.stream().noneMatch(Argument::rest)
+    if (!takesRest
         || entries.map().keySet().stream()
             .noneMatch(name -> entries.keyPlace(name).language().hasInterpolation(name))) {
       return entries;
@@ -377,6 +387,9 @@ public final class ArgReader<S extends Record> {
    * that are left out have their default values.
    */
   private boolean isAnySet(String conditions, Value.Entries entries, ArgContext context) {
+    if (conditions.isEmpty()) {
+      return false;
+    }
     for (String name : conditions.split(" ")) {
       Argument arg = names.get(name.replace("!", "").split("=")[0]);
       if (arg == null) {

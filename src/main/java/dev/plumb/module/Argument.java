@@ -14,6 +14,7 @@ import dev.plumb.value.FileSource;
 import dev.plumb.value.FileTree;
 import dev.plumb.value.LocalDestination;
 import dev.plumb.value.ModeChange;
+import dev.plumb.value.RecordComponents;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
@@ -63,6 +64,8 @@ public final class Argument {
   private final String asStoredWhen;
   private final String relativeTo;
   private final String defaultFrom;
+  private final String ansibleDefault;
+  private final Arg.Source from;
   private final boolean hostPath;
   private final boolean fromVariable;
 
@@ -88,6 +91,8 @@ public final class Argument {
     this.names = Stream.concat(Stream.of(name), Stream.of(arg.aliases())).toList();
     this.defaultValue = defaultValue;
     this.rest = arg.rest();
+    this.ansibleDefault = arg.ansibleDefault();
+    this.from = arg.from();
     this.onHostWhen = arg.onHostWhen();
     this.defaultFrom = arg.ansibleDefaultFrom();
     this.relativeTo = arg.ansibleRelativeTo();
@@ -103,8 +108,8 @@ public final class Argument {
   private static boolean isHostPath(Class<?> type) {
     return type == RemotePath.class
         || (type.isRecord()
-            && type.getRecordComponents().length > 0
-            && type.getRecordComponents()[0].getType() == RemotePath.class
+            && !RecordComponents.of(type).isEmpty()
+            && RecordComponents.of(type).getFirst().getType() == RemotePath.class
             && !ArgReader.isGroup(type));
   }
 
@@ -216,7 +221,7 @@ public final class Argument {
 
   /** The argument that makes this one mean a path on the host, or the empty string. */
   Arg.Source from() {
-    return arg.from();
+    return from;
   }
 
   String onHostWhen() {
@@ -240,8 +245,8 @@ public final class Argument {
     if (fromVariable) {
       return context.variable(name).filter(value -> !(value instanceof Value.Null));
     }
-    return task.language() == Language.JINJA2 && !arg.ansibleDefault().isEmpty()
-        ? Optional.of(Value.text(arg.ansibleDefault()))
+    return task.language() == Language.JINJA2 && !ansibleDefault.isEmpty()
+        ? Optional.of(Value.text(ansibleDefault))
         : Optional.empty();
   }
 
@@ -312,13 +317,13 @@ public final class Argument {
     }
     if (unwrapped() == FileSource.class) {
       String named = text(value);
-      if (arg.from() == Arg.Source.PROGRAM) {
+      if (from == Arg.Source.PROGRAM) {
         Content program = context.program(program(named), raw.place());
         return asDeclared(List.of(new FileSource.Upload(named, program, new FileMode(0755))));
       }
       return asDeclared(
           List.of(
-              arg.from() == Arg.Source.TEMPLATE
+              from == Arg.Source.TEMPLATE
                   ? FileSource.upload(
                       named, content(named, raw, context), context.templateMode(named, raw.place()))
                   : context.source(named, raw.place())));
@@ -338,14 +343,14 @@ public final class Argument {
     if (unwrapped() == FileTree.class) {
       return asDeclared(List.of(context.folder(text(value), arg.ignoreFile(), raw.place())));
     }
-    if (unwrapped() == Content.class && arg.from() != Arg.Source.TEXT) {
+    if (unwrapped() == Content.class && from != Arg.Source.TEXT) {
       return asDeclared(List.of(content(text(value), raw, context)));
     }
     if (!choices.isEmpty() && !choices.contains(text(value))) {
       throw new IllegalArgumentException(
           "must be " + typeDescription() + ", but was \"" + text(value) + "\"");
     }
-    if (arg.from() == Arg.Source.HOST_PATH) {
+    if (from == Arg.Source.HOST_PATH) {
       return convert(type, HostPaths.withHome(value, context));
     }
     boolean isPath = hostPath && !List.of(arg.keywords()).contains(value.toString());
@@ -414,7 +419,7 @@ public final class Argument {
             && !text.text().equals("\r\n")
             && text.text().indexOf('\n') == text.text().length() - 1
             && unwrapped() != Value.class
-            && (unwrapped() != Content.class || arg.from() != Arg.Source.TEXT)
+            && (unwrapped() != Content.class || from != Arg.Source.TEXT)
         ? new Value.Text(
             text.text().substring(0, text.text().length() - 1), text.template(), text.place())
         : value;
@@ -458,7 +463,7 @@ public final class Argument {
   }
 
   private Content content(String named, Value raw, ArgContext context) {
-    return arg.from() == Arg.Source.TEMPLATE
+    return from == Arg.Source.TEMPLATE
         ? context.template(named, raw.place())
         : context.file(named, raw.place());
   }
