@@ -241,6 +241,16 @@ class AnsibleResultsTest {
   }
 
   @Test
+  void takesTheAddressOfTheDelegateForTheImplicitLocalhost() {
+    String site =
+        "- {hosts: localhost, tasks: [{assert: {that: ansible_host == 'db'}, delegate_to: db}]}";
+
+    assertThat(project.plumb("apply", "--ansible", "-i", "db,", project.write("site.yml", site)))
+        .as(project::output)
+        .isZero();
+  }
+
+  @Test
   void needsNoConnectionToNotifyFromATaskThatOnlyReads() {
     String play =
         """

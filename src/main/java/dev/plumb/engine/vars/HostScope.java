@@ -216,7 +216,7 @@ public final class HostScope implements Scope {
         .or(() -> pick(run.roleVars(play).map(), name))
         .or(() -> pick(play.vars().map(), name))
         .or(() -> fact(name))
-        .or(() -> inventory(name))
+        .or(() -> inventory(name).filter(value -> !yieldsToDelegate(name, value)))
         .or(() -> role.flatMap(r -> r.find(Role::defaults, name)))
         .or(() -> task.flatMap(t -> pick(t.inherited().connection().map(), name)))
         .or(() -> pick(run.roleDefaults(play).map(), name))
@@ -235,6 +235,14 @@ public final class HostScope implements Scope {
       return address(delegate.get());
     }
     return lookup("ansible_ssh_host").orElseGet(() -> Value.text(host.host().value()));
+  }
+
+  /** The implicit localhost has an address that nobody has set, unlike in Ansible. */
+  private boolean yieldsToDelegate(String name, Value value) {
+    return delegate.isPresent()
+        && name.equals("ansible_host")
+        && value.equals(Value.text(LOCALHOST))
+        && !run.inventory().hosts().contains(host.host());
   }
 
   private Value address(HostName other) {
