@@ -1,7 +1,6 @@
 package dev.plumb.engine.handler;
 
 import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.playbook.Task;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.RunAs;
@@ -37,7 +36,7 @@ public final class HandlerMarkers {
    * has none, so a task such as {@code debug} can notify handlers without a connection.
    */
   static Optional<RunAs> owner(ModuleCall<?, ?> call) {
-    return call.module() instanceof ReadOnlyModule && call.instance().task().isAnsible()
+    return call.hasReadOnlyModule() && call.instance().task().isAnsible()
         ? Optional.empty()
         : Optional.of(call.runAs());
   }

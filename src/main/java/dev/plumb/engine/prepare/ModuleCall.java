@@ -8,6 +8,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PlayAction;
 import dev.plumb.module.PlumbModule;
+import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.module.TaskModule;
 import dev.plumb.playbook.Task;
 import dev.plumb.remote.Command;
@@ -203,5 +204,10 @@ public record ModuleCall<S extends Record, T>(
         && !task.declaredReadOnly()
         && task.changedWhen().isPresent()
         && module.onlyReads(spec);
+  }
+
+  /** Returns whether its module never changes a host. */
+  public boolean hasReadOnlyModule() {
+    return module() instanceof ReadOnlyModule;
   }
 }
