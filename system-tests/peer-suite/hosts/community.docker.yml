@@ -61,7 +61,7 @@ variables:
   docker_test_image_hello_world_base: localhost:5000/peer
   docker_test_image_registry_nginx: localhost:5000/peer:nginx
   docker_test_image_simple_1: localhost:5000/simple:tag
-  cryptography_version: "43.0.0"
+  cryptography_version: {stdout: "43.0.0"}
   registry_address: localhost:5000
   registry_frontend_address: localhost:5001
   registry_frontend2_address: localhost:5002

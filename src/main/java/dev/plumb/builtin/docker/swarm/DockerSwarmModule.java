@@ -165,7 +165,7 @@ public final class DockerSwarmModule implements ClusterModule<SwarmSpec, SwarmSt
       SwarmView view, HostName manager, SwarmSettings settings) {
     Member member = view.member(manager);
     JsonView found = member.swarm().inspection();
-    List<Change> changes = settings.differences(found.object("Spec"));
+    List<Change> changes = settings.differences(found);
     if (changes.isEmpty()) {
       return new ClusterPlan.InSync<>();
     }
@@ -175,8 +175,10 @@ public final class DockerSwarmModule implements ClusterModule<SwarmSpec, SwarmSt
               "The swarm's \"election_tick\" must be greater than its \"heartbeat_tick\". Set both.")
           .orElseThrow();
     }
-    if (found.isTrue("RootRotationInProgress")
-        && changes.stream().anyMatch(change -> change.property().equals("ca_force_rotate"))) {
+    boolean rotates =
+        changes.stream()
+            .anyMatch(change -> change.property().matches("ca_force_rotate|signing_ca_cert"));
+    if (rotates && found.isTrue("RootRotationInProgress")) {
       return new ClusterPlan.Waiting<>(
           manager,
           SwarmSteps.awaitRotation(),
@@ -189,8 +191,13 @@ public final class DockerSwarmModule implements ClusterModule<SwarmSpec, SwarmSt
         SwarmSteps.update(view.spec(manager), found.object("Version").number("Index"), desired);
     Map<HostName, SwarmState> expected = new TreeMap<>(view.states());
     expected.put(manager, member.with(member.swarm().withSettings(desired)));
+    // The end of a rotation would invalidate the next update. It needs all nodes.
+    boolean waits =
+        rotates && member.nodes().stream().allMatch(node -> node.status().equals("ready"));
     return new ClusterPlan.Needed<>(
-        Change.withSteps(changes, List.of(update)).stream()
+        Change.withSteps(
+                changes, waits ? List.of(update, SwarmSteps.awaitRotation()) : List.of(update))
+            .stream()
             .map(change -> new HostChange(manager, change))
             .toList(),
         expected);

@@ -3,6 +3,7 @@ package dev.plumb.builtin.docker.swarm;
 import dev.plumb.change.Change;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.module.Arg;
+import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,13 +37,22 @@ record SwarmSettings(
     @Arg(
             doc = "A counter. Another value makes the swarm replace its CA and its join tokens.",
             example = "1")
-        Optional<Integer> caForceRotate) {
+        Optional<Integer> caForceRotate,
+    @Arg(
+            doc = "The certificate of the swarm's CA, in PEM format.",
+            example = "${swarm_ca_certificate}")
+        Optional<String> signingCaCert,
+    @Arg(doc = "Its private key.", example = "${swarm_ca_key}") Optional<Secret> signingCaKey) {
 
   /** A number in a section of docker's specification of a swarm. */
   private record Setting(
       String name, String section, String key, Optional<? extends Number> desired) {}
 
   SwarmSettings {
+    if (signingCaCert.isPresent() != signingCaKey.isPresent()) {
+      throw new IllegalArgumentException(
+          "must have \"signing_ca_cert\" and \"signing_ca_key\" together");
+    }
     if (!areValidTicks(heartbeatTick.orElse(1), electionTick.orElse(Integer.MAX_VALUE))) {
       throw new IllegalArgumentException(
           "must have a positive \"heartbeat_tick\" and a greater \"election_tick\"");
@@ -89,12 +99,22 @@ record SwarmSettings(
   }
 
   boolean isEmpty() {
-    return labels.isEmpty() && numbers().stream().allMatch(one -> one.desired().isEmpty());
+    return labels.isEmpty()
+        && signingCaCert.isEmpty()
+        && numbers().stream().allMatch(one -> one.desired().isEmpty());
   }
 
-  /** Returns the differences from docker's specification, as changes without steps. */
-  List<Change> differences(JsonView found) {
+  /** Returns the differences from docker's description of the swarm, as changes without steps. */
+  List<Change> differences(JsonView swarm) {
+    JsonView found = swarm.object("Spec");
     List<Change> changes = new ArrayList<>();
+    // Only a predicted specification has the certificate; docker leaves it out.
+    String predicted = found.object("CAConfig").text("SigningCACert");
+    String root = predicted.isEmpty() ? swarm.object("TLSInfo").text("TrustRoot") : predicted;
+    signingCaCert
+        .filter(
+            certificate -> !certificate.replaceAll("\\s", "").equals(root.replaceAll("\\s", "")))
+        .ifPresent(_ -> changes.add(Change.of("signing_ca_cert", "different", "as declared")));
     labels
         .filter(all -> !all.equals(found.map("Labels")))
         .ifPresent(
@@ -119,6 +139,19 @@ record SwarmSettings(
   Value.Entries setIn(JsonView found) {
     Map<String, Value> all = new LinkedHashMap<>(found.json().map());
     labels.ifPresent(given -> all.put("Labels", Value.of(given)));
+    signingCaCert.ifPresent(
+        certificate ->
+            all.put(
+                "CAConfig",
+                found
+                    .object("CAConfig")
+                    .json()
+                    .overriddenBy(
+                        Value.object(
+                            "SigningCACert",
+                            certificate,
+                            "SigningCAKey",
+                            signingCaKey.orElseThrow().reveal()))));
     for (Setting one : numbers()) {
       if (one.desired().isPresent()) {
         Map<String, Value> section =

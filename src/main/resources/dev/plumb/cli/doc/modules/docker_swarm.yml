@@ -9,4 +9,4 @@ unsupported:
   node_id, state=remove: One task manages all members, by their hosts.
   tls_hostname: The program docker verifies the name in `docker_host`.
   use_ssh_client: Run the task on the manager instead.
-  autolock_managers, signing_ca_cert, signing_ca_key: A lost key locks the swarm for good. Use `docker swarm update` and `docker swarm ca`.
+  autolock_managers: A lost key locks the swarm for good. Use `docker swarm update`.

@@ -442,4 +442,14 @@ class DockerSwarmModuleTest {
     assertThat(SwarmSteps.found(swarm.read("subnet_size: 26")).toString())
         .contains("--default-addr-pool 10.0.0.0/8");
   }
+
+  @Test
+  void replacesTheCaOnce() {
+    assertThat(
+            changes(
+                running(
+                    List.of("{signing_ca_cert: certificate, signing_ca_key: private-key}"),
+                    manager(0))))
+        .containsExactly("node0: signing_ca_cert: different -> as declared");
+  }
 }
