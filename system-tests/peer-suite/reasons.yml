@@ -55,3 +55,19 @@ plumb fails if it cannot keep the owner of a file that it replaces, and Ansible 
   - 'worldwritable/file.txt'
 Ansible reports a change for an attribute that the file has, and fails its own assertion:
   - 'file/tasks/main.yml:166 '
+with_fileglob is sorted, so the files of the test run in another order:
+  - 'docker_login.yml:7 |docker_swarm/tasks/cleanup.yml:6 '
+Starting a replica that runs, or stopping a stopped one, is no change:
+  - 'mysql_replication_initial.yml:(273|310) '
+A check of a compose project neither builds nor pulls:
+  - 'docker_compose_v2/tasks/tests/(build.yml:89|pull.yml:(66|138)) '
+Without ignore_build_events, a build from the cache is a change too:
+  - 'docker_compose_v2/tasks/tests/build.yml:81 '
+Quotes in a path are part of it:
+  - 'synchronize/tasks/main.yml:56 '
+Results lack the message of a loop and the warning about MPMs:
+  - 'synchronize/tasks/main.yml:188 |635-apache2-misleading-warning.yml:16 '
+Apache's configuration is checked only after a change:
+  - 'apache2_module/tasks/actualtest.yml:188 '
+C.UTF-8 is listed in /etc/locale.gen like any other locale:
+  - 'locale_gen/tasks/basic.yml:26 '
