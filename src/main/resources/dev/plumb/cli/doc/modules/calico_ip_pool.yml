@@ -7,3 +7,7 @@ notes:
     The first pool with IPIP enables IPIP for the whole cluster, and nothing disables it. `cross-subnet` is refused while Calico lacks the subnet of a node, as for one that was started with a fixed address.
   - >-
     If hosts see different pools, they use different datastores, and nothing is changed.
+returns:
+  cidr: The pool's network.
+  pools: All pools of the cluster.
+  ipip_of_cluster: Whether IP-in-IP is enabled for the cluster.

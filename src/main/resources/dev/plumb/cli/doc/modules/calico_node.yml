@@ -5,3 +5,6 @@ notes:
     The image is pulled first, because calicoctl counts the download towards its timeout. A node that has just started is waited for, not restarted.
   - >-
     A `/etc/calico/calicoctl.cfg` that contradicts the task is an error, and so is an unreachable datastore. `state: absent` also removes the node's routes.
+returns:
+  name: The node's name.
+  ip, ip6, as: Its addresses and AS number, once it is registered.

@@ -9,6 +9,8 @@ notes:
     If dockerd rejects a reload, plumb restores the old file and reports dockerd's message.
   - >-
     Hosts restart one at a time, stopped ones first. Each must answer and be connected to its cluster store before the next one restarts; without `ss`, plumb does not wait for the store. A dockerd that runs but does not answer fails the task and is not restarted.
+returns:
+  version: The version of the installed daemon.
 examples: |
   - docker_daemon:
       settings:

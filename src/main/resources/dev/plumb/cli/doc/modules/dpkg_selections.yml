@@ -1,3 +1,5 @@
+returns:
+  before, after: The selection before and after the task.
 differences:
   - A package that dpkg does not know is an error; Ansible reports a change in every run.
 examples: |

@@ -1,3 +1,5 @@
+returns:
+  msg: The message.
 examples: |
   - name: stop on an unsupported system
     fail:

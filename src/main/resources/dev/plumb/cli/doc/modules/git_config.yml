@@ -1,3 +1,5 @@
+returns:
+  config_value: The last value of the setting, or an empty string.
 differences:
   - A name without a section is refused.
 examples: |

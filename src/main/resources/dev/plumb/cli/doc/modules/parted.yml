@@ -1,3 +1,6 @@
+returns:
+  disk: The device as `dev`, the type of its `table`, and the `unit` of sizes.
+  partitions: The partitions of the disk.
 differences:
   - Flags that the task does not list stay on.
 examples: |

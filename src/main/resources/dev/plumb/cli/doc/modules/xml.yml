@@ -1,3 +1,7 @@
+returns:
+  xmlstring: The resulting document, if the task has `xmlstring`.
+  count: The number of matches, if the task only reads.
+  matches: The matches, if the task only reads and has no `count`.
 differences:
   - The file keeps its encoding, text behind a removed element, and references to entities.
   - "`add_children` adds to each element that `xpath` selects, and `count` counts exactly those. A string in `xmlstring` is never a change."

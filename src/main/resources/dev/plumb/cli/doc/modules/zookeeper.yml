@@ -3,6 +3,8 @@ notes:
     Servers that are stopped or do not serve are started together. Serving ones restart one at a time, the leader last, and only while the others keep the quorum; an unreachable host counts as not serving. ZooKeeper does not report its settings, so a file that is newer than the process causes a restart.
   - >-
     Other members or another ID for a server that has data are refused, unless `allow_membership_change` is set.
+returns:
+  mode: The server's mode, such as `leader` or `follower`.
 examples: |
   - name: an ensemble of three; each host has its zookeeper_id in the inventory
     zookeeper:

@@ -1,0 +1,2 @@
+returns:
+  secret: The secret, once the host has it.

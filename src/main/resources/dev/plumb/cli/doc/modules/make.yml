@@ -1,0 +1,2 @@
+returns:
+  stdout, stderr: The output of make, if it ran.

@@ -1,0 +1,2 @@
+returns:
+  ping: The value of `data`.

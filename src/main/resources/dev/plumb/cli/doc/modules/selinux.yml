@@ -1,0 +1,2 @@
+returns:
+  reboot_required: Whether the host must reboot to enable or disable SELinux.

@@ -1,0 +1,2 @@
+returns:
+  ansible_stats: The arguments `data`, `per_host` and `aggregate`.
