@@ -126,4 +126,16 @@ class AnsibleRoleIdiomsTest {
             - assert: {that: "['DIR/a', 'DIR/b', 'DIR/c', 'DIR/d'] | select('exists') | map('basename') | join == 'abc'"}
         """);
   }
+
+  @Test
+  void hasNoMacAddressForTheLoopback() {
+    exits(
+        0,
+        "check",
+        """
+        - hosts: all
+          tasks:
+            - assert: {that: ["'macaddress' not in ansible_lo", "ansible_facts.lo == ansible_lo"]}
+        """);
+  }
 }

@@ -151,6 +151,16 @@ final class NetworkFacts {
     return link;
   }
 
+  /** Ansible omits the MAC address of a device that has only zeros, such as the loopback. */
+  static Value withoutZeroMacAddress(Value fact) {
+    if (!(fact instanceof Value.Entries entries) || entries.get("device").isEmpty()) {
+      return fact;
+    }
+    Map<String, Value> device = new LinkedHashMap<>(entries.map());
+    device.remove("macaddress", Value.text("00:00:00:00:00:00"));
+    return Value.map(device);
+  }
+
   private String setting(String device, String file) {
     return host.file(NET + "/" + device + "/" + file).orElse("");
   }

@@ -127,6 +127,7 @@ public final class SetupModule implements ReadOnlyModule<SetupModule.Spec, HostF
     Map<String, Value> kept = new LinkedHashMap<>(state.facts());
     if (spec.language() == Language.JINJA2) {
       VirtualizationNames.useAnsibles(kept);
+      kept.replaceAll((_, fact) -> NetworkFacts.withoutZeroMacAddress(fact));
     }
     kept.keySet().removeIf(name -> !spec.includes(name));
     return kept;
