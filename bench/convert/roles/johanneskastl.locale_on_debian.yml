@@ -1,0 +1,4 @@
+- hosts: all
+  become: true
+  roles:
+    - johanneskastl.locale_on_debian

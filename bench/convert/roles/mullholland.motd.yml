@@ -1,0 +1,6 @@
+- hosts: all
+  become: true
+  vars:
+    motd_interfaces_startswith: [lo]
+  roles:
+    - mullholland.motd
