@@ -100,7 +100,7 @@ public final class TaskRun {
       task.host().vars().set(name, new Value.Unknown(why, Place.NONE));
     }
     var deferred = task.instance().task();
-    if (deferred.include().isPresent()) {
+    if (deferred.isAnsible() && deferred.include().isPresent()) {
       task.host().addUnreadInclude();
     }
     return deferred.isAnsible() && deferred.neverChanges() && deferred.include().isEmpty()
