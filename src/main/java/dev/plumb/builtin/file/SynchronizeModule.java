@@ -239,10 +239,8 @@ public final class SynchronizeModule
           Optional<String> privateKey,
       @Canonical.Added
           @Arg(
-              doc =
-                  "Whether ssh verifies the host key of the peer (default: true; in Ansible content, false).",
-              example = "false",
-              ansibleDefault = "false")
+              doc = "Whether ssh verifies the host key of the peer (default: true).",
+              example = "false")
           Optional<Boolean> verifyHost,
       @Canonical.Added @Arg(doc = "Whether ssh can share its connection to the peer.")
           boolean sshConnectionMultiplexing) {}
