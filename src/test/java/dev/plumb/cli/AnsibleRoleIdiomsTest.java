@@ -77,6 +77,19 @@ class AnsibleRoleIdiomsTest {
   }
 
   @Test
+  void doesNotFailACheckForWhatAHiddenChangeProvides() {
+    exits(
+        2,
+        "check",
+        """
+        - hosts: all
+          tasks:
+            - {file: {path: DIR/new, state: directory}, changed_when: false}
+            - copy: {content: a, dest: DIR/new/a}
+        """);
+  }
+
+  @Test
   void doesNotFailACheckForAVariableOfAnIncludeThatOnlyAnApplyCanName() {
     project.write("1.yml", "cipher: aes\n");
     exits(

@@ -47,6 +47,7 @@ public final class HostRun implements HandlerHost {
   private boolean isStoppedByOther;
   private boolean playEnded;
   private boolean hasPendingChange;
+  private boolean hasHiddenChange;
   private boolean hasUnreadInclude;
 
   /** The role whose remaining tasks are skipped. Each use of a role is another object. */
@@ -236,6 +237,15 @@ public final class HostRun implements HandlerHost {
   /** Returns whether an apply would have changed this host before, or might have. */
   boolean hasPendingChange() {
     return hasPendingChange;
+  }
+
+  void addHiddenChange() {
+    hasHiddenChange = true;
+  }
+
+  /** Returns whether an earlier task of a check would make a change that changed_when hides. */
+  boolean hasHiddenChange() {
+    return hasHiddenChange;
   }
 
   void addUnreadInclude() {

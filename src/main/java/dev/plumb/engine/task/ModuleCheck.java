@@ -76,7 +76,7 @@ final class ModuleCheck<S extends Record, T> {
     return switch (onHost.probe()) {
       // A pending change of an earlier task may be what makes it readable.
       case Reading.Unreadable<T>(String why) ->
-          pendingHere
+          followsChange()
               ? unknownBecause("probe failed: " + why, List.of())
               : Outcome.unreadable(why, false);
       case Reading.Observed<T>(T state) ->
@@ -170,15 +170,20 @@ final class ModuleCheck<S extends Record, T> {
               : Outcome.unknown(timeoutReason.summary());
       case Plan.Blocked<T>(Diagnostic reason, boolean fixable) ->
           fixable
-                  && (pendingHere
+                  && (followsChange()
                       || (pendingAnywhere && call.instance().task().retry().isPresent()))
               ? unblocked(reason, state)
               : onHost.failed(reason, state, List.of());
       case Plan.Refused<T>(Diagnostic reason, boolean fixable) ->
-          fixable && pendingHere
+          fixable && followsChange()
               ? unknownBecause(Reasons.of(reason), List.of())
               : Outcome.refused(reason);
     };
+  }
+
+  /** Returns whether an apply would change the host before this call, reported or not. */
+  private boolean followsChange() {
+    return pendingHere || task.host().hasHiddenChange();
   }
 
   /** In Ansible content, the result of an action decides whether it counts as a change. */

@@ -146,6 +146,7 @@ public final class TaskRun {
             && evaluated.status() == Status.OK
             && !outcome.changes().isEmpty()) {
           // changed_when hides the change from the report, but later tasks may need its files.
+          task.host().addHiddenChange();
           hosts.addPendingChange();
         }
         if (evaluated.status() == Status.OK || evaluated.status() == Status.CHANGED) {
