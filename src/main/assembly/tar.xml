@@ -40,13 +40,6 @@
       <includes>
         <include>lab/**</include>
       </includes>
-      <!-- Links into system-tests, which is not shipped. The build of the image fails on a dangling link. -->
-      <excludes>
-        <exclude>lab/accept*</exclude>
-        <exclude>lab/attack</exclude>
-        <exclude>lab/calico-environment</exclude>
-        <exclude>lab/stand-in-contract</exclude>
-      </excludes>
       <useDefaultExcludes>true</useDefaultExcludes>
     </fileSet>
   </fileSets>

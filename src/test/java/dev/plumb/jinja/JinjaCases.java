@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Evaluates Jinja2 for tests, and as a program for {@code bench/jinja/compare}. */
+/** Evaluates Jinja2 for tests, and as a program for {@code system-tests/jinja}. */
 public final class JinjaCases {
 
   private JinjaCases() {}

@@ -8,9 +8,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The whole program on etcd and docker of three hosts: every part of {@code system-tests/accept}
- * must hold. {@code killed} kills twice here, which takes two minutes; by itself the script kills
- * five times.
+ * The whole program on etcd and docker of three hosts: every part of {@code
+ * system-tests/foundation} must hold. {@code killed} kills twice here, which takes two minutes; by
+ * itself the script kills five times.
  */
 @OnTheLab
 class AcceptanceLabTest {
@@ -18,13 +18,13 @@ class AcceptanceLabTest {
   @ParameterizedTest
   @ValueSource(strings = {"pristine", "bring_up", "again"})
   void holds(String part) {
-    shows("accept", part);
+    shows("foundation", part);
   }
 
   @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"drift", "killed"})
   void holdsWhenDisturbed(String part) {
-    shows(Map.of("KILLS", "2"), "accept", part);
+    shows(Map.of("KILLS", "2"), "foundation", part);
   }
 }

@@ -8,8 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The network between containers. The longer tests are in {@code system-tests/accept-network} and
- * left out here: reboot, unreachable, weave; drift, filter and refusals run with the long ones.
+ * The network between containers. The longer tests are in {@code system-tests/network} and left out
+ * here: reboot, unreachable, weave; drift, filter and refusals run with the long ones.
  */
 @OnTheLab
 class CalicoLabTest {
@@ -17,27 +17,27 @@ class CalicoLabTest {
   @Test
   @Tag("long")
   void repairsDrift() {
-    shows("accept-network", "drift");
-    shows("accept-network", "filter");
-    shows("accept-network", "refusals");
+    shows("network", "drift");
+    shows("network", "filter");
+    shows("network", "refusals");
   }
 
   /** Needs none of the lab's hosts, but root. */
   @Test
   void answersAsTheRecordedCalicoctl() {
-    shows("accept-calicoctl");
+    shows("calicoctl");
   }
 
   /** Needs none of the lab's hosts, but root. */
   @Test
   void filtersAsTheRecordedFelix() {
-    shows("accept-felix");
+    shows("felix");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"calico", "stand_ins"})
   @Tag("long")
   void holds(String part) {
-    shows("accept-network", part);
+    shows("network", part);
   }
 }

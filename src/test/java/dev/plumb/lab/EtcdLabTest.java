@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Real etcd, with a client that writes all the time; {@code system-tests/accept-etcd} has more of
- * it. On a busy machine the client may wait long.
+ * Real etcd, with a client that writes all the time; {@code system-tests/etcd} has more of it. On a
+ * busy machine the client may wait long.
  */
 @OnTheLab
 @Tag("long")
@@ -16,16 +16,16 @@ class EtcdLabTest {
 
   @Test
   void keepsAClusterThroughALostDiskAndALostQuorum() {
-    shows(Map.of("LONGEST_GAP", "20"), "accept-etcd", "wiped", "lost");
+    shows(Map.of("LONGEST_GAP", "20"), "etcd", "wiped", "lost");
   }
 
   @Test
   void turnsTlsOnAndOffAndRestoresABackup() {
-    shows(Map.of(), "accept-etcd", "tls", "restored");
+    shows(Map.of(), "etcd", "tls", "restored");
   }
 
   @Test
   void rebuildsFromNoStaleMember() {
-    shows(Map.of(), "accept-etcd", "stale");
+    shows(Map.of(), "etcd", "stale");
   }
 }

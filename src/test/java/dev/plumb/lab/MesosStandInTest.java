@@ -45,7 +45,7 @@ class MesosStandInTest {
 
   @Test
   void answersAsTheRecordedClusterd() throws Exception {
-    assertThat(mesos.run("system-tests/accept-mesos")).isEqualTo("0: 46 answers, 0 differences\n");
+    assertThat(mesos.run("system-tests/mesos")).isEqualTo("0: 46 answers, 0 differences\n");
   }
 
   @Test

@@ -9,18 +9,17 @@ class ReportedCasesLabTest {
 
   @Test
   void logsInAsOpenSshDoes() {
-    LabHosts.shows("accept-ssh");
+    LabHosts.shows("ssh");
   }
 
   @Test
   void runsPlaybooksAsAnsibleDoes() {
-    LabHosts.shows(
-        "accept-playbooks", "control_flow", "variables", "roles", "connections", "files");
+    LabHosts.shows("playbooks", "control_flow", "variables", "roles", "connections", "files");
   }
 
   @Test
   @Tag("long")
   void runsThoseThatInstallOrWait() {
-    LabHosts.shows("accept-playbooks", "packages", "network", "containers");
+    LabHosts.shows("playbooks", "packages", "network", "containers");
   }
 }

@@ -23,12 +23,16 @@ class SystemTestsRunnerTest {
   }
 
   @Test
-  void hasASuiteForEachAcceptanceScript() throws IOException {
+  void hasASuiteWithTheNameOfEachScript() throws IOException {
     try (Stream<Path> files = Files.list(Path.of("system-tests"))) {
       List<String> commands =
           files
-              .filter(file -> file.getFileName().toString().startsWith("accept"))
-              .map("command = \"%s\""::formatted)
+              .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+              .map(file -> file.getFileName().toString())
+              .filter(
+                  name -> !List.of("run", "calico-environment", "stand-in-contract").contains(name))
+              .flatMap(
+                  name -> Stream.of("[" + name + "]", "command = \"system-tests/" + name + "\""))
               .toList();
 
       assertThat(commands).isNotEmpty();
