@@ -1,4 +1,5 @@
 # .github/workflows/plumb.yml
+# Variables: PLUMB_ARCHIVE (the URL of plumb-VERSION.tar.gz), KNOWN_HOSTS. Secrets: SSH_KEY, PLUMB_PLAN_KEY.
 name: plumb
 on:
   pull_request:
@@ -19,6 +20,7 @@ jobs:
       - uses: ./.github/actions/plumb # a copy of plumb's action.yml
         with:
           command: plan site.yml -o plan
+          archive: ${{ vars.PLUMB_ARCHIVE }}
           key: ${{ secrets.SSH_KEY }}
           known-hosts: ${{ vars.KNOWN_HOSTS }}
           plan-key: ${{ secrets.PLUMB_PLAN_KEY }}
@@ -36,7 +38,6 @@ jobs:
       pull-requests: read
     concurrency:
       group: plumb
-      queue: max # otherwise a third merge cancels the apply that waits
     steps:
       - uses: actions/checkout@v4
       - name: Find the plan of the merged pull request
@@ -50,6 +51,7 @@ jobs:
       - uses: ./.github/actions/plumb
         with:
           command: apply --plan plan
+          archive: ${{ vars.PLUMB_ARCHIVE }}
           key: ${{ secrets.SSH_KEY }}
           known-hosts: ${{ vars.KNOWN_HOSTS }}
           plan-key: ${{ secrets.PLUMB_PLAN_KEY }}
@@ -62,6 +64,7 @@ jobs:
       - uses: ./.github/actions/plumb
         with:
           command: check site.yml
+          archive: ${{ vars.PLUMB_ARCHIVE }}
           key: ${{ secrets.SSH_KEY }}
           known-hosts: ${{ vars.KNOWN_HOSTS }}
           fail-on-drift: "true"

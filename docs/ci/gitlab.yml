@@ -1,11 +1,12 @@
-# .gitlab-ci.yml. Variables of the project: SSH_KEY (type file), KNOWN_HOSTS (type file), PLUMB_PLAN_KEY (masked).
+# .gitlab-ci.yml. Variables of the project: SSH_KEY (type file), KNOWN_HOSTS (type file), PLUMB_PLAN_KEY (masked),
+# PLUMB_ARCHIVE (the URL of plumb-VERSION.tar.gz), READ_TOKEN (masked; an access token that can read the jobs' artifacts).
 default:
   image: eclipse-temurin:25
   before_script:
     # The image has neither.
     - curl --version >/dev/null 2>&1 && git --version >/dev/null 2>&1 || (apt-get update -qq && apt-get install -qqy --no-install-recommends curl git)
     - mkdir -p ~/.ssh plumb && cp "$KNOWN_HOSTS" ~/.ssh/known_hosts && chmod 600 "$SSH_KEY"
-    - curl -fsSL "$PLUMB_ARCHIVE" | tar xz -C plumb --strip-components 1
+    - curl -fsSL "$PLUMB_ARCHIVE" | tar xz -C plumb --strip-components 1 || exit 1 # tar fails with 2, which the job plan allows
 
 plan:
   rules:

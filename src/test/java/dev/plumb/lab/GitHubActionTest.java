@@ -1,0 +1,95 @@
+package dev.plumb.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the script of {@code action.yml}, with a program in PATH that prints its arguments. */
+class GitHubActionTest {
+
+  @TempDir private Path directory;
+  private final Map<String, String> variables = new HashMap<>(Map.of("ARCHIVE", "", "KEY", "", "KNOWN_HOSTS", "", "FAIL_ON_DRIFT", "false",
+      "RUNNER_TEMP", ".", "GITHUB_OUTPUT", "output", "GITHUB_STEP_SUMMARY", "summary"));
+
+  @Test
+  void takesAllLinesAndRemovesQuotes() throws Exception {
+    assertThat(action("apply site.yml # it's all\r\n  --check \\\n--skip-tags 'a b'\n").out())
+        .isEqualTo("<apply><site.yml><--check><--skip-tags><a b><--report><github=-><--report><markdown=./plumb.md>");
+  }
+
+  @Test
+  void evaluatesNothing() throws Exception {
+    assertThat(action("help $HOME \"$(touch a)\" `id` * ~ ; >a").out())
+        .isEqualTo("<help><$HOME><$(touch a)><`id`><*><~><;><>a>");
+    assertThat(directory.resolve("a")).doesNotExist();
+  }
+
+  @Test
+  void splitsGeneratedCommandsAsBashDoes() throws Exception {
+    Random random = new Random(1);
+    for (int i = 0; i < 100; i++) {
+      String command = random.ints(8, 0, 6).mapToObj(n -> "a '\"\\#".substring(n, n + 1)).collect(Collectors.joining("", "help ", "z"));
+      LabHosts.Ran split = action(command);
+      LabHosts.Ran expected = bash("plumb " + command);
+
+      assertThat(split).as(command).isEqualTo(expected.succeeded() ? expected
+         : new LabHosts.Ran(5, "::error::The input command has a quote that is not closed.\n"));
+    }
+  }
+
+  @Test
+  void passesOnlyOptionsThatTheCommandHas() throws Exception {
+    variables.put("KEY", "key");
+
+    assertThat(action("lint site.yml").out()).isEqualTo("<lint><site.yml><--format><github>");
+    assertThat(action("facts all").out()).isEqualTo("<facts><all><--private-key><./plumb-key>");
+  }
+
+  @Test
+  void doesNotReportAMissingArchiveAsDrift() throws Exception {
+    variables.put("ARCHIVE", "missing.tar.gz");
+
+    assertThat(action("check site.yml").endedWith(5).out()).endsWith("::error::The archive of plumb cannot be read.\n");
+  }
+
+  @Test
+  void passesShellcheckAndActionlint() throws Exception {
+    Linter.findsNothing(List.of("shellcheck", "--shell=bash"), List.of(Files.writeString(directory.resolve("step"), script())));
+    // actionlint checks the inputs of an action that is in the workflow's repository.
+    Files.createDirectory(directory.resolve(".git"));
+    Files.copy(Path.of("action.yml"), Files.createDirectories(directory.resolve(".github/actions/plumb")).resolve("action.yml"));
+    Path workflows = Files.createDirectory(directory.resolve(".github/workflows"));
+    Linter.findsNothing(List.of("actionlint"), List.of(Files.copy(Path.of("docs/ci/github.yml"), workflows.resolve("plumb.yml"))));
+  }
+
+  private static String script() throws Exception {
+    return Files.readString(Path.of("action.yml")).split("run: \\|\n", 2)[1];
+  }
+
+  private LabHosts.Ran action(String command) throws Exception {
+    Path program = Files.createDirectories(directory.resolve("bin")).resolve("plumb");
+    Files.writeString(program, "#!/bin/sh\nprintf '<%s>' \"$@\"\n");
+    Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+    variables.put("PATH", program.getParent() + ":/usr/bin:/bin");
+    variables.put("COMMAND", command);
+    return bash(script());
+  }
+
+  private LabHosts.Ran bash(String script) throws Exception {
+    ProcessBuilder bash = new ProcessBuilder("bash", "-eo", "pipefail", "-c", script).directory(directory.toFile()).redirectErrorStream(true);
+    bash.environment().putAll(variables);
+    Process process = bash.start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return new LabHosts.Ran(process.waitFor(), output);
+  }
+}
