@@ -1,6 +1,9 @@
 # shellcheck shell=bash
 # The tools that this machine must have, and how they are installed.
 
+# shellcheck source=packages.sh
+source "$(dirname "${BASH_SOURCE[0]}")/packages.sh"
+
 tools=(systemd-nspawn debootstrap ip iptables ssh ssh-keygen flock setpriv unshare setsid)
 
 package_of() {
@@ -57,11 +60,4 @@ need_tools() {
     fail $exit_usage "could not install them. Try by hand: apt-get update && apt-get install ${missing[*]}"
   mapfile -t missing < <(missing_packages)
   ((${#missing[@]} == 0)) || fail $exit_usage "still missing after the install: ${missing[*]}"
-}
-
-install_packages() {
-  # The package lists of a new machine may be missing or outdated; they are updated after a first failure.
-  local install=(apt-get -o DPkg::Lock::Timeout=300 -qq -y --no-install-recommends install "$@")
-  export DEBIAN_FRONTEND=noninteractive
-  "${install[@]}" 9>&- >/dev/null 2>&1 || { apt-get -qq update 9>&- && "${install[@]}" 9>&- >/dev/null; }
 }
