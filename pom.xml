@@ -22,8 +22,14 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Tests tagged "lab" need root and three lab hosts; -DskipLab skips them. -->
     <skipLab>false</skipLab>
-    <!-- Tests tagged "long" would make a build take more than 20 minutes; -DleftOut=none runs them too. -->
+    <!-- Tests tagged "long" are too slow for every build; -DleftOut=none runs them too. -->
     <leftOut>long</leftOut>
+    <!-- Tests tagged "process" start servers or JVMs, and run in "verify". -->
+    <laterTests>lab,process</laterTests>
+    <tests.java>${project.basedir}/src/build/tests/bin/java</tests.java>
+    <tests.options>-Xmx1500m -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -XX:-UsePerfData -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</tests.options>
+    <!-- More JVMs than cores, because tests often wait for a process. -->
+    <forkCount>3</forkCount>
     <build.started>${maven.build.timestamp}</build.started>
     <!-- The Java of the toolchain, or that of Maven if it is recent enough: see the profile. -->
     <new.java>java</new.java>
@@ -364,8 +370,9 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <excludedGroups>lab,${leftOut}</excludedGroups>
-          <argLine>-Xmx1500m -XX:+EnableDynamicAgentLoading -Xshare:auto --enable-native-access=ALL-UNNAMED</argLine>
+          <excludedGroups>${laterTests},${leftOut}</excludedGroups>
+          <jvm>${tests.java}</jvm>
+          <argLine>${tests.options}</argLine>
         </configuration>
       </plugin>
       <plugin>
@@ -373,21 +380,36 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <groups>lab</groups>
           <excludedGroups>${leftOut}</excludedGroups>
           <includes>
-            <include>**/*LabTest.java</include>
+            <include>**/*Test.java</include>
           </includes>
-          <skipITs>${skipLab}</skipITs>
-          <!-- Lab tests drive ./plumb, so they need the jar and its libraries, not the classes alone. -->
+          <argLine>${tests.options}</argLine>
+          <!-- These tests drive ./plumb, so they need the jar and its libraries, not the classes alone. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
         </configuration>
         <executions>
           <execution>
+            <id>process</id>
             <goals>
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
+            <configuration>
+              <groups>process &amp; !lab</groups>
+              <jvm>${tests.java}</jvm>
+            </configuration>
+          </execution>
+          <execution>
+            <id>lab</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <groups>lab</groups>
+              <forkCount>1</forkCount>
+              <skipITs>${skipLab}</skipITs>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -557,6 +579,18 @@
 
   <profiles>
     <profile>
+      <!-- mvn test -Dtest=NAME also runs a test that is tagged "process". -->
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <laterTests>lab</laterTests>
+      </properties>
+    </profile>
+    <profile>
       <!-- Checks of the compiler for developers. The first start of a checkout builds without the tests and without these. -->
       <id>error-prone</id>
       <activation>
@@ -573,6 +607,10 @@
               <!-- Error Prone needs internals of javac, which only a separate process can export. -->
               <fork>true</fork>
               <compilerArgs combine.children="append">
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:ReservedCodeCacheSize=200m</arg>
+                <arg>-J-XX:+UseParallelGC</arg>
+                <arg>-J-Xms2g</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
@@ -829,6 +867,10 @@
                       </path>
                     </paths>
                     <permissions>
+                      <permission>
+                        <file>{/tmp,/var/tmp}</file>
+                        <mode>777</mode>
+                      </permission>
                       <permission>
                         <file>/bin/*</file>
                         <mode>755</mode>

@@ -54,11 +54,14 @@ class LauncherFailuresTest {
 
   private void installJava(String text) throws Exception {
     Path java = Files.createDirectories(home.resolve("runtime/bin")).resolve("java");
-    Files.setPosixFilePermissions(Files.writeString(java, text), PosixFilePermissions.fromString("rwx------"));
+    Files.setPosixFilePermissions(
+        Files.writeString(java, text), PosixFilePermissions.fromString("rwx------"));
   }
 
   private int status(String shell, String path) throws Exception {
-    ProcessBuilder launcher = new ProcessBuilder(shell, home + "/plumb", "check").redirectError(ProcessBuilder.Redirect.DISCARD);
+    ProcessBuilder launcher =
+        new ProcessBuilder(shell, home + "/plumb", "check")
+            .redirectError(ProcessBuilder.Redirect.DISCARD);
     launcher.environment().put("PATH", path);
     return launcher.start().waitFor();
   }

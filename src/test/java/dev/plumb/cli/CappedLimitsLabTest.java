@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * The tests of limits with the real launcher: each command gets 20 s of CPU time, and a refusal 400
  * MB. It needs the packaged jar, GNU time and nats-server, but no lab host.
  */
-@Tag("lab")
+@Tag("process")
 @Tag("long")
 class CappedLimitsLabTest extends LimitsTest {
 

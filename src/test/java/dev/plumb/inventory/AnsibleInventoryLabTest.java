@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * compares with is still its answer. Slow to start, so it stands among the tests of the lab, though
  * it needs none. {@code -Dplumb.record=true} records its answers again.
  */
-@Tag("lab")
+@Tag("process")
 class AnsibleInventoryLabTest {
 
   @TempDir private Path asked;

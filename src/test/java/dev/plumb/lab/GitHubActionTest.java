@@ -18,13 +18,29 @@ import org.junit.jupiter.api.io.TempDir;
 class GitHubActionTest {
 
   @TempDir private Path directory;
-  private final Map<String, String> variables = new HashMap<>(Map.of("ARCHIVE", "", "KEY", "", "KNOWN_HOSTS", "", "FAIL_ON_DRIFT", "false",
-      "RUNNER_TEMP", ".", "GITHUB_OUTPUT", "output", "GITHUB_STEP_SUMMARY", "summary"));
+  private final Map<String, String> variables =
+      new HashMap<>(
+          Map.of(
+              "ARCHIVE",
+              "",
+              "KEY",
+              "",
+              "KNOWN_HOSTS",
+              "",
+              "FAIL_ON_DRIFT",
+              "false",
+              "RUNNER_TEMP",
+              ".",
+              "GITHUB_OUTPUT",
+              "output",
+              "GITHUB_STEP_SUMMARY",
+              "summary"));
 
   @Test
   void takesAllLinesAndRemovesQuotes() throws Exception {
     assertThat(action("apply site.yml # it's all\r\n  --check \\\n--skip-tags 'a b'\n").out())
-        .isEqualTo("<apply><site.yml><--check><--skip-tags><a b><--report><github=-><--report><markdown=./plumb.md>");
+        .isEqualTo(
+            "<apply><site.yml><--check><--skip-tags><a b><--report><github=-><--report><markdown=./plumb.md>");
   }
 
   @Test
@@ -38,12 +54,21 @@ class GitHubActionTest {
   void splitsGeneratedCommandsAsBashDoes() throws Exception {
     Random random = new Random(1);
     for (int i = 0; i < 100; i++) {
-      String command = random.ints(8, 0, 6).mapToObj(n -> "a '\"\\#".substring(n, n + 1)).collect(Collectors.joining("", "help ", "z"));
+      String command =
+          random
+              .ints(8, 0, 6)
+              .mapToObj(n -> "a '\"\\#".substring(n, n + 1))
+              .collect(Collectors.joining("", "help ", "z"));
       LabHosts.Ran split = action(command);
       LabHosts.Ran expected = bash("plumb " + command);
 
-      assertThat(split).as(command).isEqualTo(expected.succeeded() ? expected
-         : new LabHosts.Ran(5, "::error::The input command has a quote that is not closed.\n"));
+      assertThat(split)
+          .as(command)
+          .isEqualTo(
+              expected.succeeded()
+                  ? expected
+                  : new LabHosts.Ran(
+                      5, "::error::The input command has a quote that is not closed.\n"));
     }
   }
 
@@ -59,17 +84,24 @@ class GitHubActionTest {
   void doesNotReportAMissingArchiveAsDrift() throws Exception {
     variables.put("ARCHIVE", "missing.tar.gz");
 
-    assertThat(action("check site.yml").endedWith(5).out()).endsWith("::error::The archive of plumb cannot be read.\n");
+    assertThat(action("check site.yml").endedWith(5).out())
+        .endsWith("::error::The archive of plumb cannot be read.\n");
   }
 
   @Test
   void passesShellcheckAndActionlint() throws Exception {
-    Linter.findsNothing(List.of("shellcheck", "--shell=bash"), List.of(Files.writeString(directory.resolve("step"), script())));
+    Linter.findsNothing(
+        List.of("shellcheck", "--shell=bash"),
+        List.of(Files.writeString(directory.resolve("step"), script())));
     // actionlint checks the inputs of an action that is in the workflow's repository.
     Files.createDirectory(directory.resolve(".git"));
-    Files.copy(Path.of("action.yml"), Files.createDirectories(directory.resolve(".github/actions/plumb")).resolve("action.yml"));
+    Files.copy(
+        Path.of("action.yml"),
+        Files.createDirectories(directory.resolve(".github/actions/plumb")).resolve("action.yml"));
     Path workflows = Files.createDirectory(directory.resolve(".github/workflows"));
-    Linter.findsNothing(List.of("actionlint"), List.of(Files.copy(Path.of("docs/ci/github.yml"), workflows.resolve("plumb.yml"))));
+    Linter.findsNothing(
+        List.of("actionlint"),
+        List.of(Files.copy(Path.of("docs/ci/github.yml"), workflows.resolve("plumb.yml"))));
   }
 
   private static String script() throws Exception {
@@ -86,7 +118,10 @@ class GitHubActionTest {
   }
 
   private LabHosts.Ran bash(String script) throws Exception {
-    ProcessBuilder bash = new ProcessBuilder("bash", "-eo", "pipefail", "-c", script).directory(directory.toFile()).redirectErrorStream(true);
+    ProcessBuilder bash =
+        new ProcessBuilder("bash", "-eo", "pipefail", "-c", script)
+            .directory(directory.toFile())
+            .redirectErrorStream(true);
     bash.environment().putAll(variables);
     Process process = bash.start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

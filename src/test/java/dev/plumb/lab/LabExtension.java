@@ -1,5 +1,11 @@
 package dev.plumb.lab;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
@@ -33,20 +39,41 @@ final class LabExtension implements BeforeAllCallback, ExecutionCondition {
   /** The lab for the whole test run: made, and removed unless it was there before. */
   private static final class Lab implements AutoCloseable {
 
-    private final boolean wasThere;
+    private final Optional<Process> remover;
 
     Lab() {
-      wasThere = !LabHosts.status("state").equals("down");
+      boolean wasThere = !LabHosts.status("state").equals("down");
+      remover = wasThere ? Optional.empty() : Optional.of(startRemover());
       // A lab that is up keeps its release, unless the property names one.
       String release =
           System.getProperty("plumb.release", wasThere ? LabHosts.status("release") : "12");
       LabHosts.lab("up", "--release", release).endedWith(0);
     }
 
+    /** Starts a process that removes the lab when its input ends: also if this JVM is killed. */
+    private static Process startRemover() {
+      try {
+        return new ProcessBuilder(
+                "setsid",
+                "sh",
+                "-c",
+                "cat; for _ in $(seq 60); do lab/lab --name \"$0\" down --forget && exit; sleep 2; done; exit 1",
+                LabHosts.NAME)
+            .redirectErrorStream(true)
+            .redirectOutput(new File("target/lab-down.log"))
+            .start();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
     @Override
-    public void close() {
-      if (!wasThere) {
-        LabHosts.lab("down", "--forget").endedWith(0);
+    public void close() throws IOException {
+      if (remover.isPresent()) {
+        remover.get().getOutputStream().close();
+        assertThat(remover.get().onExit().join().exitValue())
+            .as("see target/lab-down.log")
+            .isZero();
       }
     }
   }

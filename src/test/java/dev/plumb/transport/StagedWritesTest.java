@@ -39,15 +39,17 @@ class StagedWritesTest {
   private static final String TEXT = "it's $HOME `x` \\n %s \u00e4\u2603\t\r\n\n";
 
   /** Everybody can write to /tmp. */
-  static final class InBuildDirectory implements TempDirFactory {
+  static final class InPrivateDirectory implements TempDirFactory {
     @Override
     public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)
         throws IOException {
-      return Files.createTempDirectory(Path.of("target"), "new-files").toRealPath();
+      return Files.createTempDirectory(
+              Path.of(System.getenv().getOrDefault("PLUMB_TEST_DIRECTORY", "target")), "new-files")
+          .toRealPath();
     }
   }
 
-  @TempDir(factory = InBuildDirectory.class)
+  @TempDir(factory = InPrivateDirectory.class)
   Path directory;
 
   @TempDir Path programs;

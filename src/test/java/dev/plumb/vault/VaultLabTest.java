@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Both ways with the real ansible-vault, where it is installed. It needs no lab, but takes a while.
  */
-@Tag("lab")
+@Tag("process")
 class VaultLabTest {
 
   @TempDir private Path folder;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What the start of a run costs, in numbers that do not depend on the machine's speed. A count may
  * grow by 5 %; record a lower one here. It needs the packaged jar and sshd, but no lab host.
  */
-@Tag("lab")
+@Tag("process")
 class StartupCountsLabTest {
 
   private static final int BEFORE_THE_CONNECTION = 2745;

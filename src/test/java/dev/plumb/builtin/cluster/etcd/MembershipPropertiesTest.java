@@ -30,7 +30,7 @@ import org.jspecify.annotations.NullUnmarked;
  * (which {@link SimulatedHosts} asserts after every step) and end somewhere.
  */
 @NullUnmarked // its maps have all keys
-class MembershipProperties {
+class MembershipPropertiesTest {
 
   private final EtcdMemberModule module = new EtcdMemberModule();
 
@@ -200,7 +200,7 @@ class MembershipProperties {
 
   /** Whether there is an etcd that does not start, which nothing but a person can mend. */
   private static boolean fails(SimulatedHosts hosts) {
-    return hosts.hosts.values().stream().anyMatch(MembershipProperties::fails);
+    return hosts.hosts.values().stream().anyMatch(MembershipPropertiesTest::fails);
   }
 
   private static boolean fails(Host host) {
