@@ -1,0 +1,89 @@
+"""What both programs run. All playbooks come from the release's checkout."""
+
+import json
+import re
+import shutil
+import subprocess
+import textwrap
+from collections.abc import Callable
+
+from recording import HERE, Recording, lab
+
+
+def install(packages: str) -> None:
+    lab("ssh", "node0", f"apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends {packages}")
+
+
+def converge(recording: Recording, arguments: str) -> None:
+    for command in "check", "apply", "check":
+        recording.run(f"{command} {arguments} -D")
+
+
+def tutorial(recording: Recording) -> None:
+    page = (recording.release / "docs/tutorial.md").read_text()
+    for name, text in re.findall(r"```(?:yaml|ftl)\n# (\S+)\n(.*?)```\n", page, re.DOTALL):
+        recording.write(name, text)
+    directory = recording.status["directory"]
+    recording.write("inventory/hosts.yml", json.dumps({"web": {"hosts": {"web1": {
+        "ansible_host": recording.status["hosts"][0]["address"], "ansible_user": "deploy",
+        "ansible_ssh_private_key_file": f"{directory}/key", "ansible_ssh_known_hosts_file": f"{directory}/known_hosts"}}}}))
+    recording.write("plumb.yml", "inventory: inventory/hosts.yml\n")
+    for line in re.findall(r"^(?:\$ |    (?=plumb ))([^#\n]*)", page, re.MULTILINE):
+        if line.startswith("plumb test "):
+            # It would make a lab of its own.
+            recording.run("test site/roles/hello -i LAB --limit node1")
+        elif line.startswith("plumb "):
+            recording.run(line.removeprefix("plumb "), works="typo" not in line)
+        else:
+            subprocess.run(["sh", "-c", line], cwd=recording.project, stdout=subprocess.DEVNULL, check=True)
+    lab("ssh", "node0", "systemctl stop nginx; for site in /etc/nginx/sites-enabled/*; do echo >>$site; done")
+    converge(recording, "web.yml")
+    recording.snapshot("localhost", "node0")
+
+
+def examples(recording: Recording) -> None:
+    shutil.copytree(recording.release / "examples", recording.project / "examples")
+    converge(recording, "examples/motd.yml -i localhost, -c local")
+    converge(recording, "examples/web.yml -i LAB --limit node0")
+    install("git nginx postgresql")
+    converge(recording, "examples/modules-yaml/site.yml -i LAB --limit node0")
+    for playbook in "examples/motd.yml", "examples/web.yml", recording.release / "playbooks/cluster.yml":
+        recording.run(f"lint --strict {playbook}", works=False)
+    recording.snapshot("localhost", "node0")
+
+
+def scenarios(recording: Recording) -> None:
+    install("acl bzip2 file git openssh-client openssl python3 rsync unzip xz-utils zip")
+    lab("ssh", "node0", "cat >/run/server.py", text=(HERE / "server.py").read_text())
+    recording.write("tree/sub/a", "a\n")
+    recording.write("upload.bin", "\0\1\2x")
+    recording.write("hello.sh", '#!/bin/sh\necho "hello [$LC_ALL]"\n')
+    for port, file in enumerate(sorted(recording.release.glob("src/test/resources/scenarios/*.yml")), 8100):
+        recording.write(file.name, "- hosts: all\n  gather_facts: false\n  tasks:\n" + textwrap.indent(file.read_text(), "    "))
+        if "${url}" in file.read_text():
+            url = f"http://127.0.0.1:{port}"
+            lab("ssh", "node0", f"mkdir /srv/{file.stem} && systemd-run --unit server-{port} python3 /run/server.py /srv/{file.stem} {port}"
+                f" && curl -s --retry 60 --retry-delay 1 --retry-connrefused {url}/echo")
+            recording.run(f"apply {file.name} -i LAB --limit node0 -e dir=/srv/{file.stem} -e url={url}")
+        else:
+            # These can name one file as a source and as a destination.
+            (recording.home / file.stem).mkdir()
+            recording.run(f"apply {file.name} -i localhost, -c local -e dir={recording.home / file.stem}")
+    recording.snapshot("localhost", "node0")
+
+
+def modules(recording: Recording) -> None:
+    """Applies the examples of the modules' pages, as ModuleExamplesLabTest does."""
+    shutil.copytree(recording.release / "src/test/resources/module-examples", recording.project, dirs_exist_ok=True)
+    shutil.copy(recording.release / "src/test/resources/generated/interruptions-programs.sh", recording.project / "files")
+    not_run = {line.split(":")[0] for line in (recording.project / "not-run.txt").read_text().splitlines()}
+    network = recording.status["gateway"].rpartition(".")[0]
+    for page in recording.release.glob("docs/modules/*.md"):
+        if found := re.search(r"## Examples\n\n```yaml\n(.*)```\n", page.read_text(), re.DOTALL):
+            tasks = enumerate(re.split(r"\n\n(?=- )", found[1].replace("192.168.199", network)), 1)
+            recording.write(f"examples/{page.stem}.yml", "\n".join(task for n, task in tasks if not {page.stem, f"{page.stem}#{n}"} & not_run))
+    recording.run("apply site.yml -i LAB")
+    recording.snapshot("node0", "node1")
+
+
+PARTS: dict[str, Callable[[Recording], None]] = {part.__name__: part for part in (tutorial, examples, scenarios, modules)}
