@@ -409,6 +409,9 @@
               <groups>lab</groups>
               <forkCount>1</forkCount>
               <skipITs>${skipLab}</skipITs>
+              <systemPropertyVariables>
+                <plumb.packaged>${release.packaged}</plumb.packaged>
+              </systemPropertyVariables>
             </configuration>
           </execution>
         </executions>
@@ -711,6 +714,7 @@
       <properties>
         <!-- Debian's and docker's name for the architecture of the JDK, whose runtime the release contains. -->
         <release.architecture>${os.arch}</release.architecture>
+        <release.packaged>true</release.packaged>
         <release.name>plumb-${project.version}</release.name>
       </properties>
       <build>

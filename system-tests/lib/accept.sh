@@ -155,6 +155,21 @@ variable() {
   "$plumb" inventory host "${hosts[0]}" -i "$inventory" | python3 -c 'import json, sys; print(json.load(sys.stdin)[sys.argv[1]])' "$1"
 }
 
+# Adapts the project of plumb init --cluster in the working directory to the lab.
+edit_inventory() {
+  local first
+  first=$(address_of node0)
+  sed -i "s/192[.]168[.]199[.]/${first%.*}./; s/ansible_user: admin/ansible_user: deploy/" inventory/hosts.yml
+  {
+    grep -E '^    (ansible_ssh_|base_image|jupyter_from)' "$inventory"
+    if [[ -n ${PLUMB_PROGRAMS-} ]]; then
+      sed 's/^/    /' "$PLUMB_PROGRAMS"
+    else
+      grep -E '^    (calico|mesos_master|mesos_agent)[a-z_0-9]*: ' "$inventory"
+    fi
+  } >>inventory/hosts.yml
+}
+
 millis() {
   echo $(($(date +%s%N) / 1000000))
 }
