@@ -1,8 +1,8 @@
 package dev.plumb.ansible;
 
-import dev.plumb.jinja.library.JinjaPlugins;
-import dev.plumb.jinja.library.Surroundings;
-import dev.plumb.jinja.python.PyValues;
+import dev.plumb.function.JinjaPlugins;
+import dev.plumb.function.Surroundings;
+import dev.plumb.function.python.PyValues;
 import dev.plumb.json.JsonReader;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.value.Value;

@@ -1,10 +1,10 @@
 package dev.plumb.jinja;
 
-import dev.plumb.jinja.python.CallArgs;
-import dev.plumb.jinja.python.PyCallable;
-import dev.plumb.jinja.python.PyError;
-import dev.plumb.jinja.python.PyObject;
-import dev.plumb.jinja.python.PyTuple;
+import dev.plumb.function.python.CallArgs;
+import dev.plumb.function.python.PyCallable;
+import dev.plumb.function.python.PyError;
+import dev.plumb.function.python.PyObject;
+import dev.plumb.function.python.PyTuple;
 import dev.plumb.jinja.syntax.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

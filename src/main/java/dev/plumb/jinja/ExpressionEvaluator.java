@@ -1,15 +1,15 @@
 package dev.plumb.jinja;
 
 import dev.plumb.diagnostic.DidYouMean;
-import dev.plumb.jinja.library.Globals;
-import dev.plumb.jinja.library.JinjaLibrary;
-import dev.plumb.jinja.python.CallArgs;
-import dev.plumb.jinja.python.Py;
-import dev.plumb.jinja.python.PyCallable;
-import dev.plumb.jinja.python.PyError;
-import dev.plumb.jinja.python.PyNumbers;
-import dev.plumb.jinja.python.PyOperators;
-import dev.plumb.jinja.python.PyTuple;
+import dev.plumb.function.FunctionLibrary;
+import dev.plumb.function.Globals;
+import dev.plumb.function.python.CallArgs;
+import dev.plumb.function.python.Py;
+import dev.plumb.function.python.PyCallable;
+import dev.plumb.function.python.PyError;
+import dev.plumb.function.python.PyNumbers;
+import dev.plumb.function.python.PyOperators;
+import dev.plumb.function.python.PyTuple;
 import dev.plumb.jinja.syntax.Expr;
 import dev.plumb.jinja.syntax.SyntaxOptions;
 import dev.plumb.value.UnknownValueException;
@@ -43,7 +43,7 @@ final class ExpressionEvaluator {
   /** Returns the value, which may be a {@link PyError}; throws one that an operator uses. */
   Object evaluate(Expr expression, LocalVariables variables) {
     try {
-      Object value = JinjaLibrary.guarded(() -> compute(expression, variables));
+      Object value = FunctionLibrary.guarded(() -> compute(expression, variables));
       return value instanceof PyError error ? placed(error, expression) : value;
     } catch (PyError error) {
       throw placed(error, expression);
@@ -116,10 +116,10 @@ final class ExpressionEvaluator {
           PyOperators.slice(evaluate(of, in), bound(from, in), bound(to, in), bound(step, in));
       case Expr.Call call -> call(call, Map.of(), in);
       case Expr.Filter(Expr of, String name, Expr.Args args) ->
-          JinjaLibrary.filter(
+          FunctionLibrary.filter(
               name, evaluate(of, in), arguments(args, part -> evaluate(part, in)), host);
       case Expr.Test(Expr of, String name, Expr.Args args) ->
-          JinjaLibrary.test(
+          FunctionLibrary.test(
               name, evaluate(of, in), arguments(args, part -> evaluate(part, in)), host);
       case Expr.Not(Expr of) -> !holds(of, in);
       case Expr.Negative(Expr of) -> with(of, in, ExpressionEvaluator::negated);
@@ -224,8 +224,8 @@ final class ExpressionEvaluator {
       return args.error().get();
     }
     try {
-      return JinjaLibrary.derived(
-          List.of(self), JinjaLibrary.guarded(() -> callable.call(args)), host);
+      return FunctionLibrary.derived(
+          List.of(self), FunctionLibrary.guarded(() -> callable.call(args)), host);
     } catch (PyError error) {
       return error;
     }

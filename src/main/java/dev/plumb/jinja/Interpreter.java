@@ -1,12 +1,12 @@
 package dev.plumb.jinja;
 
-import dev.plumb.jinja.library.Globals;
-import dev.plumb.jinja.python.Py;
-import dev.plumb.jinja.python.PyCallable;
-import dev.plumb.jinja.python.PyError;
-import dev.plumb.jinja.python.PyObject;
-import dev.plumb.jinja.python.PyOperators;
-import dev.plumb.jinja.python.PyRange;
+import dev.plumb.function.Globals;
+import dev.plumb.function.python.Py;
+import dev.plumb.function.python.PyCallable;
+import dev.plumb.function.python.PyError;
+import dev.plumb.function.python.PyObject;
+import dev.plumb.function.python.PyOperators;
+import dev.plumb.function.python.PyRange;
 import dev.plumb.jinja.syntax.Expr;
 import dev.plumb.jinja.syntax.Statement;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.plumb.jinja;
 
 import dev.plumb.diagnostic.Place;
-import dev.plumb.jinja.library.Surroundings;
+import dev.plumb.function.Surroundings;
 import dev.plumb.jinja.syntax.SyntaxOptions;
 import java.util.Optional;
 

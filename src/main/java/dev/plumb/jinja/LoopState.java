@@ -1,10 +1,10 @@
 package dev.plumb.jinja;
 
-import dev.plumb.jinja.python.CallArgs;
-import dev.plumb.jinja.python.Py;
-import dev.plumb.jinja.python.PyCallable;
-import dev.plumb.jinja.python.PyError;
-import dev.plumb.jinja.python.PyObject;
+import dev.plumb.function.python.CallArgs;
+import dev.plumb.function.python.Py;
+import dev.plumb.function.python.PyCallable;
+import dev.plumb.function.python.PyError;
+import dev.plumb.function.python.PyObject;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.plumb.jinja;
 
-import dev.plumb.jinja.python.Py;
-import dev.plumb.jinja.python.PyRange;
-import dev.plumb.jinja.python.SizeLimit;
+import dev.plumb.function.python.Py;
+import dev.plumb.function.python.PyRange;
+import dev.plumb.function.python.SizeLimit;
 import dev.plumb.value.Bytes;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,12 @@ package dev.plumb.template;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.function.ControllerAccess;
+import dev.plumb.function.FunctionLibrary;
+import dev.plumb.function.python.CallArgs;
+import dev.plumb.function.python.PyError;
+import dev.plumb.function.python.PyValues;
 import dev.plumb.template.function.CidrFunctions;
-import dev.plumb.template.function.ControllerAccess;
 import dev.plumb.template.function.ControllerFunctions;
 import dev.plumb.template.function.DataFunctions;
 import dev.plumb.template.function.ExpressionFunction;
@@ -111,6 +115,8 @@ public final class Functions {
           registerTexts(result, redaction);
         }
         return rendering.model(result, "");
+      } catch (PyError e) {
+        throw wrong(e.diagnostic().detail());
       } catch (IllegalArgumentException | ArithmeticException e) {
         throw wrong(String.valueOf(e.getMessage()));
       }
@@ -164,6 +170,12 @@ public final class Functions {
     @Override
     public ControllerAccess controller() {
       return rendering.controller();
+    }
+
+    @Override
+    public Value filter(String name, CallArgs args) {
+      return PyValues.toValue(
+          FunctionLibrary.builtIn(name, args, new JinjaHost(new JinjaVariables(rendering))));
     }
 
     @Override

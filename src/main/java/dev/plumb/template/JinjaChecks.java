@@ -2,11 +2,11 @@ package dev.plumb.template;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.function.FunctionLibrary;
+import dev.plumb.function.Globals;
+import dev.plumb.function.JinjaPlugins;
+import dev.plumb.function.python.PyError;
 import dev.plumb.jinja.LoadedTemplate;
-import dev.plumb.jinja.library.Globals;
-import dev.plumb.jinja.library.JinjaLibrary;
-import dev.plumb.jinja.library.JinjaPlugins;
-import dev.plumb.jinja.python.PyError;
 import dev.plumb.jinja.syntax.Expr;
 import dev.plumb.jinja.syntax.Statement;
 import dev.plumb.jinja.syntax.SyntaxOptions;
@@ -68,13 +68,13 @@ final class JinjaChecks {
             default -> null;
           };
       if (called != null
-          && !JinjaLibrary.has(called.getKey(), called.getValue())
+          && !FunctionLibrary.has(called.getKey(), called.getValue())
           && plugins.filter(each -> each.mayHave(called.getKey(), called.getValue())).isEmpty()) {
         problems.add(
             Diagnostic.warning(
                 "Unknown " + called.getKey().word(),
                 template.place(expression),
-                JinjaLibrary.unknown(called.getKey(), called.getValue(), plugins)));
+                FunctionLibrary.unknown(called.getKey(), called.getValue(), plugins)));
       }
     }
     return problems;

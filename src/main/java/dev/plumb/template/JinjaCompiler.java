@@ -2,8 +2,8 @@ package dev.plumb.template;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.function.python.PyError;
 import dev.plumb.jinja.LoadedTemplate;
-import dev.plumb.jinja.python.PyError;
 import dev.plumb.jinja.syntax.JinjaSyntaxException;
 import dev.plumb.jinja.syntax.SourceSpan;
 import dev.plumb.jinja.syntax.SyntaxOptions;

@@ -1,8 +1,8 @@
 package dev.plumb.template;
 
+import dev.plumb.function.python.Py;
+import dev.plumb.function.python.PyError;
 import dev.plumb.jinja.Interpreter;
-import dev.plumb.jinja.python.Py;
-import dev.plumb.jinja.python.PyError;
 import dev.plumb.jinja.syntax.SyntaxOptions;
 import dev.plumb.value.Value;
 import java.util.HashMap;

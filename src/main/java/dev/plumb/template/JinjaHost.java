@@ -3,14 +3,13 @@ package dev.plumb.template;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.function.ControllerAccess;
+import dev.plumb.function.JinjaPlugins;
+import dev.plumb.function.python.Py;
+import dev.plumb.function.python.PyDateTime;
 import dev.plumb.jinja.InterpreterHost;
 import dev.plumb.jinja.LoadedTemplate;
-import dev.plumb.jinja.library.JinjaPlugins;
-import dev.plumb.jinja.python.Py;
-import dev.plumb.jinja.python.PyDateTime;
-import dev.plumb.jinja.python.PyValues;
 import dev.plumb.jinja.syntax.SyntaxOptions;
-import dev.plumb.template.function.ControllerAccess;
 import dev.plumb.value.Value;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -131,12 +130,6 @@ final class JinjaHost implements InterpreterHost {
   @Override
   public List<String> hosts(String pattern) {
     return rendering.scope().hosts(pattern);
-  }
-
-  @Override
-  public Object function(String name, Object... args) {
-    return PyValues.of(
-        Functions.call(name, Stream.of(args).map(PyValues::toValue).toList(), rendering));
   }
 
   @Override

@@ -3,11 +3,11 @@ package dev.plumb.template;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.function.FunctionLibrary;
+import dev.plumb.function.python.Py;
+import dev.plumb.function.python.PyError;
+import dev.plumb.function.python.SizeLimit;
 import dev.plumb.jinja.NativeOutput;
-import dev.plumb.jinja.library.JinjaLibrary;
-import dev.plumb.jinja.python.Py;
-import dev.plumb.jinja.python.PyError;
-import dev.plumb.jinja.python.SizeLimit;
 import dev.plumb.jinja.syntax.JinjaSyntaxException;
 import dev.plumb.jinja.syntax.SyntaxOptions;
 import dev.plumb.value.Value;
@@ -87,7 +87,7 @@ final class JinjaRendering {
         terms.place(),
         () -> {
           Object items =
-              JinjaLibrary.loop(
+              FunctionLibrary.loop(
                   name, variables.adapt(terms, "the loop"), kind, new JinjaHost(variables));
           return ((Value.Items) variables.toValue(Py.items(items), terms.place())).list();
         });

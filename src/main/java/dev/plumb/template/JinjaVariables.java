@@ -3,12 +3,12 @@ package dev.plumb.template;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.function.python.LazyDict;
+import dev.plumb.function.python.LazyList;
+import dev.plumb.function.python.Py;
+import dev.plumb.function.python.PyError;
+import dev.plumb.function.python.PyValues;
 import dev.plumb.jinja.Interpreter;
-import dev.plumb.jinja.python.LazyDict;
-import dev.plumb.jinja.python.LazyList;
-import dev.plumb.jinja.python.Py;
-import dev.plumb.jinja.python.PyError;
-import dev.plumb.jinja.python.PyValues;
 import dev.plumb.jinja.syntax.SyntaxOptions;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
@@ -218,12 +218,19 @@ final class JinjaVariables {
       this.path = path;
     }
 
+    /** Returns plumb's string for a key. A boolean or a float has several spellings. */
+    private String name(Object key) {
+      String usual = key instanceof Boolean ? key.toString() : Py.str(key);
+      return (key instanceof Boolean || key instanceof Double) && !entries.map().containsKey(usual)
+          ? entries.map().keySet().stream()
+              .filter(name -> PyValues.key(entries, name).equals(key))
+              .findFirst()
+              .orElse(usual)
+          : usual;
+    }
+
     private Optional<Value> find(Object key) {
-      String name =
-          key instanceof String || key instanceof Long || key instanceof Boolean
-              ? key.toString()
-              : Py.str(key);
-      // Keys are strings in plumb. Only the source shows which of them are integers in Ansible.
+      String name = name(key);
       if (entries.keyPlaces().containsKey(name)
           && (key instanceof Long) != (PyValues.key(entries, name) instanceof Long)) {
         return Optional.empty();

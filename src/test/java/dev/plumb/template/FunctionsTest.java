@@ -7,10 +7,10 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.function.ControllerAccess;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.playbook.yaml.YamlReader;
 import dev.plumb.playbook.yaml.YamlWriter;
-import dev.plumb.template.function.ControllerAccess;
 import dev.plumb.template.function.ExpressionFunction;
 import dev.plumb.value.Value;
 import java.io.IOException;
@@ -158,7 +158,7 @@ class FunctionsTest {
           """
           env('NOPE')               | The function "env" failed. The environment variable "NOPE" is not set. Set it, or give a default:?    env('NOPE', '')
           hash()                    | The function "hash" failed. It requires 1 to 2 arguments, but was called with 0. Usage:?    hash(text, algorithm = 'sha256')
-          hash('a', 'crc')          | The function "hash" failed. The algorithm must be md5, sha1, sha256, sha384 or sha512, but was "crc".
+          hash('a', 'crc')          | The function "hash" failed. The algorithm must be md5, sha1, sha224, sha256, sha384, sha512 or one of sha3, but was "crc".
           cidr_host('10.0.0.0/30', 4) | The function "cidr_host" failed. The network 10.0.0.0/30 has 4 addresses, so 4 is out of range.
           cidr_network('example.org/8') | The function "cidr_network" failed. "example.org/8" is not a network such as "10.0.0.0/8" or "fd00::/64".
           cidr_next('255.255.255.0/24') | The function "cidr_next" failed. There is no network after 255.255.255.0/24.
@@ -171,9 +171,9 @@ class FunctionsTest {
           password_hash('x', 'md5', 'a') | The function "password_hash" failed. The algorithm must be sha512 or sha256, but was "md5".
           password_hash('x', 'sha512', 'ä') | The function "password_hash" failed. The salt must have 1 to 16 letters, digits, dots and slashes, but was "ä".
           strftime('%Y')            | The function "strftime" failed. It requires the seconds since 1970. For the current time of the host, write:?    strftime('%Y', ansible_date_time.epoch)
-          strftime('%Q', 0)         | The function "strftime" failed. The format "%Q" has an unknown directive. Known are: %%, %A, %B, %F, %H, %I, %M, %S, %T, %Y, %Z, %a, %b, %d, %f, %j, %m, %p, %y, %z
+          strftime('%Q', 0)         | The function "strftime" failed. The format has the unknown directive %Q. For a percent sign, write %%.
           strftime('%Y', 'x')       | The function "strftime" failed. "x" is not a number of seconds.
-          to_datetime('1999')       | The function "to_datetime" failed. "1999" has not the format "%Y-%m-%d %H:%M:%S".
+          to_datetime('1999')       | The function "to_datetime" failed. "1999" does not have the format "%Y-%m-%d %H:%M:%S".
           cidr_hots('10.0.0.0/8', 1) | There is no variable "cidr_hots".?Did you mean "cidr_host"?
           """)
   void reportsInvalidCalls(String expression, String detail) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Place;
-import dev.plumb.template.function.ControllerAccess;
+import dev.plumb.function.ControllerAccess;
 import dev.plumb.template.function.ExpressionFunction;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;

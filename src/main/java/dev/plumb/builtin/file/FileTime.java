@@ -1,8 +1,8 @@
 package dev.plumb.builtin.file;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.plumb.change.Change;
+import dev.plumb.function.python.PyError;
+import dev.plumb.function.python.TimeFormat;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.state.Probe;
@@ -11,10 +11,7 @@ import dev.plumb.value.RemotePath;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
-import java.time.temporal.ChronoField;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -30,23 +27,6 @@ record FileTime(String text) {
 
   private static final String DEFAULT_FORMAT = "%Y%m%d%H%M.%S";
 
-  /** The directives of strptime as patterns of {@link DateTimeFormatter}. */
-  private static final Map<String, String> DIRECTIVES =
-      Map.ofEntries(
-          Map.entry("%y", "uu"),
-          Map.entry("%m", "MM"),
-          Map.entry("%b", "MMM"),
-          Map.entry("%B", "MMMM"),
-          Map.entry("%d", "dd"),
-          Map.entry("%j", "DDD"),
-          Map.entry("%a", "EEE"),
-          Map.entry("%A", "EEEE"),
-          Map.entry("%H", "HH"),
-          Map.entry("%M", "mm"),
-          Map.entry("%S", "ss"),
-          Map.entry("%z", "[XXX][XX]"),
-          Map.entry("%Z", "z"));
-
   public static FileTime of(String text) {
     return new FileTime(text.matches("(?i)now|preserve") ? text.toUpperCase(Locale.ROOT) : text);
   }
@@ -57,41 +37,14 @@ record FileTime(String text) {
       return Optional.empty();
     }
     String pattern = format.orElse(DEFAULT_FORMAT);
-    DateTimeFormatterBuilder parser = new DateTimeFormatterBuilder().parseCaseInsensitive();
-    String[] parts = pattern.splitWithDelimiters("%.", -1);
-    for (int i = 0; i < parts.length; i++) {
-      String part = parts[i];
-      if (part.matches("%[mdHMS]") && !adjoinsDirective(parts, i)) {
-        // strptime needs no leading zero.
-        parser.appendPattern(requireNonNull(DIRECTIVES.get(part)).substring(1));
-      } else if (part.equals("%Y")) {
-        parser.appendValue(ChronoField.YEAR, 4);
-      } else if (part.equals("%f")) {
-        parser.appendFraction(ChronoField.NANO_OF_SECOND, 1, 9, false);
-      } else if (DIRECTIVES.containsKey(part)) {
-        parser.appendPattern(DIRECTIVES.get(part));
-      } else {
-        parser.appendLiteral(part.replace("%%", "%"));
-      }
-    }
     try {
-      return Optional.of(
-          LocalDateTime.parse(
-              text,
-              parser.parseDefaulting(ChronoField.HOUR_OF_DAY, 0).toFormatter(Locale.ENGLISH)));
-    } catch (DateTimeException e) {
+      return Optional.of(TimeFormat.parse(text, pattern).local());
+    } catch (PyError | DateTimeException e) {
       throw new IllegalArgumentException(
           "must have now, preserve or a time in the format %s, but was given \"%s\""
               .formatted(pattern, text),
           e);
     }
-  }
-
-  /**
-   * @param parts literal text, which may be empty, and directives in turn
-   */
-  private static boolean adjoinsDirective(String[] parts, int i) {
-    return (i > 1 && parts[i - 1].isEmpty()) || (i < parts.length - 2 && parts[i + 1].isEmpty());
   }
 
   /**

@@ -2,8 +2,8 @@ package dev.plumb.cli.run;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.fleet.files.ProjectFiles;
+import dev.plumb.function.ControllerAccess;
 import dev.plumb.remote.Target;
-import dev.plumb.template.function.ControllerAccess;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Redaction;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.plumb.cli.run;
 
-import dev.plumb.template.function.ControllerAccess;
+import dev.plumb.function.ControllerAccess;
 import dev.plumb.value.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

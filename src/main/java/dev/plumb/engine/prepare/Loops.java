@@ -1,12 +1,14 @@
 package dev.plumb.engine.prepare;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.function.Combinations;
 import dev.plumb.playbook.Loop;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Computes the items of each form of a loop. */
 final class Loops {
@@ -123,43 +125,25 @@ final class Loops {
   }
 
   private static List<Value> product(Loop loop, List<Value> lists) {
-    double count = 1;
+    List<List<Value>> columns = new ArrayList<>();
     for (Value one : lists) {
       // What follows an empty list is not examined.
-      count *= count == 0 ? 0 : list(loop, one).size();
-    }
-    if (count == 0) {
-      return List.of();
-    }
-    requireFew(loop, count);
-    List<List<Value>> rows = List.of(List.of());
-    for (Value one : lists) {
-      List<List<Value>> longer = new ArrayList<>();
-      for (List<Value> row : rows) {
-        for (Value each : list(loop, one)) {
-          List<Value> next = new ArrayList<>(row);
-          next.add(each);
-          longer.add(next);
-        }
+      if (list(loop, one).isEmpty()) {
+        return List.of();
       }
-      rows = longer;
+      columns.add(list(loop, one));
     }
-    return lists.isEmpty() ? List.of() : rows.stream().<Value>map(Value::list).toList();
+    requireFew(loop, Combinations.count(columns));
+    return lists.isEmpty()
+        ? List.of()
+        : Combinations.product(columns).stream().<Value>map(Value::list).toList();
   }
 
   private static List<Value> together(Loop loop, List<Value> lists) {
     List<List<Value>> columns = lists.stream().map(each -> list(loop, each)).toList();
-    int longest = columns.stream().mapToInt(List::size).max().orElse(0);
-    List<Value> rows = new ArrayList<>();
-    for (int i = 0; i < longest; i++) {
-      int row = i;
-      rows.add(
-          Value.list(
-              columns.stream()
-                  .map(column -> row < column.size() ? column.get(row) : Value.nothing())
-                  .toList()));
-    }
-    return rows;
+    return Combinations.zip(columns, Optional.of(Value.nothing())).stream()
+        .<Value>map(Value::list)
+        .toList();
   }
 
   /** Pairs each entry with each element of its list under a key. */

@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.value.KeyType;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -178,11 +179,12 @@ final class Composer {
     List<Value> merged = new ArrayList<>();
     while (!parser.checkEvent(Event.ID.MappingEnd)) {
       Event at = parser.peekEvent();
-      String key = key();
+      Key read = key();
       Value value = composeValue();
-      if (key == null) {
+      if (read == null) {
         continue;
       }
+      String key = read.name();
       if (key.equals(MERGE) && at instanceof ScalarEvent scalar && scalar.isPlain()) {
         merged.add(value);
       } else if (own.containsKey(key)) {
@@ -200,7 +202,7 @@ final class Composer {
         }
       } else {
         own.put(key, value);
-        places.put(key, place(at));
+        read.type().put(places, key, place(at));
       }
     }
     parser.getEvent();
@@ -242,8 +244,10 @@ final class Composer {
     return new Value.Entries(all, places, false, place);
   }
 
-  /** Returns the next key as written, or null after reporting a problem. */
-  private @Nullable String key() {
+  private record Key(String name, KeyType type) {}
+
+  /** Returns the next key, or null after reporting a problem. */
+  private @Nullable Key key() {
     Event event = parser.peekEvent();
     if (event instanceof ScalarEvent scalar) {
       parser.getEvent();
@@ -255,11 +259,11 @@ final class Composer {
             new Anchored(scalars.resolve(scalar, scalar.getValue(), place(scalar)), 1));
       }
       lastKey = scalar;
-      return checkedText(scalar, false);
+      return key(scalar, checkedText(scalar, false));
     }
     Value value = composeValue();
-    if (value instanceof Value.Text text) {
-      return text.text();
+    if (value instanceof Value.Text || value instanceof Value.Num || value instanceof Value.Bool) {
+      return new Key(value.toString(), KeyType.of(value));
     }
     boolean jinja = event instanceof MappingStartEvent start && start.isFlow();
     problems.add(
@@ -273,6 +277,22 @@ final class Composer {
                         + " instead of Ansible's \"{{ name }}\"."
                     : "A key must be text, but this is " + value.kind() + "."));
     return null;
+  }
+
+  private Key key(ScalarEvent scalar, String written) {
+    if (!isAnsible()
+        || (scalar.getTag() != null && !scalar.getTag().startsWith(ScalarResolver.TAG))) {
+      // A key stays as it is written, but Jinja2 can read these variables too.
+      boolean integer =
+          scalar.isPlain()
+              && scalar.getTag() == null
+              && !written.isEmpty()
+              && written.charAt(0) <= '9'
+              && written.matches("0|-?[1-9]\\d{0,17}");
+      return new Key(written, integer ? KeyType.INTEGER : KeyType.STRING);
+    }
+    Value value = scalars.resolve(scalar, written, place(scalar));
+    return new Key(value instanceof Value.Num ? value.toString() : written, KeyType.of(value));
   }
 
   private boolean isUnsafe(@Nullable String tag) {

@@ -11,7 +11,7 @@ import org.yaml.snakeyaml.representer.Representer;
 
 /**
  * Writes a value as YAML with the indentation, quotes and line breaks of PyYAML, keys sorted.
- * SnakeYAML is a port of PyYAML, so both write the same bytes.
+ * SnakeYAML is a port of PyYAML, but some strings get other quotes than in Ansible.
  */
 public final class PythonYaml {
 

@@ -44,24 +44,34 @@ final class Arguments {
     return at(args, index).map(Arguments::whole).orElse(otherwise);
   }
 
+  static String text(List<Value> args, int index, String otherwise) {
+    return at(args, index).map(Value::toString).orElse(otherwise);
+  }
+
   static boolean isTrue(List<Value> args, int index) {
     return at(args, index).filter(ValueFunctions::isTruthy).isPresent();
   }
 
   /** Returns the value of an attribute, which may be a path: {@code "a.b"}. */
   static Value attribute(Value item, String path) {
+    return find(item, path)
+        .orElseThrow(
+            () -> new IllegalArgumentException("An item has no \"" + path + "\": " + item));
+  }
+
+  static Optional<Value> find(Value item, String path) {
     Value value = item;
     for (String name : path.split("\\.")) {
       Value found =
           value instanceof Value.Items items && name.matches("\\d+")
-              ? items.list().get(Integer.parseInt(name))
+              ? at(items.list(), Integer.parseInt(name)).orElse(null)
               : mapping(value).get(name);
       if (found == null) {
-        throw new IllegalArgumentException("An item has no \"" + path + "\": " + item);
+        return Optional.empty();
       }
       value = found;
     }
-    return value;
+    return Optional.of(value);
   }
 
   /** Returns a number of characters, lines or digits that a function is asked to add. */

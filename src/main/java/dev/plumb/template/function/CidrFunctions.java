@@ -55,36 +55,43 @@ public final class CidrFunctions {
                   + " be in it. False if there is no answer. Of a list, it returns all answers.",
               "ipaddr('192.168.1.7/24', 'network')",
               "\"192.168.1.0\"",
-              (args, _) -> AddressQuery.answer(args, 0)),
+              (args, caller) ->
+                  answer(
+                      "ipaddr",
+                      args.getFirst(),
+                      Arguments.at(args, 1).orElse(Value.text("")),
+                      caller)),
           new ExpressionFunction(
               "ipv4(address, [query])",
               "Does the same as ipaddr, but only for IPv4.",
               "ipv4(['10.0.0.1', 'fd00::1'])",
               "[\"10.0.0.1\"]",
-              (args, _) -> AddressQuery.answer(args, 32)),
+              (args, caller) ->
+                  answer(
+                      "ipv4",
+                      args.getFirst(),
+                      Arguments.at(args, 1).orElse(Value.text("")),
+                      caller)),
           new ExpressionFunction(
               "ipv6(address, [query])",
               "Does the same as ipaddr, but only for IPv6.",
               "ipv6(['10.0.0.1', 'fd00::1'])",
               "[\"fd00::1\"]",
-              (args, _) -> AddressQuery.answer(args, 128)),
+              (args, caller) ->
+                  answer(
+                      "ipv6",
+                      args.getFirst(),
+                      Arguments.at(args, 1).orElse(Value.text("")),
+                      caller)),
           new ExpressionFunction(
               "ipwrap(address)",
               "Puts an IPv6 address in brackets, as URLs need it; returns other strings as they are. Of"
                   + " a list, it does so for each item.",
               "ipwrap('fd00::1')",
               "\"[fd00::1]\"",
-              (args, _) -> wrapped(args.getFirst())));
+              (args, caller) -> wrapped(args.getFirst(), caller)));
 
   private CidrFunctions() {}
-
-  private static Value wrapped(Value value) {
-    if (value instanceof Value.Items items) {
-      return Value.list(items.list().stream().map(CidrFunctions::wrapped).toList());
-    }
-    String text = value.toString();
-    return Value.text(text.matches("[0-9a-fA-F]*:[0-9a-fA-F:.]*") ? "[" + text + "]" : text);
-  }
 
   private static IpNetwork read(Value value) {
     try {
@@ -103,7 +110,7 @@ public final class CidrFunctions {
     return new IpNetwork(next, network.prefix(), network.bits());
   }
 
-  static String host(IpNetwork network, Value number) {
+  private static String host(IpNetwork network, Value number) {
     if (!(number instanceof Value.Num n)) {
       throw new IllegalArgumentException("\"" + number + "\" is not an integer.");
     }
@@ -117,5 +124,36 @@ public final class CidrFunctions {
     }
     BigInteger address = network.network().address().add(at);
     return new IpNetwork(address, network.prefix(), network.bits()).addressText();
+  }
+
+  /** Unlike in Jinja2, an integer is no address, and a missing answer is always false. */
+  private static Value answer(
+      String filter, Value value, Value query, ExpressionFunction.Caller caller) {
+    if (value instanceof Value.Items items) {
+      return Value.list(
+          items.list().stream()
+              .map(item -> answer(filter, item, query, caller))
+              .filter(ValueFunctions::isTruthy)
+              .toList());
+    }
+    String text = value.toString();
+    if (text.matches("[\\d/]*") || !ValueFunctions.isTruthy(caller.filter(filter, text))) {
+      return Value.bool(false);
+    }
+    if (query instanceof Value.Num) {
+      return Value.text(host(read(value), query) + "/" + read(value).prefix());
+    }
+    Value answer =
+        query.toString().isEmpty() ? value : caller.filter(filter, text, query.toString());
+    return answer instanceof Value.Null ? Value.bool(false) : answer;
+  }
+
+  /** Unlike in Jinja2, the address stays as it is written. */
+  private static Value wrapped(Value value, ExpressionFunction.Caller caller) {
+    if (value instanceof Value.Items items) {
+      return Value.list(items.list().stream().map(item -> wrapped(item, caller)).toList());
+    }
+    boolean isV6 = ValueFunctions.isTruthy(answer("ipv6", value, Value.text(""), caller));
+    return Value.text(isV6 ? value.toString().replaceFirst("[^/]*", "[$0]") : value.toString());
   }
 }

@@ -56,8 +56,8 @@ public final class DataFunctions {
                           .map(
                               e -> {
                                 Map<String, Value> item = new LinkedHashMap<>();
-                                item.put(name(args, 1, "key"), Value.text(e.getKey()));
-                                item.put(name(args, 2, "value"), e.getValue());
+                                item.put(Arguments.text(args, 1, "key"), Value.text(e.getKey()));
+                                item.put(Arguments.text(args, 2, "value"), e.getValue());
                                 return Value.map(item);
                               })
                           .toList())),
@@ -131,16 +131,12 @@ public final class DataFunctions {
         });
   }
 
-  private static String name(List<Value> args, int index, String otherwise) {
-    return Arguments.at(args, index).map(Value::toString).orElse(otherwise);
-  }
-
   private static Value fromItems(List<Value> args) {
     Map<String, Value> map = new LinkedHashMap<>();
     for (Value item : Arguments.list(args.getFirst())) {
       map.put(
-          Arguments.attribute(item, name(args, 1, "key")).toString(),
-          Arguments.attribute(item, name(args, 2, "value")));
+          Arguments.attribute(item, Arguments.text(args, 1, "key")).toString(),
+          Arguments.attribute(item, Arguments.text(args, 2, "value")));
     }
     return Value.map(map);
   }

@@ -1,5 +1,7 @@
 package dev.plumb.template.function;
 
+import dev.plumb.function.ControllerAccess;
+import dev.plumb.function.python.CallArgs;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +29,14 @@ public record ExpressionFunction(
   public interface Caller {
     ControllerAccess controller();
 
+    /** Calls a filter of the library that both languages share. */
+    Value filter(String name, CallArgs args);
+
+    /** Calls a filter with Python's values, of which the first is its input. */
+    default Value filter(String name, Object... args) {
+      return filter(name, CallArgs.of(args));
+    }
+
     /** Returns the base of relative paths: the playbook's folder. */
     String folder();
 
@@ -43,6 +53,17 @@ public record ExpressionFunction(
 
     /** Renders the text of a template file. */
     String render(String path, String text);
+  }
+
+  /** Returns a function that passes its arguments as strings to the filter with its name. */
+  static ExpressionFunction ofStrings(String signature, String doc, String example, String result) {
+    String name = signature.substring(0, signature.indexOf('('));
+    return new ExpressionFunction(
+        signature,
+        doc,
+        example,
+        result,
+        (args, caller) -> caller.filter(name, args.stream().map(Value::toString).toArray()));
   }
 
   public String name() {

@@ -1,29 +1,23 @@
 package dev.plumb.template.function;
 
+import dev.plumb.function.python.BraceFormat;
+import dev.plumb.function.python.CallArgs;
+import dev.plumb.function.python.PyValues;
 import dev.plumb.json.PythonJson;
 import dev.plumb.playbook.yaml.PythonYaml;
 import dev.plumb.value.Value;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Functions that lay out texts and data as Ansible's filters do, byte for byte. */
 public final class FormatFunctions {
 
-  private static final String UNITS = "BKMGTPEZY";
-  private static final Pattern SIZE = Pattern.compile("\\s*([\\d.]+)\\s*([A-Za-z]?)[A-Za-z]*\\s*");
   private static final Pattern CONVERSION =
-      Pattern.compile("%([-+ 0]*\\d*(?:\\.\\d+)?)([sdifxX%])");
-
-  /** Ansible's namespace of generated UUIDs. */
-  public static final String NAMESPACE = "361e6d51faec444a9079341386da8e2e";
+      Pattern.compile("%(?:[-+ 0]*\\d*(?:\\.\\d+)?([sdifxX%]))?");
 
   public static final List<ExpressionFunction> ALL =
       List.of(
@@ -74,51 +68,42 @@ public final class FormatFunctions {
                   + " postfix, end, and prefix_count and postfix_count.",
               "comment('Managed', 'plain', {'prefix': '', 'postfix': ''})",
               "\"# Managed\\n\"",
-              (args, _) -> Value.text(CommentLayout.of(args).apply(args.getFirst().toString()))),
+              FormatFunctions::comment),
           new ExpressionFunction(
               "format(pattern, ...)",
               "Inserts values into a string for %s, %d, %f and %x, as in Python.",
               "format('%s-%03d', 'node', 7)",
               "\"node-007\"",
-              (args, _) -> Value.text(format(args))),
+              FormatFunctions::format),
           new ExpressionFunction(
               "str_format(pattern, ...)",
               "Inserts values into a string for {}, {0} and {:<8}, as str.format in Python. For"
                   + " {name}, the last argument is a mapping.",
               "str_format('{:<6}|{:03d}', 'node', 7)",
               "\"node  |007\"",
-              (args, _) -> Value.text(PythonFormat.format(args))),
-          new ExpressionFunction(
+              (args, _) -> braceFormat(args)),
+          ExpressionFunction.ofStrings(
               "regex_escape(text)",
               "Escapes a string, so that a regular expression finds it as it is.",
               "regex_escape('a.b')",
-              "\"a\\\\.b\"",
-              (args, _) ->
-                  Value.text(
-                      args.getFirst()
-                          .toString()
-                          .replaceAll("[\\s#$&()*+.?\\[\\\\\\]^{|}~-]", "\\\\$0"))),
-          new ExpressionFunction(
+              "\"a\\\\.b\""),
+          ExpressionFunction.ofStrings(
               "to_uuid(text)",
               "Returns the UUID that Ansible derives from a string.",
               "to_uuid('plumb')?length",
-              "36",
-              (args, _) ->
-                  Value.text(
-                      uuid(
-                          NAMESPACE, args.getFirst().toString().getBytes(StandardCharsets.UTF_8)))),
+              "36"),
           new ExpressionFunction(
               "human_readable(bytes)",
               "Returns a number of bytes with a unit.",
               "human_readable(10240)",
               "\"10.00 KB\"",
-              (args, _) -> Value.text(readable(Arguments.whole(args.getFirst())))),
+              (args, caller) -> caller.filter("human_readable", formattable(args.getFirst()))),
           new ExpressionFunction(
               "human_to_bytes(size)",
               "Returns the number of bytes of a size with a unit; a kilobyte has 1,024.",
               "human_to_bytes('10K')",
               "10240",
-              (args, _) -> bytes(args.getFirst())));
+              FormatFunctions::bytes));
 
   private FormatFunctions() {}
 
@@ -128,90 +113,70 @@ public final class FormatFunctions {
     return Arguments.isTrue(args, 2) ? space + text : text;
   }
 
-  private static String format(List<Value> args) {
-    Matcher matcher = CONVERSION.matcher(args.getFirst().toString());
-    StringBuilder text = new StringBuilder();
+  private static Value comment(List<Value> args, ExpressionFunction.Caller caller) {
+    Map<String, Object> parts = new LinkedHashMap<>();
+    Arguments.at(args, 2)
+        .map(Arguments::mapping)
+        .orElse(Map.of())
+        .forEach((name, part) -> parts.put(name, part.toString()));
+    return caller.filter(
+        "comment",
+        new CallArgs(List.of(args.getFirst().toString(), Arguments.text(args, 1, "plain")), parts));
+  }
+
+  /** Unlike in Python, {@code %s} prints {@code true}, and a single percent sign can stay. */
+  private static Value format(List<Value> args, ExpressionFunction.Caller caller) {
+    Object[] values = args.stream().map(FormatFunctions::formattable).toArray();
+    Matcher field = CONVERSION.matcher(args.getFirst().toString());
+    StringBuilder pattern = new StringBuilder();
     int next = 1;
-    while (matcher.find()) {
-      String piece = "%";
-      if (!matcher.group(2).equals("%")) {
-        if (next == args.size()) {
-          throw new IllegalArgumentException("There are fewer values than places for them.");
-        }
-        piece = format(matcher.group(1), matcher.group(2), args.get(next++));
+    while (field.find()) {
+      String type = Objects.requireNonNullElse(field.group(1), "%");
+      field.appendReplacement(pattern, type.equals("%") ? "%%" : "$0");
+      if (!type.equals("%") && next < values.length) {
+        values[next] =
+            switch (args.get(next)) {
+              case Value any when type.equals("s") -> any.toString();
+              case Value.Num number when !type.equals("f") -> number.number().toBigInteger();
+              default -> values[next];
+            };
+        next++;
       }
-      matcher.appendReplacement(text, Matcher.quoteReplacement(piece));
     }
-    if (next < args.size()) {
-      throw new IllegalArgumentException("There are more values than places for them.");
-    }
-    return matcher.appendTail(text).toString();
+    // Values that are left belong to other conversions, such as %o.
+    values[0] =
+        next < values.length ? args.getFirst().toString() : field.appendTail(pattern).toString();
+    return caller.filter("format", values);
   }
 
-  private static String format(String flags, String conversion, Value value) {
-    for (String number : flags.split("\\D+")) {
-      Arguments.width(number.isEmpty() ? 0 : Integer.parseInt(number));
-    }
-    if (conversion.equals("s")) {
-      return ("%" + flags.replaceFirst("^([-+ ]*)0+", "$1").replaceAll("[+ ]", "") + "s")
-          .formatted(value);
-    }
-    if (!(value instanceof Value.Num number)) {
-      throw new IllegalArgumentException("\"" + value + "\" is not a number.");
-    }
-    int digits = flags.contains(".") ? Integer.parseInt(flags.replaceAll(".*\\.", "")) : 6;
-    return conversion.equals("f")
-        ? String.format(
-            Locale.ROOT,
-            "%" + flags + "f",
-            number.number().setScale(digits, RoundingMode.HALF_EVEN))
-        : String.format(
-            Locale.ROOT,
-            "%" + flags + conversion.replace('i', 'd'),
-            number.number().toBigInteger());
+  private static Value braceFormat(List<Value> args) {
+    List<Object> values = args.stream().skip(1).map(FormatFunctions::formattable).toList();
+    Map<?, ?> named =
+        !values.isEmpty() && values.getLast() instanceof Map<?, ?> last ? last : Map.of();
+    return Value.text(BraceFormat.apply(args.getFirst().toString(), values, named));
   }
 
-  /** Version 5 of RFC 9562: a SHA-1 digest of the namespace and the name. */
-  public static String uuid(String namespace, byte[] name) {
-    try {
-      MessageDigest sha1 = MessageDigest.getInstance("SHA-1");
-      sha1.update(HexFormat.of().parseHex(namespace));
-      byte[] digest = sha1.digest(name);
-      digest[6] = (byte) ((digest[6] & 0x0f) | 0x50);
-      digest[8] = (byte) ((digest[8] & 0x3f) | 0x80);
-      return HexFormat.of()
-          .formatHex(digest, 0, 16)
-          .replaceFirst("(.{8})(.{4})(.{4})(.{4})", "$1-$2-$3-$4-");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every JDK has it. This is a bug in plumb.", e);
-    }
+  /** Numbers keep their decimal digits: a float would round 2.675 down. */
+  private static Object formattable(Value value) {
+    return switch (value) {
+      case Value.Num number -> number.number();
+      case Value.Null _ -> value.toString();
+      case Value.Entries entries -> {
+        Map<String, Object> named = new LinkedHashMap<>();
+        entries.map().forEach((name, item) -> named.put(name, formattable(item)));
+        yield named;
+      }
+      default -> PyValues.of(value);
+    };
   }
 
-  private static String readable(long bytes) {
-    int unit = 0;
-    BigDecimal size = BigDecimal.valueOf(bytes);
-    BigDecimal step = BigDecimal.valueOf(1024);
-    while (size.compareTo(step) >= 0 && unit < UNITS.length() - 1) {
-      size = size.divide(step);
-      unit++;
-    }
-    String rounded = size.setScale(2, RoundingMode.HALF_EVEN).toPlainString();
-    return rounded + " " + (unit == 0 ? "Bytes" : UNITS.charAt(unit) + "B");
-  }
-
-  private static Value bytes(Value size) {
-    Matcher matcher = SIZE.matcher(size.toString());
-    int unit =
-        matcher.matches()
-            ? UNITS.indexOf((matcher.group(2) + "B").substring(0, 1).toUpperCase(Locale.ROOT))
-            : -1;
-    if (unit < 0) {
-      throw new IllegalArgumentException("\"" + size + "\" is not a size such as \"10M\".");
-    }
-    return new Value.Num(
-        new BigDecimal(matcher.group(1))
-            .multiply(BigDecimal.valueOf(1024).pow(unit))
-            .setScale(0, RoundingMode.HALF_EVEN),
-        size.place());
+  /** Unlike in Jinja2, only the first letter of the unit counts. */
+  private static Value bytes(List<Value> args, ExpressionFunction.Caller caller) {
+    String size =
+        args.getFirst()
+            .toString()
+            .strip()
+            .replaceFirst("(?<=\\d)\\.?\\s*([A-Za-z]?)[A-Za-z]*$", "$1");
+    return caller.filter("human_to_bytes", size);
   }
 }

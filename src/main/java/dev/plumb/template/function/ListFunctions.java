@@ -1,8 +1,10 @@
 package dev.plumb.template.function;
 
+import dev.plumb.function.Combinations;
+import dev.plumb.function.python.Py;
+import dev.plumb.function.python.PyValues;
 import dev.plumb.value.Value;
 import java.math.BigDecimal;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -10,15 +12,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 
 /** Functions that combine and rearrange lists. They keep the order of the first list. */
 public final class ListFunctions {
-
-  private static final int MAX_COMBINATIONS = 1_000_000;
 
   public static final List<ExpressionFunction> ALL =
       List.of(
@@ -80,13 +80,13 @@ public final class ListFunctions {
                   + " it.",
               "zip([1, 2], ['a', 'b'])",
               "[[1,\"a\"],[2,\"b\"]]",
-              (args, _) -> zip(args)),
+              (args, _) -> rows(Combinations.zip(lists(args), Optional.empty()))),
           new ExpressionFunction(
               "product(list, other, ...)",
               "Returns all combinations of one item from each list.",
               "product([1, 2], ['a', 'b'])",
               "[[1,\"a\"],[1,\"b\"],[2,\"a\"],[2,\"b\"]]",
-              (args, _) -> product(args)),
+              (args, _) -> rows(Combinations.product(lists(args)))),
           new ExpressionFunction(
               "subelements(list, attribute, [skip_missing])",
               "Returns each item of the list together with each item of its attribute, which is a"
@@ -112,7 +112,7 @@ public final class ListFunctions {
                   + " another.",
               "random(60, 0, 1, 'node1')",
               "36",
-              (args, _) -> random(args)),
+              ListFunctions::random),
           new ExpressionFunction(
               "groupby(list, attribute)",
               "Returns pairs of a value of the attribute and the list of items that have it, sorted"
@@ -164,46 +164,11 @@ public final class ListFunctions {
     }
   }
 
-  private static Value zip(List<Value> args) {
-    List<List<Value>> lists = args.stream().map(Arguments::list).toList();
-    int length = lists.stream().mapToInt(List::size).min().orElse(0);
-    List<Value> rows = new ArrayList<>();
-    for (int i = 0; i < length; i++) {
-      int row = i;
-      rows.add(Value.list(lists.stream().map(list -> list.get(row)).toList()));
-    }
-    return Value.list(rows);
-  }
-
-  private static Value product(List<Value> args) {
-    double count = 1;
-    for (Value list : args) {
-      count *= Arguments.list(list).size();
-    }
-    if (count == 0) {
-      return Value.list(List.of());
-    }
-    if (count > MAX_COMBINATIONS) {
-      throw new IllegalArgumentException("The lists have more than 1,000,000 combinations.");
-    }
-    List<List<Value>> rows = List.of(List.of());
-    for (Value list : args) {
-      rows =
-          rows.stream()
-              .flatMap(
-                  row ->
-                      Arguments.list(list).stream()
-                          .map(item -> Stream.concat(row.stream(), Stream.of(item)).toList()))
-              .toList();
-    }
-    return Value.list(rows.stream().map(Value::list).toList());
-  }
-
   private static Value subelements(List<Value> args) {
     List<Value> pairs = new ArrayList<>();
     String name = args.get(1).toString();
     for (Value item : Arguments.list(args.getFirst())) {
-      if (Arguments.isTrue(args, 2) && !Arguments.mapping(item).containsKey(name)) {
+      if (Arguments.isTrue(args, 2) && Arguments.find(item, name).isEmpty()) {
         continue;
       }
       for (Value inner : Arguments.list(Arguments.attribute(item, name))) {
@@ -211,21 +176,6 @@ public final class ListFunctions {
       }
     }
     return Value.list(pairs);
-  }
-
-  private static Value random(List<Value> args) {
-    IntUnaryOperator below =
-        args.size() > 3 ? new PythonRandom(args.get(3))::below : new SecureRandom()::nextInt;
-    if (args.getFirst() instanceof Value.Items items && !items.list().isEmpty()) {
-      return items.list().get(below.applyAsInt(items.list().size()));
-    }
-    int start = Arguments.whole(args, 1, 0);
-    int step = Arguments.whole(args, 2, 1);
-    int choices = step < 1 ? 0 : Math.ceilDiv(Arguments.whole(args.getFirst()) - start, step);
-    if (choices < 1) {
-      throw new IllegalArgumentException("There is no number to choose from.");
-    }
-    return Value.number(start + step * below.applyAsInt(choices));
   }
 
   private static Stream<Value> attributes(List<Value> args) {
@@ -279,5 +229,26 @@ public final class ListFunctions {
     return a instanceof Value.Num && b instanceof Value.Num
         ? number(a).compareTo(number(b))
         : a.toString().compareTo(b.toString());
+  }
+
+  private static List<List<Value>> lists(List<Value> args) {
+    return args.stream().map(Arguments::list).toList();
+  }
+
+  private static Value rows(List<List<Value>> rows) {
+    return Value.list(rows.stream().map(Value::list).toList());
+  }
+
+  private static Value random(List<Value> args, ExpressionFunction.Caller caller) {
+    Object seed = Arguments.at(args, 3).map(PyValues::of).orElse(Py.NONE);
+    if (args.getFirst() instanceof Value.Items items) {
+      return items
+          .list()
+          .get(Arguments.whole(caller.filter("random", (long) items.list().size(), 0L, 1L, seed)));
+    }
+    long end = Arguments.whole(args.getFirst());
+    long start = Arguments.whole(args, 1, 0);
+    long step = Arguments.whole(args, 2, 1);
+    return caller.filter("random", end, start, step, seed);
   }
 }

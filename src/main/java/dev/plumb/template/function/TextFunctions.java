@@ -1,28 +1,19 @@
 package dev.plumb.template.function;
 
-import dev.plumb.value.BoundedRegex;
+import dev.plumb.function.RegexFilters;
+import dev.plumb.function.python.CallArgs;
+import dev.plumb.function.python.Py;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.PythonPattern;
 import dev.plumb.value.Value;
 import dev.plumb.value.VersionOrder;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
-import java.util.stream.IntStream;
 
 /** Texts: digests, base64, regular expressions, versions, quoting. */
 public final class TextFunctions {
-
-  private static final Pattern SAFE_FOR_SHELL = Pattern.compile("[\\w@%+=:,./-]+");
 
   public static final List<ExpressionFunction> ALL =
       List.of(
@@ -31,7 +22,9 @@ public final class TextFunctions {
               "Returns the digest of a string in hexadecimal: md5, sha1, sha256, sha384 or sha512.",
               "hash('plumb')",
               "\"7b8a3f1af073c9b72ea0631011b870e4cd2938bede9fadadccdf876136c0bb1c\"",
-              (args, _) -> hash(args)),
+              (args, caller) ->
+                  caller.filter(
+                      "hash", args.getFirst().toString(), Arguments.text(args, 1, "sha256"))),
           new ExpressionFunction(
               "password_hash(password, algorithm = 'sha512', [salt], rounds = 656000)",
               "Returns the hash of a password for /etc/shadow, as crypt(3) does. The algorithm is"
@@ -40,13 +33,12 @@ public final class TextFunctions {
                   + " second.",
               "password_hash('plumb', 'sha512', 'a1b2c3d4', 5000)",
               "\"$6$a1b2c3d4$K/yIzepJzwSYK7C6xarxWLI4qKPyqjhjMTSLfKO.tOiJFWSX.UFmwArkTDTyn4jTdJ1TUHMNF9Cfa8BWir6PB.\"",
-              (args, _) -> PasswordHash.hash(args)),
-          new ExpressionFunction(
+              TextFunctions::passwordHash),
+          ExpressionFunction.ofStrings(
               "b64encode(text)",
               "Encodes a string in base64.",
               "b64encode('plumb')",
-              "\"cGx1bWI=\"",
-              (args, _) -> Value.text(Base64.getEncoder().encodeToString(bytes(args.get(0))))),
+              "\"cGx1bWI=\""),
           new ExpressionFunction(
               "b64decode(text)",
               "Decodes base64 to a string.",
@@ -68,29 +60,12 @@ public final class TextFunctions {
               "regex_found('etcd-3.4', '\\\\d')",
               "true",
               (args, _) -> search(args, matcher -> Value.bool(matcher.find()))),
-          new ExpressionFunction(
+          ExpressionFunction.ofStrings(
               "regex_findall(text, regex)",
               "Returns all matches of a regular expression, or the group of each if it has one, or a"
                   + " list of its groups if it has several.",
               "regex_findall('a=1 b=2', '\\\\d')",
-              "[\"1\",\"2\"]",
-              (args, _) ->
-                  search(
-                      args,
-                      matcher -> {
-                        List<Value> found = new ArrayList<>();
-                        while (matcher.find()) {
-                          found.add(
-                              matcher.groupCount() < 2
-                                  ? Value.text(match(matcher))
-                                  : Value.texts(
-                                      IntStream.rangeClosed(1, matcher.groupCount())
-                                          .mapToObj(
-                                              i -> Objects.requireNonNullElse(matcher.group(i), ""))
-                                          .toList()));
-                        }
-                        return Value.list(found);
-                      })),
+              "[\"1\",\"2\"]"),
           new ExpressionFunction(
               "regex_replace(text, regex, replacement)",
               "Replaces every match; \\1 is the first group.",
@@ -112,18 +87,11 @@ public final class TextFunctions {
               "version('3.4.23', 'lt', '3.10')",
               "true",
               (args, _) -> version(args)),
-          new ExpressionFunction(
+          ExpressionFunction.ofStrings(
               "quote(text)",
               "Quotes a string as one shell word.",
               "quote('it is')",
-              "\"'it is'\"",
-              (args, _) -> {
-                String text = args.get(0).toString();
-                return Value.text(
-                    SAFE_FOR_SHELL.matcher(text).matches()
-                        ? text
-                        : "'" + text.replace("'", "'\"'\"'") + "'");
-              }));
+              "\"'it is'\""));
 
   private TextFunctions() {}
 
@@ -131,43 +99,9 @@ public final class TextFunctions {
     return Bytes.utf8(value.toString()).toArray();
   }
 
-  private static Value hash(List<Value> args) {
-    String name = args.size() > 1 ? args.get(1).toString().toLowerCase(Locale.ROOT) : "sha256";
-    String algorithm =
-        switch (name) {
-          case "md5" -> "MD5";
-          case "sha1" -> "SHA-1";
-          case "sha256" -> "SHA-256";
-          case "sha384" -> "SHA-384";
-          case "sha512" -> "SHA-512";
-          default ->
-              throw new IllegalArgumentException(
-                  "The algorithm must be md5, sha1, sha256, sha384 or sha512, but was \""
-                      + name
-                      + "\".");
-        };
-    try {
-      byte[] digest = MessageDigest.getInstance(algorithm).digest(bytes(args.get(0)));
-      return Value.text(HexFormat.of().formatHex(digest));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every JDK has it. This is a bug in plumb.", e);
-    }
-  }
-
   private static Value search(List<Value> args, Function<Matcher, Value> result) {
-    return PythonPattern.search(() -> result.apply(matcher(args)));
-  }
-
-  private static Matcher matcher(List<Value> args) {
-    try {
-      return BoundedRegex.matcher(
-          PythonPattern.compile(args.get(1).toString()), args.get(0).toString());
-    } catch (PatternSyntaxException e) {
-      throw new IllegalArgumentException(
-          "\"%s\" is not a regular expression: %s."
-              .formatted(args.get(1), e.getDescription().toLowerCase(Locale.ROOT)),
-          e);
-    }
+    return RegexFilters.search(
+        args.get(1).toString(), args.get(0).toString(), CallArgs.of(), result);
   }
 
   private static String match(Matcher matcher) {
@@ -192,5 +126,21 @@ public final class TextFunctions {
                       + operator
                       + "\".");
         });
+  }
+
+  private static Value passwordHash(List<Value> args, ExpressionFunction.Caller caller) {
+    String algorithm = Arguments.text(args, 1, "sha512");
+    if (!algorithm.matches("sha(256|512)(_crypt)?")) {
+      throw new IllegalArgumentException(
+          "The algorithm must be sha512 or sha256, but was \"" + algorithm + "\".");
+    }
+    String salt = Arguments.text(args, 2, "");
+    if (salt.isEmpty() || args.get(2) instanceof Value.Null) {
+      throw new IllegalArgumentException(
+          "It requires a salt: with a random one, the hash would differ in each run, which would change the host again. For example:\n    password_hash(password, 'sha512', hash(inventory_hostname + 'root')[0..<16])");
+    }
+    long rounds = Arguments.whole(args, 3, 656_000);
+    return caller.filter(
+        "password_hash", args.getFirst().toString(), algorithm, salt, Py.NONE, rounds);
   }
 }

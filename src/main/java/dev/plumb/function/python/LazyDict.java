@@ -1,0 +1,126 @@
+package dev.plumb.function.python;
+
+import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A mutable mapping that makes a value on first use, and lists its keys only when asked. */
+public final class LazyDict extends AbstractMap<Object, Object> {
+
+  /** The entries that a mapping begins with. */
+  public interface Original {
+    /** Returns null if there is no such key. */
+    @Nullable Object get(Object key);
+
+    boolean has(Object key);
+
+    Collection<?> keys();
+  }
+
+  private static final Object UNMADE = new Object();
+
+  private final Original original;
+  private Map<Object, Object> entries = new LinkedHashMap<>();
+  private boolean listed;
+
+  public LazyDict(Original original) {
+    this.original = original;
+  }
+
+  /** Returns a value whose changes do not reach the given one. */
+  public static Object isolated(Object value) {
+    return switch (value) {
+      case PyTuple _, PyRange _ -> value;
+      case List<?> list -> new LazyList(list.size(), i -> isolated(list.get(i)));
+      case Map<?, ?> map ->
+          new LazyDict(
+              new Original() {
+                @Override
+                public @Nullable Object get(Object key) {
+                  Object found = map.get(key);
+                  return found == null ? null : isolated(found);
+                }
+
+                @Override
+                public boolean has(Object key) {
+                  return map.containsKey(key);
+                }
+
+                @Override
+                public Collection<?> keys() {
+                  return map.keySet();
+                }
+              });
+      default -> value;
+    };
+  }
+
+  @Override
+  public @Nullable Object get(@Nullable Object key) {
+    Object value = entries.get(key);
+    if (key != null && (value == UNMADE || (value == null && !listed))) {
+      value = original.get(key);
+      if (value != null) {
+        entries.put(key, value);
+      }
+    }
+    return value;
+  }
+
+  @Override
+  public boolean containsKey(@Nullable Object key) {
+    return entries.containsKey(key) || (key != null && !listed && original.has(key));
+  }
+
+  private Map<Object, Object> all() {
+    if (!listed) {
+      Map<Object, Object> all = new LinkedHashMap<>();
+      original.keys().forEach(key -> all.put(key, entries.getOrDefault(key, UNMADE)));
+      entries = all;
+      listed = true;
+    }
+    return entries;
+  }
+
+  @Override
+  public @Nullable Object put(Object key, Object value) {
+    Object before = all().put(key, value);
+    return before == UNMADE ? null : before;
+  }
+
+  @Override
+  public @Nullable Object remove(@Nullable Object key) {
+    Object before = get(key);
+    all().remove(key);
+    return before;
+  }
+
+  @Override
+  public Set<Object> keySet() {
+    return all().keySet();
+  }
+
+  @Override
+  public Set<Entry<Object, Object>> entrySet() {
+    return new AbstractSet<>() {
+      @Override
+      public Iterator<Entry<Object, Object>> iterator() {
+        return List.copyOf(keySet()).stream()
+            .map(key -> Map.entry(key, Objects.requireNonNullElse(get(key), Py.NONE)))
+            .iterator();
+      }
+
+      @Override
+      public int size() {
+        return all().size();
+      }
+    };
+  }
+}
