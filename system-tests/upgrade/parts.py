@@ -46,7 +46,9 @@ def examples(recording: Recording) -> None:
     converge(recording, "examples/motd.yml -i localhost, -c local")
     converge(recording, "examples/web.yml -i LAB --limit node0")
     install("git nginx postgresql")
-    converge(recording, "examples/modules-yaml/site.yml -i LAB --limit node0")
+    # Its last task reports that npm is missing.
+    for command in "check", "apply", "check":
+        recording.run(f"{command} examples/modules-yaml/site.yml -i LAB --limit node0 -D", works=False)
     for playbook in "examples/motd.yml", "examples/web.yml", recording.release / "playbooks/cluster.yml":
         recording.run(f"lint --strict {playbook}", works=False)
     recording.snapshot("localhost", "node0")
@@ -68,7 +70,7 @@ def scenarios(recording: Recording) -> None:
         else:
             # These can name one file as a source and as a destination.
             (recording.home / file.stem).mkdir()
-            recording.run(f"apply {file.name} -i localhost, -c local -e dir={recording.home / file.stem}")
+            recording.run(f"apply {file.name} -i localhost, -c local -e dir={recording.home / file.stem} -e url=http://127.0.0.1:{port}")
     recording.snapshot("localhost", "node0")
 
 

@@ -11,6 +11,8 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 TOP = HERE.parents[1]
 SNAPSHOT = (HERE / "snapshot.sh").read_text()
+# The control machine is a host too, and must not remember the other program's runs.
+OWN_STATE = ["unshare", "--mount", "sh", "-ec", 'mkdir -p state /var/lib/plumb; mount --bind state /var/lib/plumb; exec "$@"', "sh"]
 
 
 def lab(*words: str, text: str = "") -> str:
@@ -42,8 +44,8 @@ class Recording:
         report = self.project / f"report-{self.step}.json"
         if words[0] in ("apply", "check", "plan", "run"):
             words += ["--report", f"json={report}"]
-        done = subprocess.run([self.plumb, *words], cwd=self.project, env=os.environ | {"HOME": str(self.home)}, stdin=subprocess.DEVNULL,
-                              capture_output=True, text=True, errors="replace", check=False)
+        done = subprocess.run([*OWN_STATE, self.plumb, *words], cwd=self.project, env=os.environ | {"HOME": str(self.home)},
+                              stdin=subprocess.DEVNULL, capture_output=True, text=True, errors="replace", check=False)
         # Two equal failures would compare nothing.
         if works and done.returncode not in (0, 2) and self.plumb.parent == self.release:
             sys.exit(f"{name} fails with the release:\n{done.stdout[-3000:]}{done.stderr[-3000:]}")

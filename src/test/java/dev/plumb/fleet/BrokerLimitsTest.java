@@ -22,10 +22,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real broker with other limits than the default ones. */
+@Tag("process")
 class BrokerLimitsTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The scheduler with masters that require credentials. */
+@Tag("process")
 class MesosAuthenticationTest {
 
   private static final String CREDENTIAL = "{\"principal\": \"plumb\", \"secret\": \"right\"}";

@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks shell code with shellcheck, where it is installed; CI installs it. */
+@Tag("process")
 class ShellcheckTest {
 
   private static final Path RESOURCES = Path.of("src/main/resources/dev/plumb");

@@ -11,6 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 /** With real processes and real signals: nothing else shows how a virtual machine handles them. */
 @Timeout(60)
 @EnabledOnOs(OS.LINUX)
+@Tag("process")
 class InterruptHandlerTest {
 
   private @Nullable Process process;

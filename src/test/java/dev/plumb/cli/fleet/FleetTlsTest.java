@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A broker that accepts only clients with its certificates, each for its part. */
 @Timeout(120)
+@Tag("process")
 class FleetTlsTest {
 
   @TempDir private Path folder;

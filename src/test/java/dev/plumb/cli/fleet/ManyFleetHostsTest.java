@@ -20,11 +20,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code -Dplumb.hosts=10000} simulates more hosts. */
+@Tag("process")
 class ManyFleetHostsTest {
 
   private static final int HOSTS = Integer.getInteger("plumb.hosts", 1000);

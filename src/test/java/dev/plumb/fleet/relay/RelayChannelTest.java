@@ -30,12 +30,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A submitter and a worker with a real sshd, and between them a broker that cannot be trusted. */
 @Timeout(120)
+@Tag("process")
 class RelayChannelTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);

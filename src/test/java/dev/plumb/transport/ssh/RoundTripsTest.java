@@ -28,10 +28,12 @@ import org.apache.sshd.common.session.SessionListener;
 import org.apache.sshd.core.CoreModuleProperties;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How often plumb waits for a distant host. docs/performance.md lists the round trips. */
+@Tag("process")
 class RoundTripsTest {
 
   /** TCP, the algorithms, the key exchange, and all the rest. */
