@@ -176,7 +176,9 @@ public final class Engine implements RunExecutor {
             redaction,
             options.tags(),
             connection,
-            options.mode() == RunOptions.Mode.CHECK || !hooks.guard().equals(PlanGuard.NONE));
+            options.probes(),
+            check || !hooks.guard().equals(PlanGuard.NONE),
+            hooks.repair().isPresent());
     HostExecutor executor = new HostExecutor(options.forks(), interruption);
     AppliedTasks applied = new AppliedTasks(hooks.notesAll());
     EventPublisher publisher =
@@ -193,7 +195,7 @@ public final class Engine implements RunExecutor {
             new HostLock.Settings(
                 connection.lock(), EngineRun.runId(began), publisher::publishBusy),
             new Tracing(hooks.traces(), redaction),
-            hooks.memory());
+            hooks.memory().filter(_ -> options.probes().lookahead()));
     RunHosts hosts = new RunHosts();
     FactsGatherer facts = new FactsGatherer(factsModule(), vars, sessions, executor);
     vars.factsSource(facts);

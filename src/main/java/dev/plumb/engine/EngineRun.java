@@ -9,7 +9,9 @@ import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.Outcome;
+import dev.plumb.engine.task.RootCauses;
 import dev.plumb.engine.task.TaskContext;
+import dev.plumb.engine.task.TaskOnHost;
 import dev.plumb.engine.task.TaskOutcomes;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.inventory.LiveInventory;
@@ -27,6 +29,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -79,7 +82,9 @@ final class EngineRun {
     List<HostName> notAttempted = new ArrayList<>();
     try {
       List<PlayRun> plays = plays(resolved);
-      plays.forEach(PlayRun::probeMarkers);
+      if (context.preparer().looksAhead()) {
+        plays.forEach(PlayRun::probeMarkers);
+      }
       for (int i = 0; i < plays.size(); i++) {
         PlayRun play = plays.get(i);
         int inventoryChanges = shared.inventory().changeCount();
@@ -89,7 +94,8 @@ final class EngineRun {
             name -> shared.hosts().find(name).filter(HostRun::isFailed).isPresent());
         List<TaskInstance> upcoming = upcoming(plays.subList(i, plays.size()));
         for (HostRun host : play.hosts()) {
-          host.upcoming().set(upcoming, host.equals(play.hosts().getFirst()));
+          host.upcoming()
+              .set(upcoming, host.equals(play.hosts().getFirst()), play.hosts().size() == 1);
         }
         play.run(i + 1 < plays.size() && plays.get(i + 1).target().equals(play.target()));
         while (play.playEnded()
@@ -120,6 +126,9 @@ final class EngineRun {
       confirmLogins();
       context.sessions().closeAll();
     }
+    RootCauses.warning(shared.hosts().all())
+        .map(Event.Warned::new)
+        .ifPresent(context.events()::publish);
     Event.RunEnded ended =
         new Event.RunEnded(
             summaries(),
@@ -180,7 +189,8 @@ final class EngineRun {
             Value.Entries.EMPTY,
             Value.Entries.EMPTY,
             List.of(),
-            List.of());
+            List.of(),
+            Optional.empty());
     try {
       for (HostName name : inventory.current().match(pattern, Place.NONE)) {
         HostRun host = targets.host(name, play);
@@ -254,7 +264,7 @@ final class EngineRun {
                               .map(Outcome::refused)
                               .orElse(Outcome.ok(Map.of())));
               if (outcome.status() != Status.OK) {
-                new TaskOutcomes(host.login().task(), host, context).end(outcome);
+                new TaskOutcomes(new TaskOnHost(host.login().task(), host, context)).end(outcome);
               }
             });
   }

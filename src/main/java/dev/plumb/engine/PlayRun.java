@@ -1,43 +1,28 @@
 package dev.plumb.engine;
 
-import dev.plumb.engine.cluster.ClusterTaskRun;
 import dev.plumb.engine.event.Event;
-import dev.plumb.engine.event.Excuse;
-import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.PlayHandlers;
-import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
-import dev.plumb.engine.session.HostLockedException;
 import dev.plumb.engine.task.HostRun;
-import dev.plumb.engine.task.HostTask;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.TaskInclusion;
-import dev.plumb.engine.task.TaskOutcomes;
-import dev.plumb.engine.task.TaskRun;
-import dev.plumb.module.ClusterModule;
-import dev.plumb.module.Effect;
-import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PlayAction;
+import dev.plumb.playbook.Block;
+import dev.plumb.playbook.EarlyRead;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Role;
 import dev.plumb.playbook.TaskFlag;
-import dev.plumb.remote.UnreachableException;
 import dev.plumb.value.HostName;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
- * Runs a play on one batch of its hosts: each task on all hosts before the next one, then the
- * notified handlers.
+ * Decides which hosts of one batch run what: each task on all hosts before the next one, then the
+ * notified handlers. {@link TaskRunner} runs it.
  */
 final class PlayRun {
 
@@ -49,6 +34,11 @@ final class PlayRun {
   private final PlayContext shared;
   private final TaskContext context;
   private final BatchFailures failures;
+  private final TaskRunner runner;
+
+  /** Whether handlers are running in spite of failures. */
+  private boolean isForcing;
+
   private boolean isStopped;
   private boolean playEnded;
 
@@ -61,6 +51,7 @@ final class PlayRun {
     this.context = shared.tasks();
     this.handlers =
         new PlayHandlers(play, instances, context.expressions(), context.mode().check());
+    this.runner = new TaskRunner(target, hosts, handlers, shared);
     this.failures = new BatchFailures(hosts, target.maxFailPercentage());
   }
 
@@ -93,24 +84,70 @@ final class PlayRun {
                 play.name(), play.place(), hosts.stream().map(HostRun::name).toList()));
     for (HostRun host : hosts) {
       host.begin(play, context.sessions());
-      context.facts().prefetch(host.vars(), play);
+      if (context.preparer().looksAhead()) {
+        context.facts().prefetch(host.vars(), play);
+      }
     }
     failures.begin();
     if (play.rollout().free()) {
       runFree();
     } else {
-      instances.forEach(instance -> runNext(instance, hosts));
+      runAll(instances, _ -> hosts);
     }
 
     boolean force = play.rollout().forceHandlers() || shared.forceHandlers();
     if (!isStopped || force) {
-      runHandlers(host -> force ? !host.isUnreachable() : host.isActive() && !isStopped);
+      isForcing = force;
+      runHandlers(
+          host ->
+              force ? !host.isUnreachable() && !host.hasEndedPlay() : host.isActive() && !isStopped,
+          List.of());
     }
     isStopped |= failures.stopRun(moreBatches);
   }
 
-  private void runNext(TaskInstance instance, List<HostRun> among) {
-    run(instance, among.stream().filter(host -> runs(instance, host)).toList());
+  /**
+   * Runs tasks, handlers or the content of an include in their order.
+   *
+   * @param hostsOf returns the hosts that have a task, when its turn has come
+   */
+  private void runAll(List<TaskInstance> tasks, Function<TaskInstance, List<HostRun>> hostsOf) {
+    Set<EarlyRead<?>> begun = new HashSet<>();
+    Set<EarlyRead<?>> replaced = new HashSet<>();
+    // By index: a handler may include a role that brings more handlers.
+    for (int i = 0; i < tasks.size(); i++) {
+      TaskInstance instance = tasks.get(i);
+      List<HostRun> among = hostsOf.apply(instance);
+      List<HostRun> on = among.stream().filter(host -> runs(instance, host)).toList();
+      var includes = instance.task().location().includes();
+      if (on.isEmpty() || includes.stream().anyMatch(replaced::contains)) {
+        continue;
+      }
+      if (!context.preparer().looksAhead()) {
+        context.preparer().inputs().forgetLocalFiles();
+      }
+      var outdated =
+          includes.stream()
+              .filter(each -> begun.add(each) && context.preparer().inputs().isOutdated(each))
+              .findFirst();
+      outdated.ifPresent(replaced::add);
+      follow(
+          instance,
+          outdated
+              .map(include -> runner.readAgain(include, instance, on))
+              .orElseGet(() -> runner.run(instance, on)));
+    }
+  }
+
+  /** Does what a task asks of the play. */
+  private void follow(TaskInstance instance, TaskRunner.Requests requests) {
+    for (TaskInclusion inclusion : requests.inclusions()) {
+      handlers.addIncluded(inclusion.included().handlers());
+      runAll(inclusion.included().instances(), _ -> inclusion.hosts());
+      // The next item of a loop may include the same use of a role again.
+      inclusion.hosts().forEach(host -> host.leaveInclude(instance));
+    }
+    requests.actions().forEach((action, on) -> control(action, on, instance));
     isStopped |= failures.stopPlay(List.of(instance));
   }
 
@@ -118,7 +155,7 @@ final class PlayRun {
   private boolean runs(TaskInstance instance, HostRun host) {
     return host.shouldRun(instance)
         && host.mayBegin(instance, context.interruption())
-        && (!isStopped || host.isFailed());
+        && (!isStopped || isForcing || host.isFailed());
   }
 
   /** Runs each host at its own pace, up to each task that needs all hosts. */
@@ -126,7 +163,9 @@ final class PlayRun {
     int from = 0;
     while (from < instances.size()) {
       int to = from;
-      while (to < instances.size() && !needsAllHosts(instances.get(to))) {
+      while (to < instances.size()
+          && !runner.needsAllHosts(instances.get(to))
+          && !isOutdated(instances.get(to))) {
         to++;
       }
       List<TaskInstance> own = instances.subList(from, to);
@@ -134,61 +173,59 @@ final class PlayRun {
           instance ->
               hosts(host -> runs(instance, host)).stream()
                   .findFirst()
-                  .ifPresent(first -> publishTaskStarted(instance, first)));
+                  .ifPresent(first -> runner.publishTaskStarted(instance, first)));
       context
           .executor()
           .runConcurrently(hosts(host -> !host.isUnreachable()), host -> runOnHost(own, host));
       isStopped |= failures.stopPlay(own);
-      if (to < instances.size()) {
-        runNext(instances.get(to), hosts);
+      from = Math.min(to + 1, instances.size());
+      while (from < instances.size() && isOutdated(instances.get(from))) {
+        from++;
       }
-      from = to + 1;
+      runAll(instances.subList(to, from), _ -> hosts);
     }
   }
 
-  private boolean needsAllHosts(TaskInstance instance) {
-    return instance.runsOnce()
-        || instance.task().inherited().options().throttle().isPresent()
-        || instance.task().has(ModuleTrait.CONTROLS_PLAY)
-        || instance.task().has(ModuleTrait.CHANGES_INVENTORY)
-        || instance.task().include().isPresent()
-        || context.preparer().clusterModule(instance).isPresent();
+  private boolean isOutdated(TaskInstance instance) {
+    return instance.task().location().includes().stream()
+        .anyMatch(context.preparer().inputs()::isOutdated);
   }
 
   private void runOnHost(List<TaskInstance> own, HostRun host) {
     for (TaskInstance instance : own) {
       if (runs(instance, host)) {
-        host.enter(instance);
-        new TaskRun(new HostTask(instance, host, context, handlers), shared.hosts()).run();
+        runner.runAlone(instance, host);
       }
     }
   }
 
-  private void runHandlers(Predicate<HostRun> reached) {
-    handlers.flush(
-        new PlayHandlers.Flush<HostRun>() {
-          @Override
-          public List<HostRun> hosts() {
-            return PlayRun.this.hosts(reached);
-          }
+  /**
+   * Runs the notified handlers in their order, also those that an earlier run left pending.
+   *
+   * @param place where they run among the tasks
+   */
+  private void runHandlers(Predicate<HostRun> reached, List<Block.Position> place) {
+    if (handlers.all().isEmpty()) {
+      return;
+    }
+    runner.forEach(hosts(reached), handlers::restoreNotifications);
+    // A handler may notify earlier ones.
+    while (hosts(reached).stream()
+        .anyMatch(host -> handlers.all().stream().anyMatch(host.handlers()::isNotified))) {
+      List<HostRun> on = hosts(reached);
+      on.forEach(host -> host.beginHandlers(place, isForcing));
+      runAll(handlers.all(), handler -> notified(handler, on));
+      on.forEach(HostRun::endHandlers);
+    }
+    runner.forEach(hosts(reached), handlers::removeMarkers);
+  }
 
-          @Override
-          public void forEachHost(Consumer<HostRun> work) {
-            context
-                .executor()
-                .runUntilBlocked(
-                    hosts(), host -> catchingUnreachable(host, () -> work.accept(host)));
-          }
-
-          @Override
-          public void run(TaskInstance handler, List<HostRun> notified) {
-            // A cluster module needs all hosts, whichever of them notified the handler.
-            boolean needsAll =
-                !notified.isEmpty() && context.preparer().clusterModule(handler).isPresent();
-            PlayRun.this.run(handler, needsAll ? hosts() : notified);
-            isStopped |= failures.stopPlay(List.of(handler));
-          }
-        });
+  private List<HostRun> notified(TaskInstance handler, List<HostRun> among) {
+    List<HostRun> notified = among.stream().filter(host -> host.takeNotification(handler)).toList();
+    // A cluster module needs all hosts, whichever of them notified the handler.
+    return !notified.isEmpty() && context.preparer().clusterModule(handler).isPresent()
+        ? among
+        : notified;
   }
 
   /** Returns the matching hosts, or none once an interruption is requested. */
@@ -196,162 +233,14 @@ final class PlayRun {
     return context.interruption().isRequested() ? List.of() : hosts.stream().filter(which).toList();
   }
 
-  private void publishTaskStarted(TaskInstance instance, HostRun first) {
-    context
-        .events()
-        .publish(
-            new Event.TaskStarted(
-                context.expressions().name(instance, first.vars()),
-                instance.task().module(),
-                instance.task().location().place()));
-  }
-
-  private void run(TaskInstance instance, List<HostRun> on) {
-    if (on.isEmpty()) {
-      return;
-    }
-    if (instance.task().has(ModuleTrait.CONTROLS_PLAY)) {
-      control(instance, on);
-      return;
-    }
-    if (!shared.accepts().test(context.expressions().name(instance, on.getFirst().vars()))) {
-      return;
-    }
-    publishTaskStarted(instance, on.getFirst());
-    on.forEach(host -> host.enter(instance));
-    Optional<ClusterModule<?, ?>> clusterModule = context.preparer().clusterModule(instance);
-    if (clusterModule.isPresent()) {
-      new ClusterTaskRun(
-              instance,
-              clusterModule.get(),
-              on.stream().map(host -> new HostTask(instance, host, context, handlers)).toList(),
-              hostsNotProbed(instance),
-              shared.hosts(),
-              context)
-          .run();
-    } else if (instance.runsOnce()) {
-      HostRun first = on.getFirst();
-      List<HostTask> tasks = runEach(instance, List.of(first));
-      tasks.forEach(task -> task.outcomes().shareFailure(on));
-      applyEffects(instance, tasks);
-      instance
-          .sharedVariables()
-          .forEach(name -> first.vars().copy(name, on.stream().map(HostRun::vars).toList()));
-    } else {
-      List<HostTask> tasks = runEach(instance, on);
-      if (instance.task().isAnsible() && instance.task().inherited().options().anyErrorsFatal()) {
-        failTogether(tasks);
-      }
-      applyEffects(instance, tasks);
-    }
-  }
-
-  /** Lets all hosts share the failure of one, so that all of them run rescue and always. */
-  private static void failTogether(List<HostTask> tasks) {
-    List<HostRun> others =
-        tasks.stream().filter(task -> !task.outcomes().hasFailure()).map(HostTask::host).toList();
-    tasks.stream()
-        .map(HostTask::outcomes)
-        .filter(TaskOutcomes::hasFailure)
-        .findFirst()
-        .ifPresent(failed -> failed.shareFailure(others));
-  }
-
-  private List<HostTask> runEach(TaskInstance instance, List<HostRun> on) {
-    List<HostTask> tasks =
-        on.stream().map(host -> new HostTask(instance, host, context, handlers)).toList();
-    int most = throttle(instance, on);
-    for (int from = 0; from < tasks.size(); from += most) {
-      context
-          .executor()
-          .runUntilBlocked(
-              tasks.subList(from, Math.min(tasks.size(), from + most)),
-              task -> new TaskRun(task, shared.hosts()).run());
-    }
-    return tasks;
-  }
-
-  /** Returns how many of the hosts may run a task at the same time. */
-  private int throttle(TaskInstance instance, List<HostRun> on) {
-    int most =
-        instance
-            .task()
-            .inherited()
-            .options()
-            .throttle()
-            .map(
-                value ->
-                    context.expressions().render(value, instance, on.getFirst().vars(), Map.of()))
-            .filter(value -> value.toString().matches("[0-9]{1,6}"))
-            .map(value -> Integer.parseInt(value.toString()))
-            .orElse(0);
-    return most == 0 ? on.size() : most;
-  }
-
-  /** Applies what a task does to the run itself, after all hosts have run it. */
-  private void applyEffects(TaskInstance instance, List<HostTask> tasks) {
-    if (instance.task().has(ModuleTrait.CHANGES_INVENTORY)) {
-      shared.inventory().addHosts(tasks);
-    }
-    if (instance.task().include().isPresent()) {
-      for (TaskInclusion inclusion : TaskInclusion.of(tasks, context.preparer())) {
-        handlers.addIncluded(inclusion.included().handlers());
-        inclusion.included().instances().forEach(each -> runNext(each, inclusion.hosts()));
-        // The next item of a loop may include the same use of a role again.
-        inclusion.hosts().forEach(host -> host.leaveInclude(instance));
-      }
-    }
-  }
-
-  /**
-   * Returns the hosts that have a cluster task but are not probed: failed hosts, hosts of other
-   * batches, and hosts outside the limit. Without them a plan would take them for removed.
-   */
-  private List<HostRun> hostsNotProbed(TaskInstance instance) {
-    return Stream.of(
-            hosts.stream().filter(host -> host.isSkippedByFailure(instance)),
-            target.hosts().stream().filter(host -> !hosts.contains(host)),
-            target.outsideLimit().get().stream())
-        .flatMap(each -> each)
-        .toList();
-  }
-
-  /** Runs a task that controls the play, for the hosts on which its condition holds. */
-  private void control(TaskInstance instance, List<HostRun> on) {
-    Map<PlayAction, List<HostRun>> byAction = new EnumMap<>(PlayAction.class);
-    List<HostRun> invalid = new ArrayList<>();
-    for (HostRun host : on) {
-      catchingUnreachable(
-          host,
-          () -> {
-            PreparedTask.Item item =
-                new HostTask(instance, host, context, handlers).prepare().items().getFirst();
-            if (item instanceof PreparedTask.Item.Invalid) {
-              invalid.add(host);
-            } else if (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)) {
-              for (Effect effect : call.effects()) {
-                if (effect instanceof Effect.ControlPlay(PlayAction action)) {
-                  byAction.computeIfAbsent(action, _ -> new ArrayList<>()).add(host);
-                }
-              }
-            }
-          });
-    }
-    if (!invalid.isEmpty()) {
-      // It fails there as any other task does.
-      publishTaskStarted(instance, invalid.getFirst());
-      invalid.forEach(host -> host.enter(instance));
-      runEach(instance, invalid);
-    }
-    byAction.forEach((action, hosts) -> control(action, hosts, instance));
-  }
-
   private void control(PlayAction action, List<HostRun> on, TaskInstance instance) {
     switch (action) {
       case FLUSH_HANDLERS -> {
-        on.forEach(host -> host.runHandlersAt(instance.task().location().blocks()));
-        runHandlers(host -> on.contains(host) && host.shouldRun(instance));
-        on.forEach(host -> host.runHandlersAt(List.of()));
+        if (!instance.isHandler()) {
+          runHandlers(
+              host -> on.contains(host) && runs(instance, host),
+              instance.task().location().blocks());
+        }
       }
       case END_PLAY, END_BATCH -> {
         hosts.forEach(HostRun::endPlay);
@@ -386,18 +275,5 @@ final class PlayRun {
   /** Sends the probe of handler markers along with the first request. */
   void probeMarkers() {
     hosts.forEach(handlers::probeMarkers);
-  }
-
-  /** Counts a host as unreachable that is lost between tasks. */
-  private void catchingUnreachable(HostRun host, Runnable work) {
-    try {
-      work.run();
-    } catch (UnreachableException e) {
-      host.count(Status.UNREACHABLE, Excuse.NONE);
-      context.events().publish(new Event.Warned(e.reason()));
-    } catch (HostLockedException e) {
-      host.count(Status.LOCKED, Excuse.NONE);
-      context.events().publish(new Event.Warned(e.reason()));
-    }
   }
 }

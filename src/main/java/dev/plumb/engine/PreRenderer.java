@@ -145,6 +145,11 @@ final class PreRenderer {
     }
 
     private void render(TaskInstance instance) {
+      // What was read from files may be outdated at the task's turn.
+      hasUnknownVariables |=
+          mayHaveWrittenFiles
+              && (instance.play().varsFiles().isPresent()
+                  || !instance.task().location().includes().isEmpty());
       for (PreparedTask.Item item : tasks.render(host, instance, setBefore).items()) {
         switch (item) {
           case PreparedTask.Item.Invalid wrong -> report(instance, wrong.problems());

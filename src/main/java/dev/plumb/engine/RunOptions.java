@@ -1,5 +1,6 @@
 package dev.plumb.engine;
 
+import dev.plumb.engine.prepare.ProbeOptions;
 import dev.plumb.engine.prepare.TagFilter;
 import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.engine.vars.LockOptions;
@@ -26,7 +27,8 @@ public record RunOptions(
     boolean diff,
     boolean forceHandlers,
     ConnectionOptions connection,
-    VariableRules variables) {
+    VariableRules variables,
+    ProbeOptions probes) {
 
   /** Options for a project without settings for variables. */
   public RunOptions(
@@ -47,7 +49,8 @@ public record RunOptions(
         diff,
         forceHandlers,
         connection,
-        VariableRules.DEFAULT);
+        VariableRules.DEFAULT,
+        ProbeOptions.DEFAULT);
   }
 
   /** The variable that holds the number of {@code -v} options. */
@@ -67,12 +70,21 @@ public record RunOptions(
   /** Returns the options of a check with the lines of changed files. */
   public RunOptions forPlan() {
     return new RunOptions(
-        Mode.CHECK, limit, tags, extraVars, forks, true, forceHandlers, connection, variables);
+        Mode.CHECK,
+        limit,
+        tags,
+        extraVars,
+        forks,
+        true,
+        forceHandlers,
+        connection,
+        variables,
+        probes);
   }
 
   public RunOptions in(Mode other) {
     return new RunOptions(
-        other, limit, tags, extraVars, forks, diff, forceHandlers, connection, variables);
+        other, limit, tags, extraVars, forks, diff, forceHandlers, connection, variables, probes);
   }
 
   /** Returns the options of a run that takes no locks. */
@@ -86,7 +98,8 @@ public record RunOptions(
         diff,
         forceHandlers,
         connection.withoutLock(),
-        variables);
+        variables,
+        probes);
   }
 
   /** Returns the options of a run that locks hosts in another way. */
@@ -100,17 +113,18 @@ public record RunOptions(
         diff,
         forceHandlers,
         connection.withLock(lock),
-        variables);
+        variables,
+        probes);
   }
 
   public RunOptions withExtraVars(Map<String, Value> vars) {
     return new RunOptions(
-        mode, limit, tags, vars, forks, diff, forceHandlers, connection, variables);
+        mode, limit, tags, vars, forks, diff, forceHandlers, connection, variables, probes);
   }
 
   public RunOptions with(VariableRules rules) {
     return new RunOptions(
-        mode, limit, tags, extraVars, forks, diff, forceHandlers, connection, rules);
+        mode, limit, tags, extraVars, forks, diff, forceHandlers, connection, rules, probes);
   }
 
   /** Returns the options of a run with a bare command line. */

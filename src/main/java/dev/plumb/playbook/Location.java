@@ -12,9 +12,21 @@ import java.util.Optional;
  * @param role the role it belongs to
  * @param folder the folder of its file
  * @param blocks its positions in the enclosing blocks, outermost first
+ * @param includes the includes that have brought it, outermost first
  */
 public record Location(
-    Place place, Place module, Optional<Role> role, String folder, List<Block.Position> blocks) {
+    Place place,
+    Place module,
+    Optional<Role> role,
+    String folder,
+    List<Block.Position> blocks,
+    List<EarlyRead<Include.IncludedTasks>> includes) {
+  /** A location outside of includes. */
+  public Location(
+      Place place, Place module, Optional<Role> role, String folder, List<Block.Position> blocks) {
+    this(place, module, role, folder, blocks, List.of());
+  }
+
   public Location {
     blocks = List.copyOf(blocks);
   }

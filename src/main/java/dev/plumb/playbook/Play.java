@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The tasks for a group of hosts.
@@ -19,6 +20,7 @@ import java.util.Map;
  * @param roleDefaults the defaults of all roles, which every task of the play sees
  * @param roleVars the vars of all roles, likewise; they override {@code vars}
  * @param handlers the handlers, which run in this order at the end of the play when notified
+ * @param varsFiles its variables as they were read, if it has files of them
  */
 public record Play(
     String name,
@@ -32,7 +34,8 @@ public record Play(
     Value.Entries roleDefaults,
     Value.Entries roleVars,
     List<Task> tasks,
-    List<Task> handlers) {
+    List<Task> handlers,
+    Optional<PlayVariables> varsFiles) {
   public Play {
     prompts = List.copyOf(prompts);
     tasks = List.copyOf(tasks);
@@ -53,7 +56,8 @@ public record Play(
         roleDefaults,
         roleVars,
         others,
-        handlers);
+        handlers,
+        varsFiles);
   }
 
   /** Returns the same play with the answers as variables and without prompts. */
@@ -70,6 +74,7 @@ public record Play(
         roleDefaults,
         roleVars,
         tasks,
-        handlers);
+        handlers,
+        varsFiles);
   }
 }

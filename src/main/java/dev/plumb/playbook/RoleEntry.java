@@ -3,8 +3,8 @@ package dev.plumb.playbook;
 import java.util.List;
 
 /**
- * An entry of {@code roles} or {@code dependencies} in Ansible content, for a role that does not
- * allow duplicates. Compared by identity.
+ * An entry of {@code roles} or {@code dependencies}, for a role that does not allow duplicates.
+ * Compared by identity.
  */
 public final class RoleEntry {
 

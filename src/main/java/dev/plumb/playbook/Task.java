@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * One task: the arguments of a module and the keywords around them, not rendered.
@@ -140,7 +141,16 @@ public record Task(
 
   /** Returns whether no outcome counts as changed. */
   public boolean neverChanges() {
-    return changedWhen.stream()
+    return isFalse(changedWhen);
+  }
+
+  /** Returns whether no outcome of its module counts as failed. */
+  public boolean neverFails() {
+    return isFalse(failedWhen);
+  }
+
+  private static boolean isFalse(Optional<List<Value>> conditions) {
+    return conditions.stream()
         .flatMap(List::stream)
         .anyMatch(c -> c instanceof Value.Bool(boolean truth, _) && !truth);
   }
@@ -187,13 +197,27 @@ public record Task(
             location.module(),
             scope.role(),
             location.folder(),
-            location.blocks());
+            location.blocks(),
+            location.includes());
     return with(
         at,
         flags,
         inherited.withVars(scope.vars(), scope.params(), inherited.connection()),
         include,
         listen);
+  }
+
+  /** Returns the same task as a part of an include. */
+  public Task within(EarlyRead<Include.IncludedTasks> outer) {
+    Location at =
+        new Location(
+            location.place(),
+            location.module(),
+            location.role(),
+            location.folder(),
+            location.blocks(),
+            Stream.concat(Stream.of(outer), location.includes().stream()).toList());
+    return with(at, flags, inherited, include, listen);
   }
 
   private Task with(

@@ -45,6 +45,9 @@ public interface RemoteHost extends AutoCloseable {
    */
   void abort();
 
+  /** Lets the next request of each user but the login user start with a new shell. */
+  default void renewShells() {}
+
   /** Sets the only observer. A host that cannot report anything ignores it. */
   default void observe(TransportObserver observer) {}
 

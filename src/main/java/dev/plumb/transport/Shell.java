@@ -351,6 +351,23 @@ final class Shell implements AutoCloseable {
     return System.nanoTime() + limit.toNanos();
   }
 
+  /** Ends an idle shell, and waits until its process is gone. */
+  void exit(Duration atMost) {
+    long deadline = System.nanoTime() + atMost.toNanos();
+    try {
+      if (isUsable() && greeted) {
+        pipe.input().write(ShellLoop.EXIT.getBytes(StandardCharsets.US_ASCII));
+        pipe.input().flush();
+        while (pump.next(deadline) instanceof BackgroundReader.ReadResult.Data) {
+          // What a logout prints is of no use.
+        }
+      }
+    } catch (IOException _) {
+      // It has ended with its connection.
+    }
+    close();
+  }
+
   /** Closes the shell; the loop exits after its current work. Any thread may call it. */
   @Override
   public void close() {

@@ -15,6 +15,7 @@ import dev.plumb.transport.shell.Script;
 import dev.plumb.transport.shell.ShellLoop;
 import dev.plumb.transport.shell.StreamedScript;
 import dev.plumb.transport.shell.Timeouts;
+import dev.plumb.value.UserName;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,6 +39,19 @@ import org.jspecify.annotations.Nullable;
  */
 public class ShellHost implements RemoteHost {
 
+  private static final RunAs ROOT = RunAs.user(new UserName("root"));
+
+  /** What PAM and a login shell read when sudo or su starts a session. */
+  private static final List<String> SESSION_FILES =
+      List.of(
+          "/etc/environment",
+          "/etc/default/locale",
+          "/etc/security/limits",
+          "pam_env",
+          "/etc/profile",
+          "/.profile",
+          "/.bash");
+
   private final Target target;
   private final HostConnection link;
   private final Timeouts limits;
@@ -49,6 +63,9 @@ public class ShellHost implements RemoteHost {
   private final Set<Release> abandoned = ConcurrentHashMap.newKeySet();
 
   private volatile TransportObserver observer = TransportObserver.NONE;
+
+  /** A shell of root that takes no more requests, but keeps the lock of the host. */
+  private volatile Optional<Shell> lockHolder = Optional.empty();
 
   /** Ends a shell of an earlier connection. */
   private record Release(RunAs user, Command command) {}
@@ -67,8 +84,54 @@ public class ShellHost implements RemoteHost {
         requests.size() > 1
             && requests.stream().allMatch(request -> request.steps().isEmpty())
             && requests.stream().map(request -> userOf(request.runAs())).distinct().count() == 1;
-    return starter.withTerminalIfRequired(
-        () -> forOneShell ? askTogether(requests) : sendOnce(requests, observer));
+    for (Request request : requests) {
+      if (!request.steps().stream().allMatch(Step.Lock.class::isInstance)) {
+        endIdleShells(userOf(request.runAs()));
+      }
+    }
+    List<Reply> replies =
+        starter.withTerminalIfRequired(
+            () -> forOneShell ? askTogether(requests) : sendOnce(requests, observer));
+    if (shells.keySet().stream().anyMatch(user -> !user.equals(RunAs.LOGIN))
+        && requests.stream()
+            .flatMap(request -> request.steps().stream())
+            .anyMatch(ShellHost::mayChangeSessions)) {
+      renewShells();
+    }
+    return replies;
+  }
+
+  private static boolean mayChangeSessions(Step step) {
+    String named =
+        switch (step) {
+          case Step.Write write -> write.path().value();
+          case Step.Run(Command command) -> String.join(" ", command.words());
+          default -> "";
+        };
+    return SESSION_FILES.stream().anyMatch(named::contains);
+  }
+
+  /**
+   * Ends the shells of ordinary users before steps of another user. A shell keeps the groups that
+   * it started with, and prevents the removal of its user and the unmounting of its directory.
+   */
+  private void endIdleShells(RunAs busy) {
+    for (RunAs user : List.copyOf(shells.keySet())) {
+      if (!user.equals(RunAs.LOGIN) && !user.equals(ROOT) && !user.equals(busy)) {
+        Optional.ofNullable(shells.remove(user)).ifPresent(shell -> shell.exit(limits.grace()));
+      }
+    }
+  }
+
+  @Override
+  public void renewShells() {
+    endIdleShells(RunAs.LOGIN);
+    Shell root = shells.remove(ROOT);
+    if (root != null && root.releaseCommand().isPresent() && lockHolder.isEmpty()) {
+      lockHolder = Optional.of(root);
+    } else if (root != null) {
+      root.close();
+    }
   }
 
   /**
@@ -165,11 +228,14 @@ public class ShellHost implements RemoteHost {
   }
 
   private void abandonShells() {
-    shells.forEach(
-        (user, shell) -> {
-          shell.releaseCommand().ifPresent(command -> abandoned.add(new Release(user, command)));
-          shell.close();
-        });
+    shells.forEach(this::abandon);
+    lockHolder.ifPresent(shell -> abandon(ROOT, shell));
+    lockHolder = Optional.empty();
+  }
+
+  private void abandon(RunAs user, Shell shell) {
+    shell.releaseCommand().ifPresent(command -> abandoned.add(new Release(user, command)));
+    shell.close();
   }
 
   /** Returns the first request of a single user: of several, none may start work before others. */
@@ -421,6 +487,8 @@ public class ShellHost implements RemoteHost {
   public void close() {
     streams.forEach(ShellProcess::close);
     shells.values().forEach(Shell::close);
+    lockHolder.ifPresent(Shell::close);
+    lockHolder = Optional.empty();
     shells.clear();
     link.close();
   }

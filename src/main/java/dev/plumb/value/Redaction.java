@@ -192,6 +192,18 @@ public final class Redaction {
     return withoutUrlPasswords(lines.isEmpty() ? text : withoutSecrets(text));
   }
 
+  /** Returns the beginning of a text. It is masked first: a cut secret would not be recognized. */
+  public String head(String text, int length) {
+    String masked = mask(text);
+    return masked.substring(0, Math.min(length, masked.length()));
+  }
+
+  /** Returns the end of a text, which is masked first if it is too long. */
+  public String tail(String text, int length) {
+    String masked = text.length() > length ? mask(text) : text;
+    return masked.substring(Math.max(0, masked.length() - length));
+  }
+
   /** As {@link #apply}, but a password in a URL is masked only if it is a known secret. */
   public String applyKnown(String text) {
     return off ? text : withoutControls(withoutSecrets(text));

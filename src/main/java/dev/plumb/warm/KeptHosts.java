@@ -130,6 +130,11 @@ public final class KeptHosts implements ConnectionPool {
     }
 
     @Override
+    public void renewShells() {
+      host.renewShells();
+    }
+
+    @Override
     public void abort() {
       host.abort();
     }
@@ -137,6 +142,10 @@ public final class KeptHosts implements ConnectionPool {
     @Override
     public void close() {
       host.observe(TransportObserver.NONE);
+      if (!mayHaveLock) {
+        // By the next run, their users may have other groups.
+        host.renewShells();
+      }
       if (mayHaveLock || idle.size() >= MAX || idle.putIfAbsent(target, host) != null) {
         host.close();
       }

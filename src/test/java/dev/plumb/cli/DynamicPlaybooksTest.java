@@ -493,7 +493,7 @@ class DynamicPlaybooksTest {
                 - debug: {msg: "${set_by_what_is_included}"}
             """);
 
-    assertThat(told).contains("unknown       a  ").endsWith("status 3\n");
+    assertThat(told).contains("unknown       a  ").endsWith("status 2\n");
   }
 
   @Test

@@ -119,4 +119,9 @@ public final class ThingModule implements TaskModule<ThingModule.Spec, ThingModu
       case State.Present(String value) -> Map.of("value", Value.text(value));
     };
   }
+
+  @Override
+  public boolean hasInertProbe() {
+    return true;
+  }
 }

@@ -2,6 +2,7 @@ package dev.plumb.cli.option;
 
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.RunOptions.Mode;
+import dev.plumb.engine.prepare.ProbeOptions;
 import dev.plumb.engine.prepare.TagFilter;
 import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.engine.vars.LockOptions;
@@ -77,6 +78,13 @@ public record HostOptions(
         "N",
         "Number of recorded runs to keep (default: " + KEPT_RUNS + "; 0 records none).",
         "--keep-runs");
+    Flags.flag(spec, "Probe, read and change nothing before its task's turn.", "--no-lookahead");
+    Flags.flag(spec, "In a check, run all commands with changed_when: false.", "--run-queries");
+    Flags.values(
+        spec,
+        "NAME",
+        "In a check, run this task, or the queries of this role.",
+        "--read-only-task");
     VaultDecryption.declare(spec);
     Flags.value(
         spec, "MODE", "Host key checking: strict (default), accept-new or off.", "--host-keys");
@@ -140,7 +148,12 @@ public record HostOptions(
                 password(given, "--ask-become-pass", "Sudo password: ", environment),
                 Flags.text(given, "--host-keys").map(HostOptions::hostKeys),
                 Optional.of(new LockOptions(lockTimeout(given), ProcessEnvironment::description))),
-            project.variableRules(given, true));
+            project.variableRules(given, true),
+            new ProbeOptions(
+                // A task that the user declines must not have run ahead.
+                !Flags.has(given, "--no-lookahead") && !Flags.has(given, "--step"),
+                Flags.has(given, "--run-queries"),
+                Flags.all(given, "--read-only-task")));
     return new HostOptions(
         inventory(given),
         vault,

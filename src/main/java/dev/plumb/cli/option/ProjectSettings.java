@@ -44,6 +44,7 @@ public final class ProjectSettings {
     OPTIONS.put("keep_runs", "--keep-runs");
     OPTIONS.put("skip_rules", "--skip-rule");
     OPTIONS.put("warm", "--warm");
+    OPTIONS.put("read_only_tasks", "--read-only-task");
     OPTIONS.put("roles_path", ProjectOptions.ROLES);
     OPTIONS.put("ansible", ProjectOptions.ANSIBLE);
     OPTIONS.put("ansible_plugins", ProjectOptions.PLUGINS);

@@ -13,6 +13,7 @@ import dev.plumb.playbook.TaskFlag;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** A task without a playbook. */
@@ -68,7 +69,8 @@ public final class SingleTask {
             Value.Entries.EMPTY,
             Value.Entries.EMPTY,
             tasks,
-            List.of());
+            List.of(),
+            Optional.empty());
     return new Playbook("command line", List.of(play));
   }
 

@@ -17,6 +17,7 @@ import dev.plumb.value.FileMode;
 import dev.plumb.value.FileSource;
 import dev.plumb.value.FileTree;
 import dev.plumb.value.Sha256;
+import dev.plumb.value.UnknownValueException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -55,6 +56,9 @@ public final class LocalFiles {
   /** The state in which each file was read. */
   private final Map<Path, String> states = new ConcurrentHashMap<>();
 
+  /** What earlier tasks of a check would write. */
+  private final Set<Path> pending = ConcurrentHashMap.newKeySet();
+
   /** A directory with what links in it lead to, and with the links themselves. */
   private record Trees(FileTree followed, FileTree links) {}
 
@@ -78,6 +82,26 @@ public final class LocalFiles {
     }
   }
 
+  /** Notes a file that an earlier task of a check would change. */
+  public void addPending(Path path) {
+    pending.add(path.toAbsolutePath().normalize());
+  }
+
+  /**
+   * Returns the path of a file or directory that an apply would find as it is now.
+   *
+   * @throws UnknownValueException if an earlier task of a check would change it
+   */
+  public Path requireKnown(Path path) {
+    for (Path changed : pending) {
+      if (changed.startsWith(path.toAbsolutePath().normalize())) {
+        throw new UnknownValueException(
+            "an earlier task changes " + changed + " on the control machine");
+      }
+    }
+    return path;
+  }
+
   private <T> T read(Map<Path, T> cache, Path path, Function<Path, T> reader) {
     return cache.computeIfAbsent(
         path,
@@ -93,7 +117,7 @@ public final class LocalFiles {
    * @param decrypts whether encrypted files are decrypted
    */
   public FileSource source(String name, Task task, Play play, Place place, boolean decrypts) {
-    Path path = find(name, "files", task, play, place, Files::exists);
+    Path path = requireKnown(find(name, "files", task, play, place, Files::exists));
     if (!Files.isDirectory(path)) {
       Content content = decrypts ? file(name, task, play, place) : storedFile(path, place);
       return FileSource.upload(name, content, mode(path, place));
@@ -164,7 +188,7 @@ public final class LocalFiles {
 
   /** A file for {@code copy}: in the role's or the playbook's {@code files}, or beside the task. */
   public Content file(String name, Task task, Play play, Place place) {
-    Path path = find(name, "files", task, play, place, Files::isRegularFile);
+    Path path = requireKnown(find(name, "files", task, play, place, Files::isRegularFile));
     return read(
         files,
         path,
@@ -181,7 +205,7 @@ public final class LocalFiles {
    */
   public Content program(String name, Task task, Play play, Place place) {
     Content stored = file(name, task, play, place);
-    Path path = find(name, "files", task, play, place, Files::isRegularFile);
+    Path path = requireKnown(find(name, "files", task, play, place, Files::isRegularFile));
     if (stored.size() > InputFile.MAX_BYTES) {
       return stored;
     }
@@ -208,7 +232,7 @@ public final class LocalFiles {
 
   /** A template: in the role's or the playbook's {@code templates}, or beside the task. */
   public SourceText template(String name, Task task, Play play, Place place) {
-    Path path = find(name, "templates", task, play, place, Files::isRegularFile);
+    Path path = requireKnown(find(name, "templates", task, play, place, Files::isRegularFile));
     return read(
         templates,
         path,
@@ -241,7 +265,7 @@ public final class LocalFiles {
 
   /** A directory, searched for like a file. */
   public FileTree folder(String name, String ignoreFile, Task task, Play play, Place place) {
-    Path path = find(name, "files", task, play, place, Files::isDirectory);
+    Path path = requireKnown(find(name, "files", task, play, place, Files::isDirectory));
     return folders.computeIfAbsent(
         path,
         found -> {

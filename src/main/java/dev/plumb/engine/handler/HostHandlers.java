@@ -1,7 +1,5 @@
 package dev.plumb.engine.handler;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.remote.RunAs;
 import java.util.HashMap;
@@ -61,15 +59,18 @@ public final class HostHandlers {
     }
   }
 
-  boolean isNotified(TaskInstance handler) {
+  /** Returns whether a handler is waiting to run. */
+  public boolean isNotified(TaskInstance handler) {
     return notified.containsKey(handler);
   }
 
-  /** Records that a notified handler runs now; it may be notified again. */
-  void start(TaskInstance handler) {
-    handled
-        .computeIfAbsent(handler, _ -> new LinkedHashSet<>())
-        .addAll(requireNonNull(notified.remove(handler)));
+  /** Returns whether a handler is notified, and records that it runs; it may be notified again. */
+  public boolean start(TaskInstance handler) {
+    Set<RunAs> owners = notified.remove(handler);
+    if (owners != null) {
+      handled.computeIfAbsent(handler, _ -> new LinkedHashSet<>()).addAll(owners);
+    }
+    return owners != null;
   }
 
   /** Returns whether a handler runs in a check although an apply may not notify it. */

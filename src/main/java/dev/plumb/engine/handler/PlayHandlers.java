@@ -11,27 +11,15 @@ import dev.plumb.playbook.Play;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The handlers of a play: finds those that a task notifies, and runs those that are notified. */
+/** The handlers of a play: finds those that a task notifies, and keeps their markers. */
 public final class PlayHandlers {
-
-  /** The hosts of a flush, and how to work on them. */
-  public interface Flush<H extends HandlerHost> {
-
-    /** Returns the hosts that still take part. */
-    List<H> hosts();
-
-    /** Does the work for each of {@link #hosts}; a host that is lost meanwhile drops out. */
-    void forEachHost(Consumer<H> work);
-
-    /** Runs a handler like a task. */
-    void run(TaskInstance handler, List<H> notified);
-  }
 
   private final List<TaskInstance> handlers;
   private final TaskExpressions expressions;
@@ -43,7 +31,7 @@ public final class PlayHandlers {
    */
   public PlayHandlers(
       Play play, List<TaskInstance> tasks, TaskExpressions expressions, boolean check) {
-    this.handlers = new ArrayList<>(TaskInstance.of(play, play.handlers()));
+    this.handlers = new ArrayList<>(TaskInstance.ofHandlers(play, play.handlers()));
     this.expressions = expressions;
     this.recovery = new HandlerRecovery(tasks, handlers, check);
   }
@@ -55,11 +43,6 @@ public final class PlayHandlers {
         handlers.add(handler);
       }
     }
-  }
-
-  /** Returns whether a task is one of the handlers, or included by one. */
-  public boolean includes(TaskInstance instance) {
-    return handlers.stream().flatMap(TaskInstance::withIncluded).anyMatch(instance::equals);
   }
 
   /** Adds the probe of an earlier run's markers to the first request to a host. */
@@ -116,25 +99,18 @@ public final class PlayHandlers {
     return List.copyOf(notified);
   }
 
-  /** Runs the notified handlers in their order, also those that an earlier run left pending. */
-  public <H extends HandlerHost> void flush(Flush<H> flush) {
-    if (handlers.isEmpty()) {
-      return;
-    }
-    flush.forEachHost(recovery::restoreNotifications);
-    boolean anyNotified;
-    do {
-      anyNotified = false;
-      // A handler may notify earlier ones, and include tasks that bring more handlers.
-      for (int i = 0; i < handlers.size(); i++) {
-        TaskInstance handler = handlers.get(i);
-        List<H> notified =
-            flush.hosts().stream().filter(host -> host.handlers().isNotified(handler)).toList();
-        notified.forEach(host -> host.handlers().start(handler));
-        flush.run(handler, notified);
-        anyNotified |= !notified.isEmpty();
-      }
-    } while (anyNotified);
-    flush.forEachHost(recovery::removeMarkers);
+  /** Returns a view of all handlers in their order, to which includes may add more. */
+  public List<TaskInstance> all() {
+    return Collections.unmodifiableList(handlers);
+  }
+
+  /** Notifies the handlers that an earlier run left pending. */
+  public void restoreNotifications(HandlerHost host) {
+    recovery.restoreNotifications(host);
+  }
+
+  /** Removes the markers of the handlers that have run. */
+  public void removeMarkers(HandlerHost host) {
+    recovery.removeMarkers(host);
   }
 }

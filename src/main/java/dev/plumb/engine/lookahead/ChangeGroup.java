@@ -95,7 +95,8 @@ public final class ChangeGroup {
     if (group == null || !group.accepts(call.instance()) || !group.add(call, module, state)) {
       return Batch.Group.NONE;
     }
-    lookahead.visit(group::add);
+    lookahead.visit(
+        (next, items) -> group.keepsOrder(next, items, lookahead) && group.add(next, items));
     return new Batch.Group(group.changes(), cacheVersion);
   }
 
@@ -121,6 +122,28 @@ public final class ChangeGroup {
         && other.loop().flatMap(Loop::pause).isEmpty()
         && other.loop().stream().allMatch(loop -> loop.breakWhen().isEmpty())
         && rules.appliesDirectly(instance);
+  }
+
+  /** Returns whether nothing that happens before a task's turn can notice or alter its change. */
+  private boolean keepsOrder(
+      TaskInstance next, List<PreparedTask.Item> items, Lookahead lookahead) {
+    Task task = next.task();
+    // The group may write the very files that the task or its variables are read from.
+    if (session.isLocal()
+        && (play.varsFiles().isPresent()
+            || !lookahead
+                .current()
+                .task()
+                .location()
+                .includes()
+                .containsAll(task.location().includes()))) {
+      return false;
+    }
+    // Another host may run what this one skips, such as a command that looks at this host.
+    return lookahead.upcoming().isAlone()
+        || items.stream().anyMatch(PreparedTask.Item.Ready.class::isInstance)
+        || planned.stream()
+            .anyMatch(each -> each.call().instance().task().module().equals(task.module()));
   }
 
   private boolean add(TaskInstance instance, List<PreparedTask.Item> items) {

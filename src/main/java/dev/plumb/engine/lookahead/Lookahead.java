@@ -128,11 +128,15 @@ public record Lookahead(
               session.meter().deferred(next, deferred.reason());
             }
             if (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)) {
-              if ((!throughActions && call.actsWithoutProbing()) || !users.test(call.runAs())) {
+              if ((!throughActions && (call.actsWithoutProbing() || call.query().waitsForTurn()))
+                  || !users.test(call.runAs())) {
                 return false;
               }
               // Calls on other machines are probed when they run.
-              if (call.delegate().isEmpty() && call.hasQuestions() && !isCached.test(call)) {
+              if (call.delegate().isEmpty()
+                  && !call.query().waitsForTurn()
+                  && call.hasQuestions()
+                  && !isCached.test(call)) {
                 calls.add(call);
               }
             }
@@ -146,7 +150,7 @@ public record Lookahead(
    * Visits the rest of the current task and the following tasks, while the visitor returns true.
    */
   void visit(BiPredicate<TaskInstance, List<PreparedTask.Item>> visitor) {
-    if (visitor.test(current, rest)) {
+    if (upcoming.areVisible() && visitor.test(current, rest)) {
       upcoming.visitAfter(current, visitor);
     }
   }

@@ -3,6 +3,7 @@ package dev.plumb.engine.lookahead;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.PreparedTasks;
+import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TaskInstance;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,13 +17,16 @@ public final class UpcomingTasks {
 
   private final PreparedTasks prepared;
   private final Predicate<TaskInstance> runs;
+  private final Preparer preparer;
+  private boolean isAlone = true;
   private List<TaskInstance> tasks = List.of();
   private boolean runsOnceTasks = true;
 
   /**
    * @param runs whether a task runs on the host, given its failures so far
    */
-  public UpcomingTasks(PreparedTasks prepared, Predicate<TaskInstance> runs) {
+  public UpcomingTasks(PreparedTasks prepared, Predicate<TaskInstance> runs, Preparer preparer) {
+    this.preparer = preparer;
     this.prepared = prepared;
     this.runs = runs;
   }
@@ -31,8 +35,10 @@ public final class UpcomingTasks {
    * Sets the tasks of the current play and the following ones.
    *
    * @param forAll whether this host runs the tasks that run once for all hosts
+   * @param alone whether its batch has no other host
    */
-  public void set(List<TaskInstance> instances, boolean forAll) {
+  public void set(List<TaskInstance> instances, boolean forAll, boolean alone) {
+    isAlone = alone;
     tasks = instances;
     runsOnceTasks = forAll;
   }
@@ -48,7 +54,9 @@ public final class UpcomingTasks {
     Set<String> notYetSet = new HashSet<>(current.variablesSet());
     boolean past = false;
     for (TaskInstance instance : withIncluded(tasks, notYetSet)) {
-      if (past && runs.test(instance) && !visitor.test(instance, items(instance, notYetSet))) {
+      if (past
+          && runs.test(instance)
+          && (isOutdated(instance) || !visitor.test(instance, items(instance, notYetSet)))) {
         return;
       }
       if (past) {
@@ -81,5 +89,18 @@ public final class UpcomingTasks {
       }
     }
     return all;
+  }
+
+  boolean areVisible() {
+    return preparer.looksAhead();
+  }
+
+  /** Returns whether no other host runs tasks between them. */
+  boolean isAlone() {
+    return isAlone;
+  }
+
+  private boolean isOutdated(TaskInstance instance) {
+    return instance.task().location().includes().stream().anyMatch(preparer.inputs()::isOutdated);
   }
 }

@@ -248,4 +248,9 @@ public final class Impact {
             .map(findings -> findings.paths().get(use.path()))
             .noneMatch(entry -> entry != null && entry.type() == Findings.Type.FILE);
   }
+
+  /** Returns the paths that the plan changes. */
+  public Set<RemotePath> paths() {
+    return changed.keySet();
+  }
 }

@@ -54,6 +54,45 @@ public final class PendingChanges {
 
   private final PendingResources resources = new PendingResources();
 
+  private final UnplannedTasks unplanned = new UnplannedTasks();
+
+  /** Adds a task of which only the text of its arguments or command is known. */
+  public synchronized void addUnplanned(TaskInstance task, List<String> texts) {
+    unplanned.add(task, texts);
+  }
+
+  /** Returns a task of {@link #addUnplanned} that names what a plan depends on. */
+  public synchronized Optional<Dependency> findUnplanned(Impact impact) {
+    return unplanned.find(impact.footprint());
+  }
+
+  /** Returns the pending change of a path or resource that the arguments of a query name. */
+  public synchronized Optional<Dependency> findForQuery(List<String> arguments) {
+    return UnplannedTasks.words(arguments)
+        .filter(word -> !word.startsWith("/dev/"))
+        .flatMap(
+            word -> (word.startsWith("/") ? findForPath(word) : resources.findNamed(word)).stream())
+        .findFirst();
+  }
+
+  private Optional<Dependency> findForPath(String path) {
+    return related(path, true).stream()
+        .flatMap(
+            changed ->
+                changed.getValue().entrySet().stream()
+                    .filter(
+                        change ->
+                            changed.getKey().length() >= path.length()
+                                || change.getKey() == Aspect.FILES_BELOW)
+                    .map(
+                        change ->
+                            new Dependency(
+                                change.getValue(),
+                                change.getKey().verb() + " " + changed.getKey())))
+        .findFirst()
+        .or(() -> unplanned.find(unplanned.withNamesBelow(path)));
+  }
+
   /** Returns whether no earlier task would change a file. */
   public synchronized boolean isEmpty() {
     return paths.isEmpty();
@@ -225,7 +264,9 @@ public final class PendingChanges {
    * @param onPendingContent as in {@link #add}
    */
   public synchronized Optional<Dependency> findForInSync(Impact impact, boolean onPendingContent) {
-    return findForAction(impact, onPendingContent).or(() -> resources.findForInSync(impact));
+    return findForAction(impact, onPendingContent)
+        .or(() -> resources.findForInSync(impact))
+        .or(() -> findUnplanned(impact));
   }
 
   /** As {@link #findForInSync}, for a task that acts in every state of its resources: a restart. */

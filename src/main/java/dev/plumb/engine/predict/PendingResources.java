@@ -69,6 +69,14 @@ final class PendingResources {
     return latest(resource).map(Pending::dependency);
   }
 
+  /** Returns the pending change of a resource of any kind with this name. */
+  Optional<Dependency> findNamed(String name) {
+    return byResource.keySet().stream()
+        .filter(resource -> UnplannedTasks.names(resource).anyMatch(name::equals))
+        .flatMap(resource -> possibleProvider(resource).stream())
+        .findFirst();
+  }
+
   private Optional<Pending> latest(Resource resource) {
     return byResource.getOrDefault(resource, List.of()).reversed().stream()
         .filter(each -> each.use().access() != ResourceUse.Access.NEEDS)

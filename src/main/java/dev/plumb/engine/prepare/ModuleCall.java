@@ -10,7 +10,6 @@ import dev.plumb.module.PlayAction;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.module.TaskModule;
-import dev.plumb.playbook.Task;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
@@ -42,6 +41,7 @@ public record ModuleCall<S extends Record, T>(
     PlumbModule<S, T> module,
     S spec,
     WeakProbe<T> weakProbe,
+    Query query,
     RunAs runAs,
     Optional<HostName> delegate,
     Map<String, String> environment,
@@ -194,20 +194,15 @@ public record ModuleCall<S extends Record, T>(
     return module instanceof TaskModule<S, T> alone ? alone.effects(spec) : List.of();
   }
 
-  /**
-   * Returns whether a task of Ansible content only reads without declaring it. Roles seldom do, and
-   * a check would not know what depends on their queries.
-   */
-  public static <S extends Record> boolean isUndeclaredQuery(
-      Task task, TaskModule<S, ?> module, S spec) {
-    return task.isAnsible()
-        && !task.declaredReadOnly()
-        && task.changedWhen().isPresent()
-        && module.onlyReads(spec);
-  }
-
   /** Returns whether its module never changes a host. */
   public boolean hasReadOnlyModule() {
     return module() instanceof ReadOnlyModule;
+  }
+
+  /** Returns whether its steps run a program of the user, or copy to another host. */
+  public boolean mayReachOtherHosts() {
+    return !hasQuestions()
+        || instance.task().has(ModuleTrait.TAKES_COMMAND_LINE)
+        || instance.task().has(ModuleTrait.USES_OWN_HOST);
   }
 }

@@ -53,7 +53,7 @@ public final class PreparedTasks {
       return known.task();
     }
     PreparedTask prepared = preparer.prepare(instance, host, notYetSet::contains, ahead);
-    if (prepared.cacheable()) {
+    if (prepared.cacheable() && preparer.looksAhead()) {
       cache.put(instance, new Cached(prepared, hostVarsVersion));
     }
     return prepared;

@@ -55,10 +55,13 @@ public final class Preparer {
   private final ConnectionOptions connection;
   private final TagFilter tags;
   private final RunInputs inputs;
+  private final ProbeOptions probes;
   private final boolean predicts;
+  private final boolean repairs;
 
   /**
    * @param predicts whether changes must be known before they are made: in a check, or with a guard
+   * @param repairs whether each task is checked before it is applied
    */
   public Preparer(
       RunVars run,
@@ -68,7 +71,11 @@ public final class Preparer {
       Redaction redaction,
       TagFilter tags,
       ConnectionOptions connection,
-      boolean predicts) {
+      ProbeOptions probes,
+      boolean predicts,
+      boolean repairs) {
+    this.probes = probes;
+    this.repairs = repairs;
     this.predicts = predicts;
     this.run = run;
     this.modules = modules;
@@ -92,13 +99,16 @@ public final class Preparer {
   /**
    * Returns an item of a loop whose turn has come. As in Ansible, it sees what the items before it
    * have set and registered.
+   *
+   * @param inputsChanged whether those may have changed files of the control machine
    */
   public PreparedTask.Item prepareItem(
-      TaskInstance instance, HostVars host, PreparedTask loop, int index) {
+      TaskInstance instance, HostVars host, PreparedTask loop, int index, boolean inputsChanged) {
     PreparedTask.Item early = loop.items().get(index);
     // The names that a task sets may be templates, so that no item could be deferred for them.
     if (index == 0
         || !(early instanceof PreparedTask.Item.Deferred
+            || (instance.task().include().isEmpty() && (inputsChanged || !looksAhead()))
             || instance.task().has(ModuleTrait.SETS_VARIABLES))) {
       return early;
     }
@@ -107,6 +117,18 @@ public final class Preparer {
             index,
             early.item(),
             () -> loop.items().stream().flatMap(item -> item.item().stream()).toList());
+  }
+
+  /** Prepares a task as if its unknown conditions held. */
+  public PreparedTask prepareAsIfReached(TaskInstance instance, HostVars host) {
+    Preparation preparation = new Preparation(instance, host, _ -> false, false);
+    preparation.assumesConditions = true;
+    return preparation.prepare();
+  }
+
+  /** Returns whether anything may happen before its task's turn. */
+  public boolean looksAhead() {
+    return probes.lookahead();
   }
 
   public RunInputs inputs() {
@@ -170,6 +192,7 @@ public final class Preparer {
     private boolean usesHostVars;
     private Set<String> setByEarlierItems = Set.of();
     private boolean usedEarlierItem;
+    private boolean assumesConditions;
 
     private Preparation(
         TaskInstance instance, HostVars host, Predicate<String> notYetSet, boolean ahead) {
@@ -245,6 +268,7 @@ public final class Preparer {
         if (skipped.isPresent()) {
           return skipped.get();
         }
+        task.location().includes().forEach(inputs::requireKnown);
         List<Diagnostic> defects =
             task.isAnsible() ? StaticChecks.defects(task, modules) : task.inherited().defects();
         if (!defects.isEmpty()) {
@@ -303,6 +327,10 @@ public final class Preparer {
                           runAs,
                           implied,
                           true));
+      Query query =
+          module instanceof TaskModule<S, T> alone
+              ? Query.of(task, alone, spec, probes, predicts || repairs)
+              : Query.NONE;
       // A field would let the probe keep this preparation alive.
       Task own = task;
       return new ModuleCall<>(
@@ -312,7 +340,8 @@ public final class Preparer {
           local,
           module,
           spec,
-          new WeakProbe<>(() -> probe(own, module, spec), run.inventorySize() <= FEW_HOSTS),
+          new WeakProbe<>(() -> probe(own, module, spec, query), run.inventorySize() <= FEW_HOSTS),
+          query,
           runAs,
           delegate,
           limits.environment(),
@@ -320,7 +349,8 @@ public final class Preparer {
           task.inherited().noLog().map(value -> templates.holds(value, scope)).orElse(false));
     }
 
-    private <S extends Record, T> Probe<T> probe(Task task, PlumbModule<S, T> module, S spec) {
+    private <S extends Record, T> Probe<T> probe(
+        Task task, PlumbModule<S, T> module, S spec, Query query) {
       if (!(module instanceof TaskModule<S, T> alone)) {
         return module.probe(spec);
       }
@@ -329,8 +359,7 @@ public final class Preparer {
           && !task.inherited().options().checkOnly()) {
         return Probe.constant(opaque.unprobed());
       }
-      return task.declaredReadOnly()
-              || (predicts && ModuleCall.isUndeclaredQuery(task, alone, spec))
+      return query != Query.NONE
           ? alone.probePromisedReadOnly(spec)
           : task.readsResult() ? alone.probe(spec) : alone.probeWithoutResult(spec);
     }
@@ -366,9 +395,16 @@ public final class Preparer {
           }
         } catch (UnknownValueException e) {
           unknown = unknown.or(() -> Optional.of(e));
+        } catch (BadInputException e) {
+          // The unknown condition may be there to guard this one.
+          if (unknown.isEmpty()) {
+            throw e;
+          }
         }
       }
-      return unknown.map(e -> new PreparedTask.Item.Deferred(item, reason(e)));
+      return unknown
+          .filter(_ -> !assumesConditions)
+          .map(e -> new PreparedTask.Item.Deferred(item, reason(e)));
     }
 
     private void trackUse(HostScope scope) {

@@ -3,8 +3,15 @@ package dev.plumb.engine.prepare;
 import dev.plumb.engine.files.LocalFiles;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.inventory.Inventory;
+import dev.plumb.playbook.EarlyRead;
 import dev.plumb.playbook.Play;
+import dev.plumb.playbook.PlayVariables;
+import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
+import java.nio.file.Path;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -18,12 +25,17 @@ public final class RunInputs {
   private final LocalFiles files;
   private final AtomicInteger version = new AtomicInteger();
 
+  private final IdentityHashMap<Play, PlayVariables> playVars = new IdentityHashMap<>();
+  private final IdentityHashMap<Play, Value.Entries> inUse = new IdentityHashMap<>();
+  private volatile boolean filesMayDiffer;
+
   RunInputs(RunVars run, LocalFiles files) {
     this.run = run;
     this.files = files;
   }
 
-  int version() {
+  /** Returns a number that grows with each change. */
+  public int version() {
     return version.get();
   }
 
@@ -59,7 +71,62 @@ public final class RunInputs {
 
   /** Discards what was read from files of the control machine, which a task may have changed. */
   public void forgetLocalFiles() {
+    filesMayDiffer = true;
     files.forgetChanged();
     version.incrementAndGet();
+  }
+
+  /** Notes a file of the control machine that a task of a check would change. */
+  public void addPendingFile(String path) {
+    files.addPending(Path.of(path));
+    forgetLocalFiles();
+  }
+
+  /**
+   * @throws UnknownValueException if an earlier task of a check would change one of the files
+   */
+  void requireKnown(EarlyRead<?> read) {
+    if (filesMayDiffer) {
+      read.files().forEach(files::requireKnown);
+    }
+  }
+
+  /** Returns whether a task has changed files since they were read. */
+  public boolean isOutdated(EarlyRead<?> read) {
+    return filesMayDiffer && read.hasChanged();
+  }
+
+  /**
+   * Reads the {@code vars_files} of a play again if they have changed.
+   *
+   * @throws BadInputException with all their problems
+   */
+  public synchronized void refreshVariables(Play play) {
+    if (!filesMayDiffer || play.varsFiles().isEmpty()) {
+      return;
+    }
+    PlayVariables read = playVars.getOrDefault(play, play.varsFiles().get());
+    if (read.files().hasChanged()) {
+      read = read.files().readAgain();
+      playVars.put(play, read);
+    }
+    Map<String, Value> known = new LinkedHashMap<>(read.vars().map());
+    known.replaceAll((_, value) -> unlessPending(value));
+    Value.Entries vars = Value.map(known);
+    if (!vars.equals(inUse.put(play, vars))) {
+      run.setPlayVars(play, vars);
+      version.incrementAndGet();
+    }
+  }
+
+  private Value unlessPending(Value value) {
+    try {
+      if (value.place().known()) {
+        files.requireKnown(Path.of(value.place().source().name()));
+      }
+      return value;
+    } catch (UnknownValueException e) {
+      return new Value.Unknown(String.valueOf(e.getMessage()), value.place());
+    }
   }
 }

@@ -6,6 +6,7 @@ import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.Effect;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.playbook.EarlyRead;
 import dev.plumb.playbook.Include;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Task;
@@ -40,6 +41,7 @@ public final class TaskInstance {
   private final Task task;
   private final Set<String> variablesSet;
   private final int depth;
+  private final boolean isHandler;
 
   /** Counts the includes within includes below the same task of the play. */
   private final AtomicInteger nested;
@@ -57,11 +59,17 @@ public final class TaskInstance {
   public record Included(List<TaskInstance> instances, List<TaskInstance> handlers) {}
 
   TaskInstance(Play play, Task task) {
-    this(play, task, 0, new AtomicInteger(), Map.of());
+    this(play, task, 0, new AtomicInteger(), Map.of(), false);
   }
 
   private TaskInstance(
-      Play play, Task task, int depth, AtomicInteger nested, Map<String, Value> outerVars) {
+      Play play,
+      Task task,
+      int depth,
+      AtomicInteger nested,
+      Map<String, Value> outerVars,
+      boolean isHandler) {
+    this.isHandler = isHandler;
     this.nested = nested;
     this.outerVars = outerVars;
     this.depth = depth;
@@ -72,6 +80,12 @@ public final class TaskInstance {
 
   public static List<TaskInstance> of(Play play, List<Task> tasks) {
     return tasks.stream().map(task -> new TaskInstance(play, task)).toList();
+  }
+
+  public static List<TaskInstance> ofHandlers(Play play, List<Task> handlers) {
+    return handlers.stream()
+        .map(task -> new TaskInstance(play, task, 0, new AtomicInteger(), Map.of(), true))
+        .toList();
   }
 
   public Play play() {
@@ -147,26 +161,50 @@ public final class TaskInstance {
           Map<String, Value> loopVars = new LinkedHashMap<>(outerVars);
           loopVars.putAll(call.loopVars());
           // For each item: blocks and the conditions of includes are compared by identity.
-          Include.IncludedTasks found = task.include().orElseThrow().read(what);
-          preparer.inputs().addRoleVariables(play, found.roleDefaults(), found.roleVars());
           Included read =
-              new Included(
-                  found.tasks().stream()
-                      .filter(preparer::isSelected)
-                      .map(
-                          each ->
-                              new TaskInstance(
-                                  play, each.withOuterVars(loopVars), depth + 1, nested, loopVars))
-                      .toList(),
-                  TaskInstance.of(
-                      play,
-                      found.handlers().stream().map(each -> withItem(each, loopVars)).toList()));
+              instances(task.include().orElseThrow().read(what), loopVars, depth + 1, preparer);
           if (!checked.contains(what)) {
             preparer.admit(read);
             checked.add(what);
           }
           return read;
         });
+  }
+
+  /**
+   * Reads an include around it again, whose files have changed.
+   *
+   * @throws BadInputException with all problems of the included tasks
+   */
+  public Included readAgain(EarlyRead<Include.IncludedTasks> include, Preparer preparer) {
+    Included read = instances(include.readAgain(), outerVars, depth, preparer);
+    preparer.admit(read);
+    return read;
+  }
+
+  private Included instances(
+      Include.IncludedTasks found, Map<String, Value> loopVars, int level, Preparer preparer) {
+    preparer.inputs().addRoleVariables(play, found.roleDefaults(), found.roleVars());
+    return new Included(
+        found.tasks().stream()
+            .filter(each -> isHandler || preparer.isSelected(each))
+            .map(
+                each ->
+                    new TaskInstance(
+                        play, each.withOuterVars(loopVars), level, nested, loopVars, isHandler))
+            .toList(),
+        TaskInstance.ofHandlers(
+            play, found.handlers().stream().map(each -> withItem(each, loopVars)).toList()));
+  }
+
+  /** Discards what it has included before its turn, if that was an empty file. */
+  public void forgetEmptyIncludes() {
+    included.values().removeIf(each -> each.instances().isEmpty());
+  }
+
+  /** Returns whether it is a handler, or included by one. Tags do not select these. */
+  public boolean isHandler() {
+    return isHandler;
   }
 
   /** Returns whether a problem of {@link #include} would recur in all neighbouring includes. */
@@ -257,5 +295,10 @@ public final class TaskInstance {
   /** Returns whether the includes around it hold on a host; empty if they have not begun there. */
   public Optional<Boolean> isIncludedOn(HostVars host) {
     return IncludeConditions.areMet(task, host);
+  }
+
+  /** Returns the number of includes around it that were read during the run. */
+  public int depth() {
+    return depth;
   }
 }

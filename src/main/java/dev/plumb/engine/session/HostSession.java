@@ -48,6 +48,7 @@ public final class HostSession {
   private final EarlyChanges early = new EarlyChanges();
   private final PiggybackedProbes piggybacked = new PiggybackedProbes();
   private final PrefetchedAnswers prefetched;
+  private final OutsideChanges.View outside;
 
   /**
    * @param target empty if the connection variables of the host are invalid
@@ -63,7 +64,9 @@ public final class HostSession {
       AtomicInteger globalStepCount,
       HostLock.Settings lock,
       SlowHosts slowHosts,
-      PrefetchedAnswers prefetched) {
+      PrefetchedAnswers prefetched,
+      OutsideChanges.View outside) {
+    this.outside = outside;
     this.host = host;
     this.remote = remote;
     this.target = target;
@@ -101,6 +104,11 @@ public final class HostSession {
   public synchronized void reset() {
     runner.connections().close(remote);
     invalidate();
+  }
+
+  /** Lets the next task that becomes another user start a new shell. */
+  public synchronized void renewShells() {
+    remote.renewShells();
   }
 
   /** Returns what earlier tasks of a check would change. */
@@ -175,6 +183,11 @@ public final class HostSession {
   @SuppressWarnings("unchecked") // The key holds an equal call, so the state is of its type.
   public synchronized <S extends Record, T> Optional<Reading<T>> takeKnown(ModuleCall<S, T> call) {
     remote.enter(call.instance());
+    switch (outside.take()) {
+      case ALL -> cached.discard(_ -> true);
+      case REMOTE -> cached.discard(key -> !key.call().module().hasInertProbe());
+      case NONE -> {}
+    }
     runner.setStreamUser(host, remote, call.runAs());
     if (!call.hasQuestions()) {
       return Optional.of(call.probe().read(List.of()));
@@ -286,7 +299,9 @@ public final class HostSession {
    */
   public synchronized Optional<StepResults> takeEarlyResults(
       ModuleCall<?, ?> call, CallSteps steps) {
-    return early.take(host, call, steps).map(ended -> new StepResults(steps, ended, true));
+    return early
+        .take(host, call, steps)
+        .map(ended -> new StepResults(steps, ended, true, remote.redaction()));
   }
 
   /**
@@ -325,7 +340,7 @@ public final class HostSession {
       probes.read(answers, cached, asOf);
     }
     List<Exec> own = early.add(group, steps.unfold(reply.steps()), batch.steps().all().size());
-    return new StepResults(batch.steps(), own, !group.isEmpty());
+    return new StepResults(batch.steps(), own, !group.isEmpty(), remote.redaction());
   }
 
   private static Purpose purpose(
@@ -355,6 +370,10 @@ public final class HostSession {
       return locks ? locked(() -> lock.run(request)) : runner.run(remote, request);
     } finally {
       globalStepCount.incrementAndGet();
+      outside.addSteps(
+          call.mayReachOtherHosts()
+              || request.steps().stream()
+                  .anyMatch(step -> step.leavesHostUnchanged() || step.splitsRequest()));
     }
   }
 

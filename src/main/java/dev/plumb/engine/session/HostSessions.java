@@ -48,6 +48,7 @@ public final class HostSessions {
   private final Optional<QuestionMemory> memory;
   private final Set<HostName> withSession = ConcurrentHashMap.newKeySet();
   private final AtomicInteger globalStepCount = new AtomicInteger();
+  private final OutsideChanges outside = new OutsideChanges();
   private final AtomicInteger waitCount = new AtomicInteger();
   private final Map<HostName, FactsAccess> forFacts = new ConcurrentHashMap<>();
   private final Map<List<Object>, PendingChanges> pendingByMachine = new ConcurrentHashMap<>();
@@ -161,7 +162,8 @@ public final class HostSessions {
             new PrefetchedAnswers(
                 host,
                 withSession.add(host) ? memory : Optional.empty(),
-                () -> globalStepCount.get() + waitCount.get()));
+                () -> globalStepCount.get() + waitCount.get()),
+            outside.view(target.<Object>map(HostSessions::machine).orElse(host)));
     opened.add(session);
     return session;
   }
@@ -174,9 +176,21 @@ public final class HostSessions {
     return delegationLocks.computeIfAbsent(host, _ -> new Object());
   }
 
-  /** Records that a task has waited for a host to change, which outdates all guessed answers. */
+  /** Records that a task has waited for a host to change, which outdates all answers. */
   public void noteWait() {
     waitCount.incrementAndGet();
+    outside.addWait();
+  }
+
+  /** Lets the steps of a task outdate what other sessions have probed ahead. */
+  public void endTask() {
+    outside.endTask();
+  }
+
+  private static Object machine(Target target) {
+    return target.kind() == Target.Kind.LOCAL
+        ? ""
+        : List.of(target.address(), target.login().port());
   }
 
   public HostVars vars(HostName host) {

@@ -4,6 +4,7 @@ import dev.plumb.state.Reading;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The cache of a host's probes, sent ahead of the tasks that use them.
@@ -79,5 +80,13 @@ public final class ProbeCache<Q> {
   /** Returns how often the cache was invalidated. */
   public int version() {
     return version;
+  }
+
+  /** Discards some readings. They may soon be outdated again, so the window shrinks. */
+  void discard(Predicate<Q> which) {
+    if (readings.keySet().removeIf(which)) {
+      version++;
+      window.shrink(0);
+    }
   }
 }

@@ -3,6 +3,7 @@ package dev.plumb.engine.session;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
+import dev.plumb.value.Redaction;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -19,7 +20,12 @@ public final class StepFailure {
     return endings.size() == steps.size() && endings.stream().allMatch(Exec::exitedWithZero);
   }
 
+  /** Explains a step that has no secrets in its output. */
   public static Diagnostic explain(List<Step> steps, List<Exec> endings) {
+    return explain(steps, endings, new Redaction());
+  }
+
+  static Diagnostic explain(List<Step> steps, List<Exec> endings, Redaction redaction) {
     int failed = Math.max(0, endings.size() - 1);
     Step step = steps.get(failed);
     return Diagnostic.error(
@@ -34,7 +40,7 @@ public final class StepFailure {
           case Step.Await _ -> "Timed out waiting";
           case Step.Reconnect _ -> "Not confirmed over a new connection";
         },
-        detail(step, endings.get(failed))
+        detail(step, endings.get(failed), redaction)
             + (step instanceof Step.Reconnect ? "" : completedSteps(steps, failed)));
   }
 
@@ -46,19 +52,22 @@ public final class StepFailure {
             .formatted(unread.reason(), step));
   }
 
-  private static String detail(Step step, Exec ending) {
+  private static String detail(Step step, Exec ending, Redaction redaction) {
     String what = "    " + step;
     return switch (ending) {
       case Exec.Exited(int status, var out, var err) ->
           "It exited with status %d:\n%s%s"
-              .formatted(status, what, tail("standard error", err.utf8(), out.utf8()));
+              .formatted(status, what, tail("standard error", err.utf8(), out.utf8(), redaction));
       case Exec.Killed(int signal, var out, var err) ->
           "It was killed by signal %d:\n%s%s"
-              .formatted(signal, what, tail("standard error", err.utf8(), out.utf8()));
+              .formatted(signal, what, tail("standard error", err.utf8(), out.utf8(), redaction));
       case Exec.Unread(var end, String why) ->
           end.map(
                   known ->
-                      detail(step, known) + "\nNot all of its output is available: " + why + ".")
+                      detail(step, known, redaction)
+                          + "\nNot all of its output is available: "
+                          + why
+                          + ".")
               .orElse("Its result is unknown: %s.\n%s".formatted(why, what));
       case Exec.TimedOut(var limit) ->
           "It did not finish within %d s and may still be running:\n%s"
@@ -70,11 +79,10 @@ public final class StepFailure {
   }
 
   /** The last lines of standard error, or of standard output if that is empty. */
-  private static String tail(String name, String err, String out) {
+  private static String tail(String name, String err, String out, Redaction redaction) {
     boolean nothing = err.isBlank();
     String text = (nothing ? out : err).stripTrailing();
-    List<String> lines =
-        text.substring(Math.max(0, text.length() - MAX_OUTPUT_LENGTH)).lines().toList();
+    List<String> lines = redaction.tail(text, MAX_OUTPUT_LENGTH).lines().toList();
     if (lines.isEmpty() || (nothing && out.isBlank())) {
       return "\nIt produced no output.";
     }

@@ -2,6 +2,7 @@ package dev.plumb.engine.session;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.remote.Exec;
+import dev.plumb.value.Redaction;
 import java.util.List;
 
 /**
@@ -11,7 +12,7 @@ import java.util.List;
  * @param grouped whether changes of other calls in the same request may be why these failed or did
  *     not last
  */
-public record StepResults(CallSteps steps, List<Exec> ended, boolean grouped) {
+public record StepResults(CallSteps steps, List<Exec> ended, boolean grouped, Redaction redaction) {
 
   public List<Exec> ofMarkers() {
     return ended.subList(0, Math.min(steps.markers().size(), ended.size()));
@@ -33,7 +34,7 @@ public record StepResults(CallSteps steps, List<Exec> ended, boolean grouped) {
   /** Explains the failed step. Markers that were written do not count as steps of the task. */
   public Diagnostic failure() {
     return own().isEmpty()
-        ? StepFailure.explain(steps.all(), ended)
-        : StepFailure.explain(steps.own(), own());
+        ? StepFailure.explain(steps.all(), ended, redaction)
+        : StepFailure.explain(steps.own(), own(), redaction);
   }
 }

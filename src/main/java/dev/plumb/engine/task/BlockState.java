@@ -5,8 +5,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of blocks on a host: which tasks still run after a failure, those of {@code rescue} in
@@ -18,11 +19,67 @@ final class BlockState {
   private final Set<Block> entered = new HashSet<>();
   private final Map<Block, Set<Block.Part>> failed = new HashMap<>();
 
-  /** Where handlers run before the end of the play. */
-  private List<Block.Position> around = List.of();
+  /** The blocks in which a check does not know whether a task fails. */
+  private final Set<Block> mayHaveFailed = new HashSet<>();
+
+  /** For the state of handlers: that of the tasks, and the position among them where they run. */
+  private final @Nullable BlockState outer;
+
+  private final List<Block.Position> around;
+
+  /** Whether a failure outside of blocks stops nothing. */
+  private final boolean forced;
 
   /** Other hosts read it in ansible_play_hosts. */
   private volatile boolean failedUnrescued;
+
+  BlockState() {
+    this(null, List.of(), false);
+  }
+
+  /** Creates the state for one pass over the handlers, whose blocks may have run before. */
+  BlockState(@Nullable BlockState outer, List<Block.Position> around, boolean forced) {
+    this.outer = outer;
+    this.around = around;
+    this.forced = forced;
+  }
+
+  /** Returns the state of the tasks, after that of handlers. */
+  BlockState ofTasks() {
+    return outer == null ? this : outer;
+  }
+
+  /** Returns whether what follows outside of blocks runs. */
+  boolean continues() {
+    return forced || !failedUnrescued;
+  }
+
+  /** Returns whether a position is in the rescue of a block that has failed. */
+  boolean isDueRescue(List<Block.Position> place) {
+    return place.stream()
+        .anyMatch(at -> at.part() == Block.Part.RESCUE && failedIn(at.block(), Block.Part.BLOCK));
+  }
+
+  /** Records that a task may fail in an apply; returns the block whose rescue would then run. */
+  Optional<Block> recordPossibleFailure(List<Block.Position> place) {
+    for (Block.Position each : place.reversed()) {
+      if (each.part() == Block.Part.BLOCK && each.block().hasRescue()) {
+        mayHaveFailed.add(each.block());
+        return Optional.of(each.block());
+      }
+    }
+    return outer == null ? Optional.empty() : outer.recordPossibleFailure(around);
+  }
+
+  /** Returns the blocks whose rescue has this position, and runs only because they may fail. */
+  List<Block> uncertainRescues(List<Block.Position> place) {
+    return mayHaveFailed.isEmpty()
+        ? List.of()
+        : place.stream()
+            .filter(at -> at.part() == Block.Part.RESCUE && !failedIn(at.block(), Block.Part.BLOCK))
+            .map(Block.Position::block)
+            .toList();
+  }
 
   /** Returns whether a task at this position runs. */
   boolean shouldRun(List<Block.Position> place) {
@@ -35,7 +92,8 @@ final class BlockState {
           }
         }
         case RESCUE -> {
-          if (!failedIn(block, Block.Part.BLOCK) || failedIn(block, Block.Part.RESCUE)) {
+          if (!(failedIn(block, Block.Part.BLOCK) || mayHaveFailed.contains(block))
+              || failedIn(block, Block.Part.RESCUE)) {
             return false;
           }
         }
@@ -50,7 +108,7 @@ final class BlockState {
         }
       }
     }
-    return !failedUnrescued;
+    return continues();
   }
 
   /** Returns whether a position is inside a rescue. */
@@ -61,11 +119,6 @@ final class BlockState {
   /** Records that a task at this position runs. */
   void enter(List<Block.Position> place) {
     place.forEach(each -> entered.add(each.block()));
-  }
-
-  /** Lets a failure of handlers count as one at this position. */
-  void runHandlersAt(List<Block.Position> place) {
-    around = place;
   }
 
   /** Returns whether a task at this position is in a block. */
@@ -80,7 +133,7 @@ final class BlockState {
    * @return whether a rescue handles it
    */
   boolean recordFailure(List<Block.Position> place, boolean rescuable) {
-    for (Block.Position each : Stream.concat(around.stream(), place.stream()).toList().reversed()) {
+    for (Block.Position each : place.reversed()) {
       failed.computeIfAbsent(each.block(), _ -> new HashSet<>()).add(each.part());
       if (each.part() == Block.Part.BLOCK && each.block().hasRescue()) {
         if (rescuable) {
@@ -90,12 +143,12 @@ final class BlockState {
       }
     }
     failedUnrescued = true;
-    return false;
+    return outer != null && outer.recordFailure(around, rescuable);
   }
 
   /** Returns whether a failure was not rescued. */
   boolean isFailed() {
-    return failedUnrescued;
+    return ofTasks().failedUnrescued;
   }
 
   private boolean failedIn(Block block, Block.Part part) {

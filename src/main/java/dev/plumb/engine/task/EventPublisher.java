@@ -43,6 +43,7 @@ import java.util.Optional;
 public final class EventPublisher {
 
   private static final String HIDDEN = "(hidden by no_log)";
+  private static final int MAX_LABEL_LENGTH = 80;
   private static final String DIGEST = "sha256:";
 
   private final EventSink sink;
@@ -176,7 +177,7 @@ public final class EventPublisher {
           redaction.apply(task),
           instance.task().module(),
           host.name(),
-          item.map(redaction::apply),
+          item.map(label -> Redaction.withoutControls(redaction.head(label, MAX_LABEL_LENGTH))),
           outcome.status(),
           instance.task().location().place(),
           duration(ended),

@@ -39,9 +39,10 @@ public final class HostRun implements HandlerHost {
   private final LoginGuard login = new LoginGuard();
   private final StatusCounts counts = new StatusCounts();
   private final Runnable onPendingChange;
+  private final UnknownResults unknowns;
   private HostSession session;
 
-  private BlockState blockState = new BlockState();
+  private volatile BlockState blockState = new BlockState();
   private StartedRoles startedRoles = new StartedRoles();
   private volatile boolean isUnreachable;
   private boolean isStoppedByOther;
@@ -61,7 +62,8 @@ public final class HostRun implements HandlerHost {
     this.vars = vars;
     this.session = session;
     this.prepared = new PreparedTasks(preparer, vars);
-    this.upcoming = new UpcomingTasks(prepared, this::shouldRun);
+    this.upcoming = new UpcomingTasks(prepared, this::shouldRun, preparer);
+    this.unknowns = new UnknownResults(vars, handlers, () -> blockState);
   }
 
   public HostName name() {
@@ -86,6 +88,7 @@ public final class HostRun implements HandlerHost {
   /** Begins a play, which has its own connection variables and, as in Ansible, new facts. */
   public void begin(Play play, HostSessions sessions) {
     playEnded = false;
+    unknowns.beginPlay();
     startedRoles = new StartedRoles();
     endedRole = null;
     continueWith(sessions.session(name(), play));
@@ -127,6 +130,10 @@ public final class HostRun implements HandlerHost {
   /** Returns whether the host failed or is unreachable, so that the run is over for it. */
   public boolean isFailed() {
     return isUnreachable || blockState.isFailed();
+  }
+
+  public boolean hasEndedPlay() {
+    return playEnded;
   }
 
   /** Ends the play for this host. */
@@ -195,14 +202,40 @@ public final class HostRun implements HandlerHost {
 
   public void enter(TaskInstance instance) {
     session.meter().enter(instance);
+    unknowns.enter(instance);
     // An ended role is over when any task runs, even one of its handlers.
     endedRole = null;
+    enterBlocks(instance);
+  }
+
+  /** Records that the blocks around a task have begun, so that their always sections run. */
+  public void enterBlocks(TaskInstance instance) {
     blockState.enter(instance.task().location().blocks());
   }
 
-  /** Lets a rescue around a task handle failures of handlers. */
-  public void runHandlersAt(List<Block.Position> place) {
-    blockState.runHandlersAt(place);
+  public UnknownResults unknowns() {
+    return unknowns;
+  }
+
+  /**
+   * Begins a pass over the handlers.
+   *
+   * @param place where they run among the tasks; a rescue there handles their failures
+   * @param forced whether they continue after a failure
+   */
+  public void beginHandlers(List<Block.Position> place, boolean forced) {
+    endedRole = null;
+    blockState = new BlockState(blockState, place, forced);
+  }
+
+  public void endHandlers() {
+    blockState = blockState.ofTasks();
+  }
+
+  /** Returns whether a handler is due in this pass. After a failure, the rest stays notified. */
+  public boolean takeNotification(TaskInstance handler) {
+    return ((blockState.continues() || shouldRun(handler)) && handlers.start(handler))
+        || blockState.isDueRescue(handler.task().location().blocks());
   }
 
   /** Records that a task failed or was refused; returns whether a rescue handles it. */

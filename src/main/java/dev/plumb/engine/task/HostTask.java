@@ -13,7 +13,6 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.module.OpaqueModule;
-import dev.plumb.playbook.Task;
 import dev.plumb.playbook.TaskFlag;
 import dev.plumb.value.UnknownValueException;
 import java.util.ArrayList;
@@ -25,10 +24,7 @@ import java.util.List;
  */
 public final class HostTask {
 
-  private final TaskInstance instance;
-  private final Task task;
-  private final HostRun host;
-  private final TaskContext context;
+  private final TaskOnHost on;
   private final PlayHandlers handlers;
   private final ResultConditions conditions;
   private final Retries retries;
@@ -38,27 +34,28 @@ public final class HostTask {
   /** In a repair of drift: whether the current call is only checked. */
   private boolean withheld;
 
-  public HostTask(TaskInstance instance, HostRun host, TaskContext context, PlayHandlers handlers) {
-    this.instance = instance;
-    this.task = instance.task();
-    this.host = host;
-    this.context = context;
+  public HostTask(TaskOnHost on, PlayHandlers handlers) {
+    this.on = on;
     this.handlers = handlers;
-    this.conditions = new ResultConditions(instance, host.vars(), context.expressions());
-    this.retries = new Retries(instance, host, context, conditions, this::checks);
-    this.outcomes = new TaskOutcomes(instance, host, context);
+    this.conditions = new ResultConditions(on);
+    this.retries = new Retries(on, conditions, this::checks);
+    this.outcomes = new TaskOutcomes(on);
+  }
+
+  TaskOnHost on() {
+    return on;
   }
 
   TaskInstance instance() {
-    return instance;
+    return on.instance();
   }
 
   public HostRun host() {
-    return host;
+    return on.host();
   }
 
   TaskContext context() {
-    return context;
+    return on.context();
   }
 
   PlayHandlers handlers() {
@@ -74,18 +71,19 @@ public final class HostTask {
   }
 
   public PreparedTask prepare() {
-    context.expressions().beginIncludes(instance, host.vars());
-    return host.prepared().now(instance);
+    on.context().preparer().inputs().refreshVariables(on.instance().play());
+    on.context().expressions().beginIncludes(on.instance(), on.host().vars());
+    return on.host().prepared().now(on.instance());
   }
 
   /** Returns the session with the host that a call probes and changes. */
   HostSession session(ModuleCall<?, ?> call) {
-    if (ConnectionVars.leadElsewhere(task)) {
-      return context.sessions().session(call, call.delegate().orElse(host.name()));
+    if (ConnectionVars.leadElsewhere(on.task())) {
+      return on.context().sessions().session(call, call.delegate().orElse(on.host().name()));
     }
     return call.delegate()
-        .map(other -> context.sessions().session(other, instance.play()))
-        .orElse(host.session());
+        .map(other -> on.context().sessions().session(other, on.instance().play()))
+        .orElse(on.host().session());
   }
 
   /**
@@ -94,20 +92,21 @@ public final class HostTask {
    * @param rest the following items of this task
    */
   public Lookahead lookahead(HostSession session, List<PreparedTask.Item> rest) {
-    return new Lookahead(session, host.upcoming(), instance, rest, context.mode().check());
+    return new Lookahead(
+        session, on.host().upcoming(), on.instance(), rest, on.context().mode().check());
   }
 
   /** Starts an attempt of a call; returns what notifies the handlers if it changes the host. */
   public Notification start(ModuleCall<?, ?> call) {
-    withheld = context.mode().repair().isPresent() && !handlers.includes(instance);
+    withheld = on.context().mode().repair().isPresent() && !on.instance().isHandler();
     outcomes.started(call);
     retries.countAttempt(call);
-    return handlers.notification(call, host);
+    return handlers.notification(call, on.host());
   }
 
   /** Returns whether the current call is only checked. */
   public boolean checks() {
-    return withheld || context.mode().checks(instance);
+    return withheld || on.context().mode().checks(on.instance());
   }
 
   /**
@@ -117,7 +116,10 @@ public final class HostTask {
    */
   Outcome unknownUntilApply(String why, boolean onlyReads) {
     boolean harmless =
-        task.isAnsible() && !host.hasPendingChange() && onlyReads && task.changedWhen().isEmpty();
+        on.task().isAnsible()
+            && !on.host().hasPendingChange()
+            && onlyReads
+            && on.task().changedWhen().isEmpty();
     Outcome unknown = Outcome.unknownUntilApply(why);
     return harmless ? unknown.with(Status.SKIPPED) : unknown;
   }
@@ -132,8 +134,8 @@ public final class HostTask {
         checked.status() != Status.CHANGED
             || checked.changes().isEmpty()
             || !checked.changes().stream()
-                .allMatch(change -> context.applied().origin(change) == Origin.DRIFT)
-            || !context.mode().repair().orElseThrow().includes(host.name(), task);
+                .allMatch(change -> on.context().applied().origin(change) == Origin.DRIFT)
+            || !on.context().mode().repair().orElseThrow().includes(on.host().name(), on.task());
   }
 
   /** Applies {@code failed_when} and {@code changed_when} to an outcome, and notifies handlers. */
@@ -147,13 +149,14 @@ public final class HostTask {
     if (withheld && evaluated.status() == Status.CHANGED) {
       return Outcome.skipped("no drift to repair");
     }
+    evaluated = ifReached(evaluated);
     notification.notifyHandlers(evaluated.status());
     if (evaluated.status() == Status.CHANGED && notification.unknownHandler().isPresent()) {
       Diagnostic unknown = notification.unknownHandler().get();
-      if (!task.has(TaskFlag.IGNORES_UNKNOWN_HANDLERS)) {
+      if (!on.task().has(TaskFlag.IGNORES_UNKNOWN_HANDLERS)) {
         return Outcome.failed(unknown).with(evaluated.result()).with(evaluated.changes());
       }
-      context.events().publish(new Event.Warned(unknown.asWarning()));
+      on.context().events().publish(new Event.Warned(unknown.asWarning()));
     }
     // A change has the mark already.
     if (call.module() instanceof OpaqueModule<?, ?> opaque
@@ -162,16 +165,25 @@ public final class HostTask {
           evaluated.withMessage(
               opaque.mark() + evaluated.message().map(text -> ": " + text).orElse(""));
     }
-    return evaluated.status() == Status.CHANGED && host.handlers().isPossible(instance)
-        ? Outcome.unknownUntilApply("it runs if an earlier task changes something")
-        : evaluated;
+    return evaluated;
+  }
+
+  /** A change or a failure is unknown if an apply may not reach the task. */
+  Outcome ifReached(Outcome outcome) {
+    return outcome.status() == Status.CHANGED || outcome.status() == Status.FAILED
+        ? on.host()
+            .unknowns()
+            .whyUncertain(on.instance())
+            .map(Outcome::unknownUntilApply)
+            .orElse(outcome)
+        : outcome;
   }
 
   /** Records that a successful call has effects on the run. */
   void addEffects(ModuleCall<?, ?> call) {
     if (!call.effects().isEmpty()) {
-      if (task.include().isPresent()) {
-        call.instance().include(call, context.preparer());
+      if (on.task().include().isPresent()) {
+        call.instance().include(call, on.context().preparer());
       }
       callsWithEffects.add(call);
     }
@@ -186,8 +198,10 @@ public final class HostTask {
   public void end(Outcome outcome) {
     outcomes.end(outcome);
     // In a check, a handler may have no other reason to run than tasks that are unknown.
-    if (context.mode().check() && outcome.status() == Status.UNKNOWN && !task.neverChanges()) {
-      handlers.notifyPossibly(instance, host);
+    if (on.context().mode().check()
+        && outcome.status() == Status.UNKNOWN
+        && !on.task().neverChanges()) {
+      handlers.notifyPossibly(on.instance(), on.host());
     }
   }
 

@@ -4,9 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
-import dev.plumb.engine.prepare.TaskExpressions;
 import dev.plumb.engine.prepare.TaskInstance;
-import dev.plumb.engine.vars.HostVars;
 import dev.plumb.playbook.Loop;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
@@ -29,8 +27,6 @@ final class LoopOutcome {
           Status.UNKNOWN,
           Status.OK);
 
-  private static final int MAX_LABEL_LENGTH = 80;
-
   private LoopOutcome() {}
 
   /** Adds the loop's variables to the result of an item. */
@@ -41,12 +37,8 @@ final class LoopOutcome {
   }
 
   /** Returns the text to show for an item; empty without a loop. */
-  static Optional<String> label(
-      TaskInstance instance,
-      int index,
-      PreparedTask.Item item,
-      TaskExpressions expressions,
-      HostVars host) {
+  static Optional<String> label(TaskOnHost on, int index, PreparedTask.Item item) {
+    TaskInstance instance = on.instance();
     return item.item()
         .map(
             value -> {
@@ -59,14 +51,13 @@ final class LoopOutcome {
                     .task()
                     .loop()
                     .flatMap(Loop::label)
-                    .map(label -> expressions.render(label, instance, host, loopVars))
+                    .map(label -> on.render(label, loopVars))
                     .orElse(value);
               } catch (BadInputException | UnknownValueException e) {
                 return value;
               }
             })
-        .map(Value::toString)
-        .map(text -> text.substring(0, Math.min(MAX_LABEL_LENGTH, text.length())));
+        .map(Value::toString);
   }
 
   static Outcome combine(List<Outcome> outcomes) {
@@ -82,7 +73,10 @@ final class LoopOutcome {
         outcomes.stream().flatMap(o -> o.problem().stream()).findFirst(),
         Map.of(
             "skipped",
-            Value.bool(false),
+            outcomes.stream().allMatch(each -> each.status() == Status.SKIPPED || each.isUnknown())
+                    && outcomes.stream().anyMatch(Outcome::isUnknown)
+                ? Outcome.NOT_KNOWN
+                : Value.bool(false),
             "results",
             Value.list(outcomes.stream().map(Outcome::registered).toList())),
         outcomes.stream().anyMatch(Outcome::open));

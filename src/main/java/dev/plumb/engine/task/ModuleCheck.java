@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.predict.Assumptions;
 import dev.plumb.engine.predict.Dependency;
@@ -11,11 +12,15 @@ import dev.plumb.engine.predict.Impact;
 import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.predict.Reasons;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.Query;
+import dev.plumb.engine.prepare.RunInputs;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.module.TaskModule;
+import dev.plumb.playbook.Task;
+import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Reading;
@@ -57,8 +62,12 @@ final class ModuleCheck<S extends Record, T> {
   Outcome outcome() {
     try {
       Outcome outcome = probeAndPlan();
-      if (outcome.status() == Status.UNKNOWN) {
-        pending.addUnknown(Impact.unknown(call, module), likely);
+      if (outcome.status() == Status.UNKNOWN
+          || (outcome.status() == Status.CHANGED && task.ifReached(outcome).isUnknown())) {
+        Impact possible = Impact.unknown(call, module);
+        pending.addUnknown(possible, likely);
+        addLocalFiles(possible);
+        likely.ifPresent(this::addLocalFiles);
       }
       return outcome;
     } catch (UnreachableException e) {
@@ -69,9 +78,65 @@ final class ModuleCheck<S extends Record, T> {
     }
   }
 
+  /**
+   * Notes the files of the control machine that a plan changes: later tasks may be made from them.
+   */
+  private void addLocalFiles(Impact impact) {
+    if (!task.context().mode().check()) {
+      return;
+    }
+    RunInputs inputs = task.context().preparer().inputs();
+    if (session.isLocal()) {
+      impact.paths().forEach(path -> inputs.addPendingFile(path.value()));
+    }
+    for (Step step : call.steps(impact.changes())) {
+      if (step instanceof Step.Save save) {
+        inputs.addPendingFile(save.file());
+      }
+    }
+  }
+
+  /** Notes what the command of a task names, which an apply would run. */
+  private void addCommand(Impact impact) {
+    Task written = call.instance().task();
+    if (task.context().mode().check()
+        && written.has(ModuleTrait.TAKES_COMMAND_LINE)
+        && !written.neverChanges()
+        && !module.onlyReads(call.spec())) {
+      for (Step step : call.steps(impact.changes())) {
+        if (step instanceof Step.Run(Command command)) {
+          pending.addUnplanned(call.instance(), arguments(command));
+        }
+      }
+    }
+  }
+
+  private static List<String> arguments(Command command) {
+    return command.words().subList(1, command.words().size());
+  }
+
+  /** Returns the outcome of a query whose output an earlier task may change. */
+  private Optional<Outcome> outdatedQuery() {
+    boolean isPromised = call.instance().task().declaredReadOnly();
+    if (call.query() == Query.NONE
+        || (isPromised && !call.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE))) {
+      return Optional.empty();
+    }
+    if (pendingHere && !isPromised && !task.isWithheld()) {
+      return Optional.of(Outcome.unknownUntilApply("an earlier task may change its output"));
+    }
+    return !pendingAnywhere
+        ? Optional.empty()
+        : call.probe().questions().stream()
+            .flatMap(question -> pending.findForQuery(arguments(question)).stream())
+            .findFirst()
+            .map(this::unknownAfter);
+  }
+
   private Outcome probeAndPlan() {
-    if (pendingHere && ModuleCall.isUndeclaredQuery(call.instance().task(), module, call.spec())) {
-      return Outcome.unknownUntilApply("an earlier task may change its output");
+    Optional<Outcome> outdated = outdatedQuery();
+    if (outdated.isPresent()) {
+      return outdated.get();
     }
     return switch (onHost.probe()) {
       // A pending change of an earlier task may be what makes it readable.
@@ -88,6 +153,11 @@ final class ModuleCheck<S extends Record, T> {
   private Outcome planWithPrerequisites(T found) {
     Assumptions certain = Assumptions.certain(pending, call.footprint());
     T provided = module.withPrerequisites(call.spec(), found, certain);
+    if (task.outcomes().hasUnknownItem()
+        && certain.dependencies().stream().anyMatch(each -> each.task().equals(call.instance()))) {
+      // An item lacks what the unknown item before it lacked.
+      return planOnPendingTexts(found);
+    }
     Outcome outcome =
         certain.usesTexts()
             ? predict(module.plan(call.spec(), provided), provided, true)
@@ -133,6 +203,12 @@ final class ModuleCheck<S extends Record, T> {
    */
   private Outcome predict(Plan<T> plan, T state, boolean onPendingContent) {
     Impact impact = Impact.of(call, module, state, plan);
+    Outcome outcome = predict(plan, state, impact, onPendingContent);
+    addCommand(impact);
+    return outcome;
+  }
+
+  private Outcome predict(Plan<T> plan, T state, Impact impact, boolean onPendingContent) {
     return switch (plan) {
       case Plan.InSync<T> _ ->
           pending
@@ -183,7 +259,7 @@ final class ModuleCheck<S extends Record, T> {
 
   /** Returns whether an apply would change the host before this call, reported or not. */
   private boolean followsChange() {
-    return pendingHere || task.host().hasHiddenChange();
+    return pendingHere || task.host().hasHiddenChange() || !pending.isEmpty();
   }
 
   /** In Ansible content, the result of an action decides whether it counts as a change. */
@@ -196,6 +272,9 @@ final class ModuleCheck<S extends Record, T> {
   /** No later run follows a task that only checks in an apply, so Ansible content skips it. */
   private Outcome notRun() {
     if (task.context().mode().check() || !call.instance().task().isAnsible() || task.isWithheld()) {
+      if (Query.isPossible(module, call.spec())) {
+        task.host().unknowns().addNotRun(call.instance());
+      }
       return Outcome.unknown("not run in a check");
     }
     return withoutOutput(Outcome.skipped("not run in a check"));
@@ -298,6 +377,15 @@ final class ModuleCheck<S extends Record, T> {
             changes,
             found,
             warning -> task.context().events().publish(new Event.Warned(warning)));
+    Optional<Dependency> unplanned = pending.findUnplanned(impact).filter(_ -> found);
+    // Drift is reported whichever task repairs it.
+    if (unplanned.isPresent()
+        && changes.stream()
+            .map(task.context().applied()::origin)
+            .allMatch(origin -> origin == Origin.PENDING || origin == Origin.NONE)) {
+      return preview(unknownAfter(unplanned.get()), impact);
+    }
+    addLocalFiles(impact);
     if (task.context().mode().check()) {
       // In an apply, nothing is pending after a task that only checks.
       pending.add(impact, onPendingContent);

@@ -34,6 +34,10 @@ public record Outcome(
 
   public static final String INTERRUPTED = "the run was interrupted";
 
+  /** An entry of a result that only an apply shows. */
+  static final Value NOT_KNOWN =
+      new Value.Unknown("it depends on a task that has not run", Place.NONE);
+
   /** Made in advance: there may be no memory for it when it is needed. */
   static final Outcome OUT_OF_MEMORY =
       failed(
@@ -170,6 +174,12 @@ public record Outcome(
   /** Returns the value for {@code register}: the module's result and the common keys. */
   Value.Entries registered() {
     Map<String, Value> all = new LinkedHashMap<>(result);
+    if (isUnknown()) {
+      if (status == Status.SKIPPED) {
+        all.put("changed", Value.bool(false));
+      }
+      return new Value.Entries(all, Map.of(), true, Place.NONE);
+    }
     switch (status) {
       case UNKNOWN -> {}
       case OK, CHANGED, SKIPPED, FAILED, REFUSED, UNREACHABLE, LOCKED -> {
@@ -215,5 +225,10 @@ public record Outcome(
       case FAILED, REFUSED, UNREACHABLE, LOCKED -> true;
       case OK, CHANGED, UNKNOWN, SKIPPED -> false;
     };
+  }
+
+  /** Returns whether only an apply shows how the task ends, even if it counts as no change. */
+  boolean isUnknown() {
+    return status == Status.UNKNOWN || (status == Status.SKIPPED && open);
   }
 }

@@ -3,11 +3,7 @@ package dev.plumb.engine.task;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.engine.prepare.TaskExpressions;
-import dev.plumb.engine.prepare.TaskInstance;
-import dev.plumb.engine.vars.HostVars;
 import dev.plumb.playbook.Loop;
-import dev.plumb.playbook.Task;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
@@ -21,22 +17,16 @@ import java.util.Optional;
  */
 final class ResultConditions {
 
-  private final TaskInstance instance;
-  private final Task task;
-  private final HostVars host;
-  private final TaskExpressions expressions;
+  private final TaskOnHost on;
 
-  ResultConditions(TaskInstance instance, HostVars host, TaskExpressions expressions) {
-    this.instance = instance;
-    this.task = instance.task();
-    this.host = host;
-    this.expressions = expressions;
+  ResultConditions(TaskOnHost on) {
+    this.on = on;
   }
 
   /** Applies {@code failed_when} and {@code changed_when}. */
   Outcome evaluate(ModuleCall<?, ?> call, Outcome outcome) {
     return applyChangedWhen(
-        call, applyFailedWhen(call, task.isAnsible() ? asReported(outcome) : outcome));
+        call, applyFailedWhen(call, on.task().isAnsible() ? asReported(outcome) : outcome));
   }
 
   /** As in Ansible, the keys {@code skipped} and {@code changed} of a result decide the status. */
@@ -56,10 +46,10 @@ final class ResultConditions {
           case OK, CHANGED, FAILED -> !outcome.open();
           case UNKNOWN, SKIPPED, REFUSED, UNREACHABLE, LOCKED -> false;
         };
-    if (task.failedWhen().isEmpty() || !judgeable) {
+    if (on.task().failedWhen().isEmpty() || !judgeable) {
       return outcome;
     }
-    List<Value> conditions = task.failedWhen().get();
+    List<Value> conditions = on.task().failedWhen().get();
     boolean fails = conditions.stream().allMatch(c -> holds(c, call, outcome));
     if (!fails) {
       return outcome.failed()
@@ -86,30 +76,30 @@ final class ResultConditions {
   /** In Ansible, the failure of a module is no change, unless it ran a command for the user. */
   private boolean hasChanged(Outcome failed) {
     return !failed.changes().isEmpty()
-        && (!task.isAnsible()
+        && (!on.task().isAnsible()
             || (failed.result().containsKey("rc")
                 && !Value.bool(false).equals(failed.result().get("changed"))));
   }
 
   private Outcome applyChangedWhen(ModuleCall<?, ?> call, Outcome outcome) {
-    if (task.changedWhen().isEmpty() || outcome.failed()) {
+    if (on.task().changedWhen().isEmpty() || outcome.failed()) {
       return outcome;
     }
-    List<Value> conditions = task.changedWhen().get();
-    if (outcome.status() == Status.UNKNOWN && task.neverChanges()) {
+    List<Value> conditions = on.task().changedWhen().get();
+    if (outcome.status() == Status.UNKNOWN && on.task().neverChanges()) {
       return Outcome.notRunInCheck();
     }
     if (outcome.status() != Status.OK && outcome.status() != Status.CHANGED) {
       return outcome;
     }
     boolean changes =
-        !task.neverChanges() && conditions.stream().allMatch(c -> holds(c, call, outcome));
+        !on.task().neverChanges() && conditions.stream().allMatch(c -> holds(c, call, outcome));
     return outcome.with(changes ? Status.CHANGED : Status.OK);
   }
 
   /** Returns whether {@code break_when} ends the loop. A check that cannot know goes on. */
   boolean breaksLoop(ModuleCall<?, ?> call, Outcome outcome) {
-    List<Value> conditions = task.loop().map(Loop::breakWhen).orElse(List.of());
+    List<Value> conditions = on.task().loop().map(Loop::breakWhen).orElse(List.of());
     try {
       return !conditions.isEmpty() && conditions.stream().allMatch(c -> holds(c, call, outcome));
     } catch (UnknownValueException _) {
@@ -120,16 +110,13 @@ final class ResultConditions {
   /** Returns whether {@code ignore_errors} applies. */
   boolean ignoresErrors(Outcome outcome) {
     Map<String, Value> local = new LinkedHashMap<>();
-    task.register().ifPresent(name -> local.put(name, outcome.registered()));
-    return task.inherited()
-        .ignoreErrors()
-        .map(value -> expressions.holds(value, instance, host, local))
-        .orElse(false);
+    on.task().register().ifPresent(name -> local.put(name, outcome.registered()));
+    return on.task().inherited().ignoreErrors().map(value -> on.holds(value, local)).orElse(false);
   }
 
   boolean holds(Value condition, ModuleCall<?, ?> call, Outcome outcome) {
     Map<String, Value> local = new LinkedHashMap<>(call.loopVars());
-    task.register().ifPresent(name -> local.put(name, outcome.registered()));
-    return expressions.holds(condition, instance, host, local);
+    on.task().register().ifPresent(name -> local.put(name, outcome.registered()));
+    return on.holds(condition, local);
   }
 }

@@ -4,10 +4,8 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.playbook.Loop;
 import dev.plumb.playbook.Retry;
-import dev.plumb.playbook.Task;
 import dev.plumb.value.Value;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -21,10 +19,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class Retries {
 
-  private final TaskInstance instance;
-  private final Task task;
-  private final HostRun host;
-  private final TaskContext context;
+  private final TaskOnHost on;
   private final ResultConditions conditions;
   private final BooleanSupplier checks;
   private int item = -1;
@@ -33,17 +28,9 @@ public final class Retries {
   /**
    * @param checks whether the current call is only checked
    */
-  Retries(
-      TaskInstance instance,
-      HostRun host,
-      TaskContext context,
-      ResultConditions conditions,
-      BooleanSupplier checks) {
+  Retries(TaskOnHost on, ResultConditions conditions, BooleanSupplier checks) {
     this.checks = checks;
-    this.instance = instance;
-    this.task = instance.task();
-    this.host = host;
-    this.context = context;
+    this.on = on;
     this.conditions = conditions;
   }
 
@@ -54,40 +41,49 @@ public final class Retries {
 
   /** Adds the number of attempts to the result of a task with retries. */
   Outcome withAttempts(Outcome outcome) {
-    return task.retry().isEmpty() || checks.getAsBoolean()
+    return on.task().retry().isEmpty() || checks.getAsBoolean()
         ? outcome
         : outcome.with("attempts", Value.number(attempts));
   }
 
   /** Returns the maximum number of retries. */
   public int limit(ModuleCall<?, ?> call) {
-    return task.retry().isEmpty() || checks.getAsBoolean()
+    return on.task().retry().isEmpty() || checks.getAsBoolean()
         ? 0
-        : number(task.retry().get().retries(), call.loopVars()).intValue();
+        : number(on.task().retry().get().retries(), call.loopVars()).intValue();
   }
 
   /** Waits before the next attempt. */
   public void pauseBeforeRetry(ModuleCall<?, ?> call, int triesLeft) {
-    context.events().publishBusy(host.name(), "trying again, " + triesLeft + " tries left");
-    context.executor().pause(seconds(task.retry().orElseThrow().delay(), call.loopVars()));
-    context.sessions().noteWait();
+    on.context()
+        .events()
+        .publishBusy(on.host().name(), "trying again, " + triesLeft + " tries left");
+    on.context()
+        .executor()
+        .pause(seconds(on.task().retry().orElseThrow().delay(), call.loopVars()));
+    on.context().sessions().noteWait();
   }
 
   /** Waits between two items of the loop, as {@code loop_control} requests. */
   void pauseBeforeItem(int index) {
     if (index > 0 && !checks.getAsBoolean()) {
-      task.loop()
+      on.task()
+          .loop()
           .flatMap(Loop::pause)
-          .ifPresent(pause -> context.executor().pause(seconds(pause, Map.of())));
+          .ifPresent(
+              pause -> {
+                on.context().executor().pause(seconds(pause, Map.of()));
+                on.context().sessions().noteWait();
+              });
     }
   }
 
   /** Returns whether the playbook asks for another attempt, regardless of {@link #limit}. */
   public boolean needsRetry(ModuleCall<?, ?> call, Outcome outcome) {
-    if (task.retry().isEmpty() || outcome.status() == Status.UNREACHABLE) {
+    if (on.task().retry().isEmpty() || outcome.status() == Status.UNREACHABLE) {
       return false;
     }
-    List<Value> until = task.retry().get().until();
+    List<Value> until = on.task().retry().get().until();
     return until.isEmpty()
         ? outcome.failed()
         : !until.stream().allMatch(condition -> conditions.holds(condition, call, outcome));
@@ -98,11 +94,11 @@ public final class Retries {
     if (checks.getAsBoolean() || outcome.failed() || !needsRetry(call, outcome)) {
       return outcome;
     }
-    if (task.failedWhen().isPresent()) {
+    if (on.task().failedWhen().isPresent()) {
       // As in Ansible: failed_when alone decides whether the task fails.
       return outcome.with("failed", Value.bool(true));
     }
-    Retry retry = task.retry().orElseThrow();
+    Retry retry = on.task().retry().orElseThrow();
     return Outcome.failed(
             Diagnostic.error(
                 "Condition not met",
@@ -116,7 +112,7 @@ public final class Retries {
   }
 
   private BigDecimal number(Value value, Map<String, Value> local) {
-    Value rendered = context.expressions().render(value, instance, host.vars(), local);
+    Value rendered = on.render(value, local);
     try {
       return new BigDecimal(rendered.toString().strip());
     } catch (NumberFormatException e) {

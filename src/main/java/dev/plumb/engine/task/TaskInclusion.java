@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The tasks that a task includes, with the hosts that run them. */
 public record TaskInclusion(TaskInstance.Included included, List<HostRun> hosts) {
@@ -17,6 +18,12 @@ public record TaskInclusion(TaskInstance.Included included, List<HostRun> hosts)
     for (HostTask task : tasks) {
       for (ModuleCall<?, ?> call : task.callsWithEffects()) {
         TaskInstance.Included what = call.instance().include(call, preparer);
+        UnknownResults unknowns = task.host().unknowns();
+        unknowns.include(
+            what.instances(),
+            task.outcomes().hasUnknownItem()
+                ? Optional.of("the condition of its include is unknown")
+                : unknowns.whyUncertain(task.instance()));
         if (!what.instances().isEmpty()) {
           found.computeIfAbsent(what, _ -> new ArrayList<>()).add(task.host());
         }

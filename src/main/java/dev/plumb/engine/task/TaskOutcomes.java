@@ -6,10 +6,10 @@ import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
-import dev.plumb.engine.prepare.TaskInstance;
-import dev.plumb.playbook.Task;
 import dev.plumb.value.UnknownValueException;
+import dev.plumb.value.Value;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,24 +19,22 @@ import java.util.Optional;
  */
 public final class TaskOutcomes {
 
-  private final TaskInstance instance;
-  private final Task task;
-  private final HostRun host;
-  private final TaskContext context;
+  private final TaskOnHost on;
   private final EventPublisher.TaskEvents events;
   private final List<Outcome> items = new ArrayList<>();
   private Optional<Outcome> failure = Optional.empty();
   private boolean hidden;
+  private boolean hasUnknownItem;
 
-  public TaskOutcomes(TaskInstance instance, HostRun host, TaskContext context) {
-    this.instance = instance;
-    this.task = instance.task();
-    this.host = host;
-    this.context = context;
+  public TaskOutcomes(TaskOnHost on) {
+    this.on = on;
     this.events =
-        context
+        on.context()
             .events()
-            .taskEvents(instance, context.expressions().name(instance, host.vars()), host);
+            .taskEvents(
+                on.instance(),
+                on.context().expressions().name(on.instance(), on.host().vars()),
+                on.host());
   }
 
   /** Hides the output of the task from now on, if the call has {@code no_log}. */
@@ -53,16 +51,17 @@ public final class TaskOutcomes {
   public void itemEnded(PreparedTask prepared, PreparedTask.Item item, Outcome outcome) {
     items.add(
         item.item()
-            .map(value -> LoopOutcome.ofItem(outcome, instance, items.size(), value))
+            .map(value -> LoopOutcome.ofItem(outcome, on.instance(), items.size(), value))
             .orElse(outcome));
+    hasUnknownItem |= outcome.isUnknown();
     events.declared(item);
     if (prepared.looped()) {
       events.itemEnded(
-          outcome,
-          LoopOutcome.label(instance, items.size() - 1, item, context.expressions(), host.vars()),
-          hidden);
-      if (outcome.status() != Status.SKIPPED) {
-        task.register().ifPresent(name -> host.vars().set(name, items.getLast().registered()));
+          outcome, LoopOutcome.label(on, items.size() - 1, item), hidden || hidesItem(item));
+      if (outcome.status() != Status.SKIPPED || outcome.isUnknown()) {
+        on.task()
+            .register()
+            .ifPresent(name -> on.host().vars().set(name, items.getLast().registered()));
       }
     }
   }
@@ -84,8 +83,8 @@ public final class TaskOutcomes {
     failure.ifPresent(
         end ->
             others.stream()
-                .filter(other -> !other.equals(host))
-                .forEach(other -> other.shareFailure(instance, end)));
+                .filter(other -> !other.equals(on.host()))
+                .forEach(other -> other.shareFailure(on.instance(), end)));
   }
 
   /** Publishes the end, and registers the result for later tasks. */
@@ -98,31 +97,41 @@ public final class TaskOutcomes {
   }
 
   private void publish(Outcome end) {
-    instance.register(host.vars()).ifPresent(name -> host.vars().set(name, end.registered()));
+    on.instance()
+        .register(on.host().vars())
+        .ifPresent(name -> on.host().vars().set(name, registered(end)));
+    if (on.context().mode().check()) {
+      on.host()
+          .unknowns()
+          .ended(
+              on.instance(),
+              end,
+              (end.isUnknown() || hasUnknownItem()) && !on.task().neverFails() && !ignores(end));
+    }
     Excuse excuse =
         switch (end.status()) {
           case FAILED -> ignores(end) ? Excuse.IGNORED : fail(end);
           case REFUSED -> fail(end);
           case UNREACHABLE ->
-              task.inherited().options().ignoreUnreachable() ? Excuse.IGNORED : Excuse.NONE;
+              on.task().inherited().options().ignoreUnreachable() ? Excuse.IGNORED : Excuse.NONE;
           case OK, CHANGED, UNKNOWN, SKIPPED, LOCKED -> Excuse.NONE;
         };
     events.ended(end, excuse, hidden);
-    host.count(end.status(), excuse);
+    on.host().count(end.status(), excuse);
     if (end.status() != Status.SKIPPED && end.status() != Status.UNREACHABLE) {
-      host.startedRoles().add(task);
+      on.host().startedRoles().add(on.task());
     }
-    if (context.mode().check()
+    if (on.context().mode().check()
         && (end.status() == Status.CHANGED || end.status() == Status.UNKNOWN)) {
-      host.addPendingChange();
+      on.host().addPendingChange();
     }
   }
 
   private boolean ignores(Outcome end) {
     try {
-      return new ResultConditions(instance, host.vars(), context.expressions()).ignoresErrors(end);
+      return new ResultConditions(on).ignoresErrors(end);
     } catch (BadInputException e) {
-      e.diagnostics().forEach(problem -> context.events().publish(new Event.Warned(problem)));
+      e.diagnostics().forEach(problem -> on.context().events().publish(new Event.Warned(problem)));
       return false;
     } catch (UnknownValueException _) {
       return false;
@@ -131,6 +140,40 @@ public final class TaskOutcomes {
 
   private Excuse fail(Outcome end) {
     failure = Optional.of(end);
-    return host.recordFailure(instance, end) ? Excuse.RESCUED : Excuse.NONE;
+    return on.host().recordFailure(on.instance(), end) ? Excuse.RESCUED : Excuse.NONE;
+  }
+
+  private Value registered(Outcome end) {
+    if (!end.isUnknown() && (end.failed() || !hasUnknownItem())) {
+      return end.registered();
+    }
+    return end.with("failed", on.task().neverFails() ? Value.bool(false) : Outcome.NOT_KNOWN)
+        .registered();
+  }
+
+  boolean hasUnknownItem() {
+    return hasUnknownItem;
+  }
+
+  /** An item that is skipped or unknown has no call that would hide it. */
+  private boolean hidesItem(PreparedTask.Item item) {
+    try {
+      return !(item instanceof PreparedTask.Item.Ready)
+          && on.task()
+              .inherited()
+              .noLog()
+              .filter(
+                  value -> on.holds(value, on.instance().loopVars(items.size() - 1, item.item())))
+              .isPresent();
+    } catch (BadInputException | UnknownValueException _) {
+      return true;
+    }
+  }
+
+  /** Returns the variables that all hosts get if the task runs once. A skipped one has set none. */
+  public Collection<String> sharedVariables() {
+    return items.stream().allMatch(item -> item.status() == Status.SKIPPED && !item.isUnknown())
+        ? on.task().register().stream().toList()
+        : on.instance().sharedVariables();
   }
 }

@@ -3,15 +3,16 @@ package dev.plumb.engine.task;
 import static java.util.Objects.requireNonNull;
 
 import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
+import dev.plumb.engine.prepare.Query;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.OpaqueModule;
+import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
 import dev.plumb.playbook.Task;
 import dev.plumb.playbook.TaskFlag;
@@ -45,13 +46,21 @@ public final class TaskRun {
   private Outcome outcome() {
     PreparedTask prepared = task.prepare();
     List<PreparedTask.Item> items = prepared.items();
+    int version = context.preparer().inputs().version();
     for (int i = 0;
         i < items.size() && task.host().mayBegin(task.instance(), context.interruption());
         i++) {
       task.retries().pauseBeforeItem(i);
       PreparedTask.Item item =
-          context.preparer().prepareItem(task.instance(), task.host().vars(), prepared, i);
-      Outcome outcome = item(item, items.subList(i + 1, items.size()));
+          context
+              .preparer()
+              .prepareItem(
+                  task.instance(),
+                  task.host().vars(),
+                  prepared,
+                  i,
+                  version != context.preparer().inputs().version());
+      Outcome outcome = item(i, item, items.subList(i + 1, items.size()));
       task.outcomes().itemEnded(prepared, item, outcome);
       if (endsLoop(outcome)
           || (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
@@ -73,14 +82,18 @@ public final class TaskRun {
         && options.delegateTo().isEmpty();
   }
 
-  private Outcome item(PreparedTask.Item item, List<PreparedTask.Item> rest) {
+  private Outcome item(int index, PreparedTask.Item item, List<PreparedTask.Item> rest) {
     return switch (item) {
       case PreparedTask.Item.Skipped(Optional<Value> _, String why) -> Outcome.skipped(why);
-      case PreparedTask.Item.Deferred(Optional<Value> _, String why) -> deferred(why);
+      case PreparedTask.Item.Deferred deferred -> new DeferredCall(task, index, deferred).outcome();
       case PreparedTask.Item.Invalid(Optional<Value> _, List<Diagnostic> problems) ->
           context.mode().check() && mayVanishInApply(problems.getFirst())
-              ? Outcome.unknownUntilApply(problems.getFirst().summary())
-              : Outcome.invalid(problems);
+              ? new DeferredCall(
+                      task,
+                      index,
+                      new PreparedTask.Item.Deferred(item.item(), problems.getFirst().summary()))
+                  .outcome()
+              : task.ifReached(Outcome.invalid(problems));
       case PreparedTask.Item.Ready(ModuleCall<?, ?> call) -> runWithRetries(call, rest);
     };
   }
@@ -89,25 +102,6 @@ public final class TaskRun {
   private boolean mayVanishInApply(Diagnostic problem) {
     return (hosts.havePendingChange() && PreparedTask.Item.Invalid.mayLackFile(problem))
         || (task.host().hasUnreadInclude() && problem.summary().equals("Undefined variable"));
-  }
-
-  /** Returns the outcome of a call whose arguments or condition only an apply can determine. */
-  private Outcome deferred(String why) {
-    if (context.inputs().needsAllFiles()) {
-      context.preparer().readNamedFiles(task.instance());
-    }
-    for (String name : task.instance().task().variablesSet()) {
-      task.host().vars().set(name, new Value.Unknown(why, Place.NONE));
-    }
-    var deferred = task.instance().task();
-    if (deferred.isAnsible() && deferred.include().isPresent()) {
-      task.host().addUnreadInclude();
-    }
-    return deferred.isAnsible() && deferred.neverChanges() && deferred.include().isEmpty()
-        ? Outcome.notRunInCheck()
-        : task.unknownUntilApply(
-            why,
-            deferred.has(ModuleTrait.PRINTS_MESSAGE) || deferred.has(ModuleTrait.SETS_VARIABLES));
   }
 
   private Outcome runWithRetries(ModuleCall<?, ?> call, List<PreparedTask.Item> rest) {
@@ -135,9 +129,15 @@ public final class TaskRun {
       case TaskModule<S, T> module -> {
         Notification notification = task.start(call);
         HostCall<S, T> onHost = new HostCall<>(call, module, task, rest);
+        if (!context.preparer().looksAhead()) {
+          onHost.session().renewShells();
+        }
         LocalDateTime start = context.events().now();
         Outcome outcome =
             InventoryUpdater.asInAnsible(checkOrApply(onHost, notification), task, call);
+        if (!task.checks()) {
+          discardOutdated(call, outcome);
+        }
         Outcome timed =
             ResultTimes.add(outcome, call.instance().task(), start, context.events().now());
         Outcome evaluated = task.evaluate(call, withoutUnwantedDiff(timed, call), notification);
@@ -215,6 +215,26 @@ public final class TaskRun {
     }
     synchronized (context.sessions().delegationLock(call.delegate().orElse(task.host().name()))) {
       return run.apply();
+    }
+  }
+
+  /** Discards what was found before a call, as far as the steps of its session do not. */
+  private void discardOutdated(ModuleCall<?, ?> call, Outcome outcome) {
+    boolean mayHaveWaited =
+        call.query() != Query.NONE || call.instance().task().retry().isPresent();
+    if (call.query().waitsForTurn() || (call.delegate().isPresent() && mayHaveWaited)) {
+      context.sessions().noteWait();
+    }
+    if (call.delegate().isPresent()) {
+      // The next item may be for another host.
+      context.sessions().endTask();
+    }
+    if (outcome.status() == Status.CHANGED
+        && !task.host().vars().homes().isEmpty()
+        && call.footprint().resources().stream()
+            .anyMatch(use -> use.manages() && use.resource().kind().equals(Resource.USER))) {
+      task.host().vars().homes().clear();
+      task.host().prepared().clear();
     }
   }
 }

@@ -16,6 +16,7 @@ import dev.plumb.remote.Step;
 import dev.plumb.remote.StreamedProcess;
 import dev.plumb.remote.TransportObserver;
 import dev.plumb.value.HostName;
+import dev.plumb.value.Redaction;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -328,5 +329,14 @@ public final class MeteredHost implements RemoteHost {
   @Override
   public void close() {
     remote.close();
+  }
+
+  public Redaction redaction() {
+    return tracing.redaction();
+  }
+
+  @Override
+  public void renewShells() {
+    remote.renewShells();
   }
 }

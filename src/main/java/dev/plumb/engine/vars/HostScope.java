@@ -161,7 +161,7 @@ public final class HostScope implements Scope {
             pick(run.roleDefaults(play).map(), name),
             role.flatMap(r -> r.find(Role::defaults, name)),
             inventory(name),
-            pick(play.vars().map(), name),
+            pick(run.playVars(play).map(), name),
             pick(run.roleVars(play).map(), name),
             role.flatMap(r -> r.find(Role::vars, name)),
             task.flatMap(t -> pick(t.inherited().vars().map(), name)),
@@ -204,6 +204,9 @@ public final class HostScope implements Scope {
     Optional<Role> role = task.flatMap(task -> task.location().role());
     if (run.isSetByTask(name)) {
       usedTaskResults = true;
+      if (!ahead) {
+        host.noteUse(name);
+      }
       if (notYetSet.test(name)) {
         return Optional.of(
             new Value.Unknown("\"" + name + "\" is set by a task that has not run", Place.NONE));
@@ -214,7 +217,7 @@ public final class HostScope implements Scope {
         .or(() -> task.flatMap(t -> pick(t.inherited().vars().map(), name)))
         .or(() -> role.flatMap(r -> r.find(Role::vars, name)))
         .or(() -> pick(run.roleVars(play).map(), name))
-        .or(() -> pick(play.vars().map(), name))
+        .or(() -> pick(run.playVars(play).map(), name))
         .or(() -> fact(name))
         .or(() -> inventory(name).filter(value -> !yieldsToDelegate(name, value)))
         .or(() -> role.flatMap(r -> r.find(Role::defaults, name)))
@@ -425,7 +428,7 @@ public final class HostScope implements Scope {
               names.addAll(role.vars().map().keySet());
               names.addAll(role.defaults().map().keySet());
             });
-    List.of(play.vars(), run.roleVars(play), run.roleDefaults(play))
+    List.of(run.playVars(play), run.roleVars(play), run.roleDefaults(play))
         .forEach(vars -> names.addAll(vars.map().keySet()));
     names.addAll(host.facts().keySet());
     if (play.gatherFacts()) {

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -25,6 +26,7 @@ public final class HostVars {
   private final Map<String, Value> set = new ConcurrentHashMap<>();
   private final Map<String, String> homes = new ConcurrentHashMap<>();
   private final Map<WhenCondition, Boolean> decisions = new ConcurrentHashMap<>();
+  private final Set<String> used = ConcurrentHashMap.newKeySet();
   private final AtomicInteger version = new AtomicInteger();
   private final AtomicInteger runVersion;
   private final Predicate<String> isFact;
@@ -214,5 +216,16 @@ public final class HostVars {
   /** Returns whether a change must wait until the facts are gathered, which it may alter. */
   public boolean needsFactsBeforeChange() {
     return factsUsed && awaitsFacts();
+  }
+
+  void noteUse(String name) {
+    used.add(name);
+  }
+
+  /** Returns the variables of tasks that were used since the last call. */
+  public Set<String> takeUsed() {
+    Set<String> names = Set.copyOf(used);
+    used.clear();
+    return names;
   }
 }

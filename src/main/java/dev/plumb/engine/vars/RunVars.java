@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.inventory.Inventory;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Play;
+import dev.plumb.playbook.PlayVariables;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.playbook.Role;
 import dev.plumb.playbook.SearchPath;
@@ -13,7 +14,9 @@ import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -79,6 +82,10 @@ public final class RunVars {
   private final Map<Place, Value.Entries> roleDefaults = new ConcurrentHashMap<>();
 
   private final Map<Place, Value.Entries> roleVars = new ConcurrentHashMap<>();
+
+  /** The variables of plays whose files have changed. */
+  private final Map<PlayVariables, Value.Entries> playVars =
+      Collections.synchronizedMap(new IdentityHashMap<>());
 
   private volatile Inventory inventory;
   private volatile Value groups;
@@ -203,6 +210,20 @@ public final class RunVars {
   public synchronized void addRoleVariables(Play play, Value.Entries defaults, Value.Entries vars) {
     roleDefaults.put(play.place(), roleDefaults(play).overriddenBy(defaults));
     roleVars.put(play.place(), roleVars(play).overriddenBy(vars));
+  }
+
+  Value.Entries playVars(Play play) {
+    return play.varsFiles().map(playVars::get).orElse(play.vars());
+  }
+
+  /** Replaces the variables of a play that has files of them. Answers to its prompts stay. */
+  public void setPlayVars(Play play, Value.Entries vars) {
+    PlayVariables first = play.varsFiles().orElseThrow();
+    Map<String, Value> answers = new LinkedHashMap<>(play.vars().map());
+    answers
+        .entrySet()
+        .removeIf(each -> each.getValue().equals(first.vars().map().get(each.getKey())));
+    playVars.put(first, vars.overriddenBy(Value.map(answers)));
   }
 
   Value.Entries roleDefaults(Play play) {

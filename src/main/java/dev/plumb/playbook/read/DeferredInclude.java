@@ -60,29 +60,35 @@ final class DeferredInclude implements Include {
 
   @Override
   public IncludedTasks read(Map<String, String> args) {
-    LoadContext context = contexts.get();
+    return read(args, contexts.get());
+  }
+
+  IncludedTasks read(Map<String, String> args, LoadContext context) {
     TaskListReader lists = new TaskListReader(context, playbookFolder);
     Handlers handlers = new Handlers();
     String name = args.getOrDefault(kind == Kind.ROLE ? "name" : "file", "");
     List<Task> tasks =
-        switch (kind) {
-          case TASKS -> lists.imports().tasks(name, inherited, requestedAt, handlers);
-          case ROLE ->
-              lists
-                  .roles()
-                  .read(
-                      name,
-                      RoleEntryPoints.of(args),
-                      new RoleReader.Variables(
-                          Value.Entries.EMPTY,
-                          params,
-                          IncludeArgs.isSet(
-                              args, "public", lists.roles().isShared(requestedAt, false))),
-                      requestedAt,
-                      inherited,
-                      handlers);
-          case VARS -> lists.imports().vars(args, Map.of(), inherited, requestedAt);
-        };
+        context.including(
+            () ->
+                switch (kind) {
+                  case TASKS -> lists.imports().tasks(name, inherited, requestedAt, handlers);
+                  case ROLE ->
+                      lists
+                          .roles()
+                          .read(
+                              name,
+                              RoleEntryPoints.of(args),
+                              new RoleReader.Variables(
+                                  Value.Entries.EMPTY,
+                                  params,
+                                  IncludeArgs.isSet(
+                                      args, "public", lists.roles().isShared(requestedAt, false))),
+                              requestedAt,
+                              inherited,
+                              handlers);
+                  case VARS -> lists.imports().vars(args, Map.of(), inherited, requestedAt);
+                },
+            () -> read(args));
     context.problems().throwIfErrors();
     return requestedAt.language() == Language.JINJA2 || args.containsKey("public")
         ? new IncludedTasks(

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Reads the entries of a list of tasks that bring in a file of tasks, a role, or variables. */
@@ -110,18 +111,31 @@ final class ImportReader {
     if (include
         && (isDeferred(kind, entries, key)
             || isUnavailable(kind, entries, key, around)
+            || isRecursive(kind, entries, key, around)
             || (around.ofHandlers() && fields.has("when")))) {
       return deferredUnconditional(kind, entries, key, fields, around);
     }
-    if (!include || !fields.isAnsible()) {
+    if (!include) {
       return readNow(kind, entries, key, around, handlers);
     }
+    Supplier<LoadContext> contexts = loading.later();
+    Path folder = playbookFolder;
     LoadContext.Tried<List<Task>> read =
-        loading.attempt(() -> readNow(kind, entries, key, around, handlers));
-    // As in Ansible, errors in an included file matter only if a host reaches the include.
-    return read.errors().isEmpty()
-        ? read.result()
-        : deferredUnconditional(kind, entries, key, fields, around);
+        loading.attempt(
+            () ->
+                loading.including(
+                    () -> readNow(kind, entries, key, around, handlers),
+                    () -> TaskListReader.readAlone(entries, around, contexts.get(), folder)));
+    if (!read.errors().isEmpty() && !fields.isAnsible()) {
+      loading.problems().addAll(read.errors());
+      return read.result();
+    }
+    // As in Ansible, errors in an included file matter only if a host reaches the include. An
+    // empty file may be there for an earlier task to fill.
+    return !read.errors().isEmpty()
+            || (kind == DeferredInclude.Kind.TASKS && read.result().isEmpty())
+        ? deferredUnconditional(kind, entries, key, fields, around)
+        : read.result();
   }
 
   /** Reads an import, or an include whose file is known before the run. */
@@ -281,6 +295,32 @@ final class ImportReader {
         };
   }
 
+  /** Returns whether a role includes a file of its own tasks that is being read. */
+  private boolean isRecursive(
+      DeferredInclude.Kind kind, Value.Entries entries, String key, InheritedKeywords around) {
+    return kind == DeferredInclude.Kind.ROLE
+        && around.role().isPresent()
+        && loading
+            .attempt(
+                () ->
+                    new IncludeArgs(kind, loading.fields(entries, ""), key)
+                        .read(loading)
+                        .flatMap(
+                            what ->
+                                lists
+                                    .roles()
+                                    .finder()
+                                    .find(requireArg(what, "name"), around, entries.place())
+                                    .flatMap(
+                                        role ->
+                                            RoleReader.file(
+                                                role.resolve("tasks"),
+                                                RoleEntryPoints.of(what).tasks()))))
+            .result()
+            .filter(file -> !loading.canOpen(file))
+            .isPresent();
+  }
+
   /**
    * Returns the task that includes.
    *
@@ -296,7 +336,7 @@ final class ImportReader {
     Fields inner = loading.fields(keywords, TaskReader.context(entries));
     Value.Entries vars = fields.vars("vars").overriddenBy(inner.vars("vars"));
     boolean role = kind == DeferredInclude.Kind.ROLE;
-    Include include =
+    DeferredInclude include =
         new DeferredInclude(
             kind,
             loading,
@@ -307,6 +347,7 @@ final class ImportReader {
             role ? vars : Value.Entries.EMPTY,
             entries.get(key).orElseThrow().place());
     if (!IncludeArgs.hasTemplate(entries.get(key).orElseThrow())
+        && !isRecursive(kind, entries, key, around)
         && (!isUnavailable(kind, entries, key, around) || (role && fields.isAnsible()))) {
       // Only the loop items are unknown: errors in the file can be reported now.
       List<Diagnostic> errors =
@@ -321,11 +362,11 @@ final class ImportReader {
   }
 
   private Optional<Include.IncludedTasks> readEarly(
-      Include include, DeferredInclude.Kind kind, Value.Entries entries, String key) {
+      DeferredInclude include, DeferredInclude.Kind kind, Value.Entries entries, String key) {
     try {
       return new IncludeArgs(kind, loading.fields(entries, TaskReader.context(entries)), key)
           .read(loading)
-          .map(include::read);
+          .map(args -> include.read(args, loading.nested()));
     } catch (BadInputException e) {
       loading.problems().addAll(e.diagnostics());
       return Optional.empty();

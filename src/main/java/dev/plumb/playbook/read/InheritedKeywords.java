@@ -133,9 +133,9 @@ record InheritedKeywords(
     return new InheritedKeywords(other, role, folder, blocks, ofHandlers, collections);
   }
 
-  /** Returns these keywords for handlers. */
+  /** Returns these keywords for handlers, which run outside of the blocks around their role. */
   InheritedKeywords forHandlers() {
-    return new InheritedKeywords(inherited, role, folder, blocks, true, collections);
+    return new InheritedKeywords(inherited, role, folder, List.of(), true, collections);
   }
 
   InheritedKeywords inFolder(String newFolder) {

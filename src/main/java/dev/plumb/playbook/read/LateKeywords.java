@@ -115,13 +115,10 @@ final class LateKeywords implements Include {
                   ? ActionKeyword.withModule(Objects.requireNonNull(written), value)
                   : value.isEmpty() ? null : new Value.Text(value, false, entry.keyPlace(key)));
     }
-    LoadContext context = contexts.get();
-    Handlers handlers = new Handlers();
-    Value known =
-        Value.list(List.of(new Value.Entries(keys, entry.keyPlaces(), false, entry.place())));
-    List<Task> tasks =
-        new TaskListReader(context, playbookFolder).read(known, "tasks", around, handlers);
-    context.problems().throwIfErrors();
-    return new IncludedTasks(tasks, handlers.all());
+    return TaskListReader.readAlone(
+        new Value.Entries(keys, entry.keyPlaces(), false, entry.place()),
+        around,
+        contexts.get(),
+        playbookFolder);
   }
 }

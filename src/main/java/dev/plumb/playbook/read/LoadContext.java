@@ -6,7 +6,10 @@ import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.module.ModuleRegistry;
+import dev.plumb.playbook.EarlyRead;
+import dev.plumb.playbook.Include;
 import dev.plumb.playbook.Role;
+import dev.plumb.playbook.Task;
 import dev.plumb.playbook.yaml.Decryption;
 import dev.plumb.playbook.yaml.YamlReader;
 import dev.plumb.value.Value;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one load: its configuration, the files read and the problems found. Not thread-safe.
@@ -37,6 +41,9 @@ final class LoadContext {
   private final Deque<Path> openFiles = new ArrayDeque<>();
   private Map<String, Value> playVars = Map.of();
   private int tasks;
+
+  /** The files of the innermost {@link #tracking}, each with its state. */
+  private @Nullable Map<Path, Object> tracked;
 
   /**
    * @param modules the modules that tasks may name
@@ -58,6 +65,39 @@ final class LoadContext {
   Supplier<LoadContext> later() {
     EarlyTemplates known = templates();
     return () -> new LoadContext(modules, layout, decryption, known);
+  }
+
+  /** Returns a context for an include that is read now only to find its errors. */
+  LoadContext nested() {
+    LoadContext inner = later().get();
+    inner.openFiles.addAll(openFiles);
+    return inner;
+  }
+
+  /** Reads something, and adds the files that it needs to a map. */
+  <T> T tracking(Map<Path, Object> states, Supplier<T> read) {
+    Map<Path, Object> outer = tracked;
+    tracked = states;
+    try {
+      return read.get();
+    } finally {
+      tracked = outer;
+    }
+  }
+
+  /** Notes a file or directory that the result of {@link #tracking} depends on. */
+  void track(Path path) {
+    if (tracked != null) {
+      tracked.computeIfAbsent(path.toAbsolutePath().normalize(), EarlyRead::state);
+    }
+  }
+
+  /** Reads the tasks of an include, and marks them so that the run can read them again. */
+  List<Task> including(Supplier<List<Task>> read, Supplier<Include.IncludedTasks> again) {
+    Map<Path, Object> states = new HashMap<>();
+    List<Task> found = tracking(states, read);
+    EarlyRead<Include.IncludedTasks> source = new EarlyRead<>(states, again);
+    return found.stream().map(task -> task.within(source)).toList();
   }
 
   /** Reads a part of a role, whose variables the keywords of Ansible content may use. */
@@ -141,6 +181,7 @@ final class LoadContext {
   /** Returns a file's value. A file without errors is read once. */
   Optional<Value> file(Path file, Place asked) {
     Path key = file.toAbsolutePath().normalize();
+    track(key);
     Optional<Value> known = files.get(key);
     if (known == null) {
       Diagnostics found = new Diagnostics();

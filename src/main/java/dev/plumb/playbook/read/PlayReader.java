@@ -1,7 +1,9 @@
 package dev.plumb.playbook.read;
 
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.playbook.EarlyRead;
 import dev.plumb.playbook.Play;
+import dev.plumb.playbook.PlayVariables;
 import dev.plumb.playbook.PlaybookKeywords;
 import dev.plumb.playbook.Prompt;
 import dev.plumb.playbook.Rollout;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Reads one play. */
@@ -76,8 +79,12 @@ final class PlayReader {
     allHandlers.addAll(handlers.all());
 
     List<Value> late = new ArrayList<>();
+    Map<Path, Object> states = new HashMap<>();
+
     Value.Entries stronger =
-        loading.combine(varsFiles(fields, context, known, late), around.inherited().vars());
+        loading.combine(
+            loading.tracking(states, () -> varsFiles(fields, context, known, late)),
+            around.inherited().vars());
     if (fields.isAnsible()) {
       tasks.addAll(0, new ArgumentSpecs(loading).ofPlay(fields, file, inner));
     }
@@ -108,7 +115,45 @@ final class PlayReader {
                     .overriddenBy(lists.roles().sharedDefaults()),
                 lists.roles().sharedVars(),
                 tasks,
-                allHandlers.all()));
+                allHandlers.all(),
+                states.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(
+                        new PlayVariables(
+                            vars,
+                            new EarlyRead<>(
+                                states,
+                                new VarsFiles(loading.later(), file, entries, around, late.size())
+                                    ::read)))));
+  }
+
+  /**
+   * What it takes to read the variables of a play again.
+   *
+   * @param late the number of files at the end of the list that tasks read
+   */
+  private record VarsFiles(
+      Supplier<LoadContext> contexts,
+      Path file,
+      Value.Entries play,
+      InheritedKeywords around,
+      int late) {
+    PlayVariables read() {
+      LoadContext loading = contexts.get();
+      Fields fields = loading.fields(play, "");
+      Map<Path, Object> states = new HashMap<>();
+      Value.Entries vars = fields.vars("vars");
+      List<Value> names = fields.asList("vars_files");
+      for (Value name : names.subList(0, names.size() - late)) {
+        vars =
+            loading.combine(
+                vars,
+                loading.tracking(states, () -> new PlayReader(loading, file).varsFiles(name, "")));
+      }
+      loading.problems().throwIfErrors();
+      return new PlayVariables(
+          loading.combine(vars, around.inherited().vars()), new EarlyRead<>(states, this::read));
+    }
   }
 
   private static Set<String> keywords(Fields play) {
@@ -259,6 +304,7 @@ final class PlayReader {
                   name -> Stream.of(folder.resolve(name), folder.resolve("vars").resolve(name)))
               .map(Path::normalize)
               .toList();
+      paths.forEach(loading::track);
       if (!paths.isEmpty()) {
         Path found = paths.stream().filter(Files::exists).findFirst().orElse(paths.getFirst());
         vars = loading.combine(vars, loading.varsFile(found, entry.place()));

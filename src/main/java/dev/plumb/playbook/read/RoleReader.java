@@ -31,6 +31,7 @@ final class RoleReader {
   private final ArgumentSpecs argumentSpecs;
   private final Deque<Path> openRoles = new ArrayDeque<>();
   private final Set<List<Object>> usedRoles = new HashSet<>();
+  private final Object reading = new Object();
   private Value.Entries sharedDefaults = Value.Entries.EMPTY;
   private Value.Entries sharedVars = Value.Entries.EMPTY;
 
@@ -407,14 +408,13 @@ final class RoleReader {
                 variables,
                 around.inherited().when().stream().filter(when -> !when.isTrue()).toList(),
                 around.inherited().tags()));
-    if (asked.language() != Language.JINJA2 || allowsDuplicates(folder.get(), asked)) {
-      return isNew || allowsDuplicates(folder.get(), asked)
-          ? read(name, RoleEntryPoints.MAIN, variables, asked, around, handlers)
-          : List.of();
+    if (allowsDuplicates(folder.get(), asked)) {
+      return read(name, RoleEntryPoints.MAIN, variables, asked, around, handlers);
     }
+    boolean isAnsible = asked.language() == Language.JINJA2;
     // A host may have skipped the earlier entry. Reading all dependencies again could take
     // exponential time.
-    if (!isNew && !openRoles.isEmpty() && entry.get("when").isEmpty()) {
+    if (!isNew && (!isAnsible || (!openRoles.isEmpty() && entry.get("when").isEmpty()))) {
       return List.of();
     }
     Fields own = loading.fields(entry, "");
@@ -425,7 +425,9 @@ final class RoleReader {
                 variables.vars(),
                 variables.params(),
                 own.asList("when"),
-                own.asList("tags")));
+                own.asList("tags"),
+                // Otherwise an include that is read during the run has its own dependencies.
+                isAnsible ? "" : reading));
     return read(name, RoleEntryPoints.MAIN, variables, Optional.of(once), asked, around, handlers);
   }
 

@@ -3,6 +3,7 @@ package dev.plumb.playbook.read;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.module.KeyValueArgs;
 import dev.plumb.playbook.Block;
+import dev.plumb.playbook.Include;
 import dev.plumb.playbook.PlaybookKeywords;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.Value;
@@ -33,6 +34,16 @@ final class TaskListReader {
     this.tasks = new TaskReader(loading);
     this.roles = new RoleReader(loading, this, playbookFolder);
     this.imports = new ImportReader(loading, this, tasks, playbookFolder);
+  }
+
+  /** Reads one entry of a list of tasks during the run. */
+  static Include.IncludedTasks readAlone(
+      Value.Entries entry, InheritedKeywords around, LoadContext loading, Path playbookFolder) {
+    Handlers handlers = new Handlers();
+    List<Task> tasks =
+        new TaskListReader(loading, playbookFolder).readOne((Value) entry, around, handlers);
+    loading.problems().throwIfErrors();
+    return new Include.IncludedTasks(tasks, handlers.all());
   }
 
   RoleReader roles() {

@@ -32,6 +32,7 @@ final class VarsDirectory {
    * @param args the arguments of include_vars; lists are separated by commas
    */
   static Found read(Path directory, Map<String, String> args, LoadContext loading, Place asked) {
+    loading.track(directory);
     String matching = args.getOrDefault("files_matching", "");
     List<String> ignored = List.of(args.getOrDefault(IncludeArgs.IGNORED, "").split(","));
     List<String> extensions =
@@ -61,6 +62,7 @@ final class VarsDirectory {
         }
         int dot = name.lastIndexOf('.');
         if (extensions.contains(dot < 0 ? "" : name.substring(dot + 1))) {
+          loading.track(file.resolveSibling(""));
           vars = vars.overriddenBy(loading.varsFile(file, asked));
           read.add(file);
         } else if (!skipsOthers) {

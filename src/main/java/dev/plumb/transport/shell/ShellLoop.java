@@ -40,6 +40,9 @@ public final class ShellLoop {
   /** How the greeting begins of a shell that starts after others have answered questions. */
   public static final String LATE = "late";
 
+  /** The input that ends a loop. */
+  public static final String EXIT = "- 6\nexit 0";
+
   private ShellLoop() {}
 
   /**

@@ -311,7 +311,7 @@ class PlaybookLoaderTest {
       assertThat(names(play.tasks())).containsExactly("more", "main");
       assertThat(names(play.handlers())).containsExactly("restart", "own");
       Task task = play.tasks().getFirst();
-      assertThat(task.location().role().orElseThrow())
+      assertThat(task.location().role().orElseThrow().forHandlers())
           .hasToString(
               "Role[name=etcd, folder=%s, defaults={port: 1}, vars={port: x}, params={peers: 3}, parent=Optional.empty, entries=[]]"
                   .formatted(inFolder("roles/etcd")));
@@ -319,7 +319,8 @@ class PlaybookLoaderTest {
       assertThat(task.inherited().tags()).containsExactly("e");
       assertThat(task.inherited().become().become()).contains(Value.bool(true));
       assertThat(task.location().folder()).isEqualTo(inFolder("roles/etcd/tasks"));
-      assertThat(play.handlers().getFirst().location().role()).isEqualTo(task.location().role());
+      assertThat(play.handlers().getFirst().location().role())
+          .isEqualTo(task.location().role().map(Role::forHandlers));
     }
 
     @Test

@@ -1,0 +1,68 @@
+package dev.plumb.engine.predict;
+
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.module.Footprint;
+import dev.plumb.module.PathUse;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The tasks of a check that have no plan to show what they change: commands, and tasks with unknown
+ * arguments. Each is taken to change the paths and resources that it names.
+ */
+final class UnplannedTasks {
+  private final NavigableMap<String, TaskInstance> byWord = new TreeMap<>();
+
+  void add(TaskInstance task, List<String> texts) {
+    words(texts).forEach(word -> byWord.put(word, task));
+  }
+
+  /** Returns the paths and names in arguments or command lines. */
+  static Stream<String> words(List<String> texts) {
+    return texts.stream()
+        .flatMap(
+            text -> Stream.concat(Stream.of(text), Stream.of(text.split("[^\\p{L}\\p{N}_./@+-]+"))))
+        .map(word -> word.replaceFirst("/$", ""))
+        .filter(word -> !word.isEmpty());
+  }
+
+  /** Returns a task that names what another one depends on. */
+  Optional<Dependency> find(Footprint footprint) {
+    Stream<String> paths =
+        footprint.paths().stream()
+            .filter(use -> use.access() != PathUse.Access.AFFECTS)
+            .flatMap(
+                use ->
+                    use.tree()
+                        ? withNamesBelow(use.path().value())
+                        : Stream.of(use.path().value()));
+    Stream<String> resources =
+        footprint.resources().stream()
+            .filter(ResourceUse::manages)
+            .flatMap(use -> names(use.resource()));
+    return find(Stream.concat(paths, resources));
+  }
+
+  /** Returns the words that stand for a resource: a unit is also named without its type. */
+  static Stream<String> names(Resource resource) {
+    return Stream.of(resource.name(), resource.name().replaceFirst("\\.service$", ""));
+  }
+
+  Stream<String> withNamesBelow(String path) {
+    return Stream.concat(Stream.of(path), byWord.subMap(path + "/", path + "0").keySet().stream());
+  }
+
+  Optional<Dependency> find(Stream<String> words) {
+    return words
+        .flatMap(
+            word ->
+                Stream.ofNullable(byWord.get(word))
+                    .map(task -> new Dependency(task, "may change " + word)))
+        .findFirst();
+  }
+}

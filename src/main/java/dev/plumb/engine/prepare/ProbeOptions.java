@@ -1,0 +1,61 @@
+package dev.plumb.engine.prepare;
+
+import dev.plumb.diagnostic.Place;
+import dev.plumb.playbook.Role;
+import dev.plumb.playbook.Task;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * When hosts are probed, and with which commands of the playbook.
+ *
+ * @param lookahead whether anything may be probed, changed or read before its task's turn
+ * @param runQueries whether each command with {@code changed_when: false} only reads
+ * @param readOnlyTasks the tasks and roles that the user declares to only read
+ */
+public record ProbeOptions(boolean lookahead, boolean runQueries, List<String> readOnlyTasks) {
+  public static final ProbeOptions DEFAULT = new ProbeOptions(true, false, List.of());
+
+  /** Returns whether the options declare that the command of a task only reads. */
+  boolean declareQuery(Task task) {
+    return (runQueries && task.neverChanges())
+        || readOnlyTasks.stream().anyMatch(entry -> names(entry, task));
+  }
+
+  /** A role also has commands that are meant to change the host, so its entry leaves those out. */
+  private static boolean names(String entry, Task task) {
+    Optional<Role> role = task.location().role();
+    String name = task.name().toString();
+    return ("/" + line(task)).endsWith("/" + entry)
+        || (isNamed(task)
+            && (entry.equals(name)
+                || role.stream().flatMap(each -> each.qualify(name)).anyMatch(entry::equals)))
+        || (task.neverChanges() && role.filter(each -> isCalled(each, entry)).isPresent());
+  }
+
+  private static boolean isCalled(Role role, String name) {
+    return name.equals(role.name())
+        || role.collection().filter(each -> name.equals(each + "." + role.name())).isPresent();
+  }
+
+  /** Returns the entry of {@link #readOnlyTasks} that names a task. */
+  public static String entryFor(Task task) {
+    Optional<Role> role = task.location().role();
+    if (isNamed(task)) {
+      return role.map(each -> each.name() + " : ").orElse("") + task.name();
+    }
+    String line = line(task);
+    return role.filter(each -> line.startsWith(each.folder()))
+        .map(each -> each.name() + line.substring(each.folder().length()))
+        .orElse(line);
+  }
+
+  private static boolean isNamed(Task task) {
+    return !task.name().toString().equals(task.module());
+  }
+
+  private static String line(Task task) {
+    Place place = task.location().place();
+    return place.source().name() + ":" + place.line();
+  }
+}

@@ -1,0 +1,54 @@
+package dev.plumb.engine.prepare;
+
+import dev.plumb.module.TaskModule;
+import dev.plumb.playbook.Task;
+
+/** Whether the command of a call runs as its probe, and who vouches that it only reads. */
+public enum Query {
+  /** The call has its module's usual probe. */
+  NONE,
+  /** The module knows the command. */
+  RECOGNIZED,
+  /** The playbook promises that it may run at any time, and several times. */
+  PROMISED,
+  /** Ansible content lets it run in a check, which promises nothing about order and count. */
+  ALLOWED,
+  /** The {@link ProbeOptions} name it. */
+  DECLARED;
+
+  /** Returns whether it must not run before its turn. */
+  public boolean waitsForTurn() {
+    return this == ALLOWED || this == DECLARED;
+  }
+
+  /**
+   * @param checks whether the run must know results before it changes anything
+   */
+  static <S extends Record> Query of(
+      Task task, TaskModule<S, ?> module, S spec, ProbeOptions options, boolean checks) {
+    if (task.declaredReadOnly()) {
+      if (!task.isAnsible() || module.onlyReads(spec) || module.hasInertProbe()) {
+        return PROMISED;
+      }
+      return checks ? ALLOWED : NONE;
+    }
+    // Roles seldom declare their queries, and a check would not know what depends on them.
+    if (checks && task.isAnsible() && task.changedWhen().isPresent() && module.onlyReads(spec)) {
+      return RECOGNIZED;
+    }
+    // Without changed_when: false, an action would count as a change that the check did not report.
+    return options.declareQuery(task)
+            && (checks || !task.neverChanges())
+            && isPossible(module, spec)
+        ? DECLARED
+        : NONE;
+  }
+
+  /**
+   * Returns whether a call can be declared a query. One with guards is meant to change the host.
+   */
+  public static <S extends Record> boolean isPossible(TaskModule<S, ?> module, S spec) {
+    return module.probe(spec).questions().isEmpty()
+        && !module.probePromisedReadOnly(spec).questions().isEmpty();
+  }
+}

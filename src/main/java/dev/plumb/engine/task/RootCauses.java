@@ -1,0 +1,57 @@
+package dev.plumb.engine.task;
+
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.prepare.ProbeOptions;
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.playbook.Task;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** Names the commands that the unknown results of a check go back to. */
+public final class RootCauses {
+  private RootCauses() {}
+
+  /** Returns the warning at the end of a check, unless each unknown task is its own plain cause. */
+  public static Optional<Diagnostic> warning(Collection<HostRun> hosts) {
+    Map<String, Set<TaskInstance>> unknown = new LinkedHashMap<>();
+    Map<String, Task> commands = new HashMap<>();
+    for (HostRun host : hosts) {
+      host.unknowns()
+          .consequences()
+          .forEach(
+              (cause, tasks) -> {
+                if (cause.task().changedWhen().isPresent() || !tasks.equals(Set.of(cause))) {
+                  String entry = ProbeOptions.entryFor(cause.task());
+                  commands.putIfAbsent(entry, cause.task());
+                  unknown.computeIfAbsent(entry, _ -> new HashSet<>()).addAll(tasks);
+                }
+              });
+    }
+    if (unknown.isEmpty()) {
+      return Optional.empty();
+    }
+    StringBuilder detail =
+        new StringBuilder(
+            "The check did not run these commands. Add those that only read to plumb.yml; give the others \"creates\" or \"unless\":\n    read_only_tasks:");
+    unknown.forEach(
+        (entry, tasks) -> {
+          Task command = Objects.requireNonNull(commands.get(entry));
+          detail.append(
+              "\n      - '%s'  # %s, %d unknown%s"
+                  .formatted(
+                      entry.replace("'", "''"),
+                      command.location().place(),
+                      tasks.size(),
+                      command.neverChanges() ? "" : "; may change the host"));
+        });
+    return Optional.of(
+        Diagnostic.warning("Causes of unknown results", Place.NONE, detail.toString()));
+  }
+}
