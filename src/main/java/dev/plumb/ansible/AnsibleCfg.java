@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 final class AnsibleCfg {
 
   private static final Pattern SECTION = Pattern.compile("\\[(.+)].*");
-  private static final Pattern ENTRY = Pattern.compile("([^=:]+?)\\s*[=:]\\s*(.*)");
+  private static final Pattern ENTRY = Pattern.compile("([^=:]+)[=:](.*)");
 
   private AnsibleCfg() {}
 
@@ -30,11 +30,11 @@ final class AnsibleCfg {
     int keyIndent = 0;
     for (int i = 0; i < source.lines().size(); i++) {
       String whole = source.lines().get(i);
-      String line = whole.replaceFirst("(^|\\s);.*", "").strip();
+      String line = strip(whole.replaceFirst("(?U)(^|\\s);.*", ""));
       if (line.isEmpty() || line.startsWith("#")) {
         continue;
       }
-      int indent = whole.length() - whole.stripLeading().length();
+      int indent = whole.indexOf(line);
       Place place = new Place(source, i + 1, indent + 1, line.length());
       Matcher header = SECTION.matcher(line);
       Matcher entry = ENTRY.matcher(line);
@@ -45,16 +45,22 @@ final class AnsibleCfg {
         section = header.group(1);
         key = "";
       } else if (entry.matches() && !section.isEmpty()) {
-        key = section + "." + entry.group(1).toLowerCase(Locale.ROOT);
+        key = section + "." + strip(entry.group(1)).toLowerCase(Locale.ROOT);
         keyIndent = indent;
         values.put(
             key,
-            new Value.Text(entry.group(2).replaceFirst("^([\"'])(.*)\\1$", "$2"), false, place));
+            new Value.Text(
+                strip(entry.group(2)).replaceFirst("^([\"'])(.*)\\1$", "$2"), false, place));
       } else {
         throw new BadInputException(
             "Invalid setting", place, "A line must be [SECTION], or KEY = VALUE below a section.");
       }
     }
     return values;
+  }
+
+  /** Unlike Java, Python strips no-break spaces too. */
+  private static String strip(String text) {
+    return text.replaceAll("(?U)^\\s++|(?<!\\s)\\s++$", "");
   }
 }

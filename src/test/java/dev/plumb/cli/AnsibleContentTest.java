@@ -519,7 +519,7 @@ class AnsibleContentTest {
         "ansible.cfg",
         """
         [defaults]
-        inventory = stage/hosts ; the comment
+        inventory\u00a0=\u00a0stage/hosts\u00a0; the comment
         roles_path = ~/shared:vendor
         collections_path: galaxy
         hash_behaviour = merge
