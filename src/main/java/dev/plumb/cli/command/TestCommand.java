@@ -24,6 +24,7 @@ import dev.plumb.report.JUnitReport;
 import dev.plumb.roletest.RoleTest;
 import dev.plumb.roletest.TestBed.Consent;
 import dev.plumb.roletest.TestReport;
+import dev.plumb.transport.shell.ShellQuote;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -52,7 +53,8 @@ public final class TestCommand implements Subcommand<TestCommand.Options> {
       boolean keep,
       boolean disturb,
       List<String> ignored,
-      List<ReportFile> reports) {}
+      List<ReportFile> reports,
+      List<String> words) {}
 
   @Override
   public Usage usage() {
@@ -105,7 +107,8 @@ public final class TestCommand implements Subcommand<TestCommand.Options> {
         Flags.has(given, "--keep"),
         Flags.has(given, "--disturb"),
         Flags.all(given, "--ignore"),
-        reports);
+        reports,
+        given.originalArgs());
   }
 
   private static Path subject(String name) {
@@ -214,8 +217,27 @@ public final class TestCommand implements Subcommand<TestCommand.Options> {
       }
     }
 
+    private void requireRoot() {
+      if (!System.getProperty("user.name").equals("root")) {
+        // sudo has another PATH, and drops JAVA_HOME.
+        List<String> words =
+            new ArrayList<>(
+                List.of(
+                    "sudo",
+                    "env",
+                    "JAVA_HOME=" + System.getProperty("java.home"),
+                    System.getProperty("plumb.home", ".") + "/plumb"));
+        words.addAll(options.words());
+        throw new BadInputException(
+            "Root required",
+            "The test creates a container, which only root can do. Use -i for a host of your own, or run:\n    "
+                + ShellQuote.line(words));
+      }
+    }
+
     /** Returns the exit status of the start of the lab. */
     private int testOnLab(String release) {
+      requireRoot();
       LabHost host = new LabHost(release, environment);
       try {
         int status = host.start();
