@@ -11,7 +11,9 @@ if [ $# != 0 ]; then
   files "$@"
   exit
 fi
-files /etc /home /opt /root /srv /usr/local /var/spool /var/www 2>/dev/null
+files /etc /home /opt /root /srv /usr/local /var/www 2>/dev/null
+# The header of a crontab has the time.
+grep -rns '^[^#]\|^#[^ ]' /var/spool/cron/crontabs | sed 's/:\([0-9]*\):/ \1\t/'
 getfacl --absolute-names --recursive --skip-base /etc /srv 2>/dev/null | awk '/^# file/ {file = $3; next} /^[a-z]/ {print "acl " file " " $0 "\t"}'
 dpkg-query -Wf 'package ${Package}\t${Version} ${db:Status-Abbrev}\n'
 systemctl list-units --no-legend --plain --type=service --state=running,failed | awk '$1 !~ /^(systemd-|user@|dbus)/ {print "unit " $1 "\t" $4}'

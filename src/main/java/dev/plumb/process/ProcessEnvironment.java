@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -274,7 +276,11 @@ public record ProcessEnvironment(
         // The JVM would ask the name service.
         return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
       } catch (IOException _) {
-        return "an unknown machine";
+        try {
+          return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException _) {
+          return "an unknown machine";
+        }
       }
     }
   }
