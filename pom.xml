@@ -329,23 +329,6 @@
             </configuration>
           </execution>
           <execution>
-            <id>startup-lambda-classes</id>
-            <phase>process-classes</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${new.java}</executable>
-              <classpathScope>compile</classpathScope>
-              <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>${project.basedir}/src/build/startup/LambdaClasses.java</argument>
-                <argument>${project.build.outputDirectory}</argument>
-                <classpath/>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
             <id>skipped-tests</id>
             <phase>verify</phase>
             <goals>

@@ -19,7 +19,7 @@ class ShellScriptTest {
             %s
             greet "hello # $1"
             """
-                .formatted(Cleanup.JOURNAL));
+                .formatted(ShellScript.of(Cleanup.class, "journal.sh").text().strip()));
   }
 
   @Test

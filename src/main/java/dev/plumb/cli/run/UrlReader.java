@@ -2,27 +2,14 @@ package dev.plumb.cli.run;
 
 import dev.plumb.function.ControllerAccess;
 import dev.plumb.value.Bytes;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
-import java.net.ProxySelector;
-import java.net.SocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -30,7 +17,6 @@ import java.util.stream.Stream;
 final class UrlReader {
 
   private static final int MAX_BYTES = 32 * 1024 * 1024;
-  private static final int PIECE = 16 * 1024;
   private static final int MAX_REDIRECTS = 10;
 
   private UrlReader() {}
@@ -40,12 +26,6 @@ final class UrlReader {
    * @throws IllegalArgumentException with a full sentence that describes the problem
    */
   static String read(ControllerAccess.UrlRequest request, Map<String, String> variables) {
-    // Not HttpURLConnection: the start-up replaces its handler of http URLs.
-    HttpClient client =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .proxy(request.proxy() ? new Proxies(variables) : HttpClient.Builder.NO_PROXY)
-            .build();
     try {
       URI first = URI.create(request.url());
       URI uri = first;
@@ -55,18 +35,27 @@ final class UrlReader {
           throw new IOException(
               "it must begin with http: or https:, and https: must not lead to http:");
         }
-        HttpRequest.Builder get = HttpRequest.newBuilder(uri).timeout(request.timeout());
+        HttpURLConnection get =
+            (HttpURLConnection)
+                uri.toURL()
+                    .openConnection(request.proxy() ? proxy(uri, variables) : Proxy.NO_PROXY);
+        get.setInstanceFollowRedirects(false);
+        get.setConnectTimeout(Math.clamp(request.timeout().toMillis(), 1, Integer.MAX_VALUE));
+        get.setReadTimeout(get.getConnectTimeout());
         // Headers may hold credentials, which another server must not get.
         if (Objects.equals(uri.getRawAuthority(), first.getRawAuthority())) {
-          request.headers().forEach(get::header);
+          request.headers().forEach(get::setRequestProperty);
         }
-        HttpResponse<InputStream> response = client.send(get.build(), BodyHandlers.ofInputStream());
-        int status = response.statusCode();
-        String next = response.headers().firstValue("Location").orElse(null);
-        try (InputStream body = response.body()) {
+        int status;
+        String next;
+        try {
+          status = get.getResponseCode();
+          next = get.getHeaderField("Location");
           if (status / 100 == 2) {
-            return text(body, request.timeout());
+            return text(get);
           }
+        } finally {
+          get.disconnect();
         }
         if (status / 100 != 3 || next == null || !request.redirects()) {
           throw new IOException("the server answered with status " + status);
@@ -81,54 +70,18 @@ final class UrlReader {
                   request.url(),
                   Objects.requireNonNullElse(e.getMessage(), "the connection failed")),
           e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalArgumentException("The run was interrupted.", e);
-    } finally {
-      client.shutdownNow();
     }
   }
 
-  /** The client's own timeout ends with the headers, so each piece of the body gets it again. */
-  private static String text(InputStream body, Duration timeout)
-      throws IOException, InterruptedException {
-    ByteArrayOutputStream all = new ByteArrayOutputStream();
-    while (true) {
-      FutureTask<byte[]> read = new FutureTask<>(() -> body.readNBytes(PIECE));
-      Thread.startVirtualThread(read);
-      byte[] piece;
-      try {
-        piece = read.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-      } catch (ExecutionException | TimeoutException e) {
-        throw new IOException("the answer is incomplete", e);
-      }
-      all.writeBytes(piece);
-      if (all.size() > MAX_BYTES) {
-        throw new IOException("it has more than 32 MiB");
-      }
-      if (piece.length < PIECE) {
-        return Bytes.of(all.toByteArray()).text();
-      }
+  private static String text(HttpURLConnection answer) throws IOException {
+    byte[] body = answer.getInputStream().readNBytes(MAX_BYTES + 1);
+    if (body.length > MAX_BYTES) {
+      throw new IOException("it has more than 32 MiB");
     }
-  }
-
-  /** The proxies that the environment names. */
-  private static final class Proxies extends ProxySelector {
-    private final Map<String, String> variables;
-
-    Proxies(Map<String, String> variables) {
-      this.variables = variables;
+    if (body.length < answer.getContentLengthLong()) {
+      throw new IOException("the answer is incomplete");
     }
-
-    @Override
-    public List<Proxy> select(URI uri) {
-      return List.of(proxy(uri, variables));
-    }
-
-    @Override
-    public void connectFailed(URI uri, SocketAddress address, IOException problem) {
-      // There is no other proxy to try.
-    }
+    return Bytes.of(body).text();
   }
 
   private static Proxy proxy(URI uri, Map<String, String> variables) {

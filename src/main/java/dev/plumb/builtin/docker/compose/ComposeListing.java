@@ -70,15 +70,4 @@ record ComposeListing(Optional<List<Value>> containers, Optional<List<Value>> im
       default -> List.of();
     };
   }
-
-  /** A listing has ages such as "Up 2 seconds", which must not make two states differ. */
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof ComposeListing;
-  }
-
-  @Override
-  public int hashCode() {
-    return 0;
-  }
 }
