@@ -26,7 +26,7 @@ class Handler(BaseHTTPRequestHandler):
         if self.command != "HEAD":
             self.wfile.write(body)
 
-    do_GET = do_HEAD = do_POST = do_PUT = respond
+    do_GET = do_HEAD = do_POST = do_PROPFIND = do_PUT = respond
 
 
 HTTPServer(("127.0.0.1", int(sys.argv[2])), Handler).serve_forever()
