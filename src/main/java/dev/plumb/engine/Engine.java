@@ -167,12 +167,14 @@ public final class Engine implements RunExecutor {
             new VariableRules(defaults(inventory, options), options.variables().mergesMappings()),
             check,
             factNames);
+    LocalFiles files = new LocalFiles(hooks.inputs()::read, decryption);
+    Templates templates = this.templates.checkingFiles(files::requireKnown);
     Preparer preparer =
         new Preparer(
             vars,
             modules,
             templates,
-            new LocalFiles(hooks.inputs()::read, decryption),
+            files,
             redaction,
             options.tags(),
             connection,

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostSession;
@@ -14,7 +15,6 @@ import dev.plumb.engine.vars.HostScope;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.InventoryChanges;
 import dev.plumb.engine.vars.RunVars;
-import dev.plumb.inventory.Inventory;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Playbook;
@@ -114,7 +114,7 @@ final class PlayTargets {
               });
       // A run that does nothing because of an unknown name is a typing mistake.
       warnings.stream()
-          .filter(warning -> !warning.summary().equals(Inventory.EMPTY_PATTERN))
+          .filter(warning -> !ProblemKind.PLAY_WITHOUT_HOSTS.matches(warning))
           .map(each -> Diagnostic.error(each.summary(), each.place(), each.detail()))
           .forEach(problems::add);
       problems.throwIfErrors();
@@ -164,7 +164,7 @@ final class PlayTargets {
     try {
       return sessions.open(host, play);
     } catch (BadInputException e) {
-      if (hasBegun || e.diagnostics().getFirst().summary().equals("Undefined variable")) {
+      if (hasBegun || ProblemKind.UNDEFINED_VARIABLE.matches(e.diagnostics().getFirst())) {
         return sessions.session(host, play);
       }
       throw e;

@@ -3,6 +3,7 @@ package dev.plumb.engine;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.Preparer;
@@ -196,7 +197,10 @@ final class PreRenderer {
       if (!hasUnknownVariables && !mayHaveEnded && !instance.task().isGuarded()) {
         wrong.stream()
             .filter(
-                problem -> !mayHaveWrittenFiles || !PreparedTask.Item.Invalid.mayLackFile(problem))
+                problem ->
+                    !mayHaveWrittenFiles
+                        || !(ProblemKind.mayLackFile(problem)
+                            || ProblemKind.FUNCTION_FAILED.matches(problem)))
             .map(problem -> problem.withContext(context(instance)))
             .map(problem -> instance.task().isAnsible() ? problem.asWarning() : problem)
             .forEach(problems::add);

@@ -2,6 +2,7 @@ package dev.plumb.function;
 
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Redaction;
+import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Gives expressions access to the control machine. Thread-safe. */
@@ -141,6 +143,11 @@ public interface ControllerAccess {
    */
   default String download(UrlRequest request) {
     throw new IllegalArgumentException("URLs are not available here.");
+  }
+
+  /** Returns an access that passes each file to a check before it reads it. */
+  default ControllerAccess checkingFiles(Consumer<Path> check) {
+    return this;
   }
 
   default Instant now() {

@@ -111,7 +111,7 @@ final class FileLookups {
   }
 
   private static PyError notFound(List<String> names, String kind, Surroundings around) {
-    return PyError.failure(
+    return PyError.lookupFailure(
         "None of these files exists: %s. They were searched in:\n    %s"
             .formatted(String.join(", ", names), String.join("\n    ", around.folders(kind))));
   }

@@ -222,6 +222,8 @@ public final class FunctionLibrary {
   public static <T> T guarded(Supplier<T> work) {
     try {
       return work.get();
+    } catch (LookupException e) {
+      throw PyError.lookupFailure(String.valueOf(e.getMessage()));
     } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
       String message = String.valueOf(e.getMessage());
       throw PyError.failure(message + (message.endsWith(".") || message.contains("\n") ? "" : "."));

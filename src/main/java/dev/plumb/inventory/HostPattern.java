@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.value.BoundedRegex;
 import dev.plumb.value.HostName;
 import dev.plumb.value.PythonPattern;
@@ -86,7 +87,7 @@ final class HostPattern {
     in.removeAll(out);
     if (in.isEmpty()) {
       reportNoMatch(
-          Inventory.EMPTY_PATTERN,
+          ProblemKind.PLAY_WITHOUT_HOSTS.summary(),
           "No host in the inventory matches the pattern \"" + pattern + "\".");
     }
     return List.copyOf(in);

@@ -26,9 +26,6 @@ public record Inventory(
     SortedMap<String, List<HostName>> groups,
     Map<HostName, Map<String, Value>> vars) {
 
-  /** The warning about a pattern of known names that matches no host today. */
-  public static final String EMPTY_PATTERN = "Play without hosts";
-
   /**
    * Returns the hosts that match a pattern, in the order of its terms. Supports names, groups,
    * {@code *}, {@code ?}, {@code [abc]}, {@code ~regex}, {@code a:b} (either), {@code a:&b} (both),

@@ -2,6 +2,7 @@ package dev.plumb.lint;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.DidYouMean;
+import dev.plumb.diagnostic.ProblemKind;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +17,7 @@ public enum LintRule {
   COMMAND_INSTEAD_OF_MODULE("Command instead of module"),
   CRLF_TEMPLATE("Template with CRLF line endings"),
   DECIMAL_MODE("Mode is a decimal number"),
-  JINJA("Jinja2 expression"),
+  JINJA(ProblemKind.JINJA_EXPRESSION.summary()),
   LITERAL_SECRET("Secret in plain text"),
   MISSING_MODE("Missing mode"),
   NO_CHANGED_WHEN("Command runs every time"),
@@ -46,9 +47,7 @@ public enum LintRule {
   public static Optional<LintRule> of(Diagnostic problem) {
     return problem.isError()
         ? Optional.empty()
-        : Arrays.stream(values())
-            .filter(rule -> rule.summary.equals(problem.summary()))
-            .findFirst();
+        : ProblemKind.among(List.of(values()), LintRule::summary, problem);
   }
 
   /** Returns the rule with a name. */

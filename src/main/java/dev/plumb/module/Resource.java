@@ -24,6 +24,11 @@ public record Resource(String kind, String name) {
     return new Resource(kind, "");
   }
 
+  /** Returns the number of a user or group, by which files and accounts refer to it. */
+  public Resource number() {
+    return new Resource(kind + " ID", name);
+  }
+
   @Override
   public String toString() {
     return name.isEmpty() ? kind : kind + " " + name;

@@ -1,9 +1,11 @@
 package dev.plumb.template;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.function.ControllerAccess;
 import dev.plumb.function.FunctionLibrary;
+import dev.plumb.function.LookupException;
 import dev.plumb.function.python.CallArgs;
 import dev.plumb.function.python.PyError;
 import dev.plumb.function.python.PyValues;
@@ -115,6 +117,8 @@ public final class Functions {
           registerTexts(result, redaction);
         }
         return rendering.model(result, "");
+      } catch (LookupException e) {
+        throw failed(ProblemKind.LOOKUP_FAILED, String.valueOf(e.getMessage()));
       } catch (PyError e) {
         throw wrong(e.diagnostic().detail());
       } catch (IllegalArgumentException | ArithmeticException e) {
@@ -139,7 +143,7 @@ public final class Functions {
           };
       if (rejected) {
         throw new BadInputException(
-            "Undefined variable",
+            ProblemKind.UNDEFINED_VARIABLE.summary(),
             "Argument %d of the function \"%s\" has no value. Set the variable, or specify a default:\n    %s!\"...\""
                 .formatted(index + 1, function.name(), name.orElse("NAME")));
       }
@@ -163,8 +167,12 @@ public final class Functions {
     }
 
     private BadInputException wrong(String detail) {
+      return failed(ProblemKind.FUNCTION_FAILED, detail);
+    }
+
+    private BadInputException failed(ProblemKind kind, String detail) {
       return new BadInputException(
-          "Function failed", "The function \"" + function.name() + "\" failed. " + detail);
+          kind.summary(), "The function \"" + function.name() + "\" failed. " + detail);
     }
 
     @Override

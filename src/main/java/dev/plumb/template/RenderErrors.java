@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.value.Value;
 import freemarker.core.InvalidReferenceException;
 import freemarker.core.NonBooleanException;
@@ -87,7 +88,8 @@ final class RenderErrors {
   private static String filterHint(TemplateSource written) {
     return written.kind() != TemplateSource.Kind.FILE && FILTER.matcher(written.text()).find()
         ? "\n"
-            + "In FreeMarker, \"x | default(y)\" is the first of these; other filters look like"
+            + ProblemKind.TRANSLATION
+            + "\"x | default(y)\" is the first of these; other filters look like"
             + " the second:\n"
             + "    x!y\n"
             + "    x?lower_case"
@@ -145,7 +147,7 @@ final class RenderErrors {
 
   private static Diagnostic undefined(
       String expression, Place place, TemplateSource written, Rendering rendering) {
-    String summary = "Undefined variable";
+    String summary = ProblemKind.UNDEFINED_VARIABLE.summary();
     String blamed = KEY_IN_BRACKETS.matcher(expression).replaceAll(".$1");
     if (NAME.matcher(blamed).matches()) {
       if (rendering.scope().lookup(blamed).isPresent()) {
@@ -184,7 +186,7 @@ final class RenderErrors {
   }
 
   static boolean isUndefined(BadInputException e) {
-    return e.diagnostics().stream().allMatch(each -> each.summary().equals("Undefined variable"));
+    return e.diagnostics().stream().allMatch(ProblemKind.UNDEFINED_VARIABLE::matches);
   }
 
   private static String noValue(String blamed) {
@@ -194,9 +196,10 @@ final class RenderErrors {
 
   private static String noSuchVariable(String name, TemplateSource written, Set<String> known) {
     if (Pattern.compile("(?<!\\|)\\|\\s*" + name + "\\b").matcher(written.text()).find()) {
-      return "\"%s\" is a filter of Jinja2.%s"
+      return "\"%s\" is a filter%s.%s"
           .formatted(
               name,
+              ProblemKind.OF_JINJA,
               name.equals("bool")
                   ? " Omit it: conditions accept the strings \"true\" and \"false\"."
                   : "");

@@ -3,6 +3,7 @@ package dev.plumb.template;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.ProblemKind;
 import freemarker.core.ParseException;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -168,18 +169,21 @@ final class TemplateSyntaxErrors {
   private static String jinjaHint(String token, String text, int column) {
     String before = text.substring(0, Math.max(0, Math.min(text.length(), column - 1))).strip();
     if (before.endsWith("not") && !before.endsWith(" is not")) {
-      return " In FreeMarker, \"not x\" is:\n    !x";
+      return " " + ProblemKind.TRANSLATION + "\"not x\" is:\n    !x";
     }
     return switch (token) {
       case "is" -> testHint(before, text.substring(Math.min(text.length(), column - 1)));
-      case "and" -> " In FreeMarker, \"and\" is:\n    a && b";
-      case "or" -> " In FreeMarker, \"or\" is:\n    a || b";
+      case "and" -> " " + ProblemKind.TRANSLATION + "\"and\" is:\n    a && b";
+      case "or" -> " " + ProblemKind.TRANSLATION + "\"or\" is:\n    a || b";
       case "in" ->
-          " To test in FreeMarker whether a list or text contains something:\n"
+          " "
+              + ProblemKind.TRANSLATED_TEST
+              + "whether a list or text contains something:\n"
               + "    list?seq_contains(x)\n    text?contains(x)";
-      case "not" -> " In FreeMarker, \"not x\" is:\n    !x";
-      case "if" -> " In FreeMarker, a conditional expression is:\n    condition?then(a, b)";
-      case "{" -> " In FreeMarker, \"{{ x }}\" is:\n    ${x}";
+      case "not" -> " " + ProblemKind.TRANSLATION + "\"not x\" is:\n    !x";
+      case "if" ->
+          " " + ProblemKind.TRANSLATION + "a conditional expression is:\n    condition?then(a, b)";
+      case "{" -> " " + ProblemKind.TRANSLATION + "\"{{ x }}\" is:\n    ${x}";
       default -> "";
     };
   }
@@ -188,13 +192,14 @@ final class TemplateSyntaxErrors {
   private static String testHint(String before, String test) {
     Matcher result = RESULT_TEST.matcher(test);
     if (!result.find()) {
-      return " To test in FreeMarker whether a variable is defined:\n    x??";
+      return " " + ProblemKind.TRANSLATED_TEST + "whether a variable is defined:\n    x??";
     }
     String name = before.replaceFirst("(?s).*[^\\w.]", "");
     boolean success = result.group(2).startsWith("succe");
     boolean negated = (result.group(1) != null) != success;
-    return " To test the result of a task:\n    %s%s.%s"
-        .formatted(negated ? "!" : "", name, success ? "failed" : result.group(2));
+    return " "
+        + ProblemKind.TRANSLATED_RESULT
+        + "\n    %s%s.%s".formatted(negated ? "!" : "", name, success ? "failed" : result.group(2));
   }
 
   /** Returns a hint if the braces contain shell syntax; otherwise empty. */

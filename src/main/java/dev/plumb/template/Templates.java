@@ -5,15 +5,18 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.function.ControllerAccess;
 import dev.plumb.function.JinjaPlugins;
 import dev.plumb.value.JinjaExpression;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -28,10 +31,6 @@ import java.util.regex.Pattern;
  * value. Results are never rendered again: they contain no templates.
  */
 public final class Templates {
-
-  /** Where the hints of {@link TemplateSyntaxErrors} about Jinja2 begin. */
-  private static final Pattern HINT =
-      Pattern.compile("(?s)(?<=not expected here\\.) (In|To test).*|\\s*In FreeMarker, \"x \\| .*");
 
   /** The arguments of a task that set the syntax of its template. */
   public static final Pattern JINJA_OPTION =
@@ -72,6 +71,13 @@ public final class Templates {
   /** Returns templates whose Jinja2 can also call the plugins of a project. */
   public Templates with(JinjaPlugins added) {
     return new Templates(compiler, outside, translation, Optional.of(added));
+  }
+
+  /**
+   * Returns templates that pass each file of the control machine to a check before they read it.
+   */
+  public Templates checkingFiles(Consumer<Path> check) {
+    return new Templates(compiler, outside.checkingFiles(check), translation, plugins);
   }
 
   private Rendering rendering(Scope scope) {
@@ -152,17 +158,20 @@ public final class Templates {
     return problems.stream()
         .map(
             problem ->
-                HINT.matcher(problem.detail()).find()
-                    ? translation
-                        .apply(text.text())
-                        .map(
-                            translated ->
-                                problem.withDetail(
-                                    HINT.matcher(problem.detail()).replaceFirst("")
-                                        + " In FreeMarker, the whole condition is:\n    "
-                                        + translated))
-                        .orElse(problem)
-                    : problem)
+                ProblemKind.withoutTranslation(problem)
+                    .flatMap(
+                        cause ->
+                            translation
+                                .apply(text.text())
+                                .map(
+                                    translated ->
+                                        problem.withDetail(
+                                            cause
+                                                + " "
+                                                + ProblemKind.TRANSLATION
+                                                + "the whole condition is:\n    "
+                                                + translated)))
+                    .orElse(problem))
         .toList();
   }
 
@@ -206,8 +215,8 @@ public final class Templates {
         throw new BadInputException(
             "Invalid argument",
             args.keyPlace(option),
-            "\"%s\" is an option of Jinja2, but this template is FreeMarker. Remove it."
-                .formatted(option));
+            "\"%s\" is an option%s, but this template is FreeMarker. Remove it."
+                .formatted(option, ProblemKind.OF_JINJA));
       }
     }
     return bounded(

@@ -2,6 +2,7 @@ package dev.plumb.value;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.ProblemKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -54,7 +55,7 @@ public record JinjaExpression(String name, String text, int start) {
         file
             ? "put it between <#noparse> and </#noparse>."
             : "tag the value:\n    !unsafe \"" + text + "\"";
-    String summary = "Jinja2 expression";
+    String summary = ProblemKind.JINJA_EXPRESSION.summary();
     String freeMarker =
         text.matches("\\{\\{\\s*[\\w.]+\\s*}}")
             ? "    ${" + text.replaceAll("[{}\\s]", "") + "}"

@@ -21,7 +21,18 @@ final class ReadOnlyCommands {
           getenforce getent getfacl grep groups head id ls lsattr
           lsb_release lsblk lsmod md5sum nproc pidof ps readlink
           realpath sha1sum sha256sum sha512sum stat systemd-detect-virt tail test tr true uname wc
-          which whoami"""
+          which whoami
+          arch du free getcap getconf lscpu mountpoint pgrep printenv pwd tac uptime"""
+              .split("\\s"));
+
+  /** These print their version for {@code --version}. A script may ignore its arguments. */
+  private static final Set<String> WITH_VERSION =
+      Set.of(
+          """
+          apt apt-get bash chronyd containerd curl dnsmasq docker dockerd dovecot dpkg etcd fail2ban-client
+          fail2ban-server find gcc git gpg ip6tables iptables java journalctl keepalived logrotate make mariadb
+          mongod mysql mysqld nft node node_exporter npm openvpn perl php pip pip3 podman prometheus psql python
+          python3 redis-cli redis-server rpm rsync ruby runc sed sudo systemctl tar ufw vim wget zsh"""
               .split("\\s"));
 
   private static final String OPERANDS = "( [^- ][^ ]*)*";
@@ -40,38 +51,54 @@ final class ReadOnlyCommands {
           entry("apt-config", " dump" + OPERANDS),
           entry("apt-mark", " show(auto|hold|manual)" + OPERANDS),
           entry("awk", "( -F ?[^ ])?( (?!-)((?!system)[^>|@ ])*)*"),
+          entry("chage", " (-l|--list) \\w[\\w.-]*"),
           entry("command", " -v" + OPERANDS),
           entry("crontab", "( -u \\w[\\w.-]*)? -l( -u \\w[\\w.-]*)?"),
+          entry("date", "( -u)?( [+][^ ]*)?"),
           entry(
               "dpkg",
               " (-[lLsS]|--(compare-versions|get-selections|list|print-architecture|print-foreign-architectures|status))"
                   + OPERANDS),
+          entry("dpkg-divert", " --(list|listpackage|truename)" + OPERANDS),
+          entry("dpkg-statoverride", " --list" + OPERANDS),
           entry("fail2ban-client", " -V"),
           entry("fail2ban-server", " -V"),
           entry(
               "find",
-              "( (-(a|o|not|empty|group|i?name|m(ax|in)depth|mtime|nogroup|nouser|path|perm|print[0f]?|prune|size|type|user|xdev|\\d+)|[^- ][^ ]*))*"),
+              "( (-([HLP]|a|o|and|or|not|empty|executable|fstype|[gu]id|group|i?l?name|links|ls|m(ax|in)depth"
+                  + "|[acm](min|time)|mount|newer|nogroup|nouser|i?path|perm|print[0f]?|prune|quit|i?regex|regextype"
+                  + "|size|x?type|user|xdev|exec (basename|dirname|readlink|stat) [{][}] [;+]|[ugoa]+[+=][rwxst]+|\\d+)|[^- ][^ ]*))*"),
           entry("haproxy", " -vv?"),
           entry("hostname", "( (-[dfiIs]|--fqdn))?"),
           entry("httpd", " -[vV]"),
+          entry(
+              "ip",
+              "( -(4|6|br|brief|j|json|o))* (a|addr|address|link|r|route)( (show|list)"
+                  + OPERANDS
+                  + ")?"),
           entry("java", " -version"),
           entry("locale", "( -a)?"),
           entry("localectl", "( (status|list-[a-z0-9-]+))?"),
           entry("logrotate", " (-d|--debug)( (-s|--state) /[^ ]*)?" + OPERANDS),
+          entry("mount", "( -l)?"),
           entry("nft", " list( \\w+)+"),
           entry("nginx", " -[vV]"),
           entry("node", " -v"),
-          entry("openssl", " version"),
+          entry(
+              "openssl",
+              " (version( -[adv])?|(dhparam|req|rsa|x509)(?=.* -noout)( (-in /[^ ]*|-checkend \\d+|-(noout|text|modulus|subject|issuer|dates|enddate|serial|fingerprint|sha256)))+)"),
           entry("passwd", " (-S|--status)" + OPERANDS),
           entry("php", " -[mv]"),
           entry("postconf", " -[dhn]( \\w+)*"),
           entry("rpm", " -qa?( \\w[\\w.+-]*)*"),
           entry("sed", "( -[nEr]+)*( -e)? " + SUBSTITUTION + "( /[^ ]*)*"),
-          entry("set", "( -[eu]*(o pipefail)?)+"),
+          entry("set", "( -[eux]*(o (errexit|nounset|pipefail))?)+"),
           entry("sort", "( -[hnruV]+)*"),
+          entry("ss", "( -[46aHlnptux]+)*"),
           entry("ssh", " (-V|-Q \\w[\\w-]*)"),
           entry("sshd", " -[tTV]( -f /[^ ]*)?"),
           entry("sudo", " -V"),
+          entry("swapon", " (-s|--summary|--show(=[A-Z,]+)?( --(noheadings|bytes|raw))*)"),
           entry("sysctl", "( -n)?( \\w[\\w.]*)+"),
           entry(
               "systemctl",
@@ -81,6 +108,7 @@ final class ReadOnlyCommands {
           entry("systemd-analyze", " (calendar|timespan)" + OPERANDS),
           entry("timedatectl", "( (status|show)( (-p \\w+|--property=\\w+|--value))*)?"),
           entry("ufw", " (status( (numbered|verbose))?|version)"),
+          entry("uniq", "( -[cdiu]+)*"),
           entry("update-alternatives", " --(display|get-selections|list|query)" + OPERANDS),
           entry("visudo", " -c( -f|f)?( /[^ ]*)?"));
 
@@ -94,7 +122,7 @@ final class ReadOnlyCommands {
   private static final Pattern TOKEN =
       Pattern.compile(
           "\\G[ \\t]*+(?:(?<separator>\\|\\|?|&&|;|\\n)|(?:2>&1|2?> ?/dev/null)(?![^\\s|;&])"
-              + "|(?<word>/[\\w./*?-]*+|(?:[\\w@%+=:,./-]|'[^']*+'|\"[^\"$`\\\\]*+\")++"
+              + "|(?<word>/[\\w./*?-]*+|(?:[\\w@%+=:,./-]|[{][}]|\\\\[;()]|'[^']*+'|\"[^\"$`\\\\]*+\")++"
               + "|[\\[\\]])(?![^\\s|;&]))");
 
   /** Longer commands are no simple questions, and would exhaust the stack of the patterns. */
@@ -113,7 +141,7 @@ final class ReadOnlyCommands {
     // In the patterns, a space always begins an argument.
     words.stream().skip(1).forEach(word -> args.append(' ').append(word.replace(' ', '\t')));
     return PROGRAMS.contains(name)
-        || (" --version".contentEquals(args) && !name.contains("."))
+        || (" --version".contentEquals(args) && WITH_VERSION.contains(name))
         || (USES.containsKey(name)
             && args.length() <= LONGEST
             && Pattern.matches(USES.get(name), args));

@@ -247,13 +247,13 @@ public final class MountModule
               Step.Write.edited(spec.fstab(), before, new Content.Inline(text))
                   .withBackup(spec.backup())));
     }
-    // An empty directory that was only a mount point goes; one with files stays, as an error.
+    // An empty directory that was only a mount point goes; the mount may have hidden files.
     if (spec.state() == State.ABSENT
         && exists
         && !changes.isEmpty()
         && mounted.realPath().endsWith("/" + path.name())) {
       changes.add(
-          Change.of("directory", "present", "absent", FileCommands.removeEmptyFolder(path)));
+          Change.of("directory", "present", "absent", FileCommands.removeFolderIfEmpty(path)));
       exists = false;
     }
     return Plan.of(changes, new Found(text, mounted, exists));

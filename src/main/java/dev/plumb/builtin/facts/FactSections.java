@@ -27,7 +27,9 @@ record FactSections(
   private static final ShellScript SCRIPT = ShellScript.of(FactSections.class, "fact-sections.sh");
 
   static Command command(String localFacts, Duration timeout) {
-    return SCRIPT.command(localFacts, String.valueOf(Math.max(1, timeout.toSeconds())));
+    return SCRIPT
+        .command(localFacts, String.valueOf(Math.max(1, timeout.toSeconds())))
+        .withEnvironment(Command.LOCALE_OF_THE_LOGIN);
   }
 
   static FactSections parse(String printed) {

@@ -50,7 +50,10 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
     boolean present = spec.state() != AptSpec.State.ABSENT;
     boolean installs =
         present && (spec.name().isPresent() || spec.deb().isPresent() || spec.upgrades());
-    return Footprint.NONE
+    return AptSources.footprint(
+            spec.upgrades()
+                || spec.state() == AptSpec.State.LATEST
+                || (spec.updateCache() && spec.packages().isEmpty()))
         .with(
             spec.packages().stream()
                 .map(

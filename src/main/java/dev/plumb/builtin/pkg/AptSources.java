@@ -1,5 +1,7 @@
 package dev.plumb.builtin.pkg;
 
+import dev.plumb.module.Footprint;
+import dev.plumb.module.PathUse;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
@@ -39,5 +41,20 @@ final class AptSources {
       files.put(RemotePath.of(parts[i]), parts[i + 1]);
     }
     return Reading.of(files);
+  }
+
+  /**
+   * Returns the footprint that a task for packages begins with.
+   *
+   * @param readsSources whether another source can give it something to do
+   */
+  static Footprint footprint(boolean readsSources) {
+    return readsSources
+        ? Footprint.NONE
+            .reads(RemotePath.of("/etc/apt/sources.list"))
+            .with(
+                PathUse.of(PathUse.Access.NEEDS, RemotePath.of("/etc/apt/sources.list.d"))
+                    .withTree(true))
+        : Footprint.NONE;
   }
 }

@@ -210,7 +210,7 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
   @Override
   public Footprint footprint(Spec spec) {
     boolean present = !spec.state().isAbsent();
-    return Footprint.NONE
+    return AptSources.footprint(spec.updateCache() && spec.names().isEmpty())
         .with(
             spec.names().stream()
                 .map(

@@ -54,11 +54,19 @@ final class ServicePlanner {
       planMask();
     }
     // Enabling goes before starting: a host that reboots half way then comes up as asked.
+    int beforeEnabling = changes.size();
     planEnabled();
     if (masked) {
       planMask();
     }
+    int beforeRunning = changes.size();
     Optional<Plan<UnitState>> waits = planRunning();
+    if (spec.enabled().equals(Optional.of(false))
+        && changes.size() > beforeRunning
+        && !found.masked()) {
+      // Disabling removes the aliases of a unit, and the task may use one.
+      changes.add(beforeEnabling, changes.removeLast());
+    }
     if (waits.isPresent()) {
       return waits.get();
     }

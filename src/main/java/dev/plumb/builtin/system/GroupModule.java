@@ -84,6 +84,13 @@ public final class GroupModule implements TaskModule<GroupModule.Spec, GroupModu
         .with(
             ResourceUse.of(Resource.of(Resource.GROUP, spec.name()), spec.state())
                 .with("gid", spec.gid()))
+        .with(
+            spec.gid().stream()
+                .map(
+                    _ ->
+                        ResourceUse.of(
+                            ResourceUse.Access.AFFECTS,
+                            Resource.of(Resource.GROUP, spec.name()).number())))
         .with(Footprint.Reach.OTHER_FILES);
   }
 

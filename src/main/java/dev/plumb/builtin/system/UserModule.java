@@ -86,6 +86,12 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
                         ResourceUse.of(
                             ResourceUse.Access.NEEDS, Resource.of(Resource.GROUP, name))))
             .with(Footprint.Reach.OTHER_FILES);
+    if (present && spec.uid().isPresent()) {
+      footprint =
+          footprint.with(
+              ResourceUse.of(
+                  ResourceUse.Access.AFFECTS, Resource.of(Resource.USER, spec.name()).number()));
+    }
     if (spec.group().isEmpty()) {
       footprint =
           footprint.with(
@@ -108,6 +114,7 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
     if (!(found instanceof UserState.Present user)) {
       return findings;
     }
+    findings = findings.with(Resource.of(Resource.USER, spec.name()).number(), user.uid());
     return user.hasHome() && user.home().startsWith("/") && !user.home().contains("..")
         ? findings.with(
             RemotePath.of(user.home()), new Findings.Entry(Findings.Type.DIRECTORY, "", ""))

@@ -2,6 +2,7 @@ package dev.plumb.cli.command;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.value.JinjaExpression;
 import java.util.List;
@@ -37,7 +38,7 @@ public final class JinjaProblems {
         sources.stream().mapToLong(source -> JinjaExpression.in(source.text()).size()).sum();
     long freeMarker =
         sources.stream().mapToLong(source -> source.text().split("\\$\\{", -1).length - 1).sum();
-    Optional<Diagnostic> first = errors.stream().filter(JinjaProblems::isAboutJinja).findFirst();
+    Optional<Diagnostic> first = errors.stream().filter(ProblemKind::isAboutJinja).findFirst();
     if (first.isPresent() ? jinja < freeMarker : errors.size() < MANY || jinja <= freeMarker) {
       return problems;
     }
@@ -56,10 +57,5 @@ public final class JinjaProblems {
             first.orElse(errors.getFirst()).place(),
             "These files are written for Ansible, with templates in Jinja2. This is one of %d problems.\n%s"
                 .formatted(problems.size(), REMEDY)));
-  }
-
-  private static boolean isAboutJinja(Diagnostic problem) {
-    return problem.summary().contains("Jinja2")
-        || problem.detail().matches("(?s).*(Jinja2|In FreeMarker|Ansible's \"\\{\\{).*");
   }
 }

@@ -7,6 +7,7 @@ import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.playbook.yaml.Decryption;
 import dev.plumb.process.PrivateFiles;
 import dev.plumb.process.ProcessEnvironment;
@@ -26,7 +27,6 @@ public final class ProjectSettings {
 
   static final String FILE = "plumb.yml";
   private static final String OTHER_FILE = "plumb.yaml";
-  private static final String UNSAFE = "Unsafe settings ignored";
 
   private static final Map<String, String> OPTIONS = new LinkedHashMap<>();
 
@@ -170,7 +170,7 @@ public final class ProjectSettings {
         why ->
             warnings.add(
                 Diagnostic.warning(
-                    UNSAFE,
+                    ProblemKind.UNSAFE_SETTINGS.summary(),
                     place,
                     "\"%s\" is ignored, because it could make plumb run programs of other users. %s"
                         .formatted(setting, why))));
@@ -187,7 +187,7 @@ public final class ProjectSettings {
     Value.Entries settings = read(environment, warnings).orElse(Value.map(Map.of()));
     environment.printProblems(warnings);
     Diagnostics problems = new Diagnostics();
-    if (warnings.stream().anyMatch(warning -> warning.summary().equals(UNSAFE))
+    if (warnings.stream().anyMatch(ProblemKind.UNSAFE_SETTINGS::matches)
         && settings.get("inventory").isEmpty()
         && given.commandSpec().findOption("--inventory") != null
         && !given.hasMatchedOption("--inventory")) {

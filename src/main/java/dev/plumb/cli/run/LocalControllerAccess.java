@@ -6,6 +6,7 @@ import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.function.ControllerAccess;
+import dev.plumb.function.LookupException;
 import dev.plumb.inventory.LocalProgram;
 import dev.plumb.playbook.yaml.Decryption;
 import dev.plumb.process.PrivateFiles;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,6 +53,7 @@ public final class LocalControllerAccess implements ControllerAccess {
   private final Decryption decryption;
 
   private final boolean reachesOut;
+  private final Consumer<Path> check;
 
   /** Decrypted contents by their encrypted text: deriving a key for each host would be slow. */
   private final Map<String, String> decrypted = new ConcurrentHashMap<>();
@@ -60,11 +63,15 @@ public final class LocalControllerAccess implements ControllerAccess {
   }
 
   public LocalControllerAccess(ProcessEnvironment environment, Decryption decryption) {
-    this(environment, decryption, true);
+    this(environment, decryption, true, _ -> {});
   }
 
   private LocalControllerAccess(
-      ProcessEnvironment environment, Decryption decryption, boolean reachesOut) {
+      ProcessEnvironment environment,
+      Decryption decryption,
+      boolean reachesOut,
+      Consumer<Path> check) {
+    this.check = check;
     this.environment = environment;
     this.decryption = decryption;
     this.reachesOut = reachesOut;
@@ -73,7 +80,12 @@ public final class LocalControllerAccess implements ControllerAccess {
   /** Returns an access for which the output of a command and the content of a URL are unknown. */
   static LocalControllerAccess withoutCommandsAndUrls(
       ProcessEnvironment environment, Decryption decryption) {
-    return new LocalControllerAccess(environment, decryption, false);
+    return new LocalControllerAccess(environment, decryption, false, _ -> {});
+  }
+
+  @Override
+  public ControllerAccess checkingFiles(Consumer<Path> other) {
+    return new LocalControllerAccess(environment, decryption, reachesOut, other);
   }
 
   @Override
@@ -95,6 +107,7 @@ public final class LocalControllerAccess implements ControllerAccess {
   @Override
   public String file(String path, String folder) {
     Path file = Path.of(folder).resolve(path);
+    check.accept(file);
     try {
       String text = InputFile.text(file);
       Optional<String> problem = Ciphertext.ofOtherProgram(text);
@@ -124,7 +137,11 @@ public final class LocalControllerAccess implements ControllerAccess {
   public Optional<String> find(String path, List<String> folders) {
     return folders.stream()
         .map(folder -> Path.of(folder).resolve(path).toAbsolutePath().normalize())
-        .filter(Files::isRegularFile)
+        .filter(
+            file -> {
+              check.accept(file);
+              return Files.isRegularFile(file);
+            })
         .map(Path::toString)
         .findFirst();
   }
@@ -140,6 +157,7 @@ public final class LocalControllerAccess implements ControllerAccess {
     for (String base : folders) {
       Path folder = Path.of(base).resolve(pattern).getParent();
       if (name != null && folder != null && Files.isDirectory(folder)) {
+        check.accept(folder);
         return matching(name.toString(), folder);
       }
     }
@@ -191,7 +209,7 @@ public final class LocalControllerAccess implements ControllerAccess {
       }
       return ended.out();
     } catch (IOException e) {
-      throw new IllegalArgumentException(
+      throw new LookupException(
           "The command \"%s\" failed: %s".formatted(command, e.getMessage()), e);
     }
   }
@@ -247,6 +265,7 @@ public final class LocalControllerAccess implements ControllerAccess {
   @Override
   public Optional<PathStatus> status(String path, boolean follow) {
     Path file = Path.of(path);
+    check.accept(file);
     LinkOption[] options =
         follow ? new LinkOption[0] : new LinkOption[] {LinkOption.NOFOLLOW_LINKS};
     try {
@@ -276,6 +295,7 @@ public final class LocalControllerAccess implements ControllerAccess {
 
   @Override
   public Bytes bytes(String path) {
+    check.accept(Path.of(path));
     try {
       return Bytes.of(InputFile.bytes(Path.of(path)));
     } catch (IOException e) {
@@ -284,8 +304,7 @@ public final class LocalControllerAccess implements ControllerAccess {
   }
 
   private static IllegalArgumentException unreadable(Path file, IOException e) {
-    return new IllegalArgumentException(
-        "The file \"%s\" %s".formatted(file, InputFile.problem(file, e)), e);
+    return new LookupException("The file \"%s\" %s".formatted(file, InputFile.problem(file, e)), e);
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Ciphertext;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.playbook.Play;
@@ -318,7 +319,7 @@ public final class LocalFiles {
       }
     }
     throw new BadInputException(
-        "File not found",
+        ProblemKind.FILE_NOT_FOUND.summary(),
         place,
         "There is no file \"%s\". These paths were tried:\n%s"
             .formatted(

@@ -87,6 +87,9 @@ final class PendingResources {
   Optional<Dependency> findForInSync(Impact impact) {
     for (ResourceUse use : impact.footprint().resources()) {
       Optional<Dependency> found = last(use, earlier -> disturbs(earlier, use));
+      if (found.isEmpty() && use.access() == ResourceUse.Access.NEEDS) {
+        found = possibleProvider(use.resource().number());
+      }
       if (found.isEmpty()
           && use.access() == ResourceUse.Access.REMOVES
           && BROUGHT_BY_PACKAGES.contains(use.resource().kind())) {

@@ -5,8 +5,6 @@ import dev.plumb.engine.vars.HostDependence;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * A task prepared for a host without asking the host.
@@ -48,24 +46,6 @@ public record PreparedTask(
     record Deferred(Optional<Value> item, String reason) implements Item {}
 
     /** The playbook has problems here. */
-    record Invalid(Optional<Value> item, List<Diagnostic> problems) implements Item {
-
-      private static final Set<String> SUMMARIES =
-          Set.of(
-              "File not found",
-              "Directory not found",
-              "Home directory not found",
-              "Function failed");
-
-      private static final Pattern FAILED_FILE_LOOKUP =
-          Pattern.compile(
-              "The lookup \"([\\w.]+\\.)?(csvfile|file|first_found|ini|template|unvault)\" failed");
-
-      /** Returns whether the cause may be a file that an earlier task creates. */
-      public static boolean mayLackFile(Diagnostic problem) {
-        return SUMMARIES.contains(problem.summary())
-            || FAILED_FILE_LOOKUP.matcher(problem.detail()).lookingAt();
-      }
-    }
+    record Invalid(Optional<Value> item, List<Diagnostic> problems) implements Item {}
   }
 }

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.engine.files.LocalFiles;
 import dev.plumb.engine.vars.HostScope;
@@ -164,7 +165,7 @@ record RenderedArgs(
     } catch (BadInputException e) {
       if (user.isEmpty()
           || !instance.task().isAnsible()
-          || !e.diagnostics().getFirst().summary().equals(HostScope.NO_HOME)) {
+          || !ProblemKind.HOME_NOT_FOUND.matches(e.diagnostics().getFirst())) {
         throw e;
       }
       // As in Ansible, the name of an unknown user stays: roles look into a home before they create

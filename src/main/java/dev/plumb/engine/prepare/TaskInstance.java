@@ -2,6 +2,7 @@ package dev.plumb.engine.prepare;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.Effect;
@@ -33,9 +34,6 @@ public final class TaskInstance {
 
   /** Below one task of a play. Each level of includes multiplies those below it. */
   private static final int MAX_NESTED = 50_000;
-
-  private static final String CYCLE = "Include cycle";
-  private static final String TOO_MANY = "Too many includes";
 
   private final Play play;
   private final Task task;
@@ -143,7 +141,7 @@ public final class TaskInstance {
   private Included include(Map<String, String> what, ModuleCall<?, ?> call, Preparer preparer) {
     if (depth == MAX_DEPTH) {
       throw new BadInputException(
-          CYCLE,
+          ProblemKind.INCLUDE_CYCLE.summary(),
           task.location().module(),
           "Includes are nested %d levels deep. Check whether this task includes itself."
               .formatted(MAX_DEPTH));
@@ -153,7 +151,7 @@ public final class TaskInstance {
         _ -> {
           if (depth > 0 && nested.incrementAndGet() > MAX_NESTED) {
             throw new BadInputException(
-                TOO_MANY,
+                ProblemKind.TOO_MANY_INCLUDES.summary(),
                 task.location().module(),
                 "The includes below one task include more than 50,000 further files. Check their"
                     + " loops, which multiply each other.");
@@ -209,7 +207,8 @@ public final class TaskInstance {
 
   /** Returns whether a problem of {@link #include} would recur in all neighbouring includes. */
   public static boolean isEndless(Diagnostic problem) {
-    return problem.summary().equals(CYCLE) || problem.summary().equals(TOO_MANY);
+    return ProblemKind.INCLUDE_CYCLE.matches(problem)
+        || ProblemKind.TOO_MANY_INCLUDES.matches(problem);
   }
 
   /** The parameters of a role may use the item. Without any, its handlers are the same for all. */

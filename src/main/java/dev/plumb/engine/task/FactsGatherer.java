@@ -2,6 +2,7 @@ package dev.plumb.engine.task;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.prepare.UnrenderedArgs;
 import dev.plumb.engine.session.HostExecutor;
@@ -85,7 +86,7 @@ public final class FactsGatherer implements RunVars.FactsSource {
       throw new UnknownValueException("an earlier task may create the user " + user);
     }
     throw new BadInputException(
-        HostScope.NO_HOME,
+        ProblemKind.HOME_NOT_FOUND.summary(),
         "%s has no user \"%s\" with a home directory. Use an absolute path."
             .formatted(host.host(), user));
   }
@@ -105,7 +106,7 @@ public final class FactsGatherer implements RunVars.FactsSource {
     return switch (session.query(Cause.PATH, as, Probe.output(question))) {
       case Reading.Observed<String>(String path) -> path;
       case Reading.Unreadable<String>(String why) ->
-          throw new BadInputException("Directory not found", why);
+          throw new BadInputException(ProblemKind.DIRECTORY_NOT_FOUND.summary(), why);
     };
   }
 

@@ -285,10 +285,7 @@ public final class HostRun implements HandlerHost {
     hasUnreadInclude = true;
   }
 
-  /**
-   * Returns whether a check has left out an include of Ansible content, which may define any
-   * variable.
-   */
+  /** Returns whether a check has left out an include, which may define any variable. */
   boolean hasUnreadInclude() {
     return hasUnreadInclude;
   }

@@ -225,7 +225,10 @@ final class ModuleCheck<S extends Record, T> {
                           recordPending(impact, true, onPendingContent), state, needed.expected()));
       case Plan.Action<T>(_, var verdict)
           when verdict == Plan.CheckVerdict.CHANGES && reportsNoChange(state) ->
-          onHost.inSync(state, List.of());
+          pending
+              .findForAction(impact, onPendingContent)
+              .map(this::unknownAfter)
+              .orElseGet(() -> onHost.inSync(state, List.of()));
       case Plan.Action<T>(_, var verdict) ->
           verdict == Plan.CheckVerdict.UNKNOWN
               ? notRun()

@@ -3,6 +3,7 @@ package dev.plumb.engine.task;
 import static java.util.Objects.requireNonNull;
 
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
 import dev.plumb.engine.prepare.ModuleCall;
@@ -100,8 +101,8 @@ public final class TaskRun {
 
   /** Returns whether a file or variable may be missing only because a check leaves tasks out. */
   private boolean mayVanishInApply(Diagnostic problem) {
-    return (hosts.havePendingChange() && PreparedTask.Item.Invalid.mayLackFile(problem))
-        || (task.host().hasUnreadInclude() && problem.summary().equals("Undefined variable"));
+    return (hosts.havePendingChange() && ProblemKind.mayLackFile(problem))
+        || (task.host().hasUnreadInclude() && ProblemKind.UNDEFINED_VARIABLE.matches(problem));
   }
 
   private Outcome runWithRetries(ModuleCall<?, ?> call, List<PreparedTask.Item> rest) {

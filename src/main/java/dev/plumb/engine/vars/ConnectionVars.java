@@ -2,6 +2,7 @@ package dev.plumb.engine.vars;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Task;
 import dev.plumb.remote.BecomeOptions;
@@ -189,7 +190,7 @@ public final class ConnectionVars {
         return templates.render(written, scope);
       } catch (UnknownValueException e) {
         throw new BadInputException(
-            "Undefined variable",
+            ProblemKind.UNDEFINED_VARIABLE.summary(),
             written.place(),
             "\"%s\" is needed to connect, but %s.".formatted(name, e.getMessage()));
       }

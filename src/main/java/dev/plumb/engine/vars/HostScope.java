@@ -34,9 +34,6 @@ public final class HostScope implements Scope {
   /** In place of a user whose home directory is wanted: the directory in which tasks begin. */
   public static final String WORKING_DIRECTORY = ".";
 
-  /** The summary of the error for a user whom the host does not have. */
-  public static final String NO_HOME = "Home directory not found";
-
   private static final String HOSTVARS = "hostvars.";
   private static final String DELEGATED_VARS = "ansible_delegated_vars";
   private static final String LOCALHOST = "localhost";

@@ -2,6 +2,7 @@ package dev.plumb.function.python;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.ProblemKind;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class PyError extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
-  private static final String UNDEFINED = "Undefined variable";
+  private static final String UNDEFINED = ProblemKind.UNDEFINED_VARIABLE.summary();
 
   private final String summary;
   private final transient Supplier<String> detail;
@@ -29,6 +30,11 @@ public final class PyError extends RuntimeException {
    */
   public static PyError failure(String detail) {
     return new PyError("Template error", () -> detail);
+  }
+
+  /** Returns the failure to read something on the control machine. */
+  public static PyError lookupFailure(String detail) {
+    return new PyError(ProblemKind.LOOKUP_FAILED.summary(), () -> detail);
   }
 
   /** Most undefined values get a default, so the detail is made only when it is reported. */
@@ -68,7 +74,8 @@ public final class PyError extends RuntimeException {
   public PyError in(String kind, String name) {
     return isUndefined() || hasPlace()
         ? this
-        : failure("The %s \"%s\" failed. %s".formatted(kind, name, detail.get()));
+        : new PyError(
+            summary, () -> "The %s \"%s\" failed. %s".formatted(kind, name, detail.get()));
   }
 
   public Diagnostic diagnostic() {

@@ -199,4 +199,16 @@ public final class FileCommands {
                 .formatted(follow ? "yes" : "", options),
             path.value()));
   }
+
+  /** Removes a directory, unless it has files. */
+  public static Step removeFolderIfEmpty(RemotePath path) {
+    return new Step.Run(
+        script(
+            "rmdir",
+            """
+            enter "$1"
+            [ "$(ls -A -- "./$entry_name")" ] || exec rmdir -- "./$entry_name"
+            """,
+            path.value()));
+  }
 }

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.value.KeyType;
 import dev.plumb.value.Value;
@@ -274,7 +275,7 @@ final class Composer {
                 ? "A value that begins with \"{{\" must be in quotes."
                 : jinja
                     ? "A key must be text, but this is a mapping. For a template, write \"${name}\""
-                        + " instead of Ansible's \"{{ name }}\"."
+                        + ProblemKind.JINJA_BRACES
                     : "A key must be text, but this is " + value.kind() + "."));
     return null;
   }

@@ -6,6 +6,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.value.Bytes;
@@ -62,6 +63,7 @@ public final class SourceFile {
             "File not readable",
             asked,
             "The file \"" + name + "\" cannot be read. Check its permissions.")
-        : Diagnostic.error("File not found", asked, "There is no file \"" + name + "\".");
+        : Diagnostic.error(
+            ProblemKind.FILE_NOT_FOUND.summary(), asked, "There is no file \"" + name + "\".");
   }
 }

@@ -1,5 +1,6 @@
 package dev.plumb.template.function;
 
+import dev.plumb.function.LookupException;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,9 +30,10 @@ final class FirstFound {
     if (wanted.skip) {
       return Value.text("");
     }
-    throw new IllegalArgumentException(
+    throw new LookupException(
         "None of these files exists: %s. They were searched in:\n    %s\nAdd a file that always exists, or set \"skip\"."
-            .formatted(String.join(", ", wanted.names), String.join("\n    ", folders)));
+            .formatted(String.join(", ", wanted.names), String.join("\n    ", folders)),
+        null);
   }
 
   private void add(Value term) {

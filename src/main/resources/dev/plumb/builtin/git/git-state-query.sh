@@ -12,6 +12,9 @@ old_submodules() {
     [ "$("$git" -C "$dest" config -f .gitmodules "$key.update")" != none ] || continue
     [ -e "$dest/$path/.git" ] || { echo old-submodules; continue; }
     [ "$PLUMB_TRACK" ] || continue
+    # After a move of the repository, the submodule still has its old URL, which the checkout replaces.
+    [ "$("$git" -C "$dest" config --get "remote.$remote.url")" = "$url" ] || run -C "$dest/$path" ls-remote origin HEAD </dev/null >/dev/null 2>&1 ||
+      { echo old-submodules; continue; }
     followed=$("$git" -C "$dest" config -f .gitmodules "$key.branch")
     newest=$(run -C "$dest/$path" ls-remote origin "${followed:-HEAD}" </dev/null) || exit
     case $newest in *"$("$git" -C "$dest/$path" rev-parse HEAD)"*) ;; *) echo old-submodules ;; esac

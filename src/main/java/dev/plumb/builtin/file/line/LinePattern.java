@@ -30,6 +30,11 @@ record LinePattern(String text, Pattern pattern) {
     return BoundedRegex.matcher(PythonPattern.compile("(?m)" + text), whole);
   }
 
+  /** Returns a matcher for which the whole text is one line. */
+  Matcher acrossLines(String whole) {
+    return BoundedRegex.matcher(PythonPattern.compile("(?s)" + text), whole);
+  }
+
   /** Returns whether the expression asks for a search in the whole text, by its flag m. */
   boolean spansLines() {
     return text.matches("(?s)\\(\\?[a-z]*m[a-z]*\\).*");

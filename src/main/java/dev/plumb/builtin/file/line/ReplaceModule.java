@@ -1,5 +1,6 @@
 package dev.plumb.builtin.file.line;
 
+import dev.plumb.diagnostic.Language;
 import dev.plumb.host.files.EditedFile;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
@@ -63,7 +64,8 @@ public final class ReplaceModule implements TextFileModule<ReplaceModule.Spec> {
       Permissions access,
       WriteOptions write,
       ValidationCommand.Option validation,
-      FileLabels labels)
+      FileLabels labels,
+      @Canonical.Added Language language)
       implements LabelledModule.Labelled {}
 
   @Override
@@ -152,7 +154,7 @@ public final class ReplaceModule implements TextFileModule<ReplaceModule.Spec> {
   private static Optional<Section> section(Spec spec, String text) {
     int from = 0;
     if (spec.after().isPresent()) {
-      Matcher after = spec.after().get().inText(text);
+      Matcher after = border(spec, spec.after().get(), text);
       if (!after.find()) {
         return Optional.empty();
       }
@@ -160,7 +162,7 @@ public final class ReplaceModule implements TextFileModule<ReplaceModule.Spec> {
     }
     int to = text.length();
     if (spec.before().isPresent()) {
-      Matcher before = spec.before().get().inText(text);
+      Matcher before = border(spec, spec.before().get(), text);
       if (!before.find(from)) {
         return Optional.empty();
       }
@@ -169,5 +171,10 @@ public final class ReplaceModule implements TextFileModule<ReplaceModule.Spec> {
       } while (spec.after().isEmpty() && before.find());
     }
     return Optional.of(new Section(spec, from, to));
+  }
+
+  /** In Ansible, ^ and $ of a border match only at the ends of the file, and a dot matches all. */
+  private static Matcher border(Spec spec, LinePattern border, String text) {
+    return spec.language() == Language.JINJA2 ? border.acrossLines(text) : border.inText(text);
   }
 }

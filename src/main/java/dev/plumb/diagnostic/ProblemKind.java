@@ -1,0 +1,82 @@
+package dev.plumb.diagnostic;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The problems that decisions depend on. {@link Diagnostic} is published and cannot get a component
+ * for its kind, so this class both words and recognizes them. It is not part of the API of modules.
+ */
+public enum ProblemKind {
+  UNDEFINED_VARIABLE("Undefined variable"),
+  FILE_NOT_FOUND("File not found"),
+  DIRECTORY_NOT_FOUND("Directory not found"),
+  HOME_NOT_FOUND("Home directory not found"),
+  /** A template cannot read a file, or the output of a command, on the control machine. */
+  LOOKUP_FAILED("Lookup failed"),
+  FUNCTION_FAILED("Function failed"),
+  INCLUDE_CYCLE("Include cycle"),
+  TOO_MANY_INCLUDES("Too many includes"),
+  PLAY_WITHOUT_HOSTS("Play without hosts"),
+  UNSAFE_SETTINGS("Unsafe settings ignored"),
+  JINJA_EXPRESSION("Jinja2 expression");
+
+  /** Begins the last part of a detail, which translates syntax of Jinja2. */
+  public static final String TRANSLATION = "In FreeMarker, ";
+
+  /** As {@link #TRANSLATION}, for a test. */
+  public static final String TRANSLATED_TEST = "To test in FreeMarker ";
+
+  /** As {@link #TRANSLATION}, for a test of a result. */
+  public static final String TRANSLATED_RESULT = "To test the result of a task:";
+
+  /** Follows "is a filter" or "is an option" in the detail of a mistake in FreeMarker. */
+  public static final String OF_JINJA = " of Jinja2";
+
+  /** Ends the detail about braces that YAML has read as a mapping. */
+  public static final String JINJA_BRACES = " instead of Ansible's \"{{ name }}\".";
+
+  private final String summary;
+
+  ProblemKind(String summary) {
+    this.summary = summary;
+  }
+
+  /** Returns the summary that makes a problem one of this kind. */
+  public String summary() {
+    return summary;
+  }
+
+  public boolean matches(Diagnostic problem) {
+    return summary.equals(problem.summary());
+  }
+
+  /** Returns the kind of a problem in another list of kinds, each of which has its own summary. */
+  public static <K> Optional<K> among(
+      List<K> kinds, Function<K, String> summary, Diagnostic problem) {
+    return kinds.stream().filter(kind -> summary.apply(kind).equals(problem.summary())).findFirst();
+  }
+
+  /** Returns whether the cause may be a file that an earlier task creates. */
+  public static boolean mayLackFile(Diagnostic problem) {
+    return Stream.of(FILE_NOT_FOUND, DIRECTORY_NOT_FOUND, HOME_NOT_FOUND, LOOKUP_FAILED)
+        .anyMatch(kind -> kind.matches(problem));
+  }
+
+  /** Returns whether the cause is Jinja2 in a place for FreeMarker. */
+  public static boolean isAboutJinja(Diagnostic problem) {
+    return JINJA_EXPRESSION.matches(problem)
+        || Stream.of(TRANSLATION, OF_JINJA, JINJA_BRACES).anyMatch(problem.detail()::contains);
+  }
+
+  /** Returns the detail of a problem without its translation, if it has one. */
+  public static Optional<String> withoutTranslation(Diagnostic problem) {
+    return Stream.of(TRANSLATION, TRANSLATED_TEST, TRANSLATED_RESULT)
+        .map(problem.detail()::indexOf)
+        .filter(at -> at > 0)
+        .min(Integer::compare)
+        .map(at -> problem.detail().substring(0, at).stripTrailing());
+  }
+}
