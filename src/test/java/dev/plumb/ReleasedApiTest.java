@@ -40,7 +40,13 @@ class ReleasedApiTest {
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"plumb-api.jar", "plumb-testkit.jar"})
+  @ValueSource(
+      strings = {
+        "plumb-api.jar",
+        "plumb-testkit.jar",
+        "0.2.0/plumb-api.jar",
+        "0.2.0/plumb-testkit.jar"
+      })
   void keepsEveryPublishedMember(String jar) throws IOException {
     assertThat(breaks(RELEASED.resolve(jar), "")).isEmpty();
   }
@@ -53,7 +59,13 @@ class ReleasedApiTest {
 
   /** An exhaustive switch or a record pattern breaks on a new case, which japicmp accepts. */
   @ParameterizedTest
-  @ValueSource(strings = {"plumb-api.jar", "plumb-testkit.jar"})
+  @ValueSource(
+      strings = {
+        "plumb-api.jar",
+        "plumb-testkit.jar",
+        "0.2.0/plumb-api.jar",
+        "0.2.0/plumb-testkit.jar"
+      })
   void keepsTheCasesAndComponentsOfEveryPublishedType(String jar) throws IOException {
     Path released = RELEASED.resolve(jar);
     Map<String, List<String>> expected = shapes(released);

@@ -9,6 +9,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a released plumb stored opens; what a newer one stored, or what is cut, is refused. */
 class ReleasedFormatsTest {
@@ -35,11 +37,14 @@ class ReleasedFormatsTest {
     return Files.readString(SAMPLES.resolve(name));
   }
 
-  @Test
-  void verifiesAndComparesAPlan() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"", "0.2.0/"})
+  void verifiesAndComparesAPlan(String release) throws IOException {
     Project project = project();
 
-    assertThat(project.plumb("apply", "--check", "--plan", project.write("p", sample("site.plan"))))
+    assertThat(
+            project.plumb(
+                "apply", "--check", "--plan", project.write("p", sample(release + "site.plan"))))
         .as(project::output)
         .isEqualTo(2);
     assertThat(project.output()).contains("a directory", "a file", "a command");
@@ -78,15 +83,19 @@ class ReleasedFormatsTest {
     assertThat(project.output()).contains(".plumb/plan-key is empty");
   }
 
-  @Test
-  void showsARun() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"", "0.2.0/"})
+  void showsARun(String release) throws IOException {
     Project project = project();
-    project.write(".plumb/runs/" + RUN + "/events.jsonl", sample("run.jsonl"));
+    project.write(".plumb/runs/" + RUN + "/events.jsonl", sample(release + "run.jsonl"));
 
     assertThat(project.plumb("runs", "show", RUN, "--format", "jsonl")).isZero();
     assertThat(project.output().lines().filter(line -> line.contains("\"task_ended\"")).count())
         .isEqualTo(
-            sample("run.jsonl").lines().filter(line -> line.contains("\"task_ended\"")).count());
+            sample(release + "run.jsonl")
+                .lines()
+                .filter(line -> line.contains("\"task_ended\""))
+                .count());
     assertThat(project.output()).contains("a directory", "\"run_ended\"");
   }
 
@@ -102,15 +111,16 @@ class ReleasedFormatsTest {
     assertThat(project.output()).contains("format 2", RUN);
   }
 
-  @Test
-  void opensAVaultFileAndRefusesANewerOneByName() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"", "0.2.0/"})
+  void opensAVaultFileAndRefusesANewerOneByName(String release) throws IOException {
     Project project = project();
     String password = project.write("password", "sample\n");
-    String vault = project.write("v", sample("vault.yml"));
+    String vault = project.write("v", sample(release + "vault.yml"));
 
     assertThat(project.plumb("vault", "view", vault, "--vault-password-file", password)).isZero();
     assertThat(project.output()).isEqualTo("name: caf\u00e9\n");
-    project.write("v", sample("vault.yml").replace(";1.1;", ";2.0;"));
+    project.write("v", sample(release + "vault.yml").replace(";1.1;", ";2.0;"));
     assertThat(project.plumb("vault", "view", vault, "--vault-password-file", password))
         .isEqualTo(5);
     assertThat(project.output()).contains("\"2.0\"").doesNotContain("Restore");
