@@ -67,6 +67,7 @@ class ArchitectureTest {
   static final List<Row> TABLE =
       List.of(
           row("diagnostic", "Problems as values: severity, summary, detail, place"),
+          row("dialect", "The named differences of Ansible content", "diagnostic"),
           row("openssl", "The system's OpenSSL, for large data"),
           row(
               "value",
@@ -98,6 +99,12 @@ class ArchitectureTest {
               "value",
               "diagnostic"),
           row(
+              "module.internal",
+              "What the engine asks of some built-in modules; not published",
+              "module",
+              "value",
+              "diagnostic"),
+          row(
               "host.*",
               "What modules share: files, systemd, text, protection against lockout",
               "host.*",
@@ -112,6 +119,8 @@ class ArchitectureTest {
           row(
               "builtin..",
               "The built-in modules, one package for each kind of thing managed",
+              "dialect",
+              "module.internal",
               "function.python",
               "module",
               "host.*",
@@ -135,6 +144,7 @@ class ArchitectureTest {
           row(
               "playbook.read",
               "Playbooks, roles and imports read from files",
+              "dialect",
               "playbook",
               "playbook.yaml",
               "module",
@@ -232,6 +242,7 @@ class ArchitectureTest {
           row(
               "engine.vars",
               "Variables by host and run, in order of precedence",
+              "dialect",
               "inventory",
               "playbook",
               "template",
@@ -243,6 +254,8 @@ class ArchitectureTest {
           row(
               "engine.prepare",
               "Tasks into module calls: loops, conditions, arguments",
+              "dialect",
+              "module.internal",
               "function",
               "engine.vars",
               "engine.files",
@@ -332,6 +345,7 @@ class ArchitectureTest {
           row(
               "engine.handler",
               "Handlers: notification, markers on the host, flush",
+              "dialect",
               "engine.session",
               "engine.prepare",
               "engine.vars",
@@ -360,6 +374,8 @@ class ArchitectureTest {
           row(
               "engine.task",
               "One task on its hosts: probe, plan, apply, result",
+              "dialect",
+              "module.internal",
               "engine.trace",
               "engine.lookahead",
               "engine.handler",
@@ -383,6 +399,7 @@ class ArchitectureTest {
           row(
               "engine.cluster",
               "One task of a cluster module on all its hosts",
+              "dialect",
               "engine.*",
               "playbook",
               "module",
@@ -394,6 +411,7 @@ class ArchitectureTest {
           row(
               "engine",
               "Runs plays: their hosts, batches, handlers",
+              "dialect",
               "engine.*",
               "inventory",
               "playbook",

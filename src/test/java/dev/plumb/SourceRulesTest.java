@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,83 +28,19 @@ class SourceRulesTest {
           "(?m)^( *)(?:(?:public|private|protected|static|final|abstract|sealed|non-sealed) )*"
               + "(?:class|record|interface|@interface|enum) ([A-Z]\\w*)");
 
-  /**
-   * Words outside the modules that name something else: keywords of the playbook language,
-   * arguments, programs, kinds of files.
-   */
-  private static final Map<String, Set<String>> NOT_MODULES =
-      Map.ofEntries(
-          Map.entry("CurlConfig", Set.of("user")),
-          Map.entry("AdHocCommand", Set.of("command")),
-          Map.entry("CallTranslator", Set.of("copy", "replace", "file", "template", "find")),
-          Map.entry("AnsibleConfig", Set.of("gather_facts")),
-          Map.entry("AnsibleForms", Set.of("include", "include_tasks", "user")),
-          Map.entry("ModuleProgram", Set.of("file")),
-          Map.entry("Requirements", Set.of("meta")),
-          Map.entry("RolePlay", Set.of("meta", "include_role")),
-          Map.entry("GuessedFootprint", Set.of("group")),
-          Map.entry("Resource", Set.of("user", "group", "package")),
-          Map.entry("Disturbances", Set.of("find", "shell", "getent")),
-          Map.entry("InitSystem", Set.of("service")),
-          Map.entry("ConvertCommand", Set.of("file")),
-          Map.entry("TemplateTranslator", Set.of("include", "raw")),
-          Map.entry("FilterTranslator", Set.of("replace")),
-          Map.entry("AnnotationReport", Set.of("uri")),
-          Map.entry("DeferredInclude", Set.of("file")),
-          Map.entry("ImportReader", Set.of("file")),
-          Map.entry("IncludeArgs", Set.of("file")),
-          Map.entry("DiagnosticPrinter", Set.of("file")),
-          Map.entry("LintCommand", Set.of("file")),
-          Map.entry("ProjectSettings", Set.of("user")),
-          Map.entry("FleetMonitor", Set.of("command")),
-          Map.entry("RelayedRun", Set.of("command")),
-          Map.entry("RelayedConnection", Set.of("user")),
-          Map.entry("RelaySession", Set.of("user")),
-          Map.entry("TargetMessage", Set.of("user", "known_hosts")),
-          Map.entry("SharedRun", Set.of("command")),
-          Map.entry("SshArguments", Set.of("user")),
-          Map.entry("SshConfig", Set.of("hostname", "user", "include")),
-          Map.entry("SshKeywords", Set.of("hostname", "user", "include")),
-          Map.entry("SshConfigFile", Set.of("include")),
-          Map.entry("SshSettings", Set.of("hostname", "user")),
-          Map.entry("InventorySchema", Set.of("group")),
-          Map.entry("Permissions", Set.of("group")),
-          Map.entry("FileEntry", Set.of("file", "group", "stat")),
-          Map.entry("FilePlacement", Set.of("copy", "file")),
-          Map.entry("TaskReader", Set.of("pause")),
-          Map.entry("TreeEntry", Set.of("find")),
-          Map.entry("UnitAge", Set.of("stat")),
-          Map.entry("ProbeReader", Set.of("command", "file", "stat")),
-          Map.entry("ProbeDeclaration", Set.of("group")),
-          Map.entry("PropertyReader", Set.of("group")),
-          Map.entry("PathFunctions", Set.of("hostname")),
-          Map.entry("PlayReader", Set.of("include_vars", "gather_facts")),
-          Map.entry("ArgumentSpecs", Set.of("meta")),
-          Map.entry("RoleReader", Set.of("meta")),
-          Map.entry("FleetCommand", Set.of("command")),
-          Map.entry("Submission", Set.of("command")),
-          Map.entry("ProcessContext", Set.of("stat", "user")),
-          Map.entry("TemplateGuard", Set.of("replace")),
-          Map.entry("CommentLayout", Set.of("xml")),
-          Map.entry("TrainingSshServer", Set.of("known_hosts")));
-
-  /** What plumb must know of a module is a trait that the module declares. */
+  /** What the engine must know of a module is a trait or an interface of the module. */
   @Test
-  void noModuleIsKnownByItsName() throws IOException {
-    Set<String> modules = new ModuleRegistry(Modules.all()).names();
+  void theEngineKnowsNoModuleByItsNameOrArguments() throws IOException {
+    Set<String> words = new HashSet<>(new ModuleRegistry(Modules.all()).names());
+    words.addAll(List.of("remote_src", "dest_port", "peer", "user_input", "seconds"));
     List<String> named = new ArrayList<>();
     for (Path file : files()) {
-      String type = file.getFileName().toString().replace(".java", "");
-      String path = SOURCES.relativize(file).toString();
-      if (path.matches("dev/plumb/(builtin|catalog|jinja)/.*")) {
-        continue;
-      }
-      Matcher word = Pattern.compile("\"(\\w+)\"").matcher(Files.readString(file));
-      while (word.find()) {
-        if (modules.contains(word.group(1))
-            && !NOT_MODULES.getOrDefault(type, Set.of()).contains(word.group(1))) {
-          named.add(path + ": " + word.group(1));
-        }
+      if (file.startsWith(SOURCES.resolve("dev/plumb/engine"))) {
+        Pattern.compile("\"(\\w+)\"")
+            .matcher(Files.readString(file))
+            .results()
+            .filter(word -> words.contains(word.group(1)))
+            .forEach(word -> named.add(file.getFileName() + ": " + word.group()));
       }
     }
     assertThat(named).isEmpty();

@@ -1,5 +1,6 @@
 package dev.plumb.engine;
 
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.handler.PlayHandlers;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -267,7 +268,7 @@ final class PlayRun {
     Set<HostName> removed = new HashSet<>(context.preparer().inputs().inventory().hosts());
     shared.inventory().refresh();
     context.preparer().inputs().inventory().hosts().forEach(removed::remove);
-    if (instance.task().isAnsible()) {
+    if (AnsibleRule.REFRESH_ENDS_REMOVED_HOSTS.appliesTo(instance.task().language())) {
       hosts(host -> removed.contains(host.name())).forEach(HostRun::endPlay);
     }
   }

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.ProblemKind;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.Preparer;
@@ -202,7 +203,11 @@ final class PreRenderer {
                         || !(ProblemKind.mayLackFile(problem)
                             || ProblemKind.FUNCTION_FAILED.matches(problem)))
             .map(problem -> problem.withContext(context(instance)))
-            .map(problem -> instance.task().isAnsible() ? problem.asWarning() : problem)
+            .map(
+                problem ->
+                    AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(instance.task().language())
+                        ? problem.asWarning()
+                        : problem)
             .forEach(problems::add);
       }
     }

@@ -1,6 +1,7 @@
 package dev.plumb.engine;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.cluster.ClusterTaskRun;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Excuse;
@@ -86,7 +87,8 @@ final class TaskRunner {
       tasks = runOnce(instance, on);
     } else {
       tasks = runEach(instance, on);
-      if (instance.task().isAnsible() && instance.task().inherited().options().anyErrorsFatal()) {
+      if (AnsibleRule.FATAL_ERRORS_RUN_RESCUE.appliesTo(instance.task().language())
+          && instance.task().inherited().options().anyErrorsFatal()) {
         failTogether(tasks);
       }
     }

@@ -15,7 +15,8 @@ import java.util.function.Function;
 
 /** A module that changes files, with the obstacles to that as a part of what it finds. */
 final class FileChangingModule<S extends Record, T>
-    implements TaskModule<S, FileChangingModule.Found<T>> {
+    implements TaskModule<S, FileChangingModule.Found<T>>,
+        DecoratedModule<S, FileChangingModule.Found<T>, T> {
 
   /** What the module finds, and what would keep it from changing its files. */
   record Found<T>(T state, List<FileObstacles> obstacles) {}
@@ -34,6 +35,16 @@ final class FileChangingModule<S extends Record, T>
     return module instanceof TaskModule<S, T> alone && module instanceof ChangesFiles<?> files
         ? new FileChangingModule<>(alone, (ChangesFiles<S>) files)
         : module;
+  }
+
+  @Override
+  public TaskModule<S, T> inner() {
+    return module;
+  }
+
+  @Override
+  public T innerState(Found<T> found) {
+    return found.state;
   }
 
   @Override

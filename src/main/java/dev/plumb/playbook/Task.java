@@ -112,7 +112,11 @@ public record Task(
    * host that reaches it.
    */
   public boolean isAnsible() {
-    return location.place().language() == Language.JINJA2;
+    return language() == Language.JINJA2;
+  }
+
+  public Language language() {
+    return location.place().language();
   }
 
   /** Returns the same task with the tag {@code always}. */

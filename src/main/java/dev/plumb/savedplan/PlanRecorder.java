@@ -42,10 +42,10 @@ import java.util.stream.Stream;
 final class PlanRecorder implements PlanGuard, InputObserver {
 
   /** A file of tasks may be included several times: with other variables, or in a rescue. */
-  private record TaskOnHost(HostName host, Place task, String inclusion) {
-    static TaskOnHost of(HostName host, Task task) {
+  private record RecordedTask(HostName host, Place task, String inclusion) {
+    static RecordedTask of(HostName host, Task task) {
       List<Block.Part> parts = task.location().blocks().stream().map(Block.Position::part).toList();
-      return new TaskOnHost(
+      return new RecordedTask(
           host,
           task.location().place(),
           Canonical.text(List.of(task.inherited().vars(), task.inherited().params(), parts)));
@@ -86,7 +86,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
   private final Map<String, Result> results = new LinkedHashMap<>();
   private final UnrecordedValues unrecorded = new UnrecordedValues();
   private final TreeMap<String, String> digests = new TreeMap<>();
-  private final Map<TaskOnHost, Calls> tasks = new HashMap<>();
+  private final Map<RecordedTask, Calls> tasks = new HashMap<>();
   private final Set<Task> ran = Collections.newSetFromMap(new IdentityHashMap<>());
   private boolean hasUnknown;
 
@@ -189,7 +189,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     ran.add(task);
     // Those of include_vars are in another file.
     task.args().forEachScalar(value -> source(value.place()));
-    Calls calls = tasks.computeIfAbsent(TaskOnHost.of(result.host(), task), _ -> new Calls());
+    Calls calls = tasks.computeIfAbsent(RecordedTask.of(result.host(), task), _ -> new Calls());
     Optional<String> declared = declaration.map(this::digest);
     if (result.status() == Status.OK) {
       declared.ifPresent(calls.inSync::add);
@@ -261,7 +261,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
    * those of a rescue.
    */
   synchronized RunHooks permitting() {
-    Map<TaskOnHost, Calls> reached = Map.copyOf(tasks);
+    Map<RecordedTask, Calls> reached = Map.copyOf(tasks);
     Map<String, String> recorded = digests();
     boolean more = hasUnknown;
     Set<String> moved = new ConcurrentSkipListSet<>();
@@ -284,7 +284,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
                           + String.join(", ", moved)
                           + ". Make a new plan."));
             }
-            Calls calls = reached.get(TaskOnHost.of(host, call.instance().task()));
+            Calls calls = reached.get(RecordedTask.of(host, call.instance().task()));
             return (calls == null ? more : calls.permits(digest(call.declaration())))
                 ? Optional.empty()
                 : Optional.of(

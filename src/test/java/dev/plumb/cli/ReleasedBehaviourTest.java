@@ -64,6 +64,8 @@ class ReleasedBehaviourTest {
         - debug: {var: found.stat}
         """);
 
+    assertThat(project.output().contains("Warning: Destination keeps its permissions"))
+        .isEqualTo(!ansible);
     assertThat(mode("dest")).isEqualTo("rwxrwxrwx");
     assertThat(mode("dest/sub")).isEqualTo(ansible ? "rwxrwxrwx" : "rwx------");
     assertThat(mode("parent")).isEqualTo(ansible ? "rwx------" : "rwxr-xr-x");
@@ -107,6 +109,7 @@ class ReleasedBehaviourTest {
           - environment: {HOME: DIR/home}
             block:
               - get_url: {url: URL/login.txt, dest: DIR/files/}
+              - get_url: {url: "URL/download?id=7", dest: DIR/home/}
               - get_url: {url: URL/login.gz, dest: DIR/packed}
               - uri: {url: URL/login, dest: DIR/netrc}
               - uri: {url: URL/login, dest: DIR/asked, use_netrc: true}
@@ -118,6 +121,7 @@ class ReleasedBehaviourTest {
       server.stop(0);
     }
 
+    assertThat(project.output().contains("Warning: File named by the server")).isEqualTo(!ansible);
     String login = "Basic YTpi";
     assertThat(project.file(ansible ? "files/named.txt" : "files/login.txt"))
         .hasContent(ansible ? login : "none");
@@ -179,5 +183,45 @@ class ReleasedBehaviourTest {
 
     assertThat(project.plumb("lint", site, "--strict")).as(project::output).isZero();
     assertThat(project.output()).contains("[changed-meaning]");
+  }
+
+  @Test
+  void findsSystemProgramsInAnExtendedPath() {
+    applies(
+        false,
+        """
+          - setup:
+            environment: {PATH: /usr/bin:/bin}
+          - shell: echo "$PATH" >DIR/extended
+            environment: {PATH: "/opt/bin:${ansible_env.PATH}"}
+          - shell: echo "$PATH ${ansible_env.PATH}" >DIR/own
+            environment: {PATH: /bin}
+          """);
+
+    assertThat(project.file("extended"))
+        .hasContent("/opt/bin:/usr/bin:/bin:/usr/local/sbin:/usr/sbin:/sbin");
+    assertThat(project.file("own")).hasContent("/bin /usr/bin:/bin");
+  }
+
+  @Test
+  void warnsOfWhatTheFirstReleaseDidDifferently() {
+    project.write("marked.ftl", "\uFEFFa\n");
+
+    applies(
+        false,
+        """
+          - template: {src: marked.ftl, dest: DIR/marked}
+          - debug: {msg: "::notice::done"}
+          - uri: {url: "http://127.0.0.1:1/", method: POST}
+            environment: {HTTP_PROXY: "http://127.0.0.1:1", http_proxy: ""}
+            ignore_errors: true
+          """);
+
+    assertThat(project.file("marked")).hasContent("a");
+    assertThat(project.output())
+        .contains(
+            "Warning: Byte order mark removed",
+            "Warning: Command for a CI runner escaped",
+            "HTTP_PROXY is set");
   }
 }

@@ -3,6 +3,7 @@ package dev.plumb.builtin.archive;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileProblems;
@@ -276,7 +277,8 @@ public final class UnarchiveModule
   public Map<String, Value> result(Spec spec, Found found, List<Exec> ran) {
     Map<String, Value> result = found.dest().result(spec.dest());
     result.put("src", Value.text(spec.shownSource()));
-    if (spec.language() == Language.JINJA2 && found.directory() == Comparison.CREATED) {
+    if (AnsibleRule.CREATES_SKIPS.appliesTo(spec.language())
+        && found.directory() == Comparison.CREATED) {
       result.put("skipped", Value.bool(true));
       result.put("msg", Value.text("skipped, since " + spec.creates().orElseThrow() + " exists"));
     }

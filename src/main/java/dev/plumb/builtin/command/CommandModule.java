@@ -1,6 +1,7 @@
 package dev.plumb.builtin.command;
 
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.text.QuotedWords;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
@@ -85,7 +86,7 @@ public final class CommandModule implements InvocationModule<CommandModule.Spec>
   public Map<String, Value> result(Spec spec, CommandState state, List<Exec> ran) {
     Map<String, Value> result = InvocationModule.super.result(spec, state, ran);
     String program = spec.cmd().map(QuotedWords::split).orElse(spec.argv()).getFirst();
-    if (spec.language() == Language.JINJA2
+    if (AnsibleRule.MISSING_PROGRAM_STATUS.appliesTo(spec.language())
         && Value.number(NOT_FOUND).equals(result.get("rc"))
         && String.valueOf(result.get("stderr"))
             .matches(

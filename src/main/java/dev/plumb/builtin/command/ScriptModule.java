@@ -3,6 +3,7 @@ package dev.plumb.builtin.command;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.text.QuotedWords;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
@@ -102,7 +103,7 @@ public final class ScriptModule implements InvocationModule<ScriptModule.Spec> {
 
   @Override
   public Map<String, Value> result(Spec spec, CommandState state, List<Exec> ran) {
-    return spec.language() == Language.JINJA2
+    return AnsibleRule.CREATES_SKIPS.appliesTo(spec.language())
             && ran.isEmpty()
             && state instanceof CommandState.NotDue(String why)
         ? Map.of("skipped", Value.bool(true), "msg", Value.text("skipped, since " + why))

@@ -1,8 +1,8 @@
 package dev.plumb.builtin.control;
 
 import dev.plumb.diagnostic.Diagnostics;
-import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.json.JsonReader;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -71,15 +71,15 @@ final class ArgumentSpecValidator {
 
   private static Stream<String> names(String name, Value rules) {
     Optional<Value> aliases =
-        rules instanceof Value.Entries entries && isAnsible(entries)
+        rules instanceof Value.Entries entries && converts(entries)
             ? entries.get("aliases")
             : Optional.empty();
     return Stream.concat(
         Stream.of(name), aliases.map(OptionRelations::names).stream().flatMap(List::stream));
   }
 
-  private static boolean isAnsible(Value.Entries rules) {
-    return rules.place().language() == Language.JINJA2;
+  private static boolean converts(Value.Entries rules) {
+    return AnsibleRule.ARGUMENT_SPEC_CONVERTS.appliesTo(rules.place().language());
   }
 
   /** Returns a value as Ansible converts it to a type, where plumb itself would refuse it. */
@@ -106,7 +106,7 @@ final class ArgumentSpecValidator {
     Optional<Value> given =
         written.map(
             value ->
-                isAnsible(rules) && (required || !(value instanceof Value.Null))
+                converts(rules) && (required || !(value instanceof Value.Null))
                     ? converted(type(rules), value)
                     : value);
     if (given.isEmpty() || given.get() instanceof Value.Null) {
@@ -153,7 +153,7 @@ final class ArgumentSpecValidator {
           .ifPresent(
               kind ->
                   each.stream()
-                      .filter(one -> !fits(kind, isAnsible(rules) ? converted(kind, one) : one))
+                      .filter(one -> !fits(kind, converts(rules) ? converted(kind, one) : one))
                       .findFirst()
                       .ifPresent(
                           one ->
@@ -168,7 +168,7 @@ final class ArgumentSpecValidator {
         if (each.get(i) instanceof Value.Entries entries) {
           String path = value instanceof Value.Items ? name + "[" + i + "]." : name + ".";
           check(inner, entries.map(), path);
-          if (isAnsible(rules)) {
+          if (converts(rules)) {
             checkRelations(rules, inner, entries, path.substring(0, path.length() - 1));
           }
         }

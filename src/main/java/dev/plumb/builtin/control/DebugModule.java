@@ -1,10 +1,13 @@
 package dev.plumb.builtin.control;
 
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Expression;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
@@ -13,7 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Prints a text or a value: the {@code msg} of its result. */
-public final class DebugModule implements ControlModule<DebugModule.Spec> {
+public final class DebugModule
+    implements ControlModule<DebugModule.Spec>, Warns<DebugModule.Spec, ControlModule.NoState> {
 
   record Spec(
       @Arg(doc = "The message: a string, or any value.", example = "etcd is at ${etcd_version}")
@@ -52,5 +56,18 @@ public final class DebugModule implements ControlModule<DebugModule.Spec> {
     // The engine skips the task unless the run is as verbose.
     result.put("verbosity", Value.number(spec.verbosity()));
     return result;
+  }
+
+  @Override
+  public List<Diagnostic> warnings(Spec spec, NoState state) {
+    return spec.msg().orElse(null) instanceof Value.Text text
+            && text.text().startsWith("::")
+            && text.text().matches("(?s)::[a-z-]+( [^\n]*)?::.*")
+        ? List.of(
+            Diagnostic.warning(
+                "Command for a CI runner escaped",
+                Place.NONE,
+                "plumb escapes such commands in all output, because hosts could forge them. Print it in the job itself."))
+        : List.of();
   }
 }

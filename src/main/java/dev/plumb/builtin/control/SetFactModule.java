@@ -1,6 +1,6 @@
 package dev.plumb.builtin.control;
 
-import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
@@ -29,10 +29,10 @@ public final class SetFactModule implements ControlModule<SetFactModule.Spec> {
       if (facts.map().isEmpty() && ansibleIncludedVarFiles.isEmpty()) {
         throw new IllegalArgumentException("must have at least one variable to set");
       }
-      if (ansibleIncludedVarFiles.isEmpty() || !isAnsible(facts)) {
+      if (ansibleIncludedVarFiles.isEmpty() || !staysAsGiven(facts)) {
         Names.checkVariables(facts.map().keySet());
       }
-      if (ansibleIncludedVarFiles.isEmpty() && !isAnsible(facts)) {
+      if (ansibleIncludedVarFiles.isEmpty() && !staysAsGiven(facts)) {
         // As in Ansible before 2.19. A template with conditions yields a text, and any text would
         // count as
         // true.
@@ -46,8 +46,8 @@ public final class SetFactModule implements ControlModule<SetFactModule.Spec> {
       }
     }
 
-    private static boolean isAnsible(Value.Entries facts) {
-      return facts.place().language() == Language.JINJA2;
+    private static boolean staysAsGiven(Value.Entries facts) {
+      return AnsibleRule.FACTS_STAY_AS_GIVEN.appliesTo(facts.place().language());
     }
   }
 

@@ -3,6 +3,7 @@ package dev.plumb.builtin.control;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ArgContext;
 import dev.plumb.module.ModuleInfo;
@@ -46,7 +47,7 @@ public final class ValidateArgumentSpecModule
      * content gets them in the result instead.
      */
     Spec {
-      if (language != Language.JINJA2) {
+      if (!AnsibleRule.ARGUMENT_ERRORS_RETURNED.appliesTo(language)) {
         validate(argumentSpec, providedArguments, variables, role).problems().throwIfErrors();
       }
     }
@@ -103,7 +104,7 @@ public final class ValidateArgumentSpecModule
 
   @Override
   public Map<String, Value> result(Spec spec, NoState state, List<Exec> ran) {
-    if (spec.language() != Language.JINJA2) {
+    if (!AnsibleRule.ARGUMENT_ERRORS_RETURNED.appliesTo(spec.language())) {
       return Map.of();
     }
     Map<String, Value> result = new LinkedHashMap<>();

@@ -1,6 +1,7 @@
 package dev.plumb.builtin.crypto;
 
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.LabelledModule;
@@ -305,7 +306,7 @@ public final class OpensslCsrModule implements DerivedFileModule<OpensslCsrModul
         FUNCTIONS.text(),
         Map.of(
             "PLUMB_ANY_ORDER",
-            spec.language() != Language.JINJA2
+            !AnsibleRule.CSR_IN_ANY_ORDER.appliesTo(spec.language())
                 ? ""
                 : spec.further().subjectOrdered().isEmpty() ? "all" : "lists",
             "PLUMB_DIGEST",

@@ -4,6 +4,7 @@ import dev.plumb.builtin.crypto.x509.PublicKeyInfo;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.FileEntry;
@@ -140,7 +141,9 @@ public final class OpensslPrivatekeyModule
      */
     Format written() {
       boolean older =
-          format == Format.AUTO_IGNORE ? language == Language.JINJA2 : format != Format.PKCS8;
+          format == Format.AUTO_IGNORE
+              ? AnsibleRule.PRIVATE_KEY_FORMAT.appliesTo(language)
+              : format != Format.PKCS8;
       return older && hasPkcs1(type) ? Format.PKCS1 : Format.PKCS8;
     }
 
@@ -326,7 +329,7 @@ public final class OpensslPrivatekeyModule
       if (sameKind
           && spec.passphrase().isPresent()
           && !key.encrypted()
-          && spec.language() == Language.JINJA2) {
+          && AnsibleRule.PRIVATE_KEY_FORMAT.appliesTo(spec.language())) {
         return convert(spec, "passphrase", "absent", "present", file);
       }
       Permissions access = spec.options().access();

@@ -1,6 +1,7 @@
 package dev.plumb.builtin.facts;
 
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -125,7 +126,7 @@ public final class SetupModule implements ReadOnlyModule<SetupModule.Spec, HostF
 
   private static Map<String, Value> kept(Spec spec, HostFacts state) {
     Map<String, Value> kept = new LinkedHashMap<>(state.facts());
-    if (spec.language() == Language.JINJA2) {
+    if (AnsibleRule.FACT_VALUES.appliesTo(spec.language())) {
       VirtualizationNames.useAnsibles(kept);
       kept.replaceAll((_, fact) -> NetworkFacts.withoutZeroMacAddress(fact));
     }

@@ -1,6 +1,8 @@
 package dev.plumb.builtin.file;
 
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FilePlacement;
 import dev.plumb.host.files.FileProblems;
@@ -14,6 +16,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Content;
@@ -26,7 +29,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Keeps a file on the host the same as one beside the playbook, as a text, or as another there. */
-public final class CopyModule implements TaskModule<CopySpec, CopyFound>, ChangesFiles<CopySpec> {
+public final class CopyModule
+    implements TaskModule<CopySpec, CopyFound>, ChangesFiles<CopySpec>, Warns<CopySpec, CopyFound> {
 
   @Override
   public ModuleInfo<CopySpec> info() {
@@ -221,5 +225,17 @@ public final class CopyModule implements TaskModule<CopySpec, CopyFound>, Change
                             ? onHost.path().value()
                             : src.name())));
     return result;
+  }
+
+  @Override
+  public List<Diagnostic> warnings(CopySpec spec, CopyFound found) {
+    return spec.src().orElse(null) instanceof FileSource.Folder folder
+            && new CopyTree(spec, folder).sparesDest(found)
+        ? List.of(
+            Diagnostic.warning(
+                "Destination keeps its permissions",
+                Place.NONE,
+                "The directory \"dest\" exists with another owner, group or mode than the task names. A copy of DIRECTORY/ leaves it so, because it could be /etc; plumb 0.1.0 changed it. Set its permissions with the module \"file\"."))
+        : List.of();
   }
 }

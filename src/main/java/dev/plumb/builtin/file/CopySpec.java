@@ -1,6 +1,7 @@
 package dev.plumb.builtin.file;
 
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.files.CopiedPermissions;
 import dev.plumb.host.files.Destination;
 import dev.plumb.host.files.FileLabels;
@@ -91,7 +92,8 @@ record CopySpec(
       throw new IllegalArgumentException("needs \"src\" for \"mode: preserve\"");
     }
     // Roles name a context for all hosts, also for those without SELinux.
-    boolean dependsOnHost = language == Language.JINJA2 && labels.attributes().isEmpty();
+    boolean dependsOnHost =
+        AnsibleRule.COPY_CONTEXT_OF_DIRECTORY.appliesTo(language) && labels.attributes().isEmpty();
     if (!labels.isUnspecified()
         && !dependsOnHost
         && src.orElse(null) instanceof FileSource.Folder) {
@@ -122,7 +124,7 @@ record CopySpec(
 
   /** Returns the permissions of directories that are created for a file. */
   Permissions newParents() {
-    return language == Language.JINJA2
+    return AnsibleRule.NEW_PARENTS_GET_PERMISSIONS.appliesTo(language)
         ? new Permissions(directoryMode, access.owner(), access.group())
         : Permissions.NONE;
   }

@@ -2,7 +2,7 @@ package dev.plumb.builtin.file;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
-import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileLabels;
@@ -145,7 +145,8 @@ record CopyTree(CopySpec spec, FileSource.Folder source, boolean existingOnly, b
   private boolean keepsPermissions(FileTree.Entry.Folder folder) {
     // It may be /etc or /tmp, and is no copy of anything in the source.
     boolean isDest = source.contents() && folder.path().isEmpty();
-    return !existingOnly && (isDest || spec.language() == Language.JINJA2);
+    return !existingOnly
+        && (isDest || AnsibleRule.COPY_KEEPS_DIRECTORIES.appliesTo(spec.language()));
   }
 
   /** Plans a directory or a link as module {@code file} does. */
@@ -188,5 +189,20 @@ record CopyTree(CopySpec spec, FileSource.Folder source, boolean existingOnly, b
             new FilePlacement.FromController(file.content(), Optional.empty()),
             spec.force())
         .plan(now);
+  }
+
+  /** Returns whether only the destination itself keeps permissions that differ from the task's. */
+  boolean sparesDest(CopyFound found) {
+    TargetFile dest = found.below().getFirst();
+    return source.contents()
+        && !AnsibleRule.COPY_KEEPS_DIRECTORIES.appliesTo(spec.language())
+        && dest.entry() instanceof FileEntry.Directory
+        && place(
+                spec.dest().path(),
+                FileSpec.State.DIRECTORY,
+                spec.directoryMode(),
+                Optional.empty(),
+                dest)
+            instanceof Plan.Needed;
   }
 }

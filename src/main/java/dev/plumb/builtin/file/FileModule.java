@@ -3,7 +3,7 @@ package dev.plumb.builtin.file;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.FileEntry;
@@ -314,7 +314,7 @@ public final class FileModule implements TaskModule<FileSpec, FileFound>, Change
   public Map<String, Value> result(
       FileSpec spec, FileFound before, FileFound found, List<Exec> ran) {
     Map<String, Value> result = found.entry().result(spec.path());
-    if (spec.language() == Language.JINJA2) {
+    if (AnsibleRule.RESULT_HAS_DIFF.appliesTo(spec.language())) {
       result.put("diff", FileDiff.of(spec, before, found));
     }
     spec.src().ifPresent(target -> result.put("src", Value.text(target)));

@@ -2,7 +2,7 @@ package dev.plumb.builtin.file;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
-import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileProblems;
@@ -46,7 +46,7 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
     return spec.access()
         .mode()
         .flatMap(ModeChange.Copied::change)
-        .filter(_ -> spec.language() != Language.JINJA2)
+        .filter(_ -> !AnsibleRule.COPY_MODE_OF_TOP_DIRECTORY.appliesTo(spec.language()))
         .filter(
             mode ->
                 directoryMode().isPresent()
@@ -55,7 +55,8 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
 
   /** In Ansible, the directories of the copy have the modes of the source. */
   private Optional<ModeChange> directoryMode() {
-    return spec.directoryMode().filter(_ -> spec.language() != Language.JINJA2);
+    return spec.directoryMode()
+        .filter(_ -> !AnsibleRule.COPY_MODE_OF_TOP_DIRECTORY.appliesTo(spec.language()));
   }
 
   /**
@@ -63,7 +64,7 @@ record HostTree(CopySpec spec, FileSource.OnHost source) {
    * owner and the mode, and its second run gives the mode to the copy.
    */
   private List<Change> changesAround(CopyFound found, FileEntry.Present created) {
-    return spec.language() == Language.JINJA2
+    return AnsibleRule.COPY_MODE_OF_TOP_DIRECTORY.appliesTo(spec.language())
             && !source.contents()
             && !spec.dest().folder()
             && found.at().entry() instanceof FileEntry.Missing

@@ -1,6 +1,6 @@
 package dev.plumb.builtin.file;
 
-import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.files.DigestAlgorithm;
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.remote.Command;
@@ -48,7 +48,7 @@ final class StatDetails {
     String wanted =
         (spec.follow() ? "L" : "")
             + (spec.getMime() ? "m" : "")
-            + (spec.language() == Language.JINJA2 ? "t" : "")
+            + (AnsibleRule.FRACTIONAL_TIMES.appliesTo(spec.language()) ? "t" : "")
             + (spec.getAttributes() ? "a" : "")
             + (spec.getSelinuxContext() ? "c" : "");
     String path = spec.path().value();

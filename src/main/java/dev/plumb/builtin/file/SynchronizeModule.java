@@ -3,6 +3,7 @@ package dev.plumb.builtin.file;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.files.CopiedPermissions;
 import dev.plumb.host.files.Destination;
 import dev.plumb.host.files.FileCommands;
@@ -18,6 +19,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.CopiesFromDelegate;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -44,7 +46,8 @@ import java.util.function.Predicate;
  */
 public final class SynchronizeModule
     implements TaskModule<SynchronizeModule.Spec, SynchronizeModule.Found>,
-        ChangesFiles<SynchronizeModule.Spec> {
+        ChangesFiles<SynchronizeModule.Spec>,
+        CopiesFromDelegate {
 
   /** The direction. */
   enum Mode {
@@ -99,7 +102,7 @@ public final class SynchronizeModule
 
     /** Returns whether an upload goes without a feature. Outside Ansible content, it has all. */
     private boolean omits(boolean feature) {
-      return !feature && language == Language.JINJA2;
+      return !feature && AnsibleRule.UPLOAD_FOLLOWS_RSYNC_OPTIONS.appliesTo(language);
     }
 
     /** Returns a test for paths below the source; those of directories end with a slash. */
@@ -411,5 +414,20 @@ public final class SynchronizeModule
     return found instanceof Uploaded files
         ? copy.result(spec.copy(), files.copy(), ran)
         : new Rsync(spec).result(ran);
+  }
+
+  @Override
+  public Value.Entries delegatedArgs() {
+    return Value.object("remote_src", true);
+  }
+
+  @Override
+  public Value.Entries argsToReach(String address, Optional<Value> user, Optional<Value> port) {
+    String peer =
+        user.map(name -> name + "@").orElse("")
+            + (address.contains(":") ? "[" + address + "]" : address);
+    return port.isPresent()
+        ? Value.object("peer", peer, "dest_port", port.get())
+        : Value.object("peer", peer);
   }
 }

@@ -3,6 +3,7 @@ package dev.plumb.builtin.firewall;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.lockout.ConfirmedChange;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
@@ -115,7 +116,7 @@ public final class FirewalldModule
             "must have \"permanent: true\" for a zone, its \"target\", and \"offline\"");
       }
       immediate = (immediate || !permanent) && settings > 0 && target.isEmpty();
-      offline |= language == Language.JINJA2 && !immediate;
+      offline |= AnsibleRule.FIREWALLD_WORKS_OFFLINE.appliesTo(language) && !immediate;
     }
 
     /** A switch that is false turns the state around. */

@@ -2,6 +2,7 @@ package dev.plumb.builtin.git;
 
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.files.FileErrors;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.Permissions;
@@ -200,7 +201,7 @@ public final class GitConfigModule implements TaskModule<GitConfigModule.Spec, L
   public Map<String, Value> result(
       Spec spec, List<String> before, List<String> after, List<Exec> ran) {
     Map<String, Value> result = new LinkedHashMap<>(result(spec, after, ran));
-    if (spec.language() == Language.JINJA2
+    if (AnsibleRule.RESULT_HAS_DIFF.appliesTo(spec.language())
         && plan(spec, before) instanceof Plan.Needed<List<String>>(var _, var desired)) {
       result.put("diff", Value.object("before", inDiff(before), "after", inDiff(desired)));
     }

@@ -7,6 +7,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.TimedResult;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -19,7 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Waits for a time, or for an answer of the person who runs plumb. */
-public final class PauseModule implements TaskModule<PauseModule.Spec, PauseModule.None> {
+public final class PauseModule
+    implements TaskModule<PauseModule.Spec, PauseModule.None>, TimedResult<PauseModule.Spec> {
 
   record Spec(
       @Arg(doc = "The time to wait, in seconds.", example = "10") Optional<Duration> seconds,
@@ -104,5 +106,24 @@ public final class PauseModule implements TaskModule<PauseModule.Spec, PauseModu
             ? typed.out()
             : "";
     return Map.of("user_input", Value.text(answer), "echo", Value.bool(spec.echo()));
+  }
+
+  @Override
+  public Map<String, Value> times(Spec spec, Map<String, Value> result, Span span) {
+    if (!result.containsKey("user_input")) {
+      return Map.of();
+    }
+    boolean inSeconds = spec.seconds().isPresent();
+    double time = Math.round(span.taken().toMillis() / (inSeconds ? 10.0 : 600.0)) / 100.0;
+    return Value.object(
+            "start",
+            Span.text(span.start()),
+            "stop",
+            Span.text(span.end()),
+            "delta",
+            Value.number(span.taken().toSeconds()),
+            "stdout",
+            "Paused for " + time + (inSeconds ? " seconds" : " minutes"))
+        .map();
   }
 }

@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
@@ -143,7 +144,8 @@ public final class UriModule
 
     boolean negotiatesLogin() {
       return urlUsername.isPresent()
-          && (negotiateAuth || (language == Language.JINJA2 && !forceBasicAuth));
+          && (negotiateAuth
+              || (AnsibleRule.URI_NEGOTIATES_LOGIN.appliesTo(language) && !forceBasicAuth));
     }
 
     @Canonical.StoredAs("")
@@ -372,7 +374,7 @@ public final class UriModule
     Map<String, Value> result = new LinkedHashMap<>();
     result.put("url", Value.text(spec.url()));
     result.put("elapsed", Value.number(0)); // the engine measures it
-    if (spec.language() == Language.JINJA2 && spec.dest().isEmpty()) {
+    if (AnsibleRule.REQUEST_IS_NO_CHANGE.appliesTo(spec.language()) && spec.dest().isEmpty()) {
       result.put("changed", Value.bool(false));
     }
     switch (last) {

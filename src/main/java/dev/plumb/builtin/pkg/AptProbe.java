@@ -3,7 +3,7 @@ package dev.plumb.builtin.pkg;
 import static java.util.stream.Collectors.joining;
 
 import dev.plumb.builtin.pkg.AptState.Removal;
-import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -121,7 +121,7 @@ final class AptProbe {
 
   /** Returns the shell condition on which a provider stands in for a package. */
   private static String isVirtual(AptSpec spec) {
-    if (spec.language() != Language.JINJA2) {
+    if (!AnsibleRule.APT_PREFERS_REAL_PACKAGE.appliesTo(spec.language())) {
       return ":";
     }
     return spec.updateCache() ? HAS_LISTS + " && " + HAS_NO_CANDIDATE : HAS_NO_CANDIDATE;

@@ -1,6 +1,7 @@
 package dev.plumb.builtin.pkg;
 
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.value.Canonical;
 import java.time.Duration;
@@ -203,7 +204,7 @@ record AptSpec(
 
   /** Whether an update that finds nothing new is no change, as in Ansible. */
   boolean comparesLists() {
-    return language == Language.JINJA2 && onlyUpdates();
+    return AnsibleRule.UPDATE_CHANGES_ONLY_WITH_NEW_LISTS.appliesTo(language) && onlyUpdates();
   }
 
   /** Whether the age of the package lists matters. */

@@ -3,6 +3,7 @@ package dev.plumb.builtin.pkg;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Findings;
 import dev.plumb.module.Footprint;
@@ -392,7 +393,9 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
 
   /** Returns whether Ansible counts a task that only updates the package lists as no change. */
   private static boolean keepsLists(Spec spec, Found found, List<Exec> ran) {
-    if (spec.language() != Language.JINJA2 || !spec.updateCache() || !spec.names().isEmpty()) {
+    if (!AnsibleRule.UPDATE_CHANGES_ONLY_WITH_NEW_LISTS.appliesTo(spec.language())
+        || !spec.updateCache()
+        || !spec.names().isEmpty()) {
       return false;
     }
     return switch (found) {

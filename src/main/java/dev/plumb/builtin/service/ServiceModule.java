@@ -2,7 +2,7 @@ package dev.plumb.builtin.service;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
-import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.systemd.ActiveState;
 import dev.plumb.host.systemd.LoadState;
 import dev.plumb.host.systemd.UnitFileState;
@@ -275,7 +275,8 @@ public final class ServiceModule implements TaskModule<ServiceSpec, ServiceFound
   public Map<String, Value> result(
       ServiceSpec spec, ServiceFound before, ServiceFound state, List<Exec> ran) {
     Map<String, Value> result = result(spec, state, ran);
-    if (spec.language() == Language.JINJA2 && leavesUnitAlone(spec, before.unit())) {
+    if (AnsibleRule.DAEMON_RELOAD_IS_NO_CHANGE.appliesTo(spec.language())
+        && leavesUnitAlone(spec, before.unit())) {
       result.put("changed", Value.bool(false));
     }
     return result;

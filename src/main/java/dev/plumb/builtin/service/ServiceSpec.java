@@ -1,6 +1,7 @@
 package dev.plumb.builtin.service;
 
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.module.Arg;
 import dev.plumb.remote.Command;
@@ -122,7 +123,10 @@ record ServiceSpec(
     }
     // Roles compute daemon_reload, so it can be false.
     if (name.isEmpty()
-        && (asksAUnit || !(daemonReload || daemonReexec || language == Language.JINJA2))) {
+        && (asksAUnit
+            || !(daemonReload
+                || daemonReexec
+                || AnsibleRule.DAEMON_RELOAD_IS_NO_CHANGE.appliesTo(language)))) {
       throw new IllegalArgumentException(
           "must have a \"name\" (only \"daemon_reload: true\" can do without)");
     }
@@ -149,7 +153,7 @@ record ServiceSpec(
    * ends at once, because they configure it only afterwards.
    */
   boolean verifiesStart() {
-    return !noBlock && language != Language.JINJA2;
+    return !noBlock && !AnsibleRule.SERVICE_MAY_END.appliesTo(language);
   }
 
   Optional<UnitName> unit() {

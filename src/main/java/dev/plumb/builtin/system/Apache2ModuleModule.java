@@ -2,6 +2,7 @@ package dev.plumb.builtin.system;
 
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -87,7 +88,8 @@ public final class Apache2ModuleModule implements TaskModule<Apache2ModuleModule
             .addIf(spec.force(), "--force")
             .add("--quiet", spec.name())
             .uninterruptedStep();
-    return spec.language() == Language.JINJA2 && !spec.ignoreConfigcheck()
+    return AnsibleRule.APACHE_CHECKS_CONFIGURATION.appliesTo(spec.language())
+            && !spec.ignoreConfigcheck()
         ? Plan.converge("enabled", enabled, wanted, change, Step.run("apache2ctl", "-t"))
         : Plan.converge("enabled", enabled, wanted, change);
   }

@@ -3,6 +3,7 @@ package dev.plumb.builtin.system;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.FileProblems;
@@ -122,7 +123,10 @@ public final class AuthorizedKeyModule
         .filter(line -> !isComment(line))
         .map(line -> KEY.matcher(line.strip()))
         .allMatch(
-            key -> key.matches() && (language == Language.JINJA2 || !key.group(2).contains("_")));
+            key ->
+                key.matches()
+                    && (AnsibleRule.KEY_WITH_UNDERSCORE.appliesTo(language)
+                        || !key.group(2).contains("_")));
   }
 
   private static boolean isComment(String line) {

@@ -5,6 +5,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Footprint;
@@ -45,7 +46,10 @@ record CronLocation(Optional<UserName> user, Optional<String> cronFile) {
 
   /** Ansible accepts any name, although not every cron reads such a file. */
   static void checkName(Optional<String> cronFile, Language language) {
-    String name = language == Language.JINJA2 ? "[^./\\p{Cntrl}][^/\\p{Cntrl}]*" : "[\\w-][\\w.-]*";
+    String name =
+        AnsibleRule.CRON_FILE_WITH_ANY_NAME.appliesTo(language)
+            ? "[^./\\p{Cntrl}][^/\\p{Cntrl}]*"
+            : "[\\w-][\\w.-]*";
     if (cronFile.isPresent() && !cronFile.get().matches("/.+|" + name)) {
       throw new IllegalArgumentException(
           "needs a path or a name in /etc/cron.d in \"cron_file\", but was given \"%s\""

@@ -1,6 +1,7 @@
 package dev.plumb.builtin.system;
 
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TextFileModule;
@@ -64,7 +65,7 @@ public final class PamdModule implements TextFileModule<PamdModule.Spec> {
 
     Spec {
       // In Ansible content, an empty string replaces the arguments with none.
-      if (language != Language.JINJA2
+      if (!AnsibleRule.PAM_EMPTY_ARGUMENTS.appliesTo(language)
           || state != State.UPDATED
           || !moduleArguments.equals(NO_ARGUMENTS)) {
         moduleArguments =

@@ -3,6 +3,7 @@ package dev.plumb.builtin.system;
 import dev.plumb.change.Plan;
 import dev.plumb.change.Property;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.module.Arg;
@@ -130,7 +131,8 @@ public final class TimezoneModule
               .formatted(ZONES + name));
     }
     // Ansible leaves the work to timedatectl, which makes a relative link and nothing else.
-    boolean linkOnly = spec.language() == Language.JINJA2 && state.hasTimedated();
+    boolean linkOnly =
+        AnsibleRule.TIMEZONE_ONLY_LINK.appliesTo(spec.language()) && state.hasTimedated();
     Clock clock = spec.hwclock().orElse(state.clock());
     return Plan.converge(
         state,

@@ -3,6 +3,7 @@ package dev.plumb.cli.run;
 import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.ProjectOptions;
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.inventory.Inventory;
 import dev.plumb.inventory.InventoryListing;
 import dev.plumb.inventory.InventoryLoader;
@@ -98,7 +99,10 @@ public final class Inventories {
   private static boolean addsHostsFromLocalhost(Play play) {
     return Inventory.isLoopback(play.hosts().toString())
         && play.tasks().stream()
-            .anyMatch(task -> task.isAnsible() && task.has(ModuleTrait.CHANGES_INVENTORY));
+            .anyMatch(
+                task ->
+                    AnsibleRule.INVENTORY_OPTIONAL.appliesTo(task.language())
+                        && task.has(ModuleTrait.CHANGES_INVENTORY));
   }
 
   private static void requireSources(LiveInventory inventory, Stream<String> patterns) {

@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
@@ -115,7 +116,8 @@ final class ClusterModuleRun<S extends Record, T> {
   /** No later run follows a task that only checks in an apply, so Ansible content gets a result. */
   private boolean returnsPredictions() {
     return !context.mode().check()
-        && progress.participants().getFirst().call().instance().task().isAnsible();
+        && AnsibleRule.CHECKED_TASK_HAS_RESULT.appliesTo(
+            progress.participants().getFirst().call().instance().task().language());
   }
 
   Map<HostName, Outcome> apply() {

@@ -23,13 +23,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -45,6 +48,7 @@ public final class LocalFiles {
   private static final int END = 64 * 1024;
 
   private final BiFunction<String, Place, String> decryption;
+  private final BlockingQueue<Diagnostic> warnings = new LinkedBlockingQueue<>();
   private final Map<Path, Content> files = new ConcurrentHashMap<>();
   private final BiConsumer<String, Sha256> observer;
   private final Map<Path, Content> storedFiles = new ConcurrentHashMap<>();
@@ -220,6 +224,12 @@ public final class LocalFiles {
                     ? decrypted.toArray()
                     : InputFile.bytes(found);
             String text = Bytes.of(TextDecoder.toPlain(bytes)).text();
+            Ciphertext.ofOtherProgram(text)
+                .filter(_ -> !text.startsWith("#!"))
+                .ifPresent(
+                    problem -> {
+                      throw new BadInputException("Encrypted file", place, found + " " + problem);
+                    });
             int end = text.indexOf('\n');
             boolean crlf = end > 0 && text.charAt(end - 1) == '\r';
             return text.indexOf(0) >= 0 || (!crlf && TextDecoder.isPlain(bytes))
@@ -242,6 +252,15 @@ public final class LocalFiles {
             Bytes stored = Bytes.of(InputFile.bytes(found));
             observer.accept(found.toString(), stored.sha256());
             Bytes content = decrypted(found, place).map(Content.Inline::bytes).orElse(stored);
+            if (content.text().startsWith("\uFEFF")) {
+              warnings.add(
+                  Diagnostic.warning(
+                      "Byte order mark removed",
+                      place,
+                      "The template "
+                          + found
+                          + " begins with a byte order mark, which the host does not get. Save it without one. If the host needs one, begin the template with an expression for the character U+FEFF."));
+            }
             return new SourceText(found.toString(), TextDecoder.decode(content.toArray()));
           } catch (IOException e) {
             throw unreadable(found, e, place);
@@ -371,7 +390,15 @@ public final class LocalFiles {
       }
       Optional<String> problem =
           Ciphertext.ofOtherProgram(TextDecoder.decodeLeniently(beginning) + end(path));
-      if (problem.isPresent()) {
+      if (problem.isPresent() && !Ciphertext.isGitCrypt(beginning)) {
+        // Unlike a file of a locked repository, it can be meant for a host that has the key.
+        warnings.add(
+            Diagnostic.warning(
+                "File stays encrypted",
+                place,
+                path
+                    + " is encrypted by sops, which plumb cannot decrypt, so the host gets it as it is. If that is intended, use \"copy\" with \"decrypt: false\"."));
+      } else if (problem.isPresent()) {
         throw new BadInputException(
             "Encrypted file",
             place,
@@ -412,5 +439,12 @@ public final class LocalFiles {
         e instanceof TextDecoder.NotTextException
             ? path + " " + e.getMessage() + " The module \"copy\" delivers a file as it is."
             : path + " cannot be read: " + e.getMessage() + ".");
+  }
+
+  /** Returns the warnings about the files that were read since the last call. */
+  public List<Diagnostic> takeWarnings() {
+    List<Diagnostic> taken = new ArrayList<>();
+    warnings.drainTo(taken);
+    return taken;
   }
 }

@@ -1,5 +1,6 @@
 package dev.plumb.engine.handler;
 
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.playbook.Task;
 import dev.plumb.remote.Command;
@@ -36,7 +37,8 @@ public final class HandlerMarkers {
    * has none, so a task such as {@code debug} can notify handlers without a connection.
    */
   static Optional<RunAs> owner(ModuleCall<?, ?> call) {
-    return call.hasReadOnlyModule() && call.instance().task().isAnsible()
+    return call.hasReadOnlyModule()
+            && AnsibleRule.NOTIFIES_WITHOUT_MARKER.appliesTo(call.instance().task().language())
         ? Optional.empty()
         : Optional.of(call.runAs());
   }

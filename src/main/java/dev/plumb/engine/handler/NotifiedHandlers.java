@@ -1,5 +1,6 @@
 package dev.plumb.engine.handler;
 
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.playbook.Location;
@@ -75,8 +76,8 @@ final class NotifiedHandlers {
         boolean isNamed = !("." + task.module()).endsWith("." + task.name());
         listeners.removeIf(
             earlier ->
-                task.isAnsible()
-                    && earlier.task().isAnsible()
+                AnsibleRule.LISTENERS_BY_ROLE.appliesTo(task.language())
+                    && AnsibleRule.LISTENERS_BY_ROLE.appliesTo(earlier.task().language())
                     && !earlier.task().location().role().equals(task.location().role())
                     && isNamed
                     && nameOf.apply(earlier).equals(nameOf.apply(handler)));
@@ -112,7 +113,7 @@ final class NotifiedHandlers {
   }
 
   private static boolean dependsOnlyOnIncludes(Task handler) {
-    return handler.isAnsible()
+    return AnsibleRule.INCLUDED_HANDLERS_RUN_ONCE.appliesTo(handler.language())
         && handler.inherited().when().stream().allMatch(WhenCondition::ofInclude);
   }
 

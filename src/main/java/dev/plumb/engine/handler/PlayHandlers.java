@@ -2,6 +2,7 @@ package dev.plumb.engine.handler;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.StaticChecks;
 import dev.plumb.engine.prepare.TaskExpressions;
@@ -63,7 +64,8 @@ public final class PlayHandlers {
         cause.task().neverChanges()
             ? List.of()
             : notifiedBy(cause, host.vars(), call.loopVars(), unknown::add);
-    if (!unknown.isEmpty() && !cause.task().isAnsible()) {
+    if (!unknown.isEmpty()
+        && !AnsibleRule.HANDLER_ERRORS_AT_RUN_TIME.appliesTo(cause.task().language())) {
       throw new BadInputException(unknown);
     }
     return new Notification(notified, unknown.stream().findFirst(), call, host);

@@ -1,18 +1,24 @@
 package dev.plumb.engine.prepare;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.vars.HostScope;
+import dev.plumb.engine.vars.HostVars;
 import dev.plumb.playbook.Task;
 import dev.plumb.template.Templates;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Value;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a task sets for its commands. */
-record CommandLimits(Task task, Templates templates, Redaction redaction, HostScope scope) {
+record CommandLimits(
+    Task task, Templates templates, Redaction redaction, HostScope scope, HostVars host) {
 
   Optional<Duration> timeout() {
     return task.inherited()
@@ -41,10 +47,30 @@ record CommandLimits(Task task, Templates templates, Redaction redaction, HostSc
               (name, value) ->
                   all.put(
                       name,
-                      task.isAnsible() && value instanceof Value.Bool(boolean truth, _)
+                      AnsibleRule.PYTHON_BOOLEANS_IN_ENVIRONMENT.appliesTo(task.language())
+                              && value instanceof Value.Bool(boolean truth, _)
                           ? (truth ? "True" : "False")
                           : value.toString()));
     }
+    if (!AnsibleRule.FACTS_WITH_BECOME.appliesTo(task.language())) {
+      all.computeIfPresent("PATH", (_, path) -> withSystemDirectories(path));
+    }
     return all;
+  }
+
+  /**
+   * A task that extends {@code ansible_env.PATH} must find all that it finds otherwise. That fact
+   * is the login user's, and lacks the directories that plumb's shell appends.
+   */
+  private String withSystemDirectories(String path) {
+    boolean extendsFact =
+        host.facts().get("ansible_env") instanceof Value.Entries variables
+            && variables.get("PATH").filter(login -> path.contains(login.toString())).isPresent();
+    List<String> present = List.of(path.split(":"));
+    return path
+        + Stream.of("/usr/local/sbin", "/usr/sbin", "/sbin")
+            .filter(directory -> extendsFact && !present.contains(directory))
+            .map(directory -> ":" + directory)
+            .collect(Collectors.joining());
   }
 }

@@ -1,44 +1,48 @@
 package dev.plumb.engine.prepare;
 
-import dev.plumb.module.ModuleTrait;
+import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.module.DecoratedModule;
+import dev.plumb.module.PlumbModule;
+import dev.plumb.module.internal.CopiesFromDelegate;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Translates {@code delegate_to} into arguments, for a module with {@link
- * ModuleTrait#USES_OWN_HOST}.
+ * The arguments that {@code delegate_to} implies for a module that {@link CopiesFromDelegate}.
+ *
+ * @param betweenHosts whether the delegate connects to the task's host
  */
-final class DelegatedCopy {
+record DelegatedCopy(Value.Entries args, boolean betweenHosts) {
 
-  /** The argument that names the task's host, for a delegate that connects to it. */
-  static final String PEER = "peer";
-
-  private DelegatedCopy() {}
+  static final DelegatedCopy NONE = new DelegatedCopy(Value.Entries.EMPTY, false);
 
   /** Returns the arguments that do not depend on the host. */
-  static Value.Entries args(Task task) {
-    return task.has(ModuleTrait.USES_OWN_HOST)
-            && task.inherited().options().delegateTo().isPresent()
-        ? Value.object("remote_src", true)
-        : Value.Entries.EMPTY;
+  static DelegatedCopy of(Task task, PlumbModule<?, ?> module) {
+    return task.inherited().options().delegateTo().isPresent()
+            && DecoratedModule.innermost(module) instanceof CopiesFromDelegate copies
+        ? new DelegatedCopy(copies.delegatedArgs(), false)
+        : NONE;
   }
 
   /** Returns the arguments with which another host reaches the task's host. */
-  static Value.Entries argsToReach(HostName host, Function<String, Optional<Value>> variables) {
+  static DelegatedCopy toHost(
+      PlumbModule<?, ?> module, HostName host, Function<String, Optional<Value>> variables) {
+    if (!(DecoratedModule.innermost(module) instanceof CopiesFromDelegate copies)) {
+      throw new BadInputException(
+          "Task cannot be delegated",
+          "The module %s copies to the task's own host. Remove \"delegate_to\"."
+              .formatted(module.name()));
+    }
     String address = variables.apply("ansible_host").map(Value::toString).orElse(host.value());
-    Map<String, Value> args = new HashMap<>();
-    args.put("remote_src", Value.bool(true));
-    args.put(
-        PEER,
-        Value.text(
-            variables.apply("ansible_user").map(user -> user + "@").orElse("")
-                + (address.contains(":") ? "[" + address + "]" : address)));
-    variables.apply("ansible_port").ifPresent(port -> args.put("dest_port", port));
-    return Value.map(args);
+    return new DelegatedCopy(
+        copies
+            .delegatedArgs()
+            .overriddenBy(
+                copies.argsToReach(
+                    address, variables.apply("ansible_user"), variables.apply("ansible_port"))),
+        true);
   }
 }

@@ -1,6 +1,7 @@
 package dev.plumb.engine.prepare;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Loop;
@@ -35,7 +36,7 @@ final class LoopLookup {
 
   /** In Ansible content, {@code with_NAME} is Jinja2's lookup of that name. */
   private static boolean isOfAnsible(Loop loop, Task task) {
-    return task.isAnsible()
+    return AnsibleRule.LOOPS_ARE_LOOKUPS.appliesTo(task.language())
         && loop.form() != Loop.Form.LOOP
         && loop.form() != Loop.Form.INVENTORY_HOSTNAMES;
   }

@@ -51,7 +51,7 @@ record NamedFiles(ModuleRegistry modules, Play play) {
 
   private Stream<Value> names(Task task, Arg.Source from) {
     return modules.find(task.module()).stream()
-        .filter(_ -> DelegatedCopy.args(task).map().isEmpty())
+        .filter(module -> DelegatedCopy.of(task, module.module()).args().map().isEmpty())
         .flatMap(module -> module.reader().localNames(task.args(), from).stream())
         .filter(name -> !name.toString().startsWith("~"));
   }

@@ -2,6 +2,7 @@ package dev.plumb.engine.prepare;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.files.LocalFiles;
 import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.engine.vars.HostDependence;
@@ -270,7 +271,9 @@ public final class Preparer {
         }
         task.location().includes().forEach(inputs::requireKnown);
         List<Diagnostic> defects =
-            task.isAnsible() ? StaticChecks.defects(task, modules) : task.inherited().defects();
+            AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(task.language())
+                ? StaticChecks.defects(task, modules)
+                : task.inherited().defects();
         if (!defects.isEmpty()) {
           return new PreparedTask.Item.Invalid(item, defects);
         }
@@ -295,7 +298,7 @@ public final class Preparer {
         Map<String, Value> local,
         HostScope scope) {
       PlumbModule<S, T> module = entry.module();
-      CommandLimits limits = new CommandLimits(task, templates, redaction, scope);
+      CommandLimits limits = new CommandLimits(task, templates, redaction, scope, host);
       RunAs runAs = new TaskUser(task, host, connection, templates, scope).runAs();
       Optional<HostName> delegate =
           task.inherited()
@@ -303,11 +306,11 @@ public final class Preparer {
               .delegateTo()
               .map(value -> delegate(value, scope))
               .filter(other -> !other.equals(host.host()));
-      Value.Entries implied = DelegatedCopy.args(task);
+      DelegatedCopy implied = DelegatedCopy.of(task, entry.module());
       if (task.has(ModuleTrait.USES_OWN_HOST) && delegate.isPresent()) {
         // The files of the control machine take the usual way to the host.
         delegate = delegate.filter(other -> !other.value().equals("localhost"));
-        implied = delegate.isEmpty() ? Value.Entries.EMPTY : argsToReachHost(local);
+        implied = delegate.isEmpty() ? DelegatedCopy.NONE : argsToReachHost(entry.module(), local);
       }
       S spec =
           entry
@@ -364,11 +367,11 @@ public final class Preparer {
           : task.readsResult() ? alone.probe(spec) : alone.probeWithoutResult(spec);
     }
 
-    private Value.Entries argsToReachHost(Map<String, Value> local) {
+    private DelegatedCopy argsToReachHost(PlumbModule<?, ?> module, Map<String, Value> local) {
       // The scope of the call has the connection variables of the delegate.
       HostScope own = scope(local);
-      return DelegatedCopy.argsToReach(
-          host.host(), name -> own.lookup(name).map(value -> templates.render(value, own)));
+      return DelegatedCopy.toHost(
+          module, host.host(), name -> own.lookup(name).map(value -> templates.render(value, own)));
     }
 
     private HostName delegate(Value written, HostScope scope) {

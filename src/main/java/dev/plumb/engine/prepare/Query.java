@@ -1,5 +1,6 @@
 package dev.plumb.engine.prepare;
 
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.TaskModule;
 import dev.plumb.playbook.Task;
 
@@ -27,13 +28,18 @@ public enum Query {
   static <S extends Record> Query of(
       Task task, TaskModule<S, ?> module, S spec, ProbeOptions options, boolean checks) {
     if (task.declaredReadOnly()) {
-      if (!task.isAnsible() || module.onlyReads(spec) || module.hasInertProbe()) {
+      if (!AnsibleRule.QUERIES_RUN_IN_TURN.appliesTo(task.language())
+          || module.onlyReads(spec)
+          || module.hasInertProbe()) {
         return PROMISED;
       }
       return checks ? ALLOWED : NONE;
     }
     // Roles seldom declare their queries, and a check would not know what depends on them.
-    if (checks && task.isAnsible() && task.changedWhen().isPresent() && module.onlyReads(spec)) {
+    if (checks
+        && AnsibleRule.KNOWN_QUERIES_RUN_IN_CHECK.appliesTo(task.language())
+        && task.changedWhen().isPresent()
+        && module.onlyReads(spec)) {
       return RECOGNIZED;
     }
     // Without changed_when: false, an action would count as a change that the check did not report.

@@ -6,6 +6,7 @@ import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.files.LocalFiles;
 import dev.plumb.engine.vars.HostScope;
 import dev.plumb.engine.vars.HostVars;
@@ -39,7 +40,7 @@ record RenderedArgs(
     HostScope scope,
     HostVars target,
     RunAs runAs,
-    Value.Entries impliedArgs,
+    DelegatedCopy delegated,
     boolean decrypts)
     implements ArgContext {
 
@@ -76,7 +77,7 @@ record RenderedArgs(
   @Override
   public ArgContext withoutDecryption() {
     return new RenderedArgs(
-        templates, files, redaction, instance, scope, target, runAs, impliedArgs, false);
+        templates, files, redaction, instance, scope, target, runAs, delegated, false);
   }
 
   @Override
@@ -142,7 +143,7 @@ record RenderedArgs(
    */
   @Override
   public String absolutePath(String path) {
-    if (impliedArgs.get(DelegatedCopy.PEER).isPresent()) {
+    if (delegated.betweenHosts()) {
       throw new IllegalArgumentException(
           "must be an absolute path in a copy between two hosts, but was \"" + path + "\"");
     }
@@ -164,7 +165,7 @@ record RenderedArgs(
           + written.substring(slash);
     } catch (BadInputException e) {
       if (user.isEmpty()
-          || !instance.task().isAnsible()
+          || !AnsibleRule.UNKNOWN_HOME_STAYS.appliesTo(instance.task().language())
           || !ProblemKind.HOME_NOT_FOUND.matches(e.diagnostics().getFirst())) {
         throw e;
       }
@@ -182,5 +183,10 @@ record RenderedArgs(
   @Override
   public void registerSecret(Secret secret) {
     redaction.register(secret);
+  }
+
+  @Override
+  public Value.Entries impliedArgs() {
+    return delegated.args();
   }
 }

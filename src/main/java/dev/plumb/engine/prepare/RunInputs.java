@@ -1,5 +1,6 @@
 package dev.plumb.engine.prepare;
 
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.files.LocalFiles;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.inventory.Inventory;
@@ -11,6 +12,7 @@ import dev.plumb.value.Value;
 import java.nio.file.Path;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -128,5 +130,10 @@ public final class RunInputs {
     } catch (UnknownValueException e) {
       return new Value.Unknown(String.valueOf(e.getMessage()), value.place());
     }
+  }
+
+  /** Returns the warnings about the files that were read since the last call. */
+  public List<Diagnostic> takeWarnings() {
+    return files.takeWarnings();
   }
 }

@@ -3,7 +3,7 @@ package dev.plumb.engine.prepare;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.DidYouMean;
-import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.vars.ConnectionRules;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.ModuleRegistry;
@@ -73,7 +73,7 @@ public final class StaticChecks {
         .forEach(vars -> playVariables.addAll(vars.map().keySet()));
     play.tasks().forEach(task -> playVariables.addAll(RunVars.variablesSetBy(task)));
     found.addAll(templates.check(play.hosts()));
-    if (all || play.place().language() != Language.JINJA2) {
+    if (all || !AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(play.place().language())) {
       add(templates.check(play.vars()));
     }
     if (all) { // A host's own variables may override them.
@@ -95,7 +95,7 @@ public final class StaticChecks {
    * @param allHandlers whether there are no other handlers
    */
   private void check(Task task, List<TaskInstance> handlers, boolean allHandlers) {
-    if (task.isAnsible() && !all) {
+    if (AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(task.language()) && !all) {
       return;
     }
     Diagnostics problems = new Diagnostics();
@@ -106,7 +106,10 @@ public final class StaticChecks {
           entry
               .get()
               .reader()
-              .check(task.args(), task.location().module(), DelegatedCopy.args(task)));
+              .check(
+                  task.args(),
+                  task.location().module(),
+                  DelegatedCopy.of(task, entry.get().module()).args()));
       Stream.concat(expressions(task), entry.get().reader().expressions(task.args()).stream())
           .forEach(value -> problems.addAll(templates.checkExpression(value)));
       if (all || task.inherited().when().stream().allMatch(WhenCondition::isTrue)) {
@@ -131,14 +134,21 @@ public final class StaticChecks {
                   problem.place(),
                   context + ", " + problem.context(),
                   problem.detail());
-      found.add(task.isAnsible() ? located.asWarning() : located);
+      found.add(
+          AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(task.language())
+              ? located.asWarning()
+              : located);
     }
   }
 
   /** Adds problems; those in Ansible content matter only when a host reaches them. */
   private void add(List<Diagnostic> problems) {
     problems.forEach(
-        each -> found.add(each.place().language() == Language.JINJA2 ? each.asWarning() : each));
+        each ->
+            found.add(
+                AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(each.place().language())
+                    ? each.asWarning()
+                    : each));
   }
 
   /** Returns why a task cannot run on any host, regardless of its arguments. */

@@ -2,6 +2,7 @@ package dev.plumb.engine.task;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.session.HostSession;
@@ -36,7 +37,9 @@ record DeferredCall(HostTask task, int index, PreparedTask.Item.Deferred item) {
         && !written.declaredReadOnly()) {
       task.host().unknowns().addNotRun(task.instance());
     }
-    return written.isAnsible() && written.neverChanges() && written.include().isEmpty()
+    return AnsibleRule.UNCHANGING_TASK_IS_SKIPPED.appliesTo(written.language())
+            && written.neverChanges()
+            && written.include().isEmpty()
         ? Outcome.notRunInCheck()
         : task.unknownUntilApply(
             item.reason(),

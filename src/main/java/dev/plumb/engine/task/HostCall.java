@@ -2,6 +2,8 @@ package dev.plumb.engine.task;
 
 import dev.plumb.change.Change;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.dialect.AnsibleRule;
+import dev.plumb.engine.event.Event;
 import dev.plumb.engine.lookahead.Lookahead;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
@@ -12,6 +14,7 @@ import dev.plumb.engine.vars.HostVars;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Value;
@@ -36,7 +39,17 @@ record HostCall<S extends Record, T>(
   }
 
   Reading<T> probe() {
-    return lookahead.probe(call);
+    Reading<T> reading = lookahead.probe(call);
+    List<Diagnostic> warnings = task.context().preparer().inputs().takeWarnings();
+    if (reading instanceof Reading.Observed<T>(T state)) {
+      for (Diagnostic warning : Warns.of(module, call.spec(), state)) {
+        warnings.add(
+            Diagnostic.warning(
+                warning.summary(), call.instance().task().location().module(), warning.detail()));
+      }
+    }
+    warnings.forEach(warning -> task.context().events().publish(new Event.Warned(warning)));
+    return reading;
   }
 
   /**
@@ -50,7 +63,9 @@ record HostCall<S extends Record, T>(
     Map<String, Value> found = module.facts(call.spec(), state);
     if (call.instance().task().has(ModuleTrait.ADDS_FACTS) || module instanceof OpaqueModule) {
       target.addFacts(found);
-      boolean asVariables = call.instance().task().isAnsible() || module instanceof OpaqueModule;
+      boolean asVariables =
+          AnsibleRule.MODULE_FACTS_ARE_VARIABLES.appliesTo(call.instance().task().language())
+              || module instanceof OpaqueModule;
       if (asVariables
           && !call.instance().task().has(ModuleTrait.GATHERS_FACTS)
           && found.get(HostVars.FACTS) instanceof Value.Entries facts) {

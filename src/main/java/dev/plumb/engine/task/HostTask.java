@@ -1,6 +1,7 @@
 package dev.plumb.engine.task;
 
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.Status;
@@ -116,7 +117,7 @@ public final class HostTask {
    */
   Outcome unknownUntilApply(String why, boolean onlyReads) {
     boolean harmless =
-        on.task().isAnsible()
+        AnsibleRule.HARMLESS_UNKNOWN_IS_SKIPPED.appliesTo(on.task().language())
             && !on.host().hasPendingChange()
             && onlyReads
             && on.task().changedWhen().isEmpty();

@@ -1,6 +1,7 @@
 package dev.plumb.engine.task;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
@@ -60,7 +61,7 @@ public final class InventoryUpdater {
    */
   static Outcome asInAnsible(Outcome outcome, HostTask task, ModuleCall<?, ?> call) {
     if (!call.instance().task().has(ModuleTrait.CHANGES_INVENTORY)
-        || !call.instance().task().isAnsible()
+        || !AnsibleRule.INVENTORY_ADDITION_IS_CHANGE.appliesTo(call.instance().task().language())
         || task.checks()
         || outcome.status() != Status.OK) {
       return outcome;

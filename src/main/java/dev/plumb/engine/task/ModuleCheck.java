@@ -3,6 +3,7 @@ package dev.plumb.engine.task;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.Status;
@@ -24,7 +25,6 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Reading;
-import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -267,14 +267,16 @@ final class ModuleCheck<S extends Record, T> {
 
   /** In Ansible content, the result of an action decides whether it counts as a change. */
   private boolean reportsNoChange(T state) {
-    return call.instance().task().isAnsible()
+    return AnsibleRule.STATUS_AS_IN_ANSIBLE.appliesTo(call.instance().task().language())
         && !(module instanceof OpaqueModule)
-        && Value.bool(false).equals(onHost.result(state, List.of()).get("changed"));
+        && AnsibleResults.deniesChange(onHost.result(state, List.of()));
   }
 
   /** No later run follows a task that only checks in an apply, so Ansible content skips it. */
   private Outcome notRun() {
-    if (task.context().mode().check() || !call.instance().task().isAnsible() || task.isWithheld()) {
+    if (task.context().mode().check()
+        || !AnsibleRule.CHECKED_TASK_HAS_RESULT.appliesTo(call.instance().task().language())
+        || task.isWithheld()) {
       if (Query.isPossible(module, call.spec())) {
         task.host().unknowns().addNotRun(call.instance());
       }
@@ -285,22 +287,13 @@ final class ModuleCheck<S extends Record, T> {
 
   /** Adds the keys that a command has in Ansible even if it does not run. */
   private Outcome withoutOutput(Outcome outcome) {
-    if (!call.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE)) {
-      return outcome;
-    }
-    return outcome
-        .with("rc", Value.number(0))
-        .with("msg", Value.text("Command would have run if not in check mode"))
-        .with("stdout", Value.text(""))
-        .with("stderr", Value.text(""))
-        .with("stdout_lines", Value.lines(""))
-        .with("stderr_lines", Value.lines(""));
+    return AnsibleResults.withoutOutput(outcome, call.instance().task());
   }
 
   /** In an apply, later tasks of Ansible content read the result of a task that only checks. */
   private Outcome withResult(Outcome changed, T before, T expected) {
     return task.context().mode().check()
-            || !call.instance().task().isAnsible()
+            || !AnsibleRule.CHECKED_TASK_HAS_RESULT.appliesTo(call.instance().task().language())
             || call.instance().task().register().isEmpty()
         ? changed
         : withoutOutput(

@@ -3,6 +3,7 @@ package dev.plumb.engine.task;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
@@ -175,7 +176,7 @@ final class ModuleRun<S extends Record, T> {
     return (same ? Outcome.of(Status.OK, false) : changed)
         .with(
             withBackup(
-                task.isAnsible()
+                AnsibleRule.RESULT_HAS_EARLIER_STATE.appliesTo(task.language())
                     ? module.result(call.spec(), before, after.orElse(before), results.own())
                     : onHost.result(after.orElse(before), results.own()),
                 results));

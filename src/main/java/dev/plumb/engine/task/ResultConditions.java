@@ -1,6 +1,7 @@
 package dev.plumb.engine.task;
 
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.playbook.Loop;
@@ -26,18 +27,12 @@ final class ResultConditions {
   /** Applies {@code failed_when} and {@code changed_when}. */
   Outcome evaluate(ModuleCall<?, ?> call, Outcome outcome) {
     return applyChangedWhen(
-        call, applyFailedWhen(call, on.task().isAnsible() ? asReported(outcome) : outcome));
-  }
-
-  /** As in Ansible, the keys {@code skipped} and {@code changed} of a result decide the status. */
-  private static Outcome asReported(Outcome outcome) {
-    if (outcome.status() == Status.OK && Value.bool(true).equals(outcome.result().get("skipped"))) {
-      return outcome.with(Status.SKIPPED);
-    }
-    return outcome.status() == Status.CHANGED
-            && Value.bool(false).equals(outcome.result().get("changed"))
-        ? outcome.with(Status.OK)
-        : outcome;
+        call,
+        applyFailedWhen(
+            call,
+            AnsibleRule.STATUS_AS_IN_ANSIBLE.appliesTo(on.task().language())
+                ? AnsibleResults.asReported(outcome)
+                : outcome));
   }
 
   private Outcome applyFailedWhen(ModuleCall<?, ?> call, Outcome outcome) {
@@ -54,7 +49,7 @@ final class ResultConditions {
     if (!fails) {
       return outcome.failed()
           ? new Outcome(
-              hasChanged(outcome) ? Status.CHANGED : Status.OK,
+              AnsibleResults.hasChanged(outcome, on.task()) ? Status.CHANGED : Status.OK,
               outcome.changes(),
               outcome.message(),
               Optional.empty(),
@@ -71,14 +66,6 @@ final class ResultConditions {
                     "These conditions of \"failed_when\" hold: " + conditions + "."))
             .with(outcome.result())
             .with(outcome.changes());
-  }
-
-  /** In Ansible, the failure of a module is no change, unless it ran a command for the user. */
-  private boolean hasChanged(Outcome failed) {
-    return !failed.changes().isEmpty()
-        && (!on.task().isAnsible()
-            || (failed.result().containsKey("rc")
-                && !Value.bool(false).equals(failed.result().get("changed"))));
   }
 
   private Outcome applyChangedWhen(ModuleCall<?, ?> call, Outcome outcome) {

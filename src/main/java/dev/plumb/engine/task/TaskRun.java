@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.ProblemKind;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
 import dev.plumb.engine.prepare.ModuleCall;
@@ -12,9 +13,9 @@ import dev.plumb.engine.prepare.Query;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleTrait;
-import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.TimedResult;
 import dev.plumb.playbook.Task;
 import dev.plumb.playbook.TaskFlag;
 import dev.plumb.value.Value;
@@ -140,8 +141,15 @@ public final class TaskRun {
           discardOutdated(call, outcome);
         }
         Outcome timed =
-            ResultTimes.add(outcome, call.instance().task(), start, context.events().now());
-        Outcome evaluated = task.evaluate(call, withoutUnwantedDiff(timed, call), notification);
+            AnsibleResults.withTimes(
+                outcome, call, new TimedResult.Span(start, context.events().now()));
+        Outcome evaluated =
+            task.evaluate(
+                call,
+                context.mode().diffs(call.instance())
+                    ? timed
+                    : AnsibleResults.withoutDiff(timed, call),
+                notification);
         if (context.mode().check()
             && outcome.status() == Status.CHANGED
             && evaluated.status() == Status.OK
@@ -161,20 +169,11 @@ public final class TaskRun {
     };
   }
 
-  /** As in Ansible, the diff that a built-in module returns exists only in diff mode. */
-  private Outcome withoutUnwantedDiff(Outcome outcome, ModuleCall<?, ?> call) {
-    return outcome.result().containsKey("diff")
-            && call.instance().task().isAnsible()
-            && !(call.module() instanceof OpaqueModule)
-            && !context.mode().diffs(call.instance())
-        ? outcome.with("diff", Value.nothing())
-        : outcome;
-  }
-
   /** Adds what an include of variables has read to its result. */
   private static Outcome withIncludedVars(Outcome outcome, ModuleCall<?, ?> call) {
     Task include = call.instance().task();
-    if (!include.has(ModuleTrait.INCLUDES_VARS) || !include.isAnsible()) {
+    if (!include.has(ModuleTrait.INCLUDES_VARS)
+        || !AnsibleRule.INCLUDED_VARS_RETURNED.appliesTo(include.language())) {
       return outcome;
     }
     for (List<TaskInstance> setters : call.instance().included(call)) {

@@ -1,8 +1,8 @@
 package dev.plumb.engine.vars;
 
 import dev.plumb.diagnostic.BadInputException;
-import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.ProblemKind;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Task;
 import dev.plumb.remote.BecomeOptions;
@@ -78,7 +78,7 @@ public final class ConnectionVars {
 
   /** Returns who gathers the facts of a play: in Ansible content, the user that it becomes. */
   public RunAs factsUser(HostVars host, Play play) {
-    if (play.place().language() != Language.JINJA2) {
+    if (!AnsibleRule.FACTS_WITH_BECOME.appliesTo(play.place().language())) {
       return RunAs.LOGIN;
     }
     HostScope scope = new HostScope(run, host, play, Optional.empty(), Map.of(), _ -> false, true);

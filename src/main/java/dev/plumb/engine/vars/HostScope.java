@@ -1,6 +1,7 @@
 package dev.plumb.engine.vars;
 
 import dev.plumb.diagnostic.Place;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Role;
 import dev.plumb.playbook.SearchPath;
@@ -222,14 +223,19 @@ public final class HostScope implements Scope {
         .or(() -> pick(run.roleDefaults(play).map(), name))
         .or(() -> pick(run.defaults(), name))
         .or(() -> addedFact(name))
-        .or(() -> task.filter(Task::isAnsible).flatMap(t -> RoleNames.variable(name, play, t)))
+        .or(
+            () ->
+                task.filter(each -> AnsibleRule.ROLE_NAME_VARIABLES.appliesTo(each.language()))
+                    .flatMap(t -> RoleNames.variable(name, play, t)))
         .or(() -> name.equals("ansible_host") ? Optional.of(address()) : Optional.empty());
   }
 
   /** As in Ansible, a task sees the address that it connects to if nothing sets another. */
   private Value address() {
     dependence.addMore();
-    if (delegate.isPresent() && task.filter(Task::isAnsible).isPresent()) {
+    if (delegate.isPresent()
+        && task.filter(each -> AnsibleRule.DELEGATE_ADDRESS.appliesTo(each.language()))
+            .isPresent()) {
       usedTaskResults = true;
       hasDelegateAddress = true;
       return address(delegate.get());

@@ -2,7 +2,7 @@ package dev.plumb.function.python;
 
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Bytes;
-import dev.plumb.value.KeyType;
+import dev.plumb.value.MappingKeyType;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.math.BigDecimal;
@@ -39,7 +39,7 @@ public final class PyValues {
 
   /** Returns a key as Ansible reads it: plumb's keys are strings, but {@code 80:} is an integer. */
   public static Object key(Value.Entries entries, String name) {
-    return switch (KeyType.of(entries, name)) {
+    return switch (MappingKeyType.of(entries, name)) {
       case STRING -> name;
       case INTEGER -> Long.valueOf(name);
       case FLOAT -> Double.valueOf(name);
@@ -89,7 +89,7 @@ public final class PyValues {
             entries.put(name, part.apply(item));
           }
           if (PyNumbers.isNumber(key)) {
-            KeyType.of(toValue(key)).put(places, name, place);
+            MappingKeyType.of(toValue(key)).put(places, name, place);
           }
         });
     return new Value.Entries(entries, places, false, place);

@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.ArgReader;
 import dev.plumb.module.ChangesFiles;
+import dev.plumb.module.DecoratedModule;
 import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Effect;
 import dev.plumb.module.Findings;
@@ -29,7 +30,9 @@ import java.util.function.UnaryOperator;
 
 /** A module for files that also sets their SELinux context and attributes. */
 public final class LabelledModule<S extends Record & LabelledModule.Labelled, T>
-    implements TaskModule<S, LabelledModule.Found<T>>, ChangesFiles<S> {
+    implements TaskModule<S, LabelledModule.Found<T>>,
+        DecoratedModule<S, LabelledModule.Found<T>, T>,
+        ChangesFiles<S> {
 
   /** The arguments of such a module. */
   public interface Labelled {
@@ -101,6 +104,16 @@ public final class LabelledModule<S extends Record & LabelledModule.Labelled, T>
   public <M extends TaskModule<S, T> & ChangesFiles<S>> LabelledModule(M module) {
     this.module = module;
     this.files = module;
+  }
+
+  @Override
+  public TaskModule<S, T> inner() {
+    return module;
+  }
+
+  @Override
+  public T innerState(Found<T> found) {
+    return found.file();
   }
 
   @Override

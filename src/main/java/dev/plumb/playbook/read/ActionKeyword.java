@@ -1,6 +1,7 @@
 package dev.plumb.playbook.read;
 
 import dev.plumb.diagnostic.Place;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +36,7 @@ final class ActionKeyword {
     Fields fields = loading.fields(task, TaskReader.context(task));
     Value action = task.get(keyword).orElseThrow();
     Optional<String> module = module(action);
-    if (module.isEmpty() && fields.isAnsible()) {
+    if (module.isEmpty() && AnsibleRule.LATE_KEYWORDS.appliesTo(fields.language())) {
       // Reading the task reports a defect.
       return Optional.of(task);
     }

@@ -58,7 +58,11 @@ final class Fields {
 
   /** Returns whether they are Ansible content. */
   boolean isAnsible() {
-    return entries.place().language() == Language.JINJA2;
+    return language() == Language.JINJA2;
+  }
+
+  Language language() {
+    return entries.place().language();
   }
 
   Value.Entries entries() {

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Include;
 import dev.plumb.playbook.Loop;
@@ -126,7 +127,7 @@ final class ImportReader {
                 loading.including(
                     () -> readNow(kind, entries, key, around, handlers),
                     () -> TaskListReader.readAlone(entries, around, contexts.get(), folder)));
-    if (!read.errors().isEmpty() && !fields.isAnsible()) {
+    if (!read.errors().isEmpty() && !AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(fields.language())) {
       loading.problems().addAll(read.errors());
       return read.result();
     }
@@ -214,7 +215,8 @@ final class ImportReader {
       InheritedKeywords around) {
     Map<String, Value> inner = new LinkedHashMap<>(entries.map());
     inner.remove("when");
-    if (fields.isAnsible() && kind != DeferredInclude.Kind.VARS) {
+    if (AnsibleRule.INCLUDE_KEEPS_TAGS.appliesTo(fields.language())
+        && kind != DeferredInclude.Kind.VARS) {
       inner.remove("tags");
     }
     return deferred(
@@ -353,7 +355,13 @@ final class ImportReader {
       List<Diagnostic> errors =
           loading.attempt(() -> readEarly(include, kind, entries, key)).errors();
       errors.forEach(
-          error -> loading.problems().add(fields.isAnsible() ? error.asWarning() : error));
+          error ->
+              loading
+                  .problems()
+                  .add(
+                      AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(fields.language())
+                          ? error.asWarning()
+                          : error));
     }
     return tasks
         .read(entries, around)
@@ -419,7 +427,8 @@ final class ImportReader {
         kind.equals("vars")
             && around.role().isPresent()
             && Files.exists(inRole)
-            && (loading.layout().language(beside) == Language.JINJA2 || isTaskFile(beside));
+            && (AnsibleRule.ROLE_VARS_DIRECTORY_FIRST.appliesTo(loading.layout().language(beside))
+                || isTaskFile(beside));
     return Stream.of(
             roleFirst ? inRole : beside,
             beside,

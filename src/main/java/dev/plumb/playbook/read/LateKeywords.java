@@ -1,6 +1,6 @@
 package dev.plumb.playbook.read;
 
-import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Include;
 import dev.plumb.playbook.Task;
@@ -50,7 +50,7 @@ final class LateKeywords implements Include {
   }
 
   static boolean areIn(Value.Entries entry) {
-    return entry.place().language() == Language.JINJA2 && !late(entry).isEmpty();
+    return AnsibleRule.LATE_KEYWORDS.appliesTo(entry.place().language()) && !late(entry).isEmpty();
   }
 
   private static List<String> late(Value.Entries entry) {

@@ -1,5 +1,6 @@
 package dev.plumb.playbook.read;
 
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.EarlyRead;
 import dev.plumb.playbook.Play;
@@ -85,14 +86,14 @@ final class PlayReader {
         loading.combine(
             loading.tracking(states, () -> varsFiles(fields, context, known, late)),
             around.inherited().vars());
-    if (fields.isAnsible()) {
+    if (AnsibleRule.MORE_PLAY_KEYWORDS.appliesTo(fields.language())) {
       tasks.addAll(0, new ArgumentSpecs(loading).ofPlay(fields, file, inner));
     }
     tasks.addAll(0, lists.read(Value.list(late), "vars_files", inner, handlers));
     Value.Entries vars = loading.combine(fields.vars("vars"), stronger);
     List<Prompt> prompts = prompts(fields, stronger);
     boolean gatherFacts = fields.flag("gather_facts").orElse(true);
-    if (gatherFacts && fields.isAnsible()) {
+    if (gatherFacts && AnsibleRule.MORE_PLAY_KEYWORDS.appliesTo(fields.language())) {
       tasks.addAll(0, lists.read(localFacts(fields), FACT_PATH, inner, handlers));
     }
     Rollout rollout = rollout(fields);
@@ -157,7 +158,7 @@ final class PlayReader {
   }
 
   private static Set<String> keywords(Fields play) {
-    if (!play.isAnsible()) {
+    if (!AnsibleRule.MORE_PLAY_KEYWORDS.appliesTo(play.language())) {
       return PlaybookKeywords.PLAY;
     }
     Set<String> all = new TreeSet<>(PlaybookKeywords.PLAY);
@@ -279,7 +280,8 @@ final class PlayReader {
       loading.playVars(known);
 
       LoadContext.Tried<Value.Entries> read = loading.attempt(() -> varsFiles(entry, context));
-      if (fields.isAnsible() && !(late.isEmpty() && read.errors().isEmpty())) {
+      if (AnsibleRule.LATE_VARS_FILES.appliesTo(fields.language())
+          && !(late.isEmpty() && read.errors().isEmpty())) {
         late.add(includeOf(entry));
       } else {
         loading.problems().addAll(read.errors());

@@ -3,6 +3,7 @@ package dev.plumb.playbook.read;
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.playbook.PlaybookKeywords;
 import dev.plumb.playbook.Remedy;
 import dev.plumb.playbook.Role;
@@ -72,7 +73,7 @@ final class RoleReader {
    * @param usually the answer unless a setting of Ansible decides
    */
   boolean isShared(Place asked, boolean usually) {
-    return asked.language() == Language.JINJA2
+    return AnsibleRule.ROLE_VARIABLES_STAY_IN_ROLE.appliesTo(asked.language())
         ? loading.layout().sharesRoleVariables().orElse(usually)
         : usually;
   }
@@ -136,7 +137,7 @@ final class RoleReader {
       if (variables.shared()) {
         sharedDefaults = loading.combine(sharedDefaults, role.defaults());
         // Since Ansible 2.15, the variables next to a role's name stay in that role.
-        if (asked.language() != Language.JINJA2) {
+        if (!AnsibleRule.ROLE_VARIABLES_STAY_IN_ROLE.appliesTo(asked.language())) {
           sharedVars = loading.combine(sharedVars, variables.vars());
         }
         sharedVars = loading.combine(sharedVars, own);
@@ -411,7 +412,7 @@ final class RoleReader {
     if (allowsDuplicates(folder.get(), asked)) {
       return read(name, RoleEntryPoints.MAIN, variables, asked, around, handlers);
     }
-    boolean isAnsible = asked.language() == Language.JINJA2;
+    boolean isAnsible = AnsibleRule.ROLES_RUN_ONCE.appliesTo(asked.language());
     // A host may have skipped the earlier entry. Reading all dependencies again could take
     // exponential time.
     if (!isNew && (!isAnsible || (!openRoles.isEmpty() && entry.get("when").isEmpty()))) {

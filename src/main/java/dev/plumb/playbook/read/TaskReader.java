@@ -3,6 +3,7 @@ package dev.plumb.playbook.read;
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.KeyValueArgs;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Loop;
@@ -81,7 +82,7 @@ final class TaskReader {
 
   /** In Ansible content, a topic is no template, and can be prefixed with the handler's role. */
   private static List<String> topics(Fields fields, InheritedKeywords own) {
-    if (!fields.isAnsible()) {
+    if (!AnsibleRule.LISTENERS_BY_ROLE.appliesTo(fields.language())) {
       return fields.names("listen");
     }
     return fields.texts("listen").stream()
@@ -291,7 +292,9 @@ final class TaskReader {
 
   private Value args(Fields fields, String key, InheritedKeywords around) {
     Value given = fields.entries().get(key).orElseThrow();
-    if (fields.isAnsible() && given instanceof Value.Text line && takesCommandLine(key, line)) {
+    if (AnsibleRule.OPTIONS_IN_COMMAND_LINE.appliesTo(fields.language())
+        && given instanceof Value.Text line
+        && takesCommandLine(key, line)) {
       given = CommandLineOptions.split(line, loading.problems());
     }
     Optional<Value.Entries> beside = fields.mapping("args");

@@ -1,7 +1,7 @@
 package dev.plumb.playbook.read;
 
-import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.value.BoundedRegex;
 import dev.plumb.value.PythonPattern;
 import dev.plumb.value.Value;
@@ -40,7 +40,7 @@ final class VarsDirectory {
     boolean skipsOthers =
         args.getOrDefault("ignore_unknown_extensions", "").matches("(?i)true|yes|on|1");
     Value.Entries vars = Value.Entries.EMPTY;
-    boolean ansible = asked.language() == Language.JINJA2;
+    boolean ansible = AnsibleRule.VARS_DIRECTORY_ORDER.appliesTo(asked.language());
     List<Pattern> endings = ansible ? endings(ignored, loading, asked) : List.of();
     List<Path> read = new ArrayList<>();
     try {

@@ -6,7 +6,7 @@ import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.diagnostic.SourceText;
-import dev.plumb.value.KeyType;
+import dev.plumb.value.MappingKeyType;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -245,7 +245,7 @@ final class Composer {
     return new Value.Entries(all, places, false, place);
   }
 
-  private record Key(String name, KeyType type) {}
+  private record Key(String name, MappingKeyType type) {}
 
   /** Returns the next key, or null after reporting a problem. */
   private @Nullable Key key() {
@@ -264,7 +264,7 @@ final class Composer {
     }
     Value value = composeValue();
     if (value instanceof Value.Text || value instanceof Value.Num || value instanceof Value.Bool) {
-      return new Key(value.toString(), KeyType.of(value));
+      return new Key(value.toString(), MappingKeyType.of(value));
     }
     boolean jinja = event instanceof MappingStartEvent start && start.isFlow();
     problems.add(
@@ -290,10 +290,11 @@ final class Composer {
               && !written.isEmpty()
               && written.charAt(0) <= '9'
               && written.matches("0|-?[1-9]\\d{0,17}");
-      return new Key(written, integer ? KeyType.INTEGER : KeyType.STRING);
+      return new Key(written, integer ? MappingKeyType.INTEGER : MappingKeyType.STRING);
     }
     Value value = scalars.resolve(scalar, written, place(scalar));
-    return new Key(value instanceof Value.Num ? value.toString() : written, KeyType.of(value));
+    return new Key(
+        value instanceof Value.Num ? value.toString() : written, MappingKeyType.of(value));
   }
 
   private boolean isUnsafe(@Nullable String tag) {

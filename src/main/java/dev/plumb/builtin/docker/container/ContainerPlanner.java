@@ -7,7 +7,7 @@ import dev.plumb.builtin.docker.container.ContainerState.Present;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.remote.Step;
 import java.util.ArrayList;
@@ -306,7 +306,7 @@ final class ContainerPlanner {
                         : Change.of(field, now, value));
               }
             });
-    if (spec.language() == Language.JINJA2) {
+    if (AnsibleRule.CONTAINER_KEEPS_OTHER_ENTRIES.appliesTo(spec.language())) {
       followAnsible(found, differences);
     } else {
       differences.addAll(removed(found, declared::contains));

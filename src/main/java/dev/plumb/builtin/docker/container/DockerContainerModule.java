@@ -1,7 +1,7 @@
 package dev.plumb.builtin.docker.container;
 
 import dev.plumb.change.Plan;
-import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.host.text.JsonView;
@@ -90,7 +90,7 @@ public final class DockerContainerModule implements TaskModule<ContainerSpec, Co
     boolean hasEnded = !(after instanceof ContainerState.Present present && present.running());
     // Ansible content also starts containers whose command ends at once.
     boolean wasStarted =
-        spec.language() == Language.JINJA2
+        AnsibleRule.CONTAINER_MAY_END.appliesTo(spec.language())
             && spec.state() == ContainerSpec.State.STARTED
             && after instanceof ContainerState.Present;
     return hasEnded && (wasStarted || spec.options().autoRemove().orElse(false))

@@ -1,6 +1,7 @@
 package dev.plumb.builtin.docker.image;
 
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
@@ -81,7 +82,8 @@ record ImageBuild(
 
   /** Returns the context if it is on the host, which then builds the image by itself. */
   Optional<String> hostDirectory() {
-    return path.filter(_ -> language == Language.JINJA2).map(FileTree::name);
+    return path.filter(_ -> AnsibleRule.BUILD_CONTEXT_ON_HOST.appliesTo(language))
+        .map(FileTree::name);
   }
 
   /** Returns the options of {@code docker build} for the environment of the build. */

@@ -5,6 +5,7 @@ import dev.plumb.builtin.docker.EngineApi;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.files.FileErrors;
 import dev.plumb.host.text.JsonView;
@@ -166,7 +167,8 @@ public final class DockerLoginModule
     String file = spec.configPath().map(RemotePath::value).orElse("");
     Probe<State> stored =
         Probe.of(Command.shell(QUERY, file), answer -> parse(spec.registry(), answer));
-    return spec.language() == Language.JINJA2 && spec.state() == Presence.PRESENT
+    return AnsibleRule.CHECK_TRIES_REGISTRY_LOGIN.appliesTo(spec.language())
+            && spec.state() == Presence.PRESENT
         ? stored.and(rejection(spec, file), (state, rejected) -> rejected.orElse(state))
         : stored;
   }

@@ -6,7 +6,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.module.ClusterModule;
@@ -122,7 +122,7 @@ public final class DockerSwarmModule implements ClusterModule<SwarmSpec, SwarmSt
     ClusterPlan<SwarmState> membership = new SwarmPlanner(view).plan();
     // Ansible does not wait for nodes, and a single one has no quorum to protect.
     if (membership instanceof ClusterPlan.Waiting
-        && view.shared().language() == Language.JINJA2
+        && AnsibleRule.SWARM_DOES_NOT_WAIT.appliesTo(view.shared().language())
         && view.specs().size() == 1
         && view.shared().state() == SwarmSpec.State.PRESENT
         && view.guide().filter(host -> view.member(host).nodes().size() == 1).isPresent()) {
@@ -280,7 +280,7 @@ public final class DockerSwarmModule implements ClusterModule<SwarmSpec, SwarmSt
   public Map<String, Value> result(
       HostName host, SwarmSpec spec, SwarmState state, List<Change> changes) {
     Map<String, Value> result = new LinkedHashMap<>();
-    if (spec.language() == Language.JINJA2) {
+    if (AnsibleRule.SWARM_ACTIONS.appliesTo(spec.language())) {
       result.put("actions", Value.texts(List.of(actionInAnsible(spec, state, changes))));
       if (changes.isEmpty()) {
         result.put("diff", Value.object("before", Map.of(), "after", Map.of()));

@@ -4,6 +4,7 @@ import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.module.Arg;
@@ -137,7 +138,8 @@ public final class DockerVolumeModule
           Plan.CheckVerdict.CHANGES);
     }
     if (agrees(spec, found.get())
-        || (spec.recreate() == Recreation.NEVER && spec.language() == Language.JINJA2)) {
+        || (spec.recreate() == Recreation.NEVER
+            && AnsibleRule.VOLUME_MAY_DIFFER.appliesTo(spec.language()))) {
       return Plan.inSync();
     }
     return spec.recreate() == Recreation.NEVER

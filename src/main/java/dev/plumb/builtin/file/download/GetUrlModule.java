@@ -2,6 +2,9 @@ package dev.plumb.builtin.file.download;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.files.DigestAlgorithm;
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileEntry;
@@ -15,6 +18,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -31,7 +35,9 @@ import java.util.regex.Pattern;
 
 /** Keeps a file that the host downloads. */
 public final class GetUrlModule
-    implements TaskModule<GetUrlSpec, GetUrlModule.Found>, ChangesFiles<GetUrlSpec> {
+    implements TaskModule<GetUrlSpec, GetUrlModule.Found>,
+        ChangesFiles<GetUrlSpec>,
+        Warns<GetUrlSpec, GetUrlModule.Found> {
 
   /**
    * What is found: at the destination, and below it should that be a directory.
@@ -309,5 +315,21 @@ public final class GetUrlModule
       result.keySet().removeAll(Set.of("status_code", "msg"));
     }
     return result;
+  }
+
+  @Override
+  public List<Diagnostic> warnings(GetUrlSpec spec, Found found) {
+    return !AnsibleRule.DOWNLOAD_NAMED_BY_SERVER.appliesTo(spec.language())
+            && found
+                .server
+                .named()
+                .filter(named -> !named.name().equals(spec.url().fileName()))
+                .isPresent()
+        ? List.of(
+            Diagnostic.warning(
+                "File named by the server",
+                Place.NONE,
+                "The URL has a query and no file extension, so the file gets the server's name; plumb 0.1.0 took the name in the URL. Name the file in \"dest\"."))
+        : List.of();
   }
 }

@@ -1,6 +1,7 @@
 package dev.plumb.builtin.file.download;
 
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.files.Destination;
 import dev.plumb.host.files.DigestAlgorithm;
 import dev.plumb.host.files.FileLabels;
@@ -133,7 +134,7 @@ record GetUrlSpec(
    * for a URL such as {@code download?id=7}, whose name is the same for all files.
    */
   boolean takesNameFromServer() {
-    return language == Language.JINJA2
+    return AnsibleRule.DOWNLOAD_NAMED_BY_SERVER.appliesTo(language)
         || (url.text().contains("?") && !url.fileName().contains("."));
   }
 

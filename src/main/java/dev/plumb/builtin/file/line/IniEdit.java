@@ -1,6 +1,6 @@
 package dev.plumb.builtin.file.line;
 
-import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.Presence;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,9 @@ record IniEdit(IniFileModule.Spec spec) {
 
   private String edited(String text) {
     List<String> lines = new ArrayList<>(LineEdit.split(text));
-    if (lines.isEmpty() && spec.state() == Presence.PRESENT && spec.language() == Language.JINJA2) {
+    if (lines.isEmpty()
+        && spec.state() == Presence.PRESENT
+        && AnsibleRule.INI_BEGINS_WITH_EMPTY_LINE.appliesTo(spec.language())) {
       lines.add("\n");
     }
     int from = start(lines);
@@ -78,7 +80,9 @@ record IniEdit(IniFileModule.Spec spec) {
       }
     }
     if (spec.state() == Presence.ABSENT) {
-      if (!spec.exclusive() && spec.wanted().isEmpty() && spec.language() == Language.JINJA2) {
+      if (!spec.exclusive()
+          && spec.wanted().isEmpty()
+          && AnsibleRule.INI_KEEPS_OTHER_VALUES.appliesTo(spec.language())) {
         return;
       }
       if (!spec.exclusive() && !spec.wanted().isEmpty()) {
@@ -88,7 +92,8 @@ record IniEdit(IniFileModule.Spec spec) {
       remove(section, others);
       return;
     }
-    boolean replacesOther = spec.value().isPresent() && spec.language() != Language.JINJA2;
+    boolean replacesOther =
+        spec.value().isPresent() && !AnsibleRule.INI_KEEPS_OTHER_VALUES.appliesTo(spec.language());
     if (!spec.exclusive() && !spec.wanted().isEmpty() && !replacesOther) {
       // Lines with other values stay; those with a desired value get the desired spaces.
       others.removeIf(i -> !assigns(line(section, i), spec.option().orElseThrow(), spec.wanted()));

@@ -1,6 +1,7 @@
 package dev.plumb.builtin.file.line;
 
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.files.EditedFile;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
@@ -175,6 +176,8 @@ public final class ReplaceModule implements TextFileModule<ReplaceModule.Spec> {
 
   /** In Ansible, ^ and $ of a border match only at the ends of the file, and a dot matches all. */
   private static Matcher border(Spec spec, LinePattern border, String text) {
-    return spec.language() == Language.JINJA2 ? border.acrossLines(text) : border.inText(text);
+    return AnsibleRule.REPLACE_ANCHORS_AT_FILE_ENDS.appliesTo(spec.language())
+        ? border.acrossLines(text)
+        : border.inText(text);
   }
 }

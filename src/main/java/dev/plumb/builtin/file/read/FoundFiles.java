@@ -2,6 +2,7 @@ package dev.plumb.builtin.file.read;
 
 import dev.plumb.builtin.file.read.FindSpec.FileType;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.files.DigestAlgorithm;
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileErrors;
@@ -147,7 +148,8 @@ record FoundFiles(
 
   /** What is missing is skipped; in Ansible content, also what is closed to the user. */
   private static boolean isComplete(FindSpec spec, Exec.Exited answer) {
-    if (spec.language() != Language.JINJA2 && answer.err().contains(": " + DENIED)) {
+    if (!AnsibleRule.FIND_SKIPS_UNREADABLE.appliesTo(spec.language())
+        && answer.err().contains(": " + DENIED)) {
       return false;
     }
     return answer.err().lines().allMatch(line -> line.matches("(find|grep|\\w+sum): .*"))
@@ -233,7 +235,7 @@ record FoundFiles(
     }
 
     private Value time(int field, Language language) {
-      return language == Language.JINJA2
+      return AnsibleRule.FRACTIONAL_TIMES.appliesTo(language)
           ? FileAttributes.exactTime(fields.get(field))
           : Value.number(seconds(field));
     }

@@ -9,14 +9,14 @@ import java.util.Map;
  * <p>{@link Value.Entries} is published and cannot get another component, so the type is an entry
  * of its {@code keyPlaces}, which every copy of the mapping takes along.
  */
-public enum KeyType {
+public enum MappingKeyType {
   STRING,
   INTEGER,
   FLOAT,
   BOOLEAN;
 
   /** Returns the type of a scalar that is used as a key. */
-  public static KeyType of(Value key) {
+  public static MappingKeyType of(Value key) {
     return switch (key) {
       case Value.Num number ->
           number.exact() instanceof Long ? INTEGER : number.number().scale() == 0 ? STRING : FLOAT;
@@ -26,9 +26,9 @@ public enum KeyType {
   }
 
   /** Returns the recorded type of a key. */
-  public static KeyType of(Value.Entries entries, String key) {
+  public static MappingKeyType of(Value.Entries entries, String key) {
     Place place = entries.keyPlaces().get(key);
-    for (KeyType type : values()) {
+    for (MappingKeyType type : values()) {
       // A key that overrides this one in a merge has another place.
       if (type != STRING
           && place != null
