@@ -164,7 +164,7 @@ class TestCommandTest {
     int status =
         test(
             """
-            - {name: litter, shell: touch DIR/done DIR/litter, args: {creates: DIR/done}}
+            - {name: litter, shell: cd DIR && touch done litter, args: {creates: DIR/done}}
             - {name: tidy, file: {path: DIR/litter, state: absent}}
             """);
 

@@ -107,6 +107,11 @@ public final class LocalFiles {
     return path;
   }
 
+  /** As {@link #requireKnown}, for a destination: other files below it do not matter. */
+  public Path requireUnwritten(Path path) {
+    return pending.contains(path.toAbsolutePath().normalize()) ? requireKnown(path) : path;
+  }
+
   private <T> T read(Map<Path, T> cache, Path path, Function<Path, T> reader) {
     return cache.computeIfAbsent(
         path,

@@ -3,6 +3,7 @@ package dev.plumb.engine.prepare;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.function.Combinations;
 import dev.plumb.playbook.Loop;
+import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -79,6 +80,7 @@ final class Loops {
   /** As in Ansible, a template may yield a single item, or a mapping for its keys. */
   private static List<Value> terms(Loop loop, Value value) {
     if (value instanceof Value.Entries entries) {
+      requireComplete(entries);
       return Value.texts(List.copyOf(entries.map().keySet())).list();
     }
     // A plain text is more likely the name of a variable.
@@ -103,6 +105,7 @@ final class Loops {
     if (!(over instanceof Value.Entries entries)) {
       throw invalid(loop, "must be a mapping, but was " + over.kind());
     }
+    requireComplete(entries);
     List<Value> all = new ArrayList<>();
     entries
         .map()
@@ -166,6 +169,9 @@ final class Loops {
             : list(loop, given.getFirst())) {
       Value at = each;
       for (String key : path.split("\\.")) {
+        if (at instanceof Value.Entries result && result.get(key).isEmpty()) {
+          requireComplete(result);
+        }
         at =
             at instanceof Value.Entries entries && entries.get(key).isPresent()
                 ? entries.get(key).get()
@@ -185,5 +191,11 @@ final class Loops {
   static BadInputException invalid(Loop loop, String what) {
     return new BadInputException(
         "Invalid loop", loop.over().place(), "\"" + loop.form().keyword() + "\" " + what + ".");
+  }
+
+  private static void requireComplete(Value.Entries entries) {
+    if (entries.open()) {
+      throw new UnknownValueException("the loop depends on an earlier task");
+    }
   }
 }

@@ -116,8 +116,8 @@ record RenderedArgs(
     String path = local(written);
     Path playbook = Path.of(instance.play().place().source().name());
     return new LocalDestination(
-        Path.of(SearchPath.parentFolder(playbook))
-            .resolve(path)
+        files
+            .requireUnwritten(Path.of(SearchPath.parentFolder(playbook)).resolve(path))
             .toAbsolutePath()
             .normalize()
             .toString(),

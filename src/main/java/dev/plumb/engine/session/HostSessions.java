@@ -129,11 +129,19 @@ public final class HostSessions {
         .orElseGet(() -> new FactsAccess(session(host, play), RunAs.LOGIN));
   }
 
+  /** Returns what earlier tasks of a check would change for tasks delegated to localhost. */
+  public PendingChanges pendingOnControlMachine() {
+    return pendingOn(new HostName("localhost"), Target.Kind.LOCAL, "");
+  }
+
+  private PendingChanges pendingOn(HostName host, Target.Kind kind, String machine) {
+    return pendingByMachine.computeIfAbsent(
+        List.of(host, kind, machine), _ -> new PendingChanges());
+  }
+
   private HostSession to(Target target) {
     String machine = target.kind() == Target.Kind.LOCAL ? "" : target.address();
-    PendingChanges pending =
-        pendingByMachine.computeIfAbsent(
-            List.of(target.host(), target.kind(), machine), _ -> new PendingChanges());
+    PendingChanges pending = pendingOn(target.host(), target.kind(), machine);
     return byTarget.computeIfAbsent(
         target, _ -> create(target.host(), connector.to(target), Optional.of(target), pending));
   }

@@ -82,6 +82,9 @@ record DeferredCall(HostTask task, int index, PreparedTask.Item.Deferred item) {
                     task.context().sessions().session(new HostName(name), task.instance().play()))
             .orElse(task.host().session());
     session.pendingChanges().addUnplanned(task.instance(), texts);
+    if (written.has(ModuleTrait.READS_LOCAL_FILES)) {
+      task.context().sessions().pendingOnControlMachine().addUnplanned(task.instance(), texts);
+    }
     if (session.isLocal() || written.has(ModuleTrait.READS_LOCAL_FILES)) {
       texts.stream()
           .filter(text -> text.startsWith("/") && text.indexOf(0) < 0)

@@ -92,6 +92,10 @@ final class ModuleCheck<S extends Record, T> {
     for (Step step : call.steps(impact.changes())) {
       if (step instanceof Step.Save save) {
         inputs.addPendingFile(save.file());
+        task.context()
+            .sessions()
+            .pendingOnControlMachine()
+            .addUnplanned(call.instance(), List.of(save.file()));
       }
     }
   }

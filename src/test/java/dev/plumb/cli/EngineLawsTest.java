@@ -1,0 +1,285 @@
+package dev.plumb.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Examples of the engine's laws that need no lab. {@code system-tests/laws} generates more. */
+class EngineLawsTest {
+  private final Project project;
+
+  EngineLawsTest(@TempDir Path folder) {
+    project = new Project(folder);
+  }
+
+  private void write(String name, String text) {
+    project.write(name, text.replace("DIR", project.path("")));
+  }
+
+  private void run(int status, String command, String play) {
+    write("site.yml", "- hosts: all\n  gather_facts: false\n" + play.indent(2));
+    String options = " -c local" + (command.contains(" -i ") ? " " : " -i a, ");
+    int ended = project.plumb((command + options + project.path("site.yml")).split(" +"));
+    assertThat(ended).as(project.output()).isEqualTo(status);
+  }
+
+  private void assertLog(String... lines) {
+    assertThat(project.file("log")).hasContent(String.join("\n", lines));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"apply, true, reloaded", "apply --ansible, true, reloaded", "apply, false, rescued"})
+  void runsTheRescueOfAHandlerOnlyAfterAFailure(String command, String program, String logged) {
+    write(
+        "reload.yml",
+        """
+        - block: [{command: /bin/%s}, {shell: echo reloaded >>DIR/log}]
+          rescue: [{shell: echo rescued >>DIR/log}]
+        """
+            .formatted(program));
+    run(
+        0,
+        command,
+        """
+        tasks: [{command: /bin/true, notify: reload}]
+        handlers: [{name: reload, include_tasks: reload.yml}]
+        """);
+    assertLog(logged);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"apply", "apply --ansible"})
+  void runsOnceOnTheFirstHostThatTakesTheInclude(String command) {
+    write("roles/db/tasks/main.yml", "- {shell: echo once >>DIR/log, run_once: true}");
+    run(
+        0,
+        command + " -i a,b,c",
+        "tasks: [{include_role: {name: db}, when: inventory_hostname != 'a'}]");
+    assertLog("once");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"vars_files: [v.yml]\ntasks:", "tasks:\n- include_vars: v.yml"})
+  void readsVariablesThatAnEarlierTaskReplaces(String reader) {
+    write("v.yml", "release: old");
+    write("log", "old");
+    String play =
+        "pre_tasks: [{copy: {dest: DIR/v.yml, content: 'release: new'}}]\n"
+            + reader
+            + "\n- copy: {dest: DIR/log, content: '${release}'}";
+    run(2, "check", play);
+    assertThat(project.output()).contains("ok=0");
+    run(0, "apply", play);
+    assertLog("new");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[]", "- shell: echo old >>DIR/log"})
+  void readsTasksThatAnEarlierTaskReplaces(String before) {
+    write("part.yml", before);
+    run(
+        0,
+        "apply",
+        """
+        tasks:
+        - copy: {dest: DIR/part.yml, content: "- shell: echo new >>DIR/log"}
+        - include_tasks: part.yml
+        """);
+    assertLog("new");
+  }
+
+  @Test
+  void runsAQueryOfAnsibleContentOnceInItsTurn() {
+    run(
+        3,
+        "apply --ansible",
+        """
+        tasks:
+        - copy: {dest: DIR/conf, content: x}
+        - {shell: echo first >>DIR/log, changed_when: false, check_mode: false}
+        - {stat: {path: DIR/allowed}, register: allowed}
+        - assert: {that: allowed.stat.exists}
+        - {shell: echo guarded >>DIR/log, changed_when: false, check_mode: false}
+        """);
+    assertLog("first");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"check, 1", "check --no-lookahead, 3"})
+  void probesEachTaskInItsTurnOnRequest(String command, int roundTrips) {
+    run(
+        0,
+        command + " --format jsonl",
+        "tasks: [{stat: {path: /a}}, {stat: {path: /b}}, {stat: {path: /c}}]");
+    assertThat(project.output()).contains("\"round_trips\":" + roundTrips);
+  }
+
+  @Test
+  void matchesTheBordersOfReplaceAtTheEndsOfTheFileInAnsibleContent() {
+    write("log", "top\npart\none\ntwo\n");
+    run(
+        0,
+        "apply --ansible",
+        """
+        tasks:
+        - replace: {path: DIR/log, after: part, before: $, regexp: one, replace: ONE}
+        - replace: {path: DIR/log, after: ^part, regexp: two, replace: TWO}
+        """);
+    assertLog("top", "part", "ONE", "two");
+  }
+
+  @Test
+  void runsADependencyOfTwoConditionalRolesOnce() {
+    write("roles/base/tasks/main.yml", "- shell: echo base >>DIR/log");
+    write("roles/web/meta/main.yml", "dependencies: [base]");
+    write("roles/db/meta/main.yml", "dependencies: [base]");
+    run(0, "apply", "roles: [{role: web, when: 1 == 1}, {role: db, when: 2 == 2}]");
+    assertLog("base");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{name: r}", "{name: other}", "{name: other}, loop: [1]"})
+  void letsARoleIncludeItself(String include) {
+    write("roles/other/tasks/main.yml", "- include_role: {name: r}");
+    write(
+        "roles/r/tasks/main.yml",
+        """
+        - set_fact: {n: "{{ n | default(0) | int + 1 }}"}
+        - {include_role: %s, when: n | int < 3}
+        """
+            .formatted(include));
+    run(0, "apply --ansible", "tasks: [{include_role: {name: r}}, {assert: {that: n | int == 3}}]");
+  }
+
+  @Test
+  void knowsNoMoreOfAHandlerThanOfItsCause() {
+    run(
+        2,
+        "check --ansible",
+        """
+        tasks: [{command: sleep 0, notify: first}]
+        handlers:
+        - {name: first, debug: {}, changed_when: true, notify: second}
+        - {name: second, copy: {dest: DIR/log, content: x}}
+        """);
+    assertThat(project.output()).contains("changed=0 unknown=3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "with_subelements: ['{{ r.results }}', stdout_lines]",
+        "when: r is failed",
+        "when: r is not skipped",
+        "when: r.results.0.msg == ''",
+        "loop: \"{{ r.results | selectattr('failed') }}\""
+      })
+  void knowsNoKeyOfAQueryThatDidNotRun(String use) {
+    run(
+        2,
+        "check --ansible",
+        """
+        tasks:
+        - {command: sleep 0, loop: [1], register: r, changed_when: false, ignore_errors: true}
+        - {copy: {dest: DIR/log, content: x}, %s}
+        """
+            .formatted(use));
+    assertThat(project.output()).contains("changed=0 unknown=1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"'app : ask'", "ask", "app", "app/tasks/main.yml:1"})
+  void namesTheSettingThatSettlesAnUnknownRescue(String entry) {
+    write(
+        "roles/app/tasks/main.yml",
+        """
+        - block: [{name: ask, command: sleep 0, changed_when: false}]
+          rescue: [{copy: {dest: DIR/log, content: x}}]
+        """);
+    run(2, "check --ansible", "roles: [app]");
+    assertThat(project.output()).contains("read_only_tasks:", "- 'app : ask'");
+    run(0, "check --ansible --run-queries", "roles: [app]");
+    write("plumb.yml", "read_only_tasks:\n- " + entry);
+    run(0, "check --ansible", "roles: [app]");
+  }
+
+  @Test
+  void runsNoOtherCommandOfADeclaredRole() {
+    write(
+        "roles/app/tasks/main.yml",
+        """
+        - {command: touch DIR/log, args: {creates: DIR/log}, changed_when: false}
+        - command: touch DIR/log
+        """);
+    run(2, "check --ansible --run-queries --read-only-task app", "roles: [app]");
+    assertThat(project.file("log")).doesNotExist();
+  }
+
+  @Test
+  void keepsACertainFailureAfterAPendingChange() {
+    run(
+        3,
+        "check",
+        """
+        tasks:
+        - copy: {dest: DIR/log, content: x}
+        - set_fact: {size: large}
+        - debug: {msg: "${human_to_bytes(size)}"}
+        """);
+    assertThat(project.output()).contains("is not a size");
+  }
+
+  @Test
+  void treatsAllItemsForAMissingDirectoryAlike() {
+    run(
+        2,
+        "check",
+        """
+        tasks:
+        - command: sleep 0
+        - {copy: {dest: "DIR/new/${item}", content: x}, loop: [one, two]}
+        """);
+    assertThat(project.output()).contains("changed=0 unknown=2");
+  }
+
+  @Test
+  void masksASecretBeforeItCutsALabelOrAnOutput() {
+    run(
+        3,
+        "apply -v",
+        """
+        vars: {db_password: Hx93kQpLm27VzT4wB8nC}
+        tasks:
+        - {debug: {msg: x}, loop: ["%s${db_password}"]}
+        - debug: {}
+        - shell: printf ${db_password}%%03990d 0; false
+        """
+            .formatted(".".repeat(70)));
+    assertThat(project.output()).doesNotContain("Hx93kQ", "4wB8nC");
+  }
+
+  @Test
+  void followsASubmoduleThatHasMovedWithItsRepository() {
+    run(
+        0,
+        "apply --ansible",
+        """
+        environment: {GIT_ALLOW_PROTOCOL: file}
+        tasks:
+        - shell: |
+            set -e; cd DIR; g="git -c user.name=t -c user.email=t@example.org"
+            git init -qb master old/sub; git init -qb master old/main
+            $g -C old/sub commit --allow-empty -qm one
+            $g -C old/main submodule -q add ../sub sub; $g -C old/main commit -qm one
+            git clone -q --recursive DIR/old/main co
+            touch old/sub/two; $g -C old/sub add .; $g -C old/sub commit -qm two; mv old new
+        - git: {repo: DIR/new/main, dest: DIR/co, version: master, force: true, track_submodules: true}
+        """);
+    assertThat(project.file("co/sub/two")).exists();
+  }
+}
