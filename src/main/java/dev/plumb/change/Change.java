@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * One property that moves from one value to another, and the steps that move it.
@@ -20,6 +21,9 @@ public record Change(
 
   /** The current value of a change that a check can only preview. */
   public static final String UNKNOWN = "unknown";
+
+  /** The properties under which changes of a file's permissions are reported. */
+  public static final Set<String> PERMISSIONS = Set.of("mode", "owner", "group");
 
   public Change {
     Objects.requireNonNull(property, "property");

@@ -50,6 +50,30 @@ public enum LintRule {
         : ProblemKind.among(List.of(values()), LintRule::summary, problem);
   }
 
+  /**
+   * Returns whether {@code --strict} fails for this rule. A new rule must not fail a job that
+   * passed.
+   */
+  public boolean isStrict() {
+    return switch (this) {
+      case COMMAND_INSTEAD_OF_MODULE,
+          CRLF_TEMPLATE,
+          DECIMAL_MODE,
+          JINJA,
+          LITERAL_SECRET,
+          MISSING_MODE,
+          NO_CHANGED_WHEN,
+          PACKAGE_LATEST,
+          RISKY_SHELL_PIPE,
+          SHADOWED_VARIABLE,
+          TYPOGRAPHIC_QUOTES,
+          UNSTABLE_TEMPLATE,
+          UNUSED ->
+          true;
+      default -> false;
+    };
+  }
+
   /** Returns the rule with a name. */
   public static Optional<LintRule> named(String id) {
     return Arrays.stream(values()).filter(rule -> rule.id().equals(id)).findFirst();

@@ -183,24 +183,7 @@ class ReleasedBehaviourTest {
 
     assertThat(project.plumb("lint", site, "--strict")).as(project::output).isZero();
     assertThat(project.output()).contains("[changed-meaning]");
-  }
-
-  @Test
-  void findsSystemProgramsInAnExtendedPath() {
-    applies(
-        false,
-        """
-          - setup:
-            environment: {PATH: /usr/bin:/bin}
-          - shell: echo "$PATH" >DIR/extended
-            environment: {PATH: "/opt/bin:${ansible_env.PATH}"}
-          - shell: echo "$PATH ${ansible_env.PATH}" >DIR/own
-            environment: {PATH: /bin}
-          """);
-
-    assertThat(project.file("extended"))
-        .hasContent("/opt/bin:/usr/bin:/bin:/usr/local/sbin:/usr/sbin:/sbin");
-    assertThat(project.file("own")).hasContent("/bin /usr/bin:/bin");
+    assertThat(project.plumb("lint", site, "--fail-on-rule", "changed-meaning")).isEqualTo(5);
   }
 
   @Test

@@ -76,4 +76,15 @@ class ReleasedSurfaceTest {
         .contains("plain-value", "db://me:plain@db/", "pin_password")
         .doesNotContain("encrypted-value", "x1z");
   }
+
+  @Test
+  void warnsOfAPrintedLoginPassword() {
+    Project project = new Project(folder);
+    String hosts = project.write("hosts.ini", "web ansible_become_password=plain-value\ndb\n");
+
+    assertThat(project.plumb("inventory", "host", "web", "-i", hosts)).isZero();
+    assertThat(project.output()).contains("plain-value", "Warning: Password printed");
+    assertThat(project.plumb("inventory", "host", "db", "-i", hosts)).isZero();
+    assertThat(project.output()).doesNotContain("Warning");
+  }
 }

@@ -5,6 +5,7 @@ import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.ProjectOptions;
 import dev.plumb.cli.option.VaultDecryption;
 import dev.plumb.cli.run.Inventories;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.inventory.InventoryListing;
 import dev.plumb.json.JsonWriter;
@@ -16,12 +17,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /** {@code plumb inventory}: prints hosts, groups and variables. */
 public final class InventoryCommand implements Subcommand<InventoryCommand.Options> {
+
+  /** In JSON; neither masked nor a template. */
+  private static final Pattern PLAIN_PASSWORD =
+      Pattern.compile("\"ansible_(\\w+_)?pass(word)?\" : \"(?!\\**\"|[${]\\{)");
 
   /**
    * The options of the command.
@@ -100,6 +106,14 @@ public final class InventoryCommand implements Subcommand<InventoryCommand.Optio
   /** Programs read this output, so only values that were encrypted are masked. */
   private static void print(Value value, ProcessEnvironment environment) {
     String text = environment.redaction().applyKnown(JsonWriter.indented(value));
+    if (PLAIN_PASSWORD.matcher(text).find()) {
+      environment.printProblems(
+          List.of(
+              Diagnostic.warning(
+                  "Password printed",
+                  Place.NONE,
+                  "The inventory has a password for logins in plain text, and this output contains it. Encrypt it with \"plumb vault encrypt-string\".")));
+    }
     environment.redaction().turnOff();
     environment.out().println(text);
   }

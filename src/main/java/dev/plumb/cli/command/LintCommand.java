@@ -45,7 +45,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -66,6 +65,7 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
       String format,
       SkippedRules skipped,
       boolean strict,
+      List<LintRule> failing,
       boolean listTasks) {}
 
   @Override
@@ -90,6 +90,7 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
     Flags.values(
         spec, "RULE", "Do not report findings of this rule (docs/lint.md).", "--skip-rule");
     Flags.flag(spec, "Exit with status 5 on warnings too.", "--strict");
+    Flags.values(spec, "RULE", "Exit with status 5 on warnings of this rule.", "--fail-on-rule");
     Flags.flag(spec, "List the tasks as well.", "--list-tasks");
   }
 
@@ -114,6 +115,7 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
         format,
         new SkippedRules(Set.copyOf(Flags.all(given, "--skip-rule"))),
         Flags.has(given, "--strict"),
+        Flags.all(given, "--fail-on-rule").stream().map(LintCommand::rule).toList(),
         Flags.has(given, "--list-tasks"));
   }
 
@@ -182,14 +184,8 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
           .print(annotations(sorted, options.format()));
     }
     boolean failed =
-        sorted.stream()
-            .anyMatch(d -> d.severity() == Severity.ERROR || (options.strict() && !isAdvice(d)));
+        sorted.stream().anyMatch(d -> d.severity() == Severity.ERROR || failsFor(d, options));
     return (failed ? ExitStatus.BAD_INPUT : ExitStatus.DONE).number();
-  }
-
-  /** A changed meaning is no mistake in a playbook that was written for today's meaning. */
-  private static boolean isAdvice(Diagnostic finding) {
-    return LintRule.of(finding).equals(Optional.of(LintRule.CHANGED_MEANING));
   }
 
   private static <T> T collectProblems(Supplier<T> work, T otherwise, Set<Diagnostic> found) {
@@ -285,5 +281,16 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
 
   private static String severity(Diagnostic problem) {
     return problem.severity() == Severity.ERROR ? "error" : "warning";
+  }
+
+  private static boolean failsFor(Diagnostic warning, Options options) {
+    return LintRule.of(warning)
+        .map(rule -> options.failing().contains(rule) || (options.strict() && rule.isStrict()))
+        .orElse(options.strict());
+  }
+
+  private static LintRule rule(String id) {
+    return LintRule.named(id)
+        .orElseThrow(() -> new BadInputException("Unknown rule", LintRule.unknown(id)));
   }
 }

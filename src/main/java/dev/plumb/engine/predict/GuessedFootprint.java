@@ -35,7 +35,6 @@ import java.util.TreeMap;
 @SuppressWarnings("deprecation") // The traits that footprints replace.
 final class GuessedFootprint {
 
-  private static final Set<String> PERMISSIONS = Set.of("mode", "owner", "group");
   private static final String ABSENT = "absent";
 
   /** Common arguments that declare no state. */
@@ -119,7 +118,9 @@ final class GuessedFootprint {
         .filter(path -> !changed.contains(path))
         .forEach(path -> uses.add(PathUse.of(reading, path)));
     Set<PathUse.Permission> permissions =
-        reports || hasArgument(PERMISSIONS) ? EnumSet.allOf(PathUse.Permission.class) : Set.of();
+        reports || hasArgument(Change.PERMISSIONS)
+            ? EnumSet.allOf(PathUse.Permission.class)
+            : Set.of();
     uses.replaceAll(use -> use.withTree(tree).withPermissions(permissions));
     return new Footprint(uses, readOnly ? List.of() : resources(), reach());
   }
@@ -171,7 +172,7 @@ final class GuessedFootprint {
         || (comesOrGoes && (wholeFiles || change.property().equals("content")))) {
       return Aspect.EXISTENCE;
     }
-    if (PERMISSIONS.contains(change.property())) {
+    if (Change.PERMISSIONS.contains(change.property())) {
       return Aspect.PERMISSIONS;
     }
     return wholeFiles ? Aspect.CONTENT : Aspect.PART_OF_CONTENT;
