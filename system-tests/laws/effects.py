@@ -8,6 +8,8 @@ class Effects(Flow):
     """Tasks draw from few files and users, and a project from few subjects, so that they meet."""
 
     FAILING = 0.05
+    PLAYS = (1,) * 7 + (2,)
+    SIZE = 22
 
     def __init__(self, seed: int) -> None:
         super().__init__(seed)

@@ -1,6 +1,5 @@
 """Generates projects that nest control flow around tasks that only print, set variables and fail."""
 
-import itertools
 import random
 from typing import Any
 
@@ -13,9 +12,12 @@ class Flow:
     """Each value names the place that sets it. What differs from Ansible on purpose is left out where a comment says so."""
 
     FAILING = 0.13
+    PLAYS: tuple[int, ...] = (1, 1, 2)
+    # No more is nested once a project has so many names.
+    SIZE = 50
 
     def __init__(self, seed: int) -> None:
-        self.seed, self.chance, self.numbers = seed, random.Random(seed), itertools.count()
+        self.seed, self.chance, self.names = seed, random.Random(seed), 0
         self.jinja = seed % 2 == 0
         self.files: dict[str, Any] = {}
         self.around: list[str] = []
@@ -25,7 +27,7 @@ class Flow:
         self.around = ["dependency"]
         self.files["roles/base/tasks/main.yml"] = [self.show()]
         self.around = []
-        self.files["site.yml"] = [self.play() for _ in range(self.pick(1, 1, 2))]
+        self.files["site.yml"] = [self.play() for _ in range(self.pick(*self.PLAYS))]
         return Project(self.seed, self.jinja, self.files, self.pick([], [], [], [], [], ["--skip-tags", "red"], ["--tags", "red,untagged"]))
 
     def pick(self, *values: Any) -> Any:
@@ -40,7 +42,8 @@ class Flow:
         return {name: value() if callable(value) else value for name, value in chosen.items()}
 
     def name(self, prefix: str = "t") -> str:
-        return f"{prefix}{next(self.numbers)}"
+        self.names += 1
+        return f"{prefix}{self.names - 1}"
 
     def variables(self, place: str) -> Task:
         return {name: self.name(place) for name in NAMES if self.happens(0.25)}
@@ -101,9 +104,10 @@ class Flow:
         task: Task = {kind: {"name": self.role(kind)} if kind.endswith("role") else self.file(self.inside(kind))}
         if kind.startswith("include") and self.happens(0.3):
             task |= {"loop": ["p", "q"], "loop_control": {"loop_var": f"outer{len(self.around)}"}}
-        # In plumb's language, an include passes its tags on. A handler runs for each use of its role with other variables.
+        # In plumb's language, an include passes its tags on, and the play sees the variables of an import_role.
+        # A handler runs for each use of its role with other variables.
         has_handlers = "loop" in task and kind == "include_role" and f"roles/{task[kind]['name']}/handlers/main.yml" in self.files
-        return task | self.some(when=(0.4, self.condition), vars=(0 if has_handlers else 0.5, self.variables(kind)), tags=(0.15 * (self.jinja or kind.startswith("import")), "red", "blue"))
+        return task | self.some(when=(0.4, self.condition), vars=(0 if has_handlers or (kind == "import_role" and not self.jinja) else 0.5, self.variables(kind)), tags=(0.15 * (self.jinja or kind.startswith("import")), "red", "blue"))
 
     def file(self, tasks: list[Task]) -> str:
         name = self.name("part") + ".yml"
@@ -111,7 +115,7 @@ class Flow:
         return name
 
     def entries(self) -> list[Task]:
-        if len(self.around) < 3 and self.happens(0.5 - 0.13 * len(self.around)):
+        if self.names < self.SIZE and len(self.around) < 3 and self.happens(0.5 - 0.13 * len(self.around)):
             return [self.block() if self.happens(0.45) else self.include()]
         if self.happens(0.08):
             return [self.pick(*[{"meta": "flush_handlers"}] * 5, {"meta": "end_host", "when": self.condition()}, {"meta": self.pick("end_play", "end_batch")})]

@@ -21,6 +21,7 @@ import dev.plumb.template.function.TimeFunctions;
 import dev.plumb.template.function.ValueFunctions;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
+import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import freemarker.template.TemplateMethodModelEx;
 import freemarker.template.TemplateModel;
@@ -104,6 +105,10 @@ public final class Functions {
         }
         args.add(ResultConverter.value((TemplateModel) argument, here, rendering));
       }
+      if (args.stream().anyMatch(Call::hasUnknownResult)) {
+        throw new UnknownValueException(
+            "an argument of " + function.name() + " depends on an earlier task");
+      }
       if (args.size() < function.min() || args.size() > function.max()) {
         throw wrong(
             "It requires %s, but was called with %d. Usage:\n    %s"
@@ -124,6 +129,15 @@ public final class Functions {
       } catch (IllegalArgumentException | ArithmeticException e) {
         throw wrong(String.valueOf(e.getMessage()));
       }
+    }
+
+    /** A function would take the keys that a task has not registered yet for missing. */
+    private static boolean hasUnknownResult(Value value) {
+      return value instanceof Value.Items items
+          ? items.list().stream().anyMatch(Call::hasUnknownResult)
+          : value instanceof Value.Entries result
+              && result.open()
+              && !Value.bool(true).equals(result.map().get("changed"));
     }
 
     /** Rejects an argument without a value, which would otherwise become the text "null". */

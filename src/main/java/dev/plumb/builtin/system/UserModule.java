@@ -64,7 +64,7 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
         ResourceUse.of(Resource.of(Resource.USER, spec.name()), present)
             .with("uid", spec.uid())
             .with("group", spec.group())
-            .with("groups", spec.groups().filter(_ -> !spec.append()))
+            .with("groups", spec.groups())
             .with("shell", spec.shell())
             .with("home", spec.home())
             .with("comment", spec.comment())

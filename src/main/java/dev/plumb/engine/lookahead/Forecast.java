@@ -6,7 +6,11 @@ import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.module.SharesState;
 import dev.plumb.module.TaskModule;
+import dev.plumb.value.RemotePath;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What calls will find after the changes of a {@link ChangeGroup}. */
@@ -40,6 +44,9 @@ sealed interface Forecast {
 
     private final PendingChanges pending = new PendingChanges();
 
+    /** Their tasks would not find their content after a later edit. */
+    private final Set<RemotePath> writtenWhole = new HashSet<>();
+
     @Override
     public <S extends Record, T> boolean covers(ModuleCall<S, T> call, TaskModule<S, T> module) {
       return Impact.canBeGrouped(call, module);
@@ -55,9 +62,11 @@ sealed interface Forecast {
     public <S extends Record, T> boolean add(
         ModuleCall<S, T> call, TaskModule<S, T> module, T state, Plan<T> plan, boolean isForecast) {
       Impact impact = Impact.of(call, module, state, plan);
-      if (pending.mayAffect(impact, isForecast)) {
+      if (pending.mayAffect(impact, isForecast)
+          || !Collections.disjoint(writtenWhole, impact.paths())) {
         return false;
       }
+      impact.paths().stream().filter(impact::writesWhole).forEach(writtenWhole::add);
       pending.add(impact, isForecast);
       // Its task probes after the whole group: no later change may affect what it finds.
       pending.addRead(impact);

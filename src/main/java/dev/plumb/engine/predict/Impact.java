@@ -213,7 +213,7 @@ public final class Impact {
   }
 
   /** Returns whether the new text of a file does not depend on the old one. */
-  boolean writesWhole(RemotePath file) {
+  public boolean writesWhole(RemotePath file) {
     return footprint.paths().stream()
         .anyMatch(use -> use.access() == PathUse.Access.WRITES && use.mayChange(file));
   }
