@@ -309,6 +309,7 @@ class ArchitectureTest {
           row(
               "engine.drift",
               "What was last applied on each host",
+              "engine.hook",
               "engine.session",
               "engine.prepare",
               "engine.event",

@@ -182,11 +182,17 @@ public final class Engine implements RunExecutor {
             check || !hooks.guard().equals(PlanGuard.NONE),
             hooks.repair().isPresent());
     HostExecutor executor = new HostExecutor(options.forks(), interruption);
-    AppliedTasks applied = new AppliedTasks(hooks.notesAll());
+    Instant began = clock.instant();
+    AppliedTasks applied =
+        new AppliedTasks(
+            hooks.checkout(),
+            new Event.RunStarted(EngineRun.runId(began), check ? "check" : "apply", began),
+            hooks.repair().isPresent(),
+            redaction);
     EventPublisher publisher =
         new EventPublisher(
             events, clock, redaction, options.diff(), hooks.guard(), hooks.calls(), applied);
-    Instant began = clock.instant();
+
     HostSessions sessions =
         new HostSessions(
             vars,

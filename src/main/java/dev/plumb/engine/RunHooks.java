@@ -6,8 +6,8 @@ import dev.plumb.engine.hook.CallObserver;
 import dev.plumb.engine.hook.DriftRepair;
 import dev.plumb.engine.hook.InputObserver;
 import dev.plumb.engine.hook.PlanGuard;
+import dev.plumb.engine.hook.ProjectCheckout;
 import dev.plumb.engine.hook.QuestionMemory;
-import dev.plumb.value.HostName;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -17,8 +17,8 @@ import java.util.function.Predicate;
  *
  * @param accepts whether to run the task of this name
  * @param journal empty if the run has only one attempt
- * @param notesAll whether to record all tasks of a host that succeed, not only those that change
- *     it; empty if the run neither records the last-applied state nor determines why hosts differ
+ * @param checkout empty if the run neither records the last-applied state nor determines why hosts
+ *     differ
  * @param memory empty if the run sends no questions of the last one ahead
  * @param repair empty unless an apply is limited to drift
  */
@@ -27,7 +27,7 @@ public record RunHooks(
     PlanGuard guard,
     InputObserver inputs,
     Optional<ActionJournal> journal,
-    Optional<Predicate<HostName>> notesAll,
+    Optional<ProjectCheckout> checkout,
     Optional<DriftRepair> repair,
     List<RunTrace> traces,
     CallObserver calls,
@@ -47,42 +47,42 @@ public record RunHooks(
           Optional.empty());
 
   public RunHooks accepting(Predicate<String> tasks) {
-    return new RunHooks(tasks, guard, inputs, journal, notesAll, repair, traces, calls, memory);
+    return new RunHooks(tasks, guard, inputs, journal, checkout, repair, traces, calls, memory);
   }
 
   public RunHooks withGuard(PlanGuard other) {
-    return new RunHooks(accepts, other, inputs, journal, notesAll, repair, traces, calls, memory);
+    return new RunHooks(accepts, other, inputs, journal, checkout, repair, traces, calls, memory);
   }
 
   public RunHooks withInputs(InputObserver other) {
-    return new RunHooks(accepts, guard, other, journal, notesAll, repair, traces, calls, memory);
+    return new RunHooks(accepts, guard, other, journal, checkout, repair, traces, calls, memory);
   }
 
   public RunHooks withJournal(ActionJournal other) {
     return new RunHooks(
-        accepts, guard, inputs, Optional.of(other), notesAll, repair, traces, calls, memory);
+        accepts, guard, inputs, Optional.of(other), checkout, repair, traces, calls, memory);
   }
 
-  public RunHooks notingAll(Predicate<HostName> hosts) {
+  public RunHooks recording(ProjectCheckout source) {
     return new RunHooks(
-        accepts, guard, inputs, journal, Optional.of(hosts), repair, traces, calls, memory);
+        accepts, guard, inputs, journal, Optional.of(source), repair, traces, calls, memory);
   }
 
   public RunHooks repairing(DriftRepair drift) {
     return new RunHooks(
-        accepts, guard, inputs, journal, notesAll, Optional.of(drift), traces, calls, memory);
+        accepts, guard, inputs, journal, checkout, Optional.of(drift), traces, calls, memory);
   }
 
   public RunHooks withTraces(List<RunTrace> others) {
-    return new RunHooks(accepts, guard, inputs, journal, notesAll, repair, others, calls, memory);
+    return new RunHooks(accepts, guard, inputs, journal, checkout, repair, others, calls, memory);
   }
 
   public RunHooks observing(CallObserver other) {
-    return new RunHooks(accepts, guard, inputs, journal, notesAll, repair, traces, other, memory);
+    return new RunHooks(accepts, guard, inputs, journal, checkout, repair, traces, other, memory);
   }
 
   public RunHooks withMemory(QuestionMemory other) {
     return new RunHooks(
-        accepts, guard, inputs, journal, notesAll, repair, traces, calls, Optional.of(other));
+        accepts, guard, inputs, journal, checkout, repair, traces, calls, Optional.of(other));
   }
 }

@@ -194,7 +194,9 @@ public final class HtmlReport extends FileReport {
       json.writeStringField("play", task.first().play());
       json.writeStringField("name", task.first().task());
       json.writeStringField("module", task.first().module());
-      json.writeStringField("at", task.first().place().toString());
+      json.writeStringField(
+          "at",
+          task.first().place() + task.first().role().map(role -> ", role " + role).orElse(""));
       json.writeNumberField("seconds", slowest[task.number()] / 1000.0);
       json.writeStringField("cells", task.cells().toString());
       json.writeEndObject();

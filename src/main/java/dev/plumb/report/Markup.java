@@ -50,6 +50,7 @@ final class Markup {
       lines.add(difference.describe());
       lines.addAll(difference.diff());
     }
+    lines.addAll(result.lastApplied());
     group
         .problem()
         .ifPresent(

@@ -7,6 +7,7 @@ import dev.plumb.diagnostic.SourceText;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.HostSummary;
+import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
@@ -110,7 +111,9 @@ public final class RecordedEvents {
         problem,
         is("rescued") ? Excuse.RESCUED : is("ignored") ? Excuse.IGNORED : Excuse.NONE,
         is("prints_message"),
-        Map.of());
+        Map.of(),
+        optional("role"),
+        false);
   }
 
   private Optional<Diagnostic> problem(Severity severity) {
@@ -137,7 +140,17 @@ public final class RecordedEvents {
               part.text("before"),
               part.text("after"),
               diff.isEmpty() ? List.of() : List.of(diff.split("\n", -1)),
-              Origin.valueOf(part.optional("origin").orElse("none").toUpperCase(Locale.ROOT))));
+              Origin.valueOf(part.optional("origin").orElse("none").toUpperCase(Locale.ROOT)),
+              part.part("last_applied")
+                  .map(
+                      by ->
+                          new LastApplied(
+                              by.text("run"),
+                              by.text("time"),
+                              by.text("user"),
+                              by.text("project"),
+                              by.text("playbook"),
+                              by.optional("commit").orElse("")))));
     }
     return changes;
   }

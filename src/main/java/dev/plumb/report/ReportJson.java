@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.HostSummary;
+import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.value.Digits;
@@ -74,6 +75,9 @@ final class ReportJson {
     json.writeStringField("play", result.play());
     json.writeStringField("task", result.task());
     json.writeStringField("module", result.module());
+    if (result.role().isPresent()) {
+      json.writeStringField("role", result.role().get());
+    }
     json.writeStringField("host", result.host().value());
     optional(json, "item", result.item());
     json.writeStringField("status", result.status().toString());
@@ -87,6 +91,9 @@ final class ReportJson {
       json.writeStringField("after", difference.after());
       if (difference.origin() != Origin.NONE) {
         json.writeStringField("origin", difference.origin().toString());
+      }
+      if (difference.lastApplied().isPresent()) {
+        lastApplied(json, difference.lastApplied().get());
       }
       json.writeEndObject();
     }
@@ -147,5 +154,16 @@ final class ReportJson {
   static String seconds(Duration took) {
     long millis = took.toMillis();
     return millis / 1000 + "." + Digits.padded(Long.toString(millis % 1000), 3);
+  }
+
+  private static void lastApplied(JsonGenerator json, LastApplied by) throws IOException {
+    json.writeObjectFieldStart("last_applied");
+    json.writeStringField("user", by.user());
+    json.writeStringField("time", by.time());
+    json.writeStringField("project", by.project());
+    json.writeStringField("playbook", by.playbook());
+    json.writeStringField("run", by.run());
+    optional(json, "commit", Optional.of(by.commit()).filter(commit -> !commit.isEmpty()));
+    json.writeEndObject();
   }
 }

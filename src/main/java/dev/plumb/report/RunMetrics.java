@@ -70,8 +70,12 @@ public final class RunMetrics {
       String state = state(result);
       tasks.computeIfPresent(labels(result.host()).add("state", state), (_, count) -> count + 1);
       if (state.equals("drift")) {
+        Labels host = labels(result.host());
         drifted.put(
-            labels(result.host())
+            result
+                .role()
+                .map(role -> host.add("role", redaction.apply(role)))
+                .orElse(host)
                 .add("play", redaction.apply(result.play()))
                 .add("task", redaction.apply(result.task())),
             1);

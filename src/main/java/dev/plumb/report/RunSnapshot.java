@@ -40,6 +40,20 @@ public record RunSnapshot(
     return html.replaceFirst("<body>", Matcher.quoteReplacement(body.toString()));
   }
 
+  /** Returns the html report as a page that reloads itself and lists repairs. */
+  public static String live(String html, long seconds, List<String> repairs) {
+    String times = "<section id=\"times\">";
+    String list =
+        repairs.isEmpty()
+            ? ""
+            : "<section><h2>Repairs</h2><pre>"
+                + String.join("\n", repairs.stream().map(Markup::escape).toList())
+                + "</pre></section>";
+    return html.replaceFirst(
+            "</head>", "<meta http-equiv=\"refresh\" content=\"" + seconds + "\"></head>")
+        .replaceFirst(times, Matcher.quoteReplacement(list + times));
+  }
+
   /** Collects the events of a run. */
   public static final class Recorder implements EventSink {
 

@@ -10,7 +10,7 @@ import java.util.List;
  * @param thing the path or resource; a round has one disturbance of each
  * @param description what happens to it: {@code content of /etc/motd changed}
  * @param state reads the thing independently of the task's module
- * @param undo restores it if the apply does not
+ * @param undo restores it if no apply does
  */
 record Disturbance(
     Disturbance.Kind kind,
@@ -31,7 +31,8 @@ record Disturbance(
     /** Something exists that must be absent. */
     SURPLUS(true),
     EMPTY_DIRECTORY(false),
-    ENABLEMENT(true),
+    /** Disabling a unit deletes all links to it, also those that enabling does not create. */
+    ENABLEMENT(false),
     /** A stopped service loses what it has in memory. */
     ACTIVITY(false),
     SHELL(false),

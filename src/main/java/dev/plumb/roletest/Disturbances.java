@@ -15,6 +15,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.roletest.Disturbance.Kind;
 import dev.plumb.state.Probe;
@@ -51,6 +52,8 @@ final class Disturbances {
 
   private static final Pattern LOGIN_PATH =
       Pattern.compile("/|/root|/etc|/etc/ssh|/(etc|run)/nologin|.*/\\.ssh");
+
+  private static final ShellScript PUT_BACK = ShellScript.of(Disturbances.class, "put-back.sh");
 
   private final EndedCall task;
   private final Footprint footprint;
@@ -90,13 +93,21 @@ final class Disturbances {
     return found;
   }
 
-  /** Returns whether an apply reverts a disturbance of the task and changes nothing else. */
+  /** Returns whether the undo of a disturbance puts everything back. */
   boolean isReversible(Disturbance disturbance) {
     // A surplus file could make a command run again, or replace the content of an archive.
     boolean onlyRemoves =
         footprint.paths().stream().filter(PathUse::changes).count() == 1
             && !task.call().instance().task().has(ModuleTrait.TAKES_COMMAND_LINE);
-    return disturbance.kind().isReversible() && (disturbance.kind() != Kind.SURPLUS || onlyRemoves);
+    // Replacing a file would separate it from its other names.
+    boolean splitsLinks =
+        disturbance.kind() != Kind.MODE
+            && disturbance.thing() instanceof RemotePath path
+            && host.read(FileEntry.probe(path.value())) instanceof FileEntry.Present entry
+            && entry.attributes().links() > 1;
+    return disturbance.kind().isReversible()
+        && !splitsLinks
+        && (disturbance.kind() != Kind.SURPLUS || onlyRemoves);
   }
 
   private void addForPath(PathUse use) {
@@ -338,7 +349,23 @@ final class Disturbances {
 
   private void add(
       Kind kind, Object thing, String description, Probe<?> state, Step cause, Step undo) {
-    found.add(new Disturbance(kind, thing, description, state, List.of(cause), List.of(undo)));
+    List<Step> steps = new ArrayList<>(List.of(undo));
+    if (kind == Kind.CONTENT || kind == Kind.EDIT || kind == Kind.LINK) {
+      // A newer file can make the next apply restart a service.
+      String path = thing.toString();
+      String[] was =
+          host.read(Probe.output(Command.of("stat", "-c", "%u:%g %y", "--", path)))
+              .strip()
+              .split(" ", 2);
+      steps.add(
+          new Step.Run(
+              PUT_BACK.command(
+                  RemotePath.of(path).parent().value(),
+                  RemotePath.of(path).name(),
+                  was[0],
+                  was[1])));
+    }
+    found.add(new Disturbance(kind, thing, description, state, List.of(cause), steps));
   }
 
   /** Returns the status and the output of a program, for a comparison with a later one. */

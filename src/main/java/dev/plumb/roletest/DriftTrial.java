@@ -23,7 +23,8 @@ import java.util.Set;
 
 /**
  * Disturbs what tasks keep, and confirms that a check finds it and that an apply repairs it. A
- * round has disturbances of one kind, and costs one check and one apply.
+ * round has disturbances of one kind, and costs one check and one apply. Hosts that stay get no
+ * apply: the test puts back what it disturbed.
  */
 final class DriftTrial {
 
@@ -165,7 +166,8 @@ final class DriftTrial {
         return List.of();
       }
       RunLog check = run(Mode.CHECK);
-      RunLog apply = run(Mode.APPLY);
+      // An apply would run handlers, and whatever else depends on a change.
+      RunLog apply = trials.stream().allMatch(this::isDisposable) ? run(Mode.APPLY) : new RunLog();
       List<Trial> obscured = new ArrayList<>();
       for (Caused each : bed.isInterrupted() ? List.<Caused>of() : caused) {
         Optional<Status> seen = check.find(each.trial().task()).map(call -> call.result().status());
@@ -180,6 +182,10 @@ final class DriftTrial {
     } finally {
       caused.forEach(this::restore);
     }
+  }
+
+  private boolean isDisposable(Trial trial) {
+    return bed.consent(trial.task().target().orElseThrow()) == Consent.DISPOSABLE;
   }
 
   private RunLog run(Mode mode) {
@@ -224,6 +230,8 @@ final class DriftTrial {
                   ? "The task writes the file only if it is missing, as with \"force: false\"."
                   : "Its probe, its guard or its condition ignores what the task keeps.")
               + " If that is intended, pass the name of the task to --ignore.");
+    } else if (!isDisposable(trial)) {
+      report.found(task, trial.subject());
     } else if (!apply.failures().isEmpty()) {
       TaskResult failure = apply.cause(apply.failures().getFirst());
       report.failed(

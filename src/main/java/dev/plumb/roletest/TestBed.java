@@ -13,7 +13,7 @@ public interface TestBed {
   enum Consent {
     /** It only runs the playbooks. */
     NONE,
-    /** It may also make changes that an apply reverts completely. */
+    /** It may also make changes that it can put back exactly, without an apply. */
     REVERSIBLE,
     /** The host exists only for the test. */
     DISPOSABLE

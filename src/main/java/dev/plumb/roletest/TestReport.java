@@ -75,6 +75,12 @@ public final class TestReport {
         task.problem().or(() -> Optional.of(Diagnostic.error("Task failed", ""))));
   }
 
+  /** Adds a disturbance that a check has found, and that the test itself puts back. */
+  void found(TaskResult task, String subject) {
+    record(task.host(), task.place(), name(task, subject), Status.OK, Optional.empty());
+    print(Status.OK, task.host(), name(task, subject) + "; detected");
+  }
+
   /** Adds a disturbance that a check has found and an apply has repaired. */
   void repaired(TaskResult task, String subject) {
     record(task.host(), task.place(), name(task, subject), Status.OK, Optional.empty());

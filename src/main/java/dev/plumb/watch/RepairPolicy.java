@@ -46,7 +46,7 @@ final class RepairPolicy {
     resume(check);
     Set<WatchedTask> selected = new LinkedHashSet<>();
     for (TaskResult result : check.results()) {
-      if (result.hasOnlyDrift()) {
+      if (result.hasOnlyDrift() && !result.isHandler()) {
         WatchedTask task = WatchedTask.of(result);
         if (attempts.getOrDefault(task, List.of()).size() >= MAX_ATTEMPTS) {
           suspended.putIfAbsent(task, result);

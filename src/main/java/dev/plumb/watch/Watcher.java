@@ -2,6 +2,7 @@ package dev.plumb.watch;
 
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.event.TaskResult;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.report.RunSnapshot;
 import dev.plumb.watch.WatchedProject.Execution;
@@ -10,10 +11,13 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -26,6 +30,8 @@ public final class Watcher {
 
   /** So that watchers that start together do not load their hosts at the same moments. */
   private static final double JITTER = 0.1;
+
+  private static final int LISTED_REPAIRS = 50;
 
   /**
    * What the watcher does.
@@ -41,6 +47,9 @@ public final class Watcher {
   private final RepairPolicy policy;
   private final WatchMetrics metrics;
   private volatile WatchState state = WatchState.INITIAL;
+
+  /** The latest first. */
+  private final Deque<String> repairs = new ConcurrentLinkedDeque<>();
 
   /** The tasks of the last check whose drift may be repaired. */
   private Set<WatchedTask> repairable = Set.of();
@@ -148,6 +157,7 @@ public final class Watcher {
     }
     if (execution.result() instanceof Result.Ran(RunSnapshot run)) {
       count(tasks, run);
+      list(run);
     }
     return check();
   }
@@ -179,6 +189,31 @@ public final class Watcher {
 
   WatchState state() {
     return state;
+  }
+
+  private void list(RunSnapshot repair) {
+    for (TaskResult result : repair.results()) {
+      if (result.status() == Status.CHANGED
+          || (result.status() == Status.FAILED && !result.ignored())) {
+        repairs.addFirst(
+            "%s %s: %s%s: %s"
+                .formatted(
+                    clock.instant().truncatedTo(ChronoUnit.SECONDS),
+                    result.host(),
+                    result.role().map(role -> role + ": ").orElse(""),
+                    result.title(),
+                    result.status()));
+        if (repairs.size() > LISTED_REPAIRS) {
+          repairs.removeLast();
+        }
+      }
+    }
+  }
+
+  /** Returns the report of the last check, with the latest repairs. */
+  Optional<String> page() {
+    long seconds = Math.clamp(settings.interval().toSeconds(), 10, 60);
+    return state.page().map(html -> RunSnapshot.live(html, seconds, List.copyOf(repairs)));
   }
 
   MetricSnapshots metrics() {

@@ -6,6 +6,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.module.ArgReader;
 import dev.plumb.module.Argument;
 import dev.plumb.module.Footprint;
+import dev.plumb.module.ManagedPart;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
@@ -33,7 +34,7 @@ record DeclaredModule(
     List<PropertyDeclaration> properties,
     Optional<FootprintDeclaration> declaredFootprint,
     Templates templates)
-    implements TaskModule<DeclaredSpec, DeclaredState> {
+    implements TaskModule<DeclaredSpec, DeclaredState>, ManagedPart.Definition {
 
   /**
    * Something that must hold before the module changes anything.
@@ -148,5 +149,10 @@ record DeclaredModule(
               }
             });
     return environment(spec).with(answers);
+  }
+
+  @Override
+  public List<Object> definition() {
+    return List.of(vars, probes, properties);
   }
 }

@@ -115,6 +115,8 @@ class ConsoleExamplesTest {
     return out.toString(StandardCharsets.UTF_8)
         .replaceAll(folder + "/(notes|site\\.conf)\\b(?!\\.yml)", "/home/ann/$1")
         .replace(folder + "/", "")
+        .replaceAll(
+            "last applied by \\S+ at \\S+", "last applied by ann@laptop at 2026-03-02T09:30:00Z")
         .replaceAll("(?m)^\\.\\.\\. +localhost +waiting for .*\n", "")
         .replaceAll("ed in [0-9.]+ s", "ed in 0.4 s")
         .replaceAll("\\b[0-9a-f]{64}\\b", "5d41c0de...");

@@ -39,7 +39,7 @@ class TestCommandTest {
   }
 
   @Test
-  void findsAndRepairsDriftOfEachKindOfPath() throws IOException {
+  void findsAndPutsBackDriftOfEachKindOfPath() throws IOException {
     write("lines", "kept\n");
     write("roles/app/tests/verify.yml", "- hosts: all\n  tasks: [slurp: {src: DIR/etc/conf}]\n");
 
@@ -77,11 +77,11 @@ class TestCommandTest {
                   Not tested: plumb has no safe way to disturb what the task keeps.
               skipped  localhost  marker: done removed
                   Not tested: That is only safe on a lab host.
-              ok       localhost  conf: content of etc/conf changed; detected and repaired
-              ok       localhost  line: edit of lines reverted; detected and repaired
-              ok       localhost  conf: mode of etc/conf changed; detected and repaired
-              ok       localhost  link: link current removed; detected and repaired
-              ok       localhost  old: old created; detected and repaired
+              ok       localhost  conf: content of etc/conf changed; detected
+              ok       localhost  line: edit of lines reverted; detected
+              ok       localhost  conf: mode of etc/conf changed; detected
+              ok       localhost  link: link current removed; detected
+              ok       localhost  old: old created; detected
 
             Test passed in 1 s: 11 passed, 0 failed, 2 not tested.
             """);
@@ -186,5 +186,26 @@ class TestCommandTest {
     assertThat(project.output()).contains("must be 12, 13 or 12,13");
     assertThat(project.plumb("test", project.path("roles/none"))).isEqualTo(5);
     assertThat(project.output()).contains("Role not found");
+  }
+
+  @Test
+  void putsBackWhatItDisturbedWithoutRunningTasks() throws IOException {
+    Path seed = Path.of(project.write("seed", "a"));
+    Path linked = Files.createLink(project.file("other"), Path.of(project.write("linked", "a")));
+    Object time = Files.getLastModifiedTime(seed);
+
+    test(
+        """
+  - {copy: {content: a, dest: DIR/seed, backup: true}, register: seed}
+  - {command: touch DIR/imported, when: seed.changed}
+  - copy: {content: a, dest: DIR/linked}
+  """,
+        "--disturb");
+
+    assertThat(project.output()).contains("content of seed changed; detected");
+    assertThat(seed).hasContent("a");
+    assertThat(project.file("")).isDirectoryNotContaining("glob:**{imported,~}");
+    assertThat(Files.getLastModifiedTime(seed)).isEqualTo(time);
+    assertThat(Files.getAttribute(linked, "unix:nlink")).isEqualTo(2);
   }
 }

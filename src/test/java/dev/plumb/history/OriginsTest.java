@@ -51,7 +51,7 @@ class OriginsTest {
           it lost the file                 | apply, no file                             | content drift, mode drift
           the playbook moved               | apply, content=two                         | content pending
           both moved                       | apply, file=x, content=two                 | content both
-          each moved one property          | apply, chmod=rw-r--r--, content=two        | content pending, mode drift
+          each moved one property          | apply, chmod=rw-r--r--, content=two        | content pending, mode both
           both moved to the same           | apply, file=two, content=two               |
           and then the host                | apply, file=two, content=two, apply, file=x| content drift
           the host went back               | apply, content=two, apply, file=one        | content drift
@@ -61,7 +61,7 @@ class OriginsTest {
           a failed run, then both          | apply, content=two, fail, file=x, content=3| content both
           an interrupted run, the host     | apply, content=two, interrupt, file=one    | content drift
           an interrupted run, the playbook | apply, content=two, interrupt, content=3   | content pending
-          a killed run, the playbook       | apply, content=two, kill, content=3        | content both
+          a killed run, the playbook       | apply, content=two, kill, content=3        | content pending
           a killed run, continued          | apply, content=two, kill, apply, file=x    | content drift
           """)
   void are(String situation, @Nullable String steps, @Nullable String differences)

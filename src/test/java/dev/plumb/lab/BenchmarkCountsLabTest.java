@@ -65,7 +65,7 @@ class BenchmarkCountsLabTest {
     output(
         HOST,
         """
-        rm -rf /srv/app? /run/plumb/lock /var/lib/plumb/temporary /var/lib/plumb/applied %s
+        rm -rf /srv/app? /run/plumb/lock /var/lib/plumb/temporary /var/lib/plumb/applied* /var/lib/plumb/managed %s
         mkdir -p /var/lib/plumb
         sed -i '/^10\\.9\\.[0-9.]* svc/d' /etc/hosts
         for i in 0 1 2 3; do iptables -D INPUT -s 192.0.2.$i -j DROP || true; done

@@ -14,6 +14,7 @@ import dev.plumb.host.lockout.ConfirmedChange;
 import dev.plumb.module.Arg;
 import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Footprint;
+import dev.plumb.module.ManagedPart;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
@@ -83,7 +84,8 @@ public final class AuthorizedKeyModule
               doc = "Whether to verify the certificate of a URL. Default: true.",
               example = "false")
           Optional<Boolean> validateCerts,
-      @Canonical.Added Language language) {
+      @Canonical.Added Language language)
+      implements ManagedPart.Source {
 
     Spec {
       comment = comment.filter(text -> !text.isEmpty());
@@ -110,6 +112,22 @@ public final class AuthorizedKeyModule
       String before = keyOptions.orElse(given.substring(0, found.start(1)).strip());
       String after = comment.orElse(found.group(3) == null ? "" : found.group(3));
       return (before + " " + found.group(1) + " " + found.group(2) + " " + after).strip();
+    }
+
+    @Override
+    public List<ManagedPart> managed() {
+      Resource keys =
+          Resource.of("authorized keys", user + path.map(file -> " " + file).orElse(""));
+      if (exclusive) {
+        return List.of(new ManagedPart(keys, "", true));
+      }
+      if (isUrl(key)) {
+        return List.of(new ManagedPart(keys, "url/" + key.strip(), false));
+      }
+      return key.lines()
+          .filter(line -> !isComment(line))
+          .map(line -> new ManagedPart(keys, "key/" + data(line), true))
+          .toList();
     }
   }
 

@@ -7,6 +7,7 @@ import dev.plumb.host.files.TextFile;
 import dev.plumb.host.files.TextFileModule;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
+import dev.plumb.module.ManagedPart;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
@@ -59,7 +60,8 @@ public final class PamLimitsModule implements TextFileModule<PamLimitsModule.Spe
               example = "/etc/security/limits.d/build.conf",
               defaultValue = "/etc/security/limits.conf")
           RemotePath dest,
-      WriteOptions write) {
+      WriteOptions write)
+      implements ManagedPart.Source {
 
     Spec {
       if (!limitType.matches("hard|soft|-")) {
@@ -96,6 +98,11 @@ public final class PamLimitsModule implements TextFileModule<PamLimitsModule.Spe
     private long number(String limit) {
       boolean unlimited = limit.equals("-1") && !limitItem.matches("nice|priority");
       return limit.matches("-?\\d+") && !unlimited ? Long.parseLong(limit) : Long.MAX_VALUE;
+    }
+
+    @Override
+    public List<ManagedPart> managed() {
+      return List.of(ManagedPart.inFile(dest, "limit", domain, limitType, limitItem));
     }
   }
 

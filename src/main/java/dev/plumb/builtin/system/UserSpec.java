@@ -1,7 +1,9 @@
 package dev.plumb.builtin.system;
 
 import dev.plumb.module.Arg;
+import dev.plumb.module.ManagedPart;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
@@ -9,10 +11,14 @@ import dev.plumb.value.UserName;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 record UserSpec(
     @Arg(doc = "The login name.", example = "etcd", aliases = "user") UserName name,
@@ -87,7 +93,8 @@ record UserSpec(
         Optional<Integer> uidMax,
     @Canonical.Added @Arg(doc = "The SELinux user of a new user.", example = "user_u")
         Optional<String> seuser,
-    @Canonical.Added OtherSystems otherSystems) {
+    @Canonical.Added OtherSystems otherSystems)
+    implements ManagedPart.Source {
 
   /** The arguments for macOS, BSD and Solaris, which Ansible ignores on Linux too. */
   record OtherSystems(
@@ -152,5 +159,38 @@ record UserSpec(
       throw new IllegalArgumentException(
           "must have a name as \"name\", but was given the number " + name);
     }
+  }
+
+  @Override
+  public List<ManagedPart> managed() {
+    Resource user = Resource.of(Resource.USER, name);
+    if (state != Presence.PRESENT) {
+      return List.of(new ManagedPart(user, "", true));
+    }
+    List<String> parts = new ArrayList<>();
+    Map<String, Optional<?>> settings =
+        Map.of(
+            "uid",
+            uid,
+            "group",
+            group,
+            "shell",
+            shell,
+            "home",
+            home,
+            "comment",
+            comment,
+            "password",
+            password,
+            "lock",
+            passwordLock,
+            "expires",
+            expires());
+    new TreeMap<>(settings).forEach((part, value) -> value.ifPresent(_ -> parts.add(part)));
+    groups.ifPresent(names -> parts.add(append ? "groups/" + names : "groups"));
+    // The other arguments have no part of their own.
+    return (parts.isEmpty() ? Stream.of("account") : parts.stream())
+        .map(part -> new ManagedPart(user, part, false))
+        .toList();
   }
 }

@@ -89,7 +89,6 @@ public final class Reference {
               ".plumb/retry", "Hosts that the last run did not finish, for --limit @.plumb/retry."),
           new Item(".plumb/plan-key", "Key that signs saved plans."),
           new Item(".plumb/used-plans", "Plans that were applied."),
-          new Item(".plumb/applied/", "Cache: hosts whose record of applied tasks is complete."),
           new Item(
               "/var/lib/plumb/",
               "On hosts: digests of what was last applied, pending handlers and used plans."),

@@ -17,6 +17,7 @@ import dev.plumb.fleet.Attempt;
 import dev.plumb.fleet.Unit;
 import dev.plumb.fleet.Worker;
 import dev.plumb.fleet.files.ProjectFiles;
+import dev.plumb.history.GitCheckout;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.playbook.Play;
@@ -90,7 +91,7 @@ record UnitEngine(ProcessEnvironment worker) implements Worker.UnitRunner {
         RunHooks.NONE
             .withInputs((file, _) -> projectFiles.require(file))
             .withJournal(attempt.actions())
-            .notingAll(_ -> true));
+            .recording(new GitCheckout(playbooks, environment)));
   }
 
   /** The submitter has answered all questions, and only the project's settings count. */

@@ -115,7 +115,9 @@ final class DifferenceFilter implements EventSink {
         Optional.empty(),
         Excuse.NONE,
         result.printsMessage(),
-        Map.of());
+        Map.of(),
+        result.role(),
+        result.isHandler());
   }
 
   Event.RunEnded withoutLeftOut(Event.RunEnded ended) {

@@ -7,11 +7,10 @@ import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.cli.option.RetryFile;
 import dev.plumb.engine.RunExecutor;
 import dev.plumb.engine.RunHooks;
-import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
+import dev.plumb.history.GitCheckout;
 import dev.plumb.history.LateQuestions;
-import dev.plumb.history.NotedHosts;
 import dev.plumb.history.RunRecorder;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.module.ModuleRegistry;
@@ -107,11 +106,7 @@ public record PlaybookRunner(
                 ended -> ExitStatus.of(ended, hosts.run().mode()).number(),
                 environment));
       }
-      NotedHosts noted = new NotedHosts(playbooks, hosts.run(), environment);
-      // A repair records only the tasks that it changes.
-      if (hosts.run().mode() == Mode.APPLY && hooks.repair().isEmpty()) {
-        reports.add(noted);
-      }
+
       DifferenceFilter filter = new DifferenceFilter(reporting.differences(), reports);
       EventSink sink = reporting.differences().all() ? reports : filter;
       RunExecutor executor = executor(sink, reports::note, reports.forQuestions(environment));
@@ -124,7 +119,11 @@ public record PlaybookRunner(
           hosts.keptRuns() > 0 && hosts.fleet().isEmpty() && reporting.adHoc().isEmpty()
               ? LateQuestions.open(playbooks, hosts.run(), Modules::hasInertProbe, environment)
               : Optional.empty();
-      RunHooks all = hooks.accepting(accepts).notingAll(noted).withTraces(reports.traces());
+      RunHooks all =
+          hooks
+              .accepting(accepts)
+              .recording(new GitCheckout(playbooks, environment))
+              .withTraces(reports.traces());
       try (InterruptHandler _ = InterruptHandler.listen(interrupt, reports::note)) {
         Event.RunEnded ended =
             filter.withoutLeftOut(

@@ -4,6 +4,7 @@ import dev.plumb.cli.option.HostOptions;
 import dev.plumb.engine.Engine;
 import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.RunOptions.Mode;
+import dev.plumb.history.GitCheckout;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.playbook.Playbook;
@@ -59,7 +60,11 @@ public final class TestRuns {
         Engine engine = Wiring.engine(modules, log, environment, hosts.vault(), hosts.project());
         running = Optional.of(engine);
         if (!interrupted) {
-          engine.run(playbooks, inventory, hosts.run().in(mode), RunHooks.NONE.observing(log));
+          engine.run(
+              playbooks,
+              inventory,
+              hosts.run().in(mode),
+              RunHooks.NONE.observing(log).recording(new GitCheckout(playbooks, environment)));
         }
       }
 

@@ -43,6 +43,7 @@ final class ClusterModuleRun<S extends Record, T> {
   private final RunHosts hosts;
   private final TaskContext context;
   private final ClusterProgress<S, T> progress;
+  private final ClusterRecords<S, T> records;
   private boolean locked;
 
   /** Whether the last plan was for the actions. */
@@ -72,10 +73,18 @@ final class ClusterModuleRun<S extends Record, T> {
     this.hosts = hosts;
     this.context = context;
     this.progress = new ClusterProgress<>(module, members);
+    this.records = new ClusterRecords<>(specs, progress, context);
   }
 
   Map<HostName, Outcome> check() {
-    return firstProbe() instanceof Next.Done done ? done.outcomes() : checkRounds();
+    Map<HostName, Outcome> outcomes =
+        firstProbe() instanceof Next.Done done ? done.outcomes() : checkRounds();
+    Map<HostName, List<Change>> changes = new TreeMap<>();
+    outcomes.forEach(
+        (host, outcome) ->
+            changes.put(host, outcome.status() == Status.CHANGED ? outcome.changes() : List.of()));
+    records.label(changes, acted);
+    return outcomes;
   }
 
   private Map<HostName, Outcome> checkRounds() {
@@ -127,7 +136,9 @@ final class ClusterModuleRun<S extends Record, T> {
     while (next instanceof Next.Continue && !progress.states().isEmpty()) {
       switch (plan()) {
         case ClusterPlan.InSync<T> _ -> {
-          return progress.inSync();
+          Map<HostName, Outcome> outcomes = progress.inSync();
+          records.succeeded(outcomes);
+          return outcomes;
         }
         case ClusterPlan.Needed<T>(List<HostChange> needed, Map<HostName, T> _) -> {
           Optional<Diagnostic> rejection = rejection(needed);
@@ -137,6 +148,11 @@ final class ClusterModuleRun<S extends Record, T> {
           if (!locked) {
             next = lockHosts();
             continue;
+          }
+          if (context.mode().repairs(progress.participants().getFirst().call().instance())
+              && (plannedActions
+                  || (rounds == 0 && !records.isStillDrift(needed.getFirst().change())))) {
+            return progress.withoutRepair();
           }
           next = progress.planBug(needed, rounds, specs.size());
           if (next instanceof Next.Continue) {
@@ -265,7 +281,7 @@ final class ClusterModuleRun<S extends Record, T> {
     StepResults done;
     Optional<ProbeResult<T>> after = Optional.empty();
     try {
-      done = member.host().session().send(batch);
+      done = context.applied().send(records.call(member), batch, context.events()::warn);
       if (reprobe && done.succeeded()) {
         after = Optional.of(new ProbeResult.Read<>(member.lookahead().reprobe(call)));
       }

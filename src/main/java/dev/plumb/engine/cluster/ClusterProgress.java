@@ -8,6 +8,7 @@ import dev.plumb.engine.handler.Notification;
 import dev.plumb.engine.lookahead.Lookahead;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.task.HostRun;
+import dev.plumb.engine.task.HostTask;
 import dev.plumb.engine.task.Outcome;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.value.HostName;
@@ -209,6 +210,11 @@ final class ClusterProgress<S extends Record, T> {
 
   private static Outcome reportedElsewhere(Status status, String message) {
     return Outcome.of(status, false).withMessage(message);
+  }
+
+  /** Ends a repair whose next round is not drift. */
+  Map<HostName, Outcome> withoutRepair() {
+    return changes.isEmpty() ? outcomes(_ -> Outcome.skipped(HostTask.NO_DRIFT)) : inSync();
   }
 
   Map<HostName, Outcome> interrupted() {

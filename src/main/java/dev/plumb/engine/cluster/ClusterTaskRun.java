@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -297,10 +298,21 @@ public final class ClusterTaskRun {
     }
     ClusterModuleRun<S, T> attempt =
         new ClusterModuleRun<>(one, specs, members.values(), hosts, context);
-    Map<HostName, Outcome> outcomes =
+    Map<HostName, Outcome> first =
         members.keySet().stream().allMatch(each -> each.task().checks())
             ? attempt.check()
             : attempt.apply();
+    boolean repairs =
+        context.mode().repairs(instance)
+            && !context.mode().checks(instance)
+            && mayRepair(members.keySet(), first);
+    if (repairs) {
+      members.keySet().forEach(each -> each.task().release());
+    }
+    Map<HostName, Outcome> outcomes =
+        repairs
+            ? new ClusterModuleRun<>(one, specs, members.values(), hosts, context).apply()
+            : first;
     members.forEach(
         (each, member) -> {
           Outcome outcome = Objects.requireNonNull(outcomes.get(member.name()));
@@ -311,5 +323,18 @@ public final class ClusterTaskRun {
             each.part.earlyEnd = each.outcome;
           }
         });
+  }
+
+  /** Returns whether a check found drift to repair, and nothing else. */
+  private static boolean mayRepair(Set<HostAttempt> members, Map<HostName, Outcome> checked) {
+    boolean differs = false;
+    for (HostAttempt each : members) {
+      Outcome outcome = Objects.requireNonNull(checked.get(each.part.name()));
+      if (outcome.status() != Status.OK && !each.task().mayRepair(outcome)) {
+        return false;
+      }
+      differs |= outcome.status() == Status.CHANGED;
+    }
+    return differs;
   }
 }

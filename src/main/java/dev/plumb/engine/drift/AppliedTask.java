@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What a task declared when it last succeeded on a host, as digests.
+ * A note in format 1: what a task declared when it last succeeded on a host, as digests.
  *
  * @param declared by argument
  * @param made the values of the properties that it changed
@@ -63,6 +63,15 @@ record AppliedTask(SortedMap<String, String> declared, SortedMap<String, String>
                 .collect(Collectors.joining())
             // Such as one of several lines of a file, or the key of one of several users.
             + call.item().map(item -> "\n" + item).orElse(""));
+  }
+
+  /** Returns a text that is equal for tasks that may manage the same thing. */
+  String target() {
+    return IDENTITY.stream()
+        .map(name -> declared.getOrDefault(name, UNSET))
+        .filter(value -> !value.equals(UNSET))
+        .findFirst()
+        .orElse(declared.keySet().toString());
   }
 
   /** Returns who moved a property: the host, the playbook or both. */

@@ -2,98 +2,180 @@ package dev.plumb.engine.drift;
 
 import dev.plumb.change.Change;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.event.Origin;
-import dev.plumb.engine.event.RoundTrip.Cause;
+import dev.plumb.engine.hook.ProjectCheckout;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.Query;
+import dev.plumb.engine.session.Batch;
+import dev.plumb.engine.session.EarlyChange;
 import dev.plumb.engine.session.HostExecutor;
 import dev.plumb.engine.session.HostSession;
-import dev.plumb.remote.Command;
-import dev.plumb.remote.Exec;
+import dev.plumb.engine.session.StepResults;
+import dev.plumb.module.Findings;
+import dev.plumb.module.Footprint;
+import dev.plumb.module.PathUse;
+import dev.plumb.module.ResourceUse;
+import dev.plumb.module.TaskModule;
 import dev.plumb.remote.RunAs;
-import dev.plumb.remote.StateFolder;
 import dev.plumb.remote.Step;
-import dev.plumb.remote.UnreachableException;
-import dev.plumb.state.Probe;
-import dev.plumb.state.Reading;
-import dev.plumb.value.Bytes;
-import dev.plumb.value.Canonical;
 import dev.plumb.value.HostName;
+import dev.plumb.value.Redaction;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The notes on each host about what was last applied there. With them a check distinguishes a host
- * that was changed from a playbook that was. Any thread may call it.
- *
- * <p>A run without a difference neither reads nor writes them.
+ * A run's access to the records of what was last applied to each thing on its hosts. With them a
+ * check distinguishes a host that was changed from a playbook that was. Any thread may call it.
  */
 public final class AppliedTasks {
 
-  private static final String FIND_FOLDER = StateFolder.find("");
+  private record Owner(HostSession session, RunAs as) {}
 
-  /** Appends, and drops the oldest lines of a file that has grown large. */
-  private static final String APPEND =
-      "# record the last-applied state\n"
-          + FIND_FOLDER
-          + "! grep -qsE '"
-          + NotesFile.OTHER_HEADER
-          + "' \"$d/applied\" && "
-          + "{ [ -d \"$d\" ] || (umask 022; mkdir -p \"$d\"); } && umask 077 && cat >>\"$d/applied\" && "
-          + "if [ \"$(wc -c <\"$d/applied\")\" -gt 1000000 ]; then "
-          + "tail -c 500000 \"$d/applied\" >\"$d/applied.new\" && "
-          + "mv \"$d/applied.new\" \"$d/applied\"; fi";
+  private record Label(Origin origin, Optional<LastApplied> by) {}
 
-  /** The dot shows how the file ends. */
-  private static final Probe<String> PROBE =
-      Probe.output(
-          Command.shell(
-              "# read the last-applied state\n"
-                  + FIND_FOLDER
-                  + "if [ -e \"$d/applied\" ]; then cat \"$d/applied\" && echo .; fi"));
+  /** A directory can have thousands of changes. */
+  private static final int MAX_MADE = 20;
 
-  private record NotesOwner(HostSession session, RunAs as) {}
+  private static final Label UNLABELLED = new Label(Origin.NONE, Optional.empty());
 
-  private final Optional<Predicate<HostName>> notesAll;
-  private final Map<NotesOwner, Optional<Map<String, String>>> known = new ConcurrentHashMap<>();
-
-  /** Hosts often have the same lines. */
-  private final Map<String, String> sharedLines = new ConcurrentHashMap<>();
-
-  private final Map<NotesOwner, Queue<String>> notes = new ConcurrentHashMap<>();
+  private final Optional<ProjectCheckout> checkout;
+  private final boolean writes;
+  private final Declarations declarations;
+  private final Event.RunStarted run;
+  private final Map<Owner, RecordWriter> records = new ConcurrentHashMap<>();
+  private final Set<Object> warned = ConcurrentHashMap.newKeySet();
+  private @Nullable LastApplied author;
 
   /** By identity: hosts have equal changes for different reasons. */
-  private final Map<Change, Origin> origins = Collections.synchronizedMap(new IdentityHashMap<>());
+  private final Map<Change, Label> labels = Collections.synchronizedMap(new IdentityHashMap<>());
 
   /**
-   * @param notesAll whether to note all tasks of a host, not only those that change it; empty if
-   *     the run notes nothing
+   * A call on a host.
+   *
+   * @param others the specs of all hosts, for a cluster module
    */
-  public AppliedTasks(Optional<Predicate<HostName>> notesAll) {
-    this.notesAll = notesAll;
+  public record Call(
+      HostSession session, ModuleCall<?, ?> call, Map<HostName, ?> others, Findings findings) {
+
+    /** Returns a call of a task module that has found a state. */
+    public static <S extends Record, T> Call of(
+        HostSession session, ModuleCall<S, T> call, T state) {
+      return new Call(
+          session,
+          call,
+          Map.of(),
+          call.module() instanceof TaskModule<S, T> module
+              ? module.findings(call.spec(), state)
+              : Findings.NONE);
+    }
+
+    private static <S extends Record, T> Call of(HostSession session, EarlyChange<S, T> change) {
+      return of(session, change.call(), change.state());
+    }
+
+    private Declarations.Subject subject() {
+      return Declarations.Subject.of(call, others, findings);
+    }
   }
 
-  /** Notes that a task succeeded on a host, with the changes that it made. */
-  public void succeeded(
-      HostName host, HostSession session, ModuleCall<?, ?> call, List<Change> changes) {
-    if (notesAll.isPresent()
-        && call.hasQuestions()
-        && (!changes.isEmpty() || notesAll.get().test(host))) {
-      Map<String, String> parts = Canonical.parts(call.spec());
-      notes
-          .computeIfAbsent(
-              new NotesOwner(session, call.runAs()), _ -> new ConcurrentLinkedQueue<>())
-          .add(AppliedTask.of(parts, changes).line(AppliedTask.key(call, parts)));
+  /**
+   * @param checkout empty if the run neither reads nor writes records
+   * @param repairs a repair restores what is recorded, so it records nothing
+   */
+  public AppliedTasks(
+      Optional<ProjectCheckout> checkout,
+      Event.RunStarted run,
+      boolean repairs,
+      Redaction redaction) {
+    this.checkout = checkout;
+    this.run = run;
+    this.writes = checkout.isPresent() && !run.isCheck() && !repairs;
+    this.declarations = new Declarations(redaction);
+  }
+
+  /** Lets an apply read the records together with its first probes. */
+  public void expect(HostSession session) {
+    if (writes) {
+      session.readWithFirstProbes(StoredRecord.PROBE);
     }
+  }
+
+  private boolean isRecorded(ModuleCall<?, ?> call) {
+    return writes && call.hasQuestions() && !call.hasReadOnlyModule() && call.query() == Query.NONE;
+  }
+
+  /** A task that only waits or reads has nothing to record. */
+  private static boolean mayManage(Footprint footprint) {
+    return footprint.reach() != Footprint.Reach.NAMED_FILES
+        || footprint.paths().stream().anyMatch(PathUse::changes)
+        || footprint.resources().stream().anyMatch(ResourceUse::manages);
+  }
+
+  private RecordWriter writer(Call call) {
+    return records.computeIfAbsent(
+        new Owner(call.session(), call.call().runAs()),
+        owner -> new RecordWriter(owner.session(), owner.as()));
+  }
+
+  private synchronized LastApplied author() {
+    if (author == null) {
+      author = checkout.orElseThrow().describe(run);
+    }
+    return author;
+  }
+
+  /** Sends the steps of a batch, and records its calls in the same request. */
+  public StepResults send(Call first, Batch batch, Consumer<Diagnostic> warn) {
+    List<Step> steps = batch.steps().own();
+    if (!isRecorded(first.call()) || steps.stream().allMatch(Step::leavesHostUnchanged)) {
+      return first.session().send(batch);
+    }
+    List<Declaration> begun = new ArrayList<>(List.of(declarations.of(first.subject())));
+    batch
+        .group()
+        .changes()
+        .forEach(change -> begun.add(declarations.of(Call.of(first.session(), change).subject())));
+    RecordWriter writer = writer(first);
+    begun.forEach(each -> warnOfNewerWork(writer.stored().record(), each, warn));
+    // A cluster module has further rounds, and a step after a reconnection would cost a request.
+    boolean completes = first.others().isEmpty() && !(steps.getLast() instanceof Step.Reconnect);
+    return writer.send(batch, begun, author(), completes);
+  }
+
+  /** Records that a call succeeded, with the state that it left and the changes that it made. */
+  public void succeeded(Call call, List<Change> changes) {
+    if (!isRecorded(call.call()) || (changes.isEmpty() && !mayManage(call.call().footprint()))) {
+      return;
+    }
+    Declaration declaration = declarations.of(call.subject());
+    if (declaration.found().isEmpty()
+        && call.others().isEmpty()
+        && !declaration.digest().startsWith(Digests.SLOW)) {
+      Map<String, String> made = new TreeMap<>();
+      changes.stream()
+          .filter(change -> change.file().isEmpty())
+          .limit(MAX_MADE)
+          .forEach(
+              change ->
+                  made.put(
+                      Declaration.MADE + Digests.fast(change.property()),
+                      Digests.fast(change.after())));
+      declaration = declaration.withFound(made);
+    }
+    writer(call).add(changes.isEmpty() ? Applied.State.KEPT : Applied.State.CHANGED, declaration);
   }
 
   /**
@@ -102,78 +184,85 @@ public final class AppliedTasks {
    * @param found whether a probe found them; otherwise the task acts on each apply
    */
   public void determineOrigins(
-      HostSession session,
-      ModuleCall<?, ?> call,
-      List<Change> changes,
-      boolean found,
-      Consumer<Diagnostic> warn) {
-    if (notesAll.isEmpty()) {
+      Call call, List<Change> changes, boolean found, Consumer<Diagnostic> warn) {
+    if (checkout.isEmpty()) {
       return;
     }
     if (!found) {
-      changes.forEach(change -> origins.put(change, Origin.PENDING));
+      relabel(changes, Origin.PENDING);
       return;
     }
-    Optional<Map<String, String>> noted =
-        known.computeIfAbsent(new NotesOwner(session, call.runAs()), owner -> read(owner, warn));
-    if (noted.isPresent()) {
-      Map<String, String> parts = Canonical.parts(call.spec());
-      String key = AppliedTask.key(call, parts);
-      AppliedTask last = AppliedTask.read(noted.get().getOrDefault(key, "")).get(key);
-      AppliedTask now = AppliedTask.of(parts, List.of());
-      changes.forEach(
-          change -> origins.put(change, last == null ? Origin.PENDING : last.origin(change, now)));
+    StoredRecord stored = writer(call).stored();
+    HostRecord record = stored.record();
+    Declaration now = declarations.asIn(record, call.subject());
+    Function<Change, Origin> origins =
+        stored.origins(
+            call.call(),
+            now,
+            problem -> {
+              if (warned.add(problem)) {
+                warn.accept(problem);
+              }
+            });
+    Optional<LastApplied> by = record.last(now).map(Applied::by);
+    changes.forEach(change -> labels.put(change, new Label(origins.apply(change), by)));
+    warnOfNewerWork(record, now, warn);
+  }
+
+  private void warnOfNewerWork(HostRecord record, Declaration now, Consumer<Diagnostic> warn) {
+    (record.contains(now) ? record.lastOfThing(now) : record.last(now))
+        .filter(_ -> record.standing(now) != HostRecord.Standing.CURRENT)
+        .map(Applied::by)
+        .filter(by -> checkout.orElseThrow().lacks(by.commit()) && warned.add(by.commit()))
+        .ifPresent(
+            by ->
+                warn.accept(
+                    Diagnostic.warning(
+                        "Checkout lacks an applied commit",
+                        Place.NONE,
+                        "This playbook differs from what was %s. That commit is not in the history of this checkout, so an apply from here would revert newer work. Pull or merge it first."
+                            .formatted(by.map(Redaction::withoutControls).describe()))));
+  }
+
+  /**
+   * Locks a host and reads its record again, so that later labels hold until the run ends.
+   *
+   * @throws HostLockedException as {@link HostSession#lock} does
+   */
+  public void readUnderLock(Call call) {
+    call.session().lock(call.call().runAs());
+    writer(call).readAgain();
+  }
+
+  /** Gives changes an origin that follows from other calls. */
+  public void relabel(List<Change> changes, Origin origin) {
+    if (checkout.isPresent()) {
+      changes.forEach(change -> labels.put(change, new Label(origin, lastApplied(change))));
     }
   }
 
   /** Returns why a check found a difference. */
   public Origin origin(Change change) {
-    return origins.getOrDefault(change, Origin.NONE);
+    return labels.getOrDefault(change, UNLABELLED).origin();
+  }
+
+  /** Returns whether there are differences, and the host alone has caused them. */
+  public boolean areDrift(List<Change> changes) {
+    return !changes.isEmpty()
+        && changes.stream().allMatch(change -> origin(change) == Origin.DRIFT);
+  }
+
+  public Optional<LastApplied> lastApplied(Change change) {
+    return labels.getOrDefault(change, UNLABELLED).by();
   }
 
   /** Forgets the origins of reported changes. */
   public void forget(List<Change> changes) {
-    changes.forEach(origins::remove);
+    changes.forEach(labels::remove);
   }
 
-  /** Returns the lines noted on a host for each task; empty if they are unreadable. */
-  private Optional<Map<String, String>> read(NotesOwner place, Consumer<Diagnostic> warn) {
-    if (!(place.session().query(Cause.LAST_APPLIED, place.as(), PROBE)
-        instanceof Reading.Observed<String>(String text))) {
-      return Optional.empty();
-    }
-    Optional<Diagnostic> refusal = NotesFile.refusal(text);
-    refusal.ifPresent(warn);
-    if (refusal.isPresent() || NotesFile.isCut(text)) {
-      return Optional.empty();
-    }
-    Map<String, String> tasks = new HashMap<>();
-    text.lines().forEach(line -> tasks.merge(line.split(" ", 2)[0], line + "\n", String::concat));
-    tasks.replaceAll((_, lines) -> sharedLines.computeIfAbsent(lines, Function.identity()));
-    return Optional.of(tasks);
-  }
-
-  /** Writes the notes to the hosts, at the end of a run. */
+  /** Writes the entries that no change has taken along, at the end of a run. */
   public void save(HostExecutor executor) {
-    executor.runUntilBlocked(
-        List.copyOf(notes.entrySet()),
-        entry -> {
-          // The line break ends a line that an earlier run left incomplete.
-          Command append =
-              Command.shell(APPEND)
-                  .withInput(
-                      Bytes.utf8("\n" + NotesFile.HEADER + String.join("", entry.getValue())));
-          try {
-            NotesOwner owner = entry.getKey();
-            Step step = new Step.Run(append);
-            if (owner.session().executeWithoutLock(Cause.LAST_APPLIED, owner.as(), step)
-                instanceof Exec.Lost) {
-              // The connection may have ended since the last task. A repeated line does no harm.
-              Exec _ = owner.session().executeWithoutLock(Cause.LAST_APPLIED, owner.as(), step);
-            }
-          } catch (UnreachableException _) {
-            // The changes are made. Without the notes their drift counts as pending.
-          }
-        });
+    executor.runUntilBlocked(List.copyOf(records.values()), writer -> writer.save(this::author));
   }
 }

@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The format of the notes on a host. Notes without a line that names it have the format 1. */
+/** The file of format 1. Notes without a line that names it have the format 1. */
 final class NotesFile {
 
   /** Precedes the lines of each run, because the oldest lines are dropped. */
   static final String HEADER = "plumb_applied 1\n";
 
-  /** Matches the header of any other format, in Java and for {@code grep -E}. */
-  static final String OTHER_HEADER = "^plumb_applied ([2-9]|[0-9][0-9]+)$";
+  /** Matches the header of a newer format. */
+  static final String OTHER_HEADER = "^plumb_applied ([3-9]|[0-9][0-9]+)$";
 
   /** Begins with a literal, which is found many times as fast as the beginning of a line. */
   private static final Pattern OTHER =
@@ -31,7 +31,7 @@ final class NotesFile {
             Diagnostic.warning(
                 "Notes of another version",
                 Place.NONE,
-                "The notes of applied tasks on a host have the format %s, but this plumb reads the format 1. It leaves them as they are, and cannot distinguish drift from pending changes there. Upgrade plumb."
+                "The notes of applied tasks on a host have the format %s, but this plumb reads the formats 1 and 2. It leaves them as they are, and cannot distinguish drift from pending changes there. Upgrade plumb."
                     .formatted(other.group(1))))
         : Optional.empty();
   }

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param printsMessage whether the task exists to print its message
  * @param result of a task without a playbook; otherwise empty
  * @param excuse why the failure does not count, if so
+ * @param isHandler known only in the process that ran the task
  */
 public record TaskResult(
     String play,
@@ -34,7 +35,44 @@ public record TaskResult(
     Optional<Diagnostic> problem,
     Excuse excuse,
     boolean printsMessage,
-    Map<String, Value> result) {
+    Map<String, Value> result,
+    Optional<String> role,
+    boolean isHandler) {
+
+  /** The result of a task outside roles and handlers. */
+  public TaskResult(
+      String play,
+      String task,
+      String module,
+      HostName host,
+      Optional<String> item,
+      Status status,
+      Place place,
+      Duration duration,
+      List<PropertyChange> differences,
+      Optional<String> message,
+      Optional<Diagnostic> problem,
+      Excuse excuse,
+      boolean printsMessage,
+      Map<String, Value> result) {
+    this(
+        play,
+        task,
+        module,
+        host,
+        item,
+        status,
+        place,
+        duration,
+        differences,
+        message,
+        problem,
+        excuse,
+        printsMessage,
+        result,
+        Optional.empty(),
+        false);
+  }
 
   public TaskResult {
     differences = List.copyOf(differences);
@@ -61,7 +99,9 @@ public record TaskResult(
         problem,
         other,
         printsMessage,
-        result);
+        result,
+        role,
+        isHandler);
   }
 
   /** Returns whether a check found differences, and the host alone has caused all of them. */
@@ -69,6 +109,15 @@ public record TaskResult(
     return status == Status.CHANGED
         && !differences.isEmpty()
         && differences.stream().allMatch(change -> change.origin() == Origin.DRIFT);
+  }
+
+  /** Returns a line for each run that last applied what differs. */
+  public List<String> lastApplied() {
+    return differences.stream()
+        .flatMap(change -> change.lastApplied().stream())
+        .distinct()
+        .map(LastApplied::describe)
+        .toList();
   }
 
   /** Returns the name of the task with the item of its loop, if any. */
@@ -83,7 +132,12 @@ public record TaskResult(
    * @param origin why a check found it
    */
   public record PropertyChange(
-      String property, String before, String after, List<String> diff, Origin origin) {
+      String property,
+      String before,
+      String after,
+      List<String> diff,
+      Origin origin,
+      Optional<LastApplied> lastApplied) {
 
     public PropertyChange {
       diff = List.copyOf(diff);
@@ -91,7 +145,7 @@ public record TaskResult(
 
     /** A change that a run made. */
     public PropertyChange(String property, String before, String after, List<String> diff) {
-      this(property, before, after, diff, Origin.NONE);
+      this(property, before, after, diff, Origin.NONE, Optional.empty());
     }
 
     /** Describes the change in one line, for people. */

@@ -26,6 +26,7 @@ public final class HostHandlers {
   private final Set<TaskInstance> certain = new HashSet<>();
 
   private final Set<String> ownMarkers = new HashSet<>();
+  private final Map<TaskInstance, Boolean> onlyDrift = new HashMap<>();
 
   /**
    * Notifies a handler.
@@ -86,6 +87,7 @@ public final class HostHandlers {
   /** Forgets that a handler ran; returns the users whose markers to remove. */
   Set<RunAs> clearHandled(TaskInstance handler) {
     causes.remove(handler);
+    onlyDrift.remove(handler);
     certain.remove(handler);
     Set<RunAs> users = handled.remove(handler);
     return users == null ? Set.of() : users;
@@ -98,5 +100,14 @@ public final class HostHandlers {
   /** Returns whether this run, not an earlier one, left a marker. */
   boolean isOwnMarker(String name) {
     return ownMarkers.contains(name);
+  }
+
+  void noteOrigin(TaskInstance handler, boolean isDrift) {
+    onlyDrift.merge(handler, isDrift, Boolean::logicalAnd);
+  }
+
+  /** Returns whether a task is a handler that only drift has notified in a check. */
+  public boolean followsOnlyDrift(TaskInstance task) {
+    return onlyDrift.getOrDefault(task, false);
   }
 }

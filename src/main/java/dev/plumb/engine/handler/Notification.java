@@ -108,4 +108,9 @@ public final class Notification {
               Cause.HANDLER_MARKERS, as, List.of(HandlerMarkers.remove(newMarkers)));
     }
   }
+
+  /** Records whether the change that notifies the handlers is drift. */
+  public void noteOrigin(boolean isDrift) {
+    handlers.forEach(handler -> host.handlers().noteOrigin(handler, isDrift));
+  }
 }

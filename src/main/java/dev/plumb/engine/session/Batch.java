@@ -1,7 +1,10 @@
 package dev.plumb.engine.session;
 
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What a session sends in one round trip: the steps of a call, the steps of upcoming calls, and
@@ -19,5 +22,21 @@ public record Batch(
    */
   public record Group(List<EarlyChange<?, ?>> changes, int cacheVersion) {
     public static final Group NONE = new Group(List.of(), 0);
+  }
+
+  /** Steps of plumb's own bookkeeping around those of a batch. They never exit with an error. */
+  public record Frame(List<Step> before, List<Step> after) {
+    static final Frame NONE = new Frame(List.of(), List.of());
+
+    List<Step> around(List<Step> steps) {
+      return Stream.of(before, steps, after).flatMap(List::stream).toList();
+    }
+
+    /** Returns how the steps within ended. What kept them from starting counts for the first. */
+    List<Exec> within(List<Exec> ended, int steps) {
+      return !ended.isEmpty() && ended.size() <= before.size()
+          ? List.of(ended.getLast())
+          : ended.stream().skip(before.size()).limit(steps).toList();
+    }
   }
 }

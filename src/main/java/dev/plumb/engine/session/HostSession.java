@@ -19,11 +19,13 @@ import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
@@ -49,6 +51,9 @@ public final class HostSession {
   private final PiggybackedProbes piggybacked = new PiggybackedProbes();
   private final PrefetchedAnswers prefetched;
   private final OutsideChanges.View outside;
+  private final Map<RunAs, Reading<?>> firstReadings = new HashMap<>();
+  private final Set<RunAs> firstAsked = new HashSet<>();
+  private Optional<Probe<?>> firstProbe = Optional.empty();
 
   /**
    * @param target empty if the connection variables of the host are invalid
@@ -119,6 +124,41 @@ public final class HostSession {
   /** Sends a probe with the next request that only reads, for a later {@link #query}. */
   public synchronized void prefetch(RunAs as, Probe<?> probe) {
     prefetched.add(as, probe.questions());
+  }
+
+  /** Adds a probe to the first probes of each user, for {@link #firstReading}. */
+  public synchronized void readWithFirstProbes(Probe<?> probe) {
+    firstProbe = Optional.of(probe);
+  }
+
+  /** Returns that reading once, whatever steps have run since; sends the probe if necessary. */
+  public synchronized Reading<?> firstReading(Cause cause, RunAs as, Probe<?> probe) {
+    firstAsked.add(as);
+    Reading<?> reading = firstReadings.remove(as);
+    if (reading != null) {
+      return reading;
+    }
+    firstProbe.ifPresent(_ -> prefetched.remember(as, probe.questions()));
+    return query(cause, as, probe);
+  }
+
+  private List<Command> firstQuestions(RunAs as) {
+    return firstAsked.contains(as) ? List.of() : firstProbe.map(Probe::questions).orElse(List.of());
+  }
+
+  /** Keeps the answers to {@link #firstQuestions}, which are the last, and returns the others. */
+  private List<Exec> withoutFirstAnswers(RunAs as, List<Exec> answers) {
+    int others = answers.size() - firstQuestions(as).size();
+    if (others < answers.size()) {
+      firstAsked.add(as);
+      firstReadings.put(as, firstProbe.orElseThrow().read(answers.subList(others, answers.size())));
+    }
+    return answers.subList(0, others);
+  }
+
+  /** Sends a probe of plumb itself, even if it was sent ahead. */
+  public synchronized <T> Reading<T> queryNow(Cause cause, RunAs as, Probe<T> probe) {
+    return probe.read(sender.ask(Purpose.of(cause), as, probe.questions()));
   }
 
   /** Adds a probe to the next request of its user. */
@@ -259,6 +299,7 @@ public final class HostSession {
         (as, asked) -> {
           List<Command> questions = new ArrayList<>(asked.questions());
           piggybacked.pending(as).ifPresent(probe -> questions.addAll(probe.questions()));
+          questions.addAll(firstQuestions(as));
           requests.add(Request.ask(as, questions));
         });
     int asOf = globalStepCount.get();
@@ -272,6 +313,7 @@ public final class HostSession {
     List<Reply> replies = sender.ask(purpose, requests);
     if (isLate) {
       calls.forEach(prefetched::remember);
+      byUser.keySet().forEach(as -> prefetched.remember(as, firstQuestions(as)));
       byUser
           .keySet()
           .forEach(
@@ -282,7 +324,7 @@ public final class HostSession {
     }
     int next = 0;
     for (Map.Entry<RunAs, ProbeBatch> entry : byUser.entrySet()) {
-      List<Exec> endings = replies.get(next++).answers();
+      List<Exec> endings = withoutFirstAnswers(entry.getKey(), replies.get(next++).answers());
       int used = entry.getValue().read(endings, cached, asOf);
       RunAs as = entry.getKey();
       piggybacked
@@ -311,11 +353,21 @@ public final class HostSession {
    * @throws HostLockedException if another run changes the host, or did so after it was probed;
    *     none of the steps ran
    */
-  public synchronized StepResults send(Batch batch) {
+  public StepResults send(Batch batch) {
+    return send(batch, Batch.Frame.NONE);
+  }
+
+  /** As {@link #send(Batch)}, with bookkeeping in the same request. */
+  public synchronized StepResults send(Batch batch, Batch.Frame whole) {
     ModuleCall<?, ?> call = batch.call();
     // A task that another host delegates here may have changed what the group is planned on.
     List<EarlyChange<?, ?>> group =
         batch.group().cacheVersion() == cached.version() ? batch.group().changes() : List.of();
+    // The last steps confirm the whole batch.
+    Batch.Frame frame =
+        group.size() == batch.group().changes().size()
+            ? whole
+            : new Batch.Frame(whole.before(), List.of());
     cached.invalidate(group.size());
     prefetched.invalidate();
     List<CallSteps> ofCalls = new ArrayList<>(List.of(batch.steps()));
@@ -323,23 +375,32 @@ public final class HostSession {
     FoldedSteps steps = new FoldedSteps(ofCalls);
     ProbeBatch probes = new ProbeBatch();
     batch.probes().forEach(probes::add);
-    List<Command> questions = probes.questions();
+    List<Command> questions = new ArrayList<>(probes.questions());
+    if (!questions.isEmpty()) {
+      questions.addAll(firstQuestions(call.runAs()));
+    }
     // These steps count as run before the probes that follow them; steps of others that end
     // meanwhile do not.
     int asOf = globalStepCount.get() + 1;
     Purpose purpose = purpose(batch, group, steps, probes);
     Reply reply =
         remote.within(
-            purpose, () -> run(call, new Request(call.runAs(), steps.steps(), questions)));
+            purpose,
+            () -> run(call, new Request(call.runAs(), frame.around(steps.steps()), questions)));
     List<Exec> answers =
         QuestionSender.isLost(List.of(reply))
             ? sender.ask(purpose, call.runAs(), questions)
             : reply.answers();
     // Without answers if a step failed.
     if (answers.size() == questions.size()) {
-      probes.read(answers, cached, asOf);
+      probes.read(
+          answers.isEmpty() ? answers : withoutFirstAnswers(call.runAs(), answers), cached, asOf);
     }
-    List<Exec> own = early.add(group, steps.unfold(reply.steps()), batch.steps().all().size());
+    List<Exec> own =
+        early.add(
+            group,
+            steps.unfold(frame.within(reply.steps(), steps.steps().size())),
+            batch.steps().all().size());
     return new StepResults(batch.steps(), own, !group.isEmpty(), remote.redaction());
   }
 

@@ -94,6 +94,10 @@ public final class EventPublisher {
     };
   }
 
+  public void warn(Diagnostic warning) {
+    publish(new Event.Warned(warning));
+  }
+
   /** Masks a secret in all later events. */
   public void mask(Secret secret) {
     redaction.register(secret);
@@ -190,7 +194,9 @@ public final class EventPublisher {
           instance.task().has(ModuleTrait.PRINTS_MESSAGE),
           instance.task().has(TaskFlag.PRINTS_RESULT) && !hidden
               ? ((Value.Entries) Value.map(outcome.result()).mapTexts(redaction::apply)).map()
-              : Map.of());
+              : Map.of(),
+          instance.task().location().role().map(role -> redaction.apply(role.name())),
+          instance.isHandler());
     }
 
     /** A request that serves several tasks is charged to each by the time of its commands. */
@@ -228,7 +234,10 @@ public final class EventPublisher {
           hidden || !instance.task().inherited().options().diff().orElse(diffs)
               ? List.of()
               : change.file().map(this::lines).orElse(List.of()),
-          applied.origin(change));
+          applied.origin(change),
+          applied
+              .lastApplied(change)
+              .map(by -> by.map(text -> Redaction.withoutControls(redaction.apply(text)))));
     }
 
     private boolean writesSecret(Change change) {

@@ -25,6 +25,9 @@ import java.util.List;
  */
 public final class HostTask {
 
+  /** Why a repair skips a call. */
+  public static final String NO_DRIFT = "no drift to repair";
+
   private final TaskOnHost on;
   private final PlayHandlers handlers;
   private final ResultConditions conditions;
@@ -93,13 +96,14 @@ public final class HostTask {
    * @param rest the following items of this task
    */
   public Lookahead lookahead(HostSession session, List<PreparedTask.Item> rest) {
+    on.context().applied().expect(session);
     return new Lookahead(
         session, on.host().upcoming(), on.instance(), rest, on.context().mode().check());
   }
 
   /** Starts an attempt of a call; returns what notifies the handlers if it changes the host. */
   public Notification start(ModuleCall<?, ?> call) {
-    withheld = on.context().mode().repair().isPresent() && !on.instance().isHandler();
+    withheld = on.context().mode().repairs(on.instance());
     outcomes.started(call);
     retries.countAttempt(call);
     return handlers.notification(call, on.host());
@@ -131,12 +135,19 @@ public final class HostTask {
 
   /** Lets a withheld call be applied if its check found only drift that may be repaired. */
   void releaseIfDrifted(Outcome checked) {
-    withheld =
-        checked.status() != Status.CHANGED
-            || checked.changes().isEmpty()
-            || !checked.changes().stream()
-                .allMatch(change -> on.context().applied().origin(change) == Origin.DRIFT)
-            || !on.context().mode().repair().orElseThrow().includes(on.host().name(), on.task());
+    withheld = !mayRepair(checked);
+  }
+
+  /** Returns whether a check has found only drift that this run is to repair. */
+  public boolean mayRepair(Outcome checked) {
+    return checked.status() == Status.CHANGED
+        && on.context().applied().areDrift(checked.changes())
+        && on.context().mode().repair().orElseThrow().includes(on.host().name(), on.task());
+  }
+
+  /** Lets a withheld call of a cluster module be applied. */
+  public void release() {
+    withheld = false;
   }
 
   /** Applies {@code failed_when} and {@code changed_when} to an outcome, and notifies handlers. */
@@ -148,9 +159,15 @@ public final class HostTask {
       evaluated = Outcome.unknownUntilApply(String.valueOf(e.getMessage()));
     }
     if (withheld && evaluated.status() == Status.CHANGED) {
-      return Outcome.skipped("no drift to repair");
+      return Outcome.skipped(NO_DRIFT);
     }
     evaluated = ifReached(evaluated);
+    if (on.context().mode().check() && evaluated.status() == Status.CHANGED) {
+      if (on.host().handlers().followsOnlyDrift(on.instance())) {
+        on.context().applied().relabel(evaluated.changes(), Origin.DRIFT);
+      }
+      notification.noteOrigin(on.context().applied().areDrift(evaluated.changes()));
+    }
     notification.notifyHandlers(evaluated.status());
     if (evaluated.status() == Status.CHANGED && notification.unknownHandler().isPresent()) {
       Diagnostic unknown = notification.unknownHandler().get();

@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.dialect.AnsibleRule;
+import dev.plumb.engine.drift.AppliedTasks;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.Status;
@@ -43,6 +44,9 @@ final class ModuleCheck<S extends Record, T> {
 
   /** The impact of the plan that an unknown task probably has. */
   private Optional<Impact> likely = Optional.empty();
+
+  /** What the host has now, without the changes of earlier tasks. */
+  private Optional<T> probed = Optional.empty();
 
   /**
    * @param pendingHere whether an earlier task would change this host
@@ -142,7 +146,11 @@ final class ModuleCheck<S extends Record, T> {
     if (outdated.isPresent()) {
       return outdated.get();
     }
-    return switch (onHost.probe()) {
+    Reading<T> reading = onHost.probe();
+    if (reading instanceof Reading.Observed<T>(T state)) {
+      probed = Optional.of(state);
+    }
+    return switch (reading) {
       // A pending change of an earlier task may be what makes it readable.
       case Reading.Unreadable<T>(String why) ->
           followsChange()
@@ -372,8 +380,7 @@ final class ModuleCheck<S extends Record, T> {
     task.context()
         .applied()
         .determineOrigins(
-            session,
-            call,
+            AppliedTasks.Call.of(session, call, probed.orElseThrow()),
             changes,
             found,
             warning -> task.context().events().publish(new Event.Warned(warning)));

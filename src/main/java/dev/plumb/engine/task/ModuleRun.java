@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.dialect.AnsibleRule;
+import dev.plumb.engine.drift.AppliedTasks;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
@@ -20,6 +21,7 @@ import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.StepFailure;
 import dev.plumb.engine.session.StepResults;
 import dev.plumb.engine.vars.HostVars;
+import dev.plumb.module.Findings;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.TaskModule;
@@ -111,13 +113,13 @@ final class ModuleRun<S extends Record, T> {
   }
 
   private Outcome inSync(T state, List<Exec> waited) {
-    recordApplied(List.of());
+    recordApplied(state, List.of());
     return onHost.inSync(state, waited);
   }
 
   /** Makes changes that a probe can find done, and verifies them. */
   private Outcome change(List<Change> changes, T before) {
-    Optional<Outcome> rejected = rejection();
+    Optional<Outcome> rejected = rejection(changes, before);
     if (rejected.isPresent()) {
       return rejected.get();
     }
@@ -126,7 +128,7 @@ final class ModuleRun<S extends Record, T> {
     StepResults results =
         session
             .takeEarlyResults(call, steps)
-            .orElseGet(() -> session.send(lookahead.batch(call, steps, group(before), true)));
+            .orElseGet(() -> send(before, lookahead.batch(call, steps, group(before), true)));
     Optional<Reading<T>> after = reprobe(results);
     endSteps(results);
     if (after.isEmpty()) {
@@ -135,7 +137,9 @@ final class ModuleRun<S extends Record, T> {
           results.own().size() > 1 || (!results.own().isEmpty() && results.isLost()));
       return stepsFailed(results, changes, before);
     }
-    recordApplied(changes);
+    if (after.get() instanceof Reading.Observed<T>(T state)) {
+      recordApplied(state, changes);
+    }
     Outcome changed = changed(results, changes, before);
     return changed.failed() || isJob(results)
         ? changed
@@ -145,7 +149,7 @@ final class ModuleRun<S extends Record, T> {
   /** Makes changes that no probe can find done. */
   private Outcome action(List<Change> changes, T before) {
     Optional<Outcome> instead =
-        rejection().or(() -> context.gate().beginAction(host.name(), call, session));
+        rejection(changes, before).or(() -> context.gate().beginAction(host.name(), call, session));
     if (instead.isPresent()) {
       return instead.get();
     }
@@ -153,7 +157,7 @@ final class ModuleRun<S extends Record, T> {
     boolean reprobes =
         compares || (task.register().isPresent() && !(module instanceof OpaqueModule));
     StepResults results =
-        session.send(lookahead.batch(call, beginSteps(changes), Batch.Group.NONE, reprobes));
+        send(before, lookahead.batch(call, beginSteps(changes), Batch.Group.NONE, reprobes));
     Optional<T> after =
         reprobes && reprobe(results).orElse(null) instanceof Reading.Observed<T>(T state)
             ? Optional.of(state)
@@ -164,7 +168,9 @@ final class ModuleRun<S extends Record, T> {
       return stepsFailed(results, changes, before);
     }
     context.gate().endAction(host.name(), call);
-    recordApplied(changes);
+    context
+        .applied()
+        .succeeded(new AppliedTasks.Call(session, call, Map.of(), Findings.NONE), changes);
     Outcome changed = changed(results, changes, before);
     if (changed.failed() || isJob(results)) {
       return changed;
@@ -198,7 +204,27 @@ final class ModuleRun<S extends Record, T> {
     };
   }
 
-  private Optional<Outcome> rejection() {
+  private StepResults send(T before, Batch batch) {
+    return context
+        .applied()
+        .send(AppliedTasks.Call.of(session, call, before), batch, context.events()::warn);
+  }
+
+  /** Another run may have applied the thing since a repair checked it. */
+  private boolean isStillDrift(List<Change> changes, T state) {
+    AppliedTasks applied = context.applied();
+    AppliedTasks.Call found = AppliedTasks.Call.of(session, call, state);
+    applied.readUnderLock(found);
+    applied.determineOrigins(found, changes, true, context.events()::warn);
+    boolean isDrift = applied.areDrift(changes);
+    applied.forget(changes);
+    return isDrift;
+  }
+
+  private Optional<Outcome> rejection(List<Change> changes, T state) {
+    if (context.mode().repairs(call.instance()) && !isStillDrift(changes, state)) {
+      return Optional.of(Outcome.skipped(HostTask.NO_DRIFT));
+    }
     return context.gate().rejection(host.name(), call).map(Outcome::refused);
   }
 
@@ -251,8 +277,8 @@ final class ModuleRun<S extends Record, T> {
     return Outcome.failed(results).with(onHost.result(before, results.own())).with(changes);
   }
 
-  private void recordApplied(List<Change> changes) {
-    context.applied().succeeded(host.name(), session, call, changes);
+  private void recordApplied(T state, List<Change> changes) {
+    context.applied().succeeded(AppliedTasks.Call.of(session, call, state), changes);
   }
 
   private boolean isJob(StepResults results) {

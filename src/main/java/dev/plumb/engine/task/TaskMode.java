@@ -22,4 +22,9 @@ public record TaskMode(boolean check, boolean diff, int verbosity, Optional<Drif
   public boolean diffs(TaskInstance instance) {
     return instance.task().inherited().options().diff().orElse(diff);
   }
+
+  /** Returns whether a task may change nothing but drift. */
+  public boolean repairs(TaskInstance instance) {
+    return repair.isPresent() && !instance.isHandler();
+  }
 }

@@ -70,6 +70,7 @@ final class ResultText {
     if (shortens) {
       lines.add("and %d more; -v shows all".formatted(changes.size() - MAX_CHANGES / 2));
     }
+    lines.addAll(result.lastApplied());
     return lines;
   }
 }

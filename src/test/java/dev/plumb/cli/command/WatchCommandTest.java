@@ -359,6 +359,35 @@ class WatchCommandTest {
     }
   }
 
+  @Test
+  void servesTextToAScraperThatPrefersProtobuf() throws Exception {
+    Watcher watcher = watcher();
+    String headers =
+        "localhost\r\nAccept-Encoding: gzip\r\nAccept: application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily";
+
+    assertThat(get(watcher, "/metrics", headers + ",text/plain;version=0.0.4;q=0.5"))
+        .contains("text/plain", "plumb_watch_interval_seconds");
+    assertThat(get(watcher, "/metrics", headers)).startsWith("HTTP/1.1 406");
+  }
+
+  @Test
+  void countsAHandlerAsDriftAndListsTheRepair() throws Exception {
+    write(
+        "site.yml",
+        PLAYBOOK.replace(
+            "shell: \"echo greet >>${playbook_dir}/handlers\"",
+            "file: {path: '${playbook_dir}/handlers', state: touch}"));
+    apply();
+    write("greeting", "edited");
+    Watcher watcher = watcher("--repair");
+
+    watcher.round();
+
+    assertThat(output()).contains("1 host with drift.", "Repairing the drift of 1 task.");
+    assertThat(get(watcher, "/"))
+        .contains("http-equiv=\"refresh\"", "<h2>Repairs</h2>", "localhost: greeting: changed");
+  }
+
   private void apply() throws IOException {
     assertThat(plumb("apply")).as(output()).isZero();
     write("handlers", "");

@@ -27,8 +27,8 @@ class ReleasedNotesTest {
 
   @Test
   void refusesANewerFormatByName() throws IOException {
-    assertThat(NotesFile.refusal(sample() + "plumb_applied 2\n").orElseThrow().detail())
-        .contains("format 2");
+    assertThat(NotesFile.refusal(sample() + "plumb_applied 3\n").orElseThrow().detail())
+        .contains("format 3");
   }
 
   @Test

@@ -1,7 +1,9 @@
 package dev.plumb.builtin.cluster.calico;
 
 import dev.plumb.module.Arg;
+import dev.plumb.module.ManagedPart;
 import dev.plumb.module.Presence;
+import dev.plumb.module.Resource;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.IpNetwork;
 import dev.plumb.value.RemotePath;
@@ -54,7 +56,8 @@ record CalicoIpPoolSpec(
             doc = "calicoctl's configuration file, which overrides etcd_endpoints if it exists.",
             example = "/etc/calico/calicoctl.cfg",
             defaultValue = "/etc/calico/calicoctl.cfg")
-        RemotePath config) {
+        RemotePath config)
+    implements ManagedPart.Source {
 
   enum Ipip {
     NEVER,
@@ -80,5 +83,10 @@ record CalicoIpPoolSpec(
     if (state == Presence.ABSENT && only) {
       throw new IllegalArgumentException("cannot have \"only: true\" with \"state: absent\"");
     }
+  }
+
+  @Override
+  public List<ManagedPart> managed() {
+    return List.of(new ManagedPart(Resource.of("Calico pools"), only ? "" : "pool/" + cidr, true));
   }
 }

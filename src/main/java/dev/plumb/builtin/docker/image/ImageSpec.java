@@ -4,6 +4,7 @@ import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.builtin.docker.ImageName;
 import dev.plumb.diagnostic.TextDecoder;
 import dev.plumb.module.Arg;
+import dev.plumb.module.ManagedPart;
 import dev.plumb.module.Presence;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
@@ -75,7 +76,7 @@ record ImageSpec(
         Optional<Pull> pull,
     @Canonical.Added DockerClient.Unused unused,
     @Canonical.Added DockerClient client)
-    implements DockerClient.Owner {
+    implements DockerClient.Owner, ManagedPart.Source {
 
   /** The argument {@code pull}. */
   record Pull(@Arg(doc = "The platform.", example = "linux/arm64") Optional<String> platform) {}
@@ -156,5 +157,10 @@ record ImageSpec(
     LinkedHashSet<String> all = new LinkedHashSet<>(names());
     all.addAll(baseImages());
     return new ArrayList<>(all);
+  }
+
+  @Override
+  public List<ManagedPart> managed() {
+    return List.of(ManagedPart.whole("image", name + ":" + tag));
   }
 }

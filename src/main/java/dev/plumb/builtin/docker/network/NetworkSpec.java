@@ -2,6 +2,7 @@ package dev.plumb.builtin.docker.network;
 
 import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.module.Arg;
+import dev.plumb.module.ManagedPart;
 import dev.plumb.module.Presence;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
@@ -95,7 +96,7 @@ record NetworkSpec(
         boolean force,
     @Canonical.Added DockerClient.Unused unused,
     @Canonical.Added DockerClient client)
-    implements DockerClient.Owner {
+    implements DockerClient.Owner, ManagedPart.Source {
 
   NetworkSpec {
     ipamConfig = List.copyOf(ipamConfig);
@@ -139,5 +140,10 @@ record NetworkSpec(
     public String toString() {
       return value;
     }
+  }
+
+  @Override
+  public List<ManagedPart> managed() {
+    return List.of(ManagedPart.whole("docker network", name));
   }
 }

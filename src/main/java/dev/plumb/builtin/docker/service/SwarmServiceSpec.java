@@ -16,6 +16,7 @@ import dev.plumb.builtin.docker.service.ServiceOptions.Update;
 import dev.plumb.builtin.docker.service.StoredFile.ConfigUse;
 import dev.plumb.builtin.docker.service.StoredFile.SecretUse;
 import dev.plumb.module.Arg;
+import dev.plumb.module.ManagedPart;
 import dev.plumb.module.Presence;
 import dev.plumb.value.Value;
 import java.time.Duration;
@@ -145,7 +146,7 @@ record SwarmServiceSpec(
         Optional<Boolean> resolveImage,
     EngineApi api,
     DockerClient client)
-    implements DockerClient.Owner {
+    implements DockerClient.Owner, ManagedPart.Source {
 
   enum Mode {
     REPLICATED,
@@ -192,5 +193,10 @@ record SwarmServiceSpec(
     return Stream.<StoredFile>concat(
             secrets.orElse(List.of()).stream(), configs.orElse(List.of()).stream())
         .toList();
+  }
+
+  @Override
+  public List<ManagedPart> managed() {
+    return List.of(ManagedPart.whole("swarm service", name));
   }
 }

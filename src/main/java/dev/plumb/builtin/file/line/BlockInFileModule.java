@@ -10,6 +10,7 @@ import dev.plumb.host.files.ValidationCommand;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.host.text.TextEncoding;
 import dev.plumb.module.Arg;
+import dev.plumb.module.ManagedPart;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.value.Canonical;
@@ -76,7 +77,7 @@ public final class BlockInFileModule implements TextFileModule<BlockInFileModule
       WriteOptions write,
       ValidationCommand.Option validation,
       FileLabels labels)
-      implements LabelledModule.Labelled {
+      implements LabelledModule.Labelled, ManagedPart.Source {
 
     Spec {
       // Empty lines around a marker could not be told from those of the file.
@@ -88,6 +89,11 @@ public final class BlockInFileModule implements TextFileModule<BlockInFileModule
         throw new IllegalArgumentException(
             "takes only one of \"insertafter\" and \"insertbefore\"");
       }
+    }
+
+    @Override
+    public List<ManagedPart> managed() {
+      return List.of(ManagedPart.inFile(path, "block", marker.replace("{mark}", markerBegin)));
     }
   }
 

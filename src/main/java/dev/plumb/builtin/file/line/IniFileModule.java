@@ -9,6 +9,7 @@ import dev.plumb.host.files.TextFile;
 import dev.plumb.host.files.TextFileModule;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.module.Arg;
+import dev.plumb.module.ManagedPart;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.value.Canonical;
@@ -73,7 +74,7 @@ public final class IniFileModule implements TextFileModule<IniFileModule.Spec> {
       WriteOptions write,
       FileLabels labels,
       @Canonical.Added Language language)
-      implements LabelledModule.Labelled {
+      implements LabelledModule.Labelled, ManagedPart.Source {
 
     Spec {
       section = section.map(String::strip).filter(name -> !name.isEmpty());
@@ -99,6 +100,18 @@ public final class IniFileModule implements TextFileModule<IniFileModule.Spec> {
     /** The values; none for an option without a value. */
     List<String> wanted() {
       return value.map(List::of).orElse(values).stream().distinct().toList();
+    }
+
+    @Override
+    public List<ManagedPart> managed() {
+      String in = section.orElse("");
+      if (option.isEmpty()) {
+        return List.of(ManagedPart.inFile(path, "section", in));
+      }
+      return List.of(
+          exclusive || value.isEmpty()
+              ? ManagedPart.inFile(path, "section", in, option.get())
+              : ManagedPart.inFile(path, "section", in, option.get(), value.get()));
     }
   }
 

@@ -7,9 +7,12 @@ import dev.plumb.host.files.ValidationCommand;
 import dev.plumb.host.files.WriteOptions;
 import dev.plumb.host.text.TextEncoding;
 import dev.plumb.module.Arg;
+import dev.plumb.module.ManagedPart;
 import dev.plumb.module.Presence;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** What module {@code lineinfile} is asked for. */
@@ -64,7 +67,7 @@ record LineInFileSpec(
     WriteOptions write,
     ValidationCommand.Option validation,
     FileLabels labels)
-    implements LabelledModule.Labelled {
+    implements LabelledModule.Labelled, ManagedPart.Source {
 
   LineInFileSpec {
     if (state == Presence.PRESENT && line.isEmpty()) {
@@ -89,5 +92,16 @@ record LineInFileSpec(
     return regexp.isPresent()
         ? regexp.get().matches(text)
         : searchString.filter(text::contains).isPresent();
+  }
+
+  @Override
+  public List<ManagedPart> managed() {
+    List<ManagedPart> parts = new ArrayList<>();
+    line.ifPresent(text -> parts.add(ManagedPart.inFile(path, "line", text + "\n")));
+    regexp
+        .map(LinePattern::text)
+        .or(() -> searchString)
+        .ifPresent(text -> parts.add(ManagedPart.inFile(path, "match", text + "\n").inexact()));
+    return parts;
   }
 }

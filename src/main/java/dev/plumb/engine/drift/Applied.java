@@ -1,0 +1,19 @@
+package dev.plumb.engine.drift;
+
+import dev.plumb.engine.event.LastApplied;
+
+/** An entry of a host's record: a run applied a declaration. */
+record Applied(LastApplied by, Applied.State state, Declaration declaration) {
+
+  enum State {
+    /** The host was as declared. */
+    KEPT,
+    /** The steps were sent, and it is not known that they succeeded. */
+    BEGUN,
+    CHANGED
+  }
+
+  String digest() {
+    return declaration.digest();
+  }
+}

@@ -1,0 +1,68 @@
+package dev.plumb.engine.drift;
+
+import dev.plumb.diagnostic.Place;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.Canonical;
+import dev.plumb.value.RecordComponents;
+import dev.plumb.value.Redaction;
+import dev.plumb.value.Secret;
+import java.security.GeneralSecurityException;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+
+/** The digests of a record. Those of secrets are slow to compute. Thread-safe. */
+final class Digests {
+
+  /** Begins a slow digest. */
+  static final String SLOW = "s";
+
+  private static final int ITERATIONS = 20_000;
+
+  /** Hosts often have the same declarations. */
+  private final Map<String, String> stretched = new ConcurrentHashMap<>();
+
+  static String fast(String text) {
+    return Bytes.utf8(text).sha256().hex().substring(0, 20);
+  }
+
+  String slow(String text, String salt) {
+    String key = fast(text);
+    return stretched.computeIfAbsent(key + salt, _ -> stretch(key, salt));
+  }
+
+  private static String stretch(String key, String salt) {
+    try {
+      PBEKeySpec spec =
+          new PBEKeySpec(key.toCharArray(), Bytes.utf8(salt).toArray(), ITERATIONS, 80);
+      return SLOW
+          + HexFormat.of()
+              .formatHex(
+                  SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+                      .generateSecret(spec)
+                      .getEncoded());
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  static boolean hasSecret(Object value, Redaction redaction) {
+    return switch (value) {
+      case Secret _ -> true;
+      case Place _ -> false;
+      case String text -> redaction.hasSecret(text);
+      case Bytes bytes -> redaction.hasSecret(bytes.utf8());
+      case Optional<?> optional -> optional.isPresent() && hasSecret(optional.get(), redaction);
+      case Map<?, ?> map -> hasSecret(map.values(), redaction);
+      case Collection<?> items -> items.stream().anyMatch(item -> hasSecret(item, redaction));
+      case Record structure ->
+          RecordComponents.of(structure.getClass()).stream()
+              .anyMatch(part -> hasSecret(Canonical.component(structure, part), redaction));
+      default -> false;
+    };
+  }
+}

@@ -1,0 +1,14 @@
+package dev.plumb.engine.hook;
+
+import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.LastApplied;
+
+/** The copy of a project that a run comes from. Thread-safe. */
+public interface ProjectCheckout {
+
+  /** Describes a run for the records on its hosts. */
+  LastApplied describe(Event.RunStarted run);
+
+  /** Returns whether the checkout has a history, and a commit is not in it. */
+  boolean lacks(String commit);
+}

@@ -1,0 +1,80 @@
+package dev.plumb.engine.drift;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.plumb.catalog.Modules;
+import dev.plumb.change.Change;
+import dev.plumb.engine.event.LastApplied;
+import dev.plumb.engine.event.Origin;
+import dev.plumb.module.Findings;
+import dev.plumb.module.Footprint;
+import dev.plumb.module.PlumbModule;
+import dev.plumb.module.ReadOnlyModule;
+import dev.plumb.module.SpecVariants;
+import dev.plumb.module.TaskModule;
+import dev.plumb.value.Redaction;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Records a call of each built-in module, and labels a difference after each edit of an argument.
+ */
+class EditedArgumentsTest {
+  private static final Change ANY = Change.of("state", "absent", "present");
+
+  private final Declarations declarations = new Declarations(new Redaction());
+  private int edits;
+
+  @Test
+  void areNeverDriftAndUneditedOnesNeverPending() {
+    List<PlumbModule<?, ?>> modules =
+        Modules.all().stream().filter(module -> !(module instanceof ReadOnlyModule)).toList();
+
+    assertThat(modules.stream().filter(module -> !isCovered(module)).map(PlumbModule::name))
+        .isEmpty();
+    System.out.println(edits + " edits of " + modules.size() + " modules");
+  }
+
+  private <S extends Record> boolean isCovered(PlumbModule<S, ?> module) {
+    List<S> specs = SpecVariants.of(module);
+    if (specs.size() < 2) {
+      return false;
+    }
+    String log = RecordFile.HEADER + entry("1", subject(module, specs.getFirst()));
+    assertThat(origin(log, subject(module, specs.getFirst())))
+        .as(module.name())
+        .isEqualTo(Origin.DRIFT);
+    for (S edited : specs.subList(1, specs.size())) {
+      Declarations.Subject call = subject(module, edited);
+      assertThat(origin(log, call)).as("edited %s", edited).isEqualTo(Origin.PENDING);
+      String later = log + entry("2", call);
+      assertThat(origin(later, call)).as("applied %s", edited).isEqualTo(Origin.DRIFT);
+      assertThat(origin(RecordFile.read(later).compacted(), call))
+          .as("compacted %s", edited)
+          .isEqualTo(Origin.DRIFT);
+      edits++;
+    }
+    return true;
+  }
+
+  private static <S extends Record> Declarations.Subject subject(PlumbModule<S, ?> module, S spec) {
+    return new Declarations.Subject(
+        module,
+        spec,
+        module instanceof TaskModule<S, ?> alone ? alone.footprint(spec) : Footprint.UNDECLARED,
+        "",
+        false,
+        Findings.NONE);
+  }
+
+  private String entry(String run, Declarations.Subject call) {
+    return RecordFile.run(run, new LastApplied(run, "", "", "", "site.yml", ""))
+        + RecordFile.call(Applied.State.CHANGED, RecordFile.NOW, declarations.of(call));
+  }
+
+  private Origin origin(String log, Declarations.Subject call) {
+    RecordFile file = RecordFile.read(log);
+    HostRecord record = new HostRecord(file.entries(), file.trusted());
+    return record.origins(declarations.asIn(record, call)).apply(ANY);
+  }
+}
