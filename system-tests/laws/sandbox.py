@@ -48,6 +48,9 @@ class Sandbox:
         for name, line in {"passwd": "app:x:2000:2000::/home/app:/bin/sh", "shadow": "app:*:1::::::", "group": "app:x:2000:", "gshadow": "app:*::"}.items():
             write(self.layer / "etc" / name, (base / "etc" / name).read_text() + line + "\n")
         write(self.layer / "etc/hosts", f"127.0.0.1 localhost {os.uname().nodename}\n")
+        # With the base's packages and lists, each call of apt would take seconds.
+        write(self.layer / "etc/apt/apt.conf.d/99laws", 'Dir::Etc::SourceList "/dev/null"; Dir::Etc::SourceParts "/dev/null";\n')
+        write(self.layer / "var/lib/dpkg/status", "")
         write(WORK / "package/DEBIAN/control", PACKAGE)
         write(WORK / "package/opt/tool", "")
         for directory in ("opt", "run/sshd", "home/app", "srv/owned"):

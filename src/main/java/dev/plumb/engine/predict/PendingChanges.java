@@ -277,7 +277,7 @@ public final class PendingChanges {
           impact.foundNothing(use) || (readsBelow && use.access() == PathUse.Access.READS);
       Optional<Dependency> found =
           find(use, onPendingContent, readsBelow, Set.of())
-              .or(() -> resources.installer(use.path()).filter(_ -> mayBeBrought));
+              .or(() -> resources.installer(use.path()).filter(_ -> mayBeBrought)).or(() -> resources.remover(use.path()).filter(_ -> use.access() == PathUse.Access.READS && !impact.foundNothing(use) && mayBeOfPackage(use)));
       if (found.isPresent()) {
         return found;
       }
@@ -322,7 +322,9 @@ public final class PendingChanges {
   private static boolean mayComeWithPackage(Impact impact, PathUse use) {
     return (use.access() == PathUse.Access.DIRECTORY || use.access() == PathUse.Access.LINK)
         && impact.foundNothing(use)
-        && WITHOUT_PACKAGES.stream().noneMatch(directory -> directory.contains(use.path().value()));
+        && mayBeOfPackage(use); }
+
+private static boolean mayBeOfPackage(PathUse use) { return WITHOUT_PACKAGES.stream().noneMatch(directory -> directory.contains(use.path().value()));
   }
 
   private static List<PathUse> dependencies(Impact impact) {

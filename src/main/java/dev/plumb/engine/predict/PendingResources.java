@@ -1,5 +1,6 @@
 package dev.plumb.engine.predict;
 
+import dev.plumb.value.RemotePath;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.Resource;
@@ -37,13 +38,15 @@ final class PendingResources {
   private final Map<Resource, List<Pending>> byResource = new HashMap<>();
   private Optional<TaskInstance> installer = Optional.empty();
 
-  /** Adds a task that would or may change its resources. */
+  private Optional<TaskInstance> remover = Optional.empty();
+
+/** Adds a task that would or may change its resources. */
   void add(Impact impact) {
     for (ResourceUse use : impact.footprint().resources()) {
       if (impact.changes(use.resource()).orElse(true)) {
         byResource
             .computeIfAbsent(use.resource(), _ -> new ArrayList<>())
-            .add(new Pending(impact.task(), use));
+            .add(new Pending(impact.task(), use)); if (use.access() == ResourceUse.Access.REMOVES && use.resource().kind().equals(Resource.PACKAGE)) { remover = Optional.of(impact.task()); }
       }
     }
     if (impact.footprint().reach() == Footprint.Reach.INSTALLS_PACKAGES) {
@@ -57,7 +60,10 @@ final class PendingResources {
         task -> new Dependency(task, "installs packages, which may bring " + brought));
   }
 
-  /** Returns the earlier task after which a resource certainly exists. */
+  /** Returns the last task that removes packages, which may take a file with them. */
+Optional<Dependency> remover(RemotePath path) { return remover.map(task -> new Dependency(task, "removes packages, which may have " + path)); }
+
+/** Returns the earlier task after which a resource certainly exists. */
   Optional<Dependency> provider(Resource resource) {
     return latest(resource)
         .filter(last -> last.use().access() == ResourceUse.Access.KEEPS)
