@@ -9,17 +9,21 @@ class Effects(Flow):
 
     FAILING = 0.05
     PLAYS = (1,) * 7 + (2,)
-    SIZE = 22
+    SIZE = 18
 
     def __init__(self, seed: int) -> None:
         super().__init__(seed)
         self.results: list[Text] = []
         self.subjects = self.chance.choices([self.files_and_links, self.queries, self.accounts, self.mounts, self.packages, self.jobs, self.control_files, self.other_hosts, self.secrets],
-                                            [6, 5, 3, 1, 0.3, 0.7, 2, 2, 2], k=2)
+                                            [6, 6, 2, 0.6, 0.15, 0.6, 2, 2, 2], k=2)
         self.files |= {"token.yml": {"token": "old"}, "written.yml": [{"name": "old", "debug": {"msg": "old"}}]}
 
     def play(self) -> Task:
         return super().play() | self.some(vars_files=(0.3, ["token.yml"]))
+
+    def tasks(self) -> list[Task]:
+        tasks = self.entries()
+        return tasks + self.entries() if self.names < self.SIZE and self.happens(0.7) else tasks
 
     def condition(self) -> Text | str:
         return self.pick(*self.results[-3:]) if self.results and self.happens(0.6) else super().condition()

@@ -190,7 +190,13 @@ public final class HostSessions {
     outside.addWait();
   }
 
-  /** Lets the steps of a task outdate what other sessions have probed ahead. */
+  /**
+ * Records that a task has found what it would have waited for. That may have happened after other
+ * probes, if a step has started it.
+ */
+public void notePossibleWait() { if (globalStepCount.get() > 0) { noteWait(); } }
+
+/** Lets the steps of a task outdate what other sessions have probed ahead. */
   public void endTask() {
     outside.endTask();
   }

@@ -220,11 +220,8 @@ public final class TaskRun {
 
   /** Discards what was found before a call, as far as the steps of its session do not. */
   private void discardOutdated(ModuleCall<?, ?> call, Outcome outcome) {
-    boolean mayHaveWaited =
-        call.query() != Query.NONE || call.instance().task().retry().isPresent();
-    if (call.query().waitsForTurn() || (call.delegate().isPresent() && mayHaveWaited)) {
-      context.sessions().noteWait();
-    }
+    boolean mayWait = (call.hasQuestions() && !call.module().hasInertProbe()) || call.instance().task().retry().isPresent();
+if (call.query().waitsForTurn()) { context.sessions().noteWait(); } else if (mayWait && (call.delegate().isPresent() || call.instance().runsOnce())) { context.sessions().notePossibleWait(); }
     if (call.delegate().isPresent()) {
       // The next item may be for another host.
       context.sessions().endTask();
