@@ -8,6 +8,12 @@ from project import HOSTS, Project, Task, Text, optional, template
 NAMES = ["x", "y", "z"]
 
 
+def mappings(data: Any) -> list[Task]:
+    if isinstance(data, dict):
+        return [data, *mappings(list(data.values()))]
+    return [each for part in data for each in mappings(part)] if isinstance(data, list) else []
+
+
 class Flow:
     """Each value names the place that sets it. What differs from Ansible on purpose is left out where a comment says so."""
 
@@ -28,6 +34,10 @@ class Flow:
         self.files["roles/base/tasks/main.yml"] = [self.show()]
         self.around = []
         self.files["site.yml"] = [self.play() for _ in range(self.pick(*self.PLAYS))]
+        if any("run_once" in task and ("fail" in task or "until" in task) for task in mappings(self.files)):
+            # Ansible counts such a failure even if it is rescued.
+            for play in self.files["site.yml"]:
+                play.pop("max_fail_percentage", None)
         return Project(self.seed, self.jinja, self.files, self.pick([], [], [], [], [], ["--skip-tags", "red"], ["--tags", "red,untagged"]))
 
     def pick(self, *values: Any) -> Any:

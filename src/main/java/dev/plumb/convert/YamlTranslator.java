@@ -37,6 +37,8 @@ final class YamlTranslator {
 
   private record Edit(int start, int end, String text) {}
 
+  private static final Pattern END_IN_FLOW = Pattern.compile("\\s*[,}\\]]");
+
   private final SourceText source;
   private final Map<String, ValueKind> variables;
   private final TaskCheck tasks;
@@ -258,7 +260,15 @@ final class YamlTranslator {
                       : translator.condition(jinja));
       result.ifPresent(
           code -> {
-            replace(node, YamlText.expression(code, node.style()));
+            // Within braces or brackets, a question mark ends a plain scalar.
+            boolean needsQuotes =
+                node.style() == ' '
+                    && code.contains("?")
+                    && END_IN_FLOW
+                        .matcher(source.text())
+                        .region(node.end(), source.text().length())
+                        .lookingAt();
+            replace(node, YamlText.expression(code, needsQuotes ? '"' : node.style()));
             if (!key.equals("var")) {
               check.ofCondition(node.text(), code).ifPresent(how -> differs(node, how));
             }

@@ -282,4 +282,18 @@ class EngineLawsTest {
         """);
     assertThat(project.file("co/sub/two")).exists();
   }
+
+  @Test
+  void failsIfTagsLeaveOutTheWholeRescue() {
+    String play = "tasks: [{block: [{fail: {}}], rescue: [{debug: {}, tags: undo}]}]";
+    run(0, "apply", play);
+    run(3, "apply --skip-tags undo", play);
+  }
+
+  @Test
+  void convertsAConditionWithinBraces() {
+    write("old/site.yml", "- hosts: all\n  tasks: [{debug: {}, when: x is defined}]\n");
+    project.plumb("convert", project.path("old"), "-o", project.path("new"));
+    assertThat(project.file("new/site.yml")).content().contains("when: \"x??\"}");
+  }
 }

@@ -151,16 +151,25 @@ public final class MountModule
   @Override
   public Footprint footprint(Spec spec) {
     boolean present = spec.state() != State.ABSENT && spec.state() != State.ABSENT_FROM_FSTAB;
-    Footprint footprint = Footprint.NONE.with(ResourceUse.of(
-                    Resource.of(
-                        "mount",
-                        spec.path().word().flatMap(_ -> spec.src()).orElse(spec.path().toString())),
-                    present)
-                .with("arguments", spec))
-        .edits(spec.fstab());
-// A mount hides what is below its directory.
-boolean mounts = spec.state() != State.PRESENT && spec.state() != State.ABSENT_FROM_FSTAB;
-return spec.path().directory().map(path -> footprint.with(PathUse.of(PathUse.Access.AFFECTS, path).withTree(mounts))).orElse(footprint);
+    Footprint footprint =
+        Footprint.NONE
+            .with(
+                ResourceUse.of(
+                        Resource.of(
+                            "mount",
+                            spec.path()
+                                .word()
+                                .flatMap(_ -> spec.src())
+                                .orElse(spec.path().toString())),
+                        present)
+                    .with("arguments", spec))
+            .edits(spec.fstab());
+    // A mount hides what is below its directory.
+    boolean mounts = spec.state() != State.PRESENT && spec.state() != State.ABSENT_FROM_FSTAB;
+    return spec.path()
+        .directory()
+        .map(path -> footprint.with(PathUse.of(PathUse.Access.AFFECTS, path).withTree(mounts)))
+        .orElse(footprint);
   }
 
   @Override

@@ -253,4 +253,13 @@ public final class Impact {
   public Set<RemotePath> paths() {
     return changed.keySet();
   }
+
+  /** Returns whether the probe found a regular file in place of the directory of a path. */
+  boolean isBelowFile(PathUse use) {
+    return before.paths().entrySet().stream()
+        .anyMatch(
+            found ->
+                found.getValue().type() == Findings.Type.FILE
+                    && use.path().value().startsWith(found.getKey().value() + "/"));
+  }
 }

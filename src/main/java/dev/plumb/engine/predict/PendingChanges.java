@@ -277,7 +277,20 @@ public final class PendingChanges {
           impact.foundNothing(use) || (readsBelow && use.access() == PathUse.Access.READS);
       Optional<Dependency> found =
           find(use, onPendingContent, readsBelow, Set.of())
-              .or(() -> resources.installer(use.path()).filter(_ -> mayBeBrought)).or(() -> resources.remover(use.path()).filter(_ -> use.access() == PathUse.Access.READS && !impact.foundNothing(use) && mayBeOfPackage(use)));
+              .or(
+                  () ->
+                      resources
+                          .installer(use.path())
+                          .filter(_ -> mayBeBrought && !impact.isBelowFile(use)))
+              .or(
+                  () ->
+                      resources
+                          .remover(use.path())
+                          .filter(
+                              _ ->
+                                  use.access() == PathUse.Access.READS
+                                      && !impact.foundNothing(use)
+                                      && mayBeOfPackage(use)));
       if (found.isPresent()) {
         return found;
       }
@@ -322,9 +335,11 @@ public final class PendingChanges {
   private static boolean mayComeWithPackage(Impact impact, PathUse use) {
     return (use.access() == PathUse.Access.DIRECTORY || use.access() == PathUse.Access.LINK)
         && impact.foundNothing(use)
-        && mayBeOfPackage(use); }
+        && mayBeOfPackage(use);
+  }
 
-private static boolean mayBeOfPackage(PathUse use) { return WITHOUT_PACKAGES.stream().noneMatch(directory -> directory.contains(use.path().value()));
+  private static boolean mayBeOfPackage(PathUse use) {
+    return WITHOUT_PACKAGES.stream().noneMatch(directory -> directory.contains(use.path().value()));
   }
 
   private static List<PathUse> dependencies(Impact impact) {

@@ -1,10 +1,10 @@
 package dev.plumb.engine.predict;
 
-import dev.plumb.value.RemotePath;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
+import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,13 +40,17 @@ final class PendingResources {
 
   private Optional<TaskInstance> remover = Optional.empty();
 
-/** Adds a task that would or may change its resources. */
+  /** Adds a task that would or may change its resources. */
   void add(Impact impact) {
     for (ResourceUse use : impact.footprint().resources()) {
       if (impact.changes(use.resource()).orElse(true)) {
         byResource
             .computeIfAbsent(use.resource(), _ -> new ArrayList<>())
-            .add(new Pending(impact.task(), use)); if (use.access() == ResourceUse.Access.REMOVES && use.resource().kind().equals(Resource.PACKAGE)) { remover = Optional.of(impact.task()); }
+            .add(new Pending(impact.task(), use));
+        if (use.access() == ResourceUse.Access.REMOVES
+            && use.resource().kind().equals(Resource.PACKAGE)) {
+          remover = Optional.of(impact.task());
+        }
       }
     }
     if (impact.footprint().reach() == Footprint.Reach.INSTALLS_PACKAGES) {
@@ -61,9 +65,11 @@ final class PendingResources {
   }
 
   /** Returns the last task that removes packages, which may take a file with them. */
-Optional<Dependency> remover(RemotePath path) { return remover.map(task -> new Dependency(task, "removes packages, which may have " + path)); }
+  Optional<Dependency> remover(RemotePath path) {
+    return remover.map(task -> new Dependency(task, "removes packages, which may have " + path));
+  }
 
-/** Returns the earlier task after which a resource certainly exists. */
+  /** Returns the earlier task after which a resource certainly exists. */
   Optional<Dependency> provider(Resource resource) {
     return latest(resource)
         .filter(last -> last.use().access() == ResourceUse.Access.KEEPS)

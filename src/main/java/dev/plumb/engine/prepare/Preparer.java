@@ -141,6 +141,13 @@ public final class Preparer {
     return tags.selects(task);
   }
 
+  /** Returns whether the tags select a task, or at least the includes that have brought it. */
+  public boolean isSelectedOrIncluded(Task task) {
+    return isSelected(task)
+        || (!task.location().includes().isEmpty()
+            && task.inherited().includeTags().stream().allMatch(tags::selects));
+  }
+
   /**
    * Checks included tasks, and adds the names of the variables that they set.
    *

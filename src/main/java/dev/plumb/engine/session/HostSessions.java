@@ -191,12 +191,16 @@ public final class HostSessions {
   }
 
   /**
- * Records that a task has found what it would have waited for. That may have happened after other
- * probes, if a step has started it.
- */
-public void notePossibleWait() { if (globalStepCount.get() > 0) { noteWait(); } }
+   * Records that a task has found what it would have waited for. That may have happened after other
+   * probes, if a step has started it.
+   */
+  public void notePossibleWait() {
+    if (globalStepCount.get() > 0) {
+      noteWait();
+    }
+  }
 
-/** Lets the steps of a task outdate what other sessions have probed ahead. */
+  /** Lets the steps of a task outdate what other sessions have probed ahead. */
   public void endTask() {
     outside.endTask();
   }

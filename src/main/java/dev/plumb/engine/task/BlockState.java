@@ -1,12 +1,14 @@
 package dev.plumb.engine.task;
 
 import dev.plumb.playbook.Block;
+import dev.plumb.playbook.Task;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,15 +32,21 @@ final class BlockState {
   /** Whether a failure outside of blocks stops nothing. */
   private final boolean forced;
 
+  private final Predicate<Task> selected;
+
   /** Other hosts read it in ansible_play_hosts. */
   private volatile boolean failedUnrescued;
 
-  BlockState() {
-    this(null, List.of(), false);
+  BlockState(Predicate<Task> selected) {
+    this.selected = selected;
+    this.outer = null;
+    this.around = List.of();
+    this.forced = false;
   }
 
   /** Creates the state for one pass over the handlers, whose blocks may have run before. */
-  BlockState(@Nullable BlockState outer, List<Block.Position> around, boolean forced) {
+  BlockState(BlockState outer, List<Block.Position> around, boolean forced) {
+    this.selected = _ -> true;
     this.outer = outer;
     this.around = around;
     this.forced = forced;
@@ -63,7 +71,7 @@ final class BlockState {
   /** Records that a task may fail in an apply; returns the block whose rescue would then run. */
   Optional<Block> recordPossibleFailure(List<Block.Position> place) {
     for (Block.Position each : place.reversed()) {
-      if (each.part() == Block.Part.BLOCK && each.block().hasRescue()) {
+      if (each.part() == Block.Part.BLOCK && each.block().rescues(selected)) {
         mayHaveFailed.add(each.block());
         return Optional.of(each.block());
       }
@@ -135,7 +143,7 @@ final class BlockState {
   boolean recordFailure(List<Block.Position> place, boolean rescuable) {
     for (Block.Position each : place.reversed()) {
       failed.computeIfAbsent(each.block(), _ -> new HashSet<>()).add(each.part());
-      if (each.part() == Block.Part.BLOCK && each.block().hasRescue()) {
+      if (each.part() == Block.Part.BLOCK && each.block().rescues(selected)) {
         if (rescuable) {
           return true;
         }

@@ -24,6 +24,7 @@ import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,10 +40,11 @@ public final class HostRun implements HandlerHost {
   private final LoginGuard login = new LoginGuard();
   private final StatusCounts counts = new StatusCounts();
   private final Runnable onPendingChange;
+  private final Predicate<Task> selected;
   private final UnknownResults unknowns;
   private HostSession session;
 
-  private volatile BlockState blockState = new BlockState();
+  private volatile BlockState blockState;
   private StartedRoles startedRoles = new StartedRoles();
   private volatile boolean isUnreachable;
   private boolean isStoppedByOther;
@@ -60,6 +62,8 @@ public final class HostRun implements HandlerHost {
   public HostRun(HostVars vars, HostSession session, Preparer preparer, Runnable onPendingChange) {
     this.onPendingChange = onPendingChange;
     this.vars = vars;
+    this.selected = preparer::isSelectedOrIncluded;
+    this.blockState = new BlockState(selected);
     this.session = session;
     this.prepared = new PreparedTasks(preparer, vars);
     this.upcoming = new UpcomingTasks(prepared, this::shouldRun, preparer);
@@ -168,7 +172,7 @@ public final class HostRun implements HandlerHost {
 
   /** Clears earlier failures; the next task runs on this host again. */
   public void clearErrors() {
-    blockState = new BlockState();
+    blockState = new BlockState(selected);
     isUnreachable = false;
   }
 

@@ -9,7 +9,6 @@ import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
-import dev.plumb.engine.prepare.Query;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleTrait;
@@ -220,8 +219,14 @@ public final class TaskRun {
 
   /** Discards what was found before a call, as far as the steps of its session do not. */
   private void discardOutdated(ModuleCall<?, ?> call, Outcome outcome) {
-    boolean mayWait = (call.hasQuestions() && !call.module().hasInertProbe()) || call.instance().task().retry().isPresent();
-if (call.query().waitsForTurn()) { context.sessions().noteWait(); } else if (mayWait && (call.delegate().isPresent() || call.instance().runsOnce())) { context.sessions().notePossibleWait(); }
+    boolean mayWait =
+        (call.hasQuestions() && !call.module().hasInertProbe())
+            || call.instance().task().retry().isPresent();
+    if (call.query().waitsForTurn()) {
+      context.sessions().noteWait();
+    } else if (mayWait && (call.delegate().isPresent() || call.instance().runsOnce())) {
+      context.sessions().notePossibleWait();
+    }
     if (call.delegate().isPresent()) {
       // The next item may be for another host.
       context.sessions().endTask();

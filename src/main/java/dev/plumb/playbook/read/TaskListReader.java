@@ -175,9 +175,15 @@ final class TaskListReader {
     List<Task> tasks = new ArrayList<>();
     for (Block.Part part : Block.Part.values()) {
       String key = part.name().toLowerCase(Locale.ROOT);
-      fields
-          .value(key)
-          .ifPresent(list -> tasks.addAll(read(list, key, inner.inBlock(block, part), handlers)));
+      List<Task> own =
+          fields
+              .value(key)
+              .map(list -> read(list, key, inner.inBlock(block, part), handlers))
+              .orElse(List.of());
+      tasks.addAll(own);
+      if (part == Block.Part.RESCUE) {
+        block.setRescue(own);
+      }
     }
     return tasks;
   }
