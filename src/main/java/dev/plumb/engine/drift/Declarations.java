@@ -97,8 +97,10 @@ final class Declarations {
       if (use.manages()) {
         String thing = thing(use.resource(), call.hidden());
         if (parts.isEmpty()) {
+          // Many tasks share what a host has only once, such as its package lists.
           String value =
               COMPARABLE.contains(use.resource().kind())
+                      || (use.resource().name().isEmpty() && use.settings().isEmpty())
                   ? Digests.fast(use.access() + Canonical.text(use.settings()))
                   : "";
           claims.add(new Claim(thing, "", value, Claim.Extent.EXACT));

@@ -103,15 +103,7 @@ final class HostRecord {
     Standing standing = Standing.CURRENT;
     BitSet near = near(own.declaration());
     for (int i = near.nextSetBit(index + 1); i >= 0; i = near.nextSetBit(i + 1)) {
-      Applied later = entries.get(i);
-      // A run records a change again once it has the findings.
-      Applied again = entries.get(latest.getOrDefault(later.digest(), i));
-      Standing after =
-          after(
-              own,
-              again.state() == Applied.State.CHANGED && again.by().equals(later.by())
-                  ? again
-                  : later);
+      Standing after = after(own, withFindings(i));
       standing = after.compareTo(standing) > 0 ? after : standing;
     }
     return standing;
@@ -196,7 +188,19 @@ final class HostRecord {
             entry ->
                 entry.state() != Applied.State.BEGUN
                     && now.any(entry.declaration(), Claim::isSamePart));
-    Map<String, String> left = before.map(entry -> entry.declaration().found()).orElse(Map.of());
+    Map<String, String> left = left(now);
+    // Another playbook may have taken over only a part, so that the rest can still drift.
+    boolean isShared =
+        standing == Standing.REPLACED
+            && last(now)
+                .filter(
+                    entry ->
+                        !entry
+                            .by()
+                            .playbook()
+                            .equals(
+                                entries.get(latest.getOrDefault(now.digest(), 0)).by().playbook()))
+                .isPresent();
     boolean changedByOther =
         before
             .filter(
@@ -221,9 +225,35 @@ final class HostRecord {
         case DOUBTFUL -> Origin.NONE;
         case UNFINISHED -> moved.orElse(true) ? Origin.NONE : Origin.PENDING;
         case REPLACED, NEVER_APPLIED ->
-            wasManaged && moved.orElse(false) ? Origin.BOTH : Origin.PENDING;
+            wasManaged && moved.orElse(false)
+                ? Origin.BOTH
+                : isShared && moved.isEmpty() ? Origin.NONE : Origin.PENDING;
       };
     };
+  }
+
+  /** Returns the latest finding of each aspect, back to a change whose result is not recorded. */
+  private Map<String, String> left(Declaration now) {
+    Map<String, String> left = new HashMap<>();
+    BitSet near = near(now);
+    for (int i = near.length() - 1; i >= 0; i = near.previousSetBit(i - 1)) {
+      Applied entry = withFindings(i);
+      if (entry.state() != Applied.State.BEGUN && now.any(entry.declaration(), Claim::isSamePart)) {
+        entry.declaration().found().forEach(left::putIfAbsent);
+        if ((entry.state() == Applied.State.CHANGED && entry.declaration().found().isEmpty())
+            || left.keySet().containsAll(now.found().keySet())) {
+          break;
+        }
+      }
+    }
+    return left;
+  }
+
+  /** A run records a change again once it has the findings. */
+  private Applied withFindings(int index) {
+    Applied entry = entries.get(index);
+    Applied again = entries.get(latest.getOrDefault(entry.digest(), index));
+    return again.state() == Applied.State.CHANGED && again.by().equals(entry.by()) ? again : entry;
   }
 
   /** Returns whether the host differs from what an apply left; empty if that is not known. */

@@ -210,6 +210,17 @@ class RepairRulesTest {
         .doesNotContain("hunter2");
   }
 
+  @Test
+  void reportsDriftOfAFileWhoseModeAnotherApplyHasSet() throws Exception {
+    apply(ours, "copy: {dest: @, content: a, mode: '0644'}");
+    apply(theirs, "file: {path: @, mode: '0600'}");
+    assertThat(ours.run("check", "--drift-only")).isZero();
+
+    Files.writeString(file, "hand");
+
+    assertThat(ours.run("check", "--drift-only")).isEqualTo(2);
+  }
+
   private void apply(LocalCheckout checkout, String... tasks) throws IOException {
     checkout.declare(
         Stream.of(tasks).map(task -> task.replace("@", file.toString())).toArray(String[]::new));
