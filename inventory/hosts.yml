@@ -70,3 +70,6 @@ cluster:
     mesos_authentication: true
     # Whether the hosts can use public addresses among themselves.
     cluster_allow_public: false
+
+    # Each host runs a container to which the notebook can log in: ssh ssh-node0
+    ssh_containers: true

@@ -61,14 +61,17 @@ cluster:
     weave_images: [plumb-lab/weave:stand-in]
     weave_archive: /opt/lab/images/weave.tar
     mesos_master_url: file:///opt/lab/stand-ins/mesos-master
-    mesos_master_checksum: sha256:414b7e777330805cacf48dc9090404a1d69cae43b9d54e2c382e5e304ff9b148
+    mesos_master_checksum: sha256:1d2e923f83e9ecdaf06891ea276ba7f23d5fddcd785744971d2cc723d049e7ec
     mesos_agent_url: file:///opt/lab/stand-ins/mesos-agent
-    mesos_agent_checksum: sha256:3838ea5086ecb03ec3c75bac458de2f2d6500a54d861ee7e75aef691382c486f
+    mesos_agent_checksum: sha256:1d5d7f7cc39c571bbbb4767e1df6aa06c8266c8d40798d3664593663dcbbfce4
     mesos_agent_on_cgroup_v2: true
     jupyter_authentication: true
     cluster_firewall: true
     etcd_tls: true
     mesos_authentication: true
     cluster_allow_public: false
+    ssh_containers: true
+    # For the command that a run prints at its end.
+    cluster_inventory: inventory/lab.yml
     # Known, so that tests can use the API of the proxy.
     http_proxy_token: lab-token-lab-token

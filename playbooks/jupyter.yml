@@ -3,6 +3,15 @@
 - import_playbook: mesos-secret.yml
   when: "!mesos_secret??"
 
+- import_playbook: notebook-files.yml
+
+- name: hand over the notebook's files
+  hosts: docker
+  gather_facts: false
+  tasks:
+    - import_role: {name: notebook, tasks_from: handover}
+      when: bool(notebook_keep_files)
+
 - name: services on Mesos
   hosts: mesos_framework
   gather_facts: false
@@ -14,7 +23,6 @@
   gather_facts: false
   tasks:
     - import_role: {name: mesos_agent, tasks_from: leftovers}
-      when: ((hostvars[groups.mesos_framework?first].mesos_services_status.rc)!0) != 0
 
 - name: wait for the services
   hosts: mesos_framework

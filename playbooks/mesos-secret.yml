@@ -5,4 +5,4 @@
   gather_facts: false
   tasks:
     - import_role: {name: cluster_secrets, tasks_from: mesos}
-      when: bool(mesos_authentication!false)
+      when: bool(mesos_authentication)

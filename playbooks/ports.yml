@@ -5,6 +5,7 @@
   gather_facts: false
   tasks:
     - import_role: {name: cluster_ports}
-      when: bool(cluster_firewall!false)
+      when: bool(cluster_firewall)
     - import_role: {name: cluster_ports, tasks_from: absent}
-      when: '!bool(cluster_firewall!true)'
+      # An inventory that does not decide leaves the rules as they are.
+      when: hostvars[inventory_hostname].cluster_firewall?? && !bool(cluster_firewall)

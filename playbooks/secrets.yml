@@ -6,3 +6,6 @@
   tasks:
     - import_role: {name: cluster_secrets, tasks_from: jupyter}
       when: bool(jupyter_authentication)
+    - import_role: {name: cluster_secrets, tasks_from: ssh}
+      when: bool(ssh_containers)
+    - import_role: {name: notebook, tasks_from: container}

@@ -6,4 +6,4 @@
   tasks:
     - import_role: {name: stack}
     - import_role: {name: swarm, tasks_from: quorum}
-      when: (stack!"mesos") == "swarm"
+      when: stack == "swarm"

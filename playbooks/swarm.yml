@@ -1,6 +1,8 @@
 # The stack "swarm": the hosts of the group docker form a docker swarm, which runs the notebook on an overlay network. Every host
 # of the group proxy forwards requests to it. cluster.yml runs it with -e stack=swarm.
 
+- import_playbook: notebook-files.yml
+
 - name: docker for the swarm
   hosts: docker
   gather_facts: false
@@ -22,6 +24,7 @@
 - name: swarm
   hosts: docker
   gather_facts: false
+  vars: {stack: swarm}
   roles:
     - swarm
 
@@ -33,4 +36,5 @@
   tasks:
     - import_role: {name: swarm, tasks_from: relay}
     - import_role: {name: http_proxy}
-    - import_role: {name: swarm, tasks_from: verify}
+
+- import_playbook: verify.yml

@@ -3,7 +3,8 @@
 #
 #     ./plumb apply playbooks/teardown.yml -e teardown=yes
 #
-# What stays: curl, python3 and iptables, which other programs may use; backups of etcd in /var/backups/etcd; the journal. With
+# What stays: the notebook's files, unless you pass -e teardown_notebooks=true;
+# curl, python3 and iptables, which other programs may use; backups of etcd in /var/backups/etcd; the journal. With
 # -e teardown_autoremove=false, automatically installed packages stay too.
 
 - name: confirm the teardown
@@ -23,6 +24,15 @@
   gather_facts: false
   tasks:
     - import_role: {name: http_proxy, tasks_from: absent}
+
+- name: keep the notebook's files
+  hosts: docker
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - import_role: {name: notebook, tasks_from: rescue}
+      vars: {notebook_is_replaced: true}
+      when: "!bool(teardown_notebooks)"
 
 - name: remove the swarm
   hosts: docker
@@ -94,6 +104,12 @@
   gather_facts: false
   tasks:
     - import_role: {name: etcd, tasks_from: client_absent}
+
+- name: remove Syncthing
+  hosts: docker
+  gather_facts: false
+  tasks:
+    - import_role: {name: notebook, tasks_from: absent}
 
 - name: remove what all hosts share
   hosts: etcd:docker:zookeeper:mesos_master:mesos_agent:mesos_framework:proxy

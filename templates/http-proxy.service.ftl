@@ -8,7 +8,7 @@ StartLimitIntervalSec=0
 [Service]
 Type=exec
 DynamicUser=yes
-<#if http_proxy_port lt 1024>
+<#if int(http_proxy_port) lt 1024>
 AmbientCapabilities=CAP_NET_BIND_SERVICE
 </#if>
 EnvironmentFile=${http_proxy_env_file}

@@ -9,14 +9,14 @@ StartLimitIntervalSec=0
 Type=exec
 # All flags are in this file: a flag on the command line would override it.
 EnvironmentFile=${mesos_agent_settings_file}
-<#if bool(mesos_authentication!false)>
+<#if bool(mesos_authentication)>
 # The login that the running process accepts: plumb needs it to restart one at a time after the secret has changed.
 RuntimeDirectory=mesos-agent
 RuntimeDirectoryMode=0700
 ExecStartPre=/usr/bin/install --mode=0600 ${mesos_agent_secrets_dir}/login /run/mesos-agent/login
 </#if>
 ExecStart=${mesos_agent_program}
-<#if mesos_from_package!false>
+<#if bool(mesos_from_package)>
 # The executors must outlive a restart of the agent, as with ClusterD's own unit.
 KillMode=process
 Delegate=true

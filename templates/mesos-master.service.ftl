@@ -10,7 +10,7 @@ StartLimitIntervalSec=0
 Type=exec
 # All flags are in this file: a flag on the command line would override it.
 EnvironmentFile=${mesos_master_settings_file}
-<#if bool(mesos_authentication!false)>
+<#if bool(mesos_authentication)>
 # The login that the running process accepts: plumb needs it to restart one at a time after the secret has changed.
 RuntimeDirectory=mesos-master
 RuntimeDirectoryMode=0700

@@ -6,15 +6,29 @@
 <#else>${value?c}<#t>
 </#if>
 </#macro>
-<#-- The notebook does not start without its token, so it is mounted even if the inventory declares no volume. -->
-<#function with_token service>
-<#local volume = "/etc/plumb-cluster/jupyter-token:/run/secrets/jupyter-token:ro">
-<#if bool(jupyter_authentication!false) && (service.image!"") == (jupyter_image!"jupyter:latest")>
-<#return service + {"volumes": unique((service.volumes![]) + [volume])}>
-</#if>
-<#return service>
+<#function volume mount>
+<#return mount.source + ":" + mount.target + mount.readonly?then(":ro", "")>
 </#function>
-<@json value={"masters": mesos_framework_masters, "relaunch_delay": mesos_relaunch_delay, "state": mesos_scheduler_state,
-  "framework": {"name": mesos_framework_name, "user": mesos_framework_user, "failover_timeout": mesos_framework_failover_timeout},
-  "services": mesos_services?map(service -> with_token(service))?sequence}/>
+<#function with_mounts service mounts>
+<#return service + {"volumes": unique((service.volumes![]) + mounts?map(volume))}>
+</#function>
+<#-- The inventory need not declare what the notebook depends on. Its image does not start without the token. -->
+<#function completed service>
+<#if (service.image!"") != jupyter_image>
+<#return service>
+<#elseif (service.ip!"") == jupyter_address>
+<#return {"health": cluster_notebook_health} + with_mounts(service, cluster_notebook_mounts)>
+</#if>
+<#return bool(jupyter_authentication)?then(with_mounts(service, [cluster_mounts.token]), service)>
+</#function>
+<#function ssh container>
+<#return {"name": container.name, "image": ssh_image, "network": container_network, "ip": container.ip, "cpus": 0.1, "mem": 128,
+  "hosts": [hostvars[container.host].mesos_agent_hostname!container.host], "parameters": {"hostname": container.name},
+  "volumes": [volume(cluster_mounts.ssh_server)]}>
+</#function>
+<#assign services = mesos_services?map(completed) + bool(ssh_containers)?then(cluster_ssh_containers?map(ssh), [])>
+<@json value={"masters": mesos_framework_masters, "relaunch_delay": mesos_relaunch_delay?number, "state": mesos_scheduler_state,
+  "agents": (groups.mesos_agent![])?sort?map(host -> hostvars[host].mesos_agent_address!cluster_addresses[host]),
+  "framework": {"name": mesos_framework_name, "user": mesos_framework_user, "failover_timeout": mesos_framework_failover_timeout?number},
+  "services": (mesos_declares_nothing??)?then([], services)}/>
 

@@ -1,10 +1,8 @@
-# Variables of the whole cluster. Each role documents its own variables in its defaults/main.yml.
+# Variables of the whole cluster. Each role documents its own variables in its defaults/main.yml; those that roles share, such
+# as the ports, are in roles/cluster.
 
 # Identifies this cluster; clusters that must never mix need different tokens. Read only when the cluster is bootstrapped.
 etcd_cluster_token: etcd-cluster-hw5
-
-# The etcd client port, used by docker's cluster store and by Calico.
-etcd_client_port: 2379
 
 # The addresses of containers.
 container_cidr: 192.0.2.0/24

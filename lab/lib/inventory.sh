@@ -59,6 +59,9 @@ $(for host in "${hosts[@]}"; do printf '    %s:\n      ansible_host: %s\n' "$hos
     etcd_tls: true
     mesos_authentication: true
     cluster_allow_public: false
+    ssh_containers: true
+    # For the command that a run prints at its end.
+    cluster_inventory: $(inventory_to_use)
     # Known, so that tests can use the API of the proxy.
     http_proxy_token: lab-token-lab-token
 YAML

@@ -11,6 +11,13 @@
   failed_when: false
   check_mode: false
 
+- name: disconnect dead endpoints
+  docker_dead_endpoints: {network: "${container_network}"}
+  run_once: true
+  when:
+    - docker_look.stdout == "answers" && calico_answers.stdout == "yes"
+    - '!groups.docker?filter(host -> ((hostvars[host].docker_look.stdout)!"unknown")?matches(".*in use|unknown"))?has_content'
+
 - name: remove the docker network
   docker_network:
     name: ${container_network}
@@ -55,6 +62,9 @@
     state: absent
   loop:
     - ${calicoctl}
+    - ${calico_addresses_program}
+    - /etc/systemd/system/calico-addresses.service
+    - /etc/systemd/system/docker.service.wants/calico-addresses.service
     - /etc/calico
     - /var/log/calico
     - /run/calico

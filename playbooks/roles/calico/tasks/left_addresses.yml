@@ -1,27 +1,26 @@
-# Calico keeps the address of a container whose host crashed or was lost. Until it is released, no other host can start the container.
+- name: install the program that releases addresses
+  copy:
+    src: calico-addresses
+    dest: ${calico_addresses_program}
+    mode: '0755'
+
+- name: write the unit that releases addresses
+  template:
+    src: calico-addresses.service.ftl
+    dest: /etc/systemd/system/calico-addresses.service
+    mode: '0644'
+
+- name: release addresses after each start of dockerd
+  service:
+    name: calico-addresses
+    enabled: true
+    daemon_reload: true
+
 - name: release fixed addresses that a crash of this host left behind
-  shell:
-    cmd: |
-      ip=${item} whose=mine node=${calico_name}
-      ${calico_address_functions}
-      gone && release
-    onlyif: |
-      ip=${item} whose=mine node=${calico_name}
-      ${calico_address_functions}
-      gone
-  environment: ${calico_environment}
-  loop: ${calico_fixed_addresses}
+  calico_addresses: {program: "${calico_addresses_program}", addresses: "${calico_fixed_addresses}", node: "${calico_name}", of: own}
+  environment: ${calico_addresses_environment}
 
 - name: release fixed addresses of hosts that are lost
-  shell:
-    cmd: |
-      ip=${item} whose=others node=${calico_name}
-      ${calico_address_functions}
-      gone && release
-    onlyif: |
-      ip=${item} whose=others node=${calico_name}
-      ${calico_address_functions}
-      gone
-  environment: ${calico_environment}
-  loop: ${calico_fixed_addresses}
+  calico_addresses: {program: "${calico_addresses_program}", addresses: "${calico_fixed_addresses}", node: "${calico_name}", of: lost}
+  environment: ${calico_addresses_environment}
   run_once: true

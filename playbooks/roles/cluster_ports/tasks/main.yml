@@ -14,7 +14,7 @@
     backend: nft
     rules: >-
       ${cluster_ports_open + cluster_ports_ipv4 + cluster_ports_closed
-      + ((calico_ipip!"never") != "never")?then([{"protocol": "4", "jump": "DROP"}], [])}
+      + (calico_ipip != "never")?then([{"protocol": "4", "jump": "DROP"}], [])}
 
 # ZooKeeper and BIRD listen on all addresses.
 - name: close the ports for IPv6
@@ -38,5 +38,5 @@
       ${cluster_ports_ipv4
       + cluster_ports_hosts?filter(host -> !host?contains(":"))?map(host ->
       {"destination": host, "protocol": "tcp", "destination_ports": cluster_tcp_ports + cluster_random_ports, "syn": "match", "jump": "DROP"})
-      + ((stack!"mesos") == "swarm" || !container_cidr??)?then([],
+      + (stack == "swarm" || !container_cidr??)?then([],
       [{"source": "!" + container_cidr, "destination": container_cidr, "ctstate": ["NEW"], "jump": "DROP"}])}

@@ -1,6 +1,23 @@
-cluster_ports_hosts: >-
-  ${unique((groups.etcd![]) + (groups.docker![]) + (groups.zookeeper![]) + (groups.mesos_master![]) + (groups.mesos_agent![])
-  + (groups.mesos_framework![]) + (groups.proxy![]))?sort?map(host -> hostvars[host].cluster_address!hostvars[host].ansible_host)}
+cluster_ports_of:
+  # Docker uses its ports for overlay networks, also with a cluster store.
+  all:
+    tcp: ["${cluster_fixed_ports.gossip}", "${notebook_sync_port}"]
+    udp: ["${cluster_fixed_ports.vxlan}", "${cluster_fixed_ports.gossip}"]
+  swarm:
+    tcp: ["${cluster_fixed_ports.swarm}"]
+  mesos:
+    tcp: ["${etcd_client_port}", "${etcd_peer_port}", "${zookeeper_client_port}", "${zookeeper_peer_port}", "${zookeeper_election_port}",
+      "${mesos_master_port}", "${mesos_agent_port}"]
+    # Each executor listens on a port of the kernel's range for outgoing connections.
+    random: ["32768:60999"]
+  calico:
+    tcp: ["${cluster_fixed_ports.bgp}"]
+  weave:
+    tcp: ["${cluster_fixed_ports.weave}"]
+    udp: ["${cluster_fixed_ports.weave}", "${cluster_fixed_ports.weave_datapath}"]
+cluster_ports_used: ${(["all", stack] + (stack == "mesos")?then([network_provider], []))?map(part -> cluster_ports_of[part]!{"tcp":[]})}
+
+cluster_ports_hosts: ${cluster_hosts?map(host -> cluster_addresses[host])}
 cluster_ports_sources: ${unique(cluster_ports_hosts + cluster_trusted)}
 cluster_ports_ipv4: ${cluster_ports_sources?filter(source -> !source?contains(":"))?map(source -> {"source":source, "jump":"RETURN"})}
 cluster_ports_ipv6: ${cluster_ports_sources?filter(source -> source?contains(":"))?map(source -> {"source":source, "jump":"RETURN"})}
@@ -9,7 +26,7 @@ cluster_ports_ipv6: ${cluster_ports_sources?filter(source -> source?contains(":"
 cluster_ports_open: >-
   ${[{"in_interface": "lo", "jump": "RETURN"}]
   + cluster_random_ports?has_content?then(
-  [{"protocol": "tcp", "destination_ports": unique(["" + (ansible_port!22), "" + (http_proxy_port!8888)]), "jump": "RETURN"}], [])}
+  [{"protocol": "tcp", "destination_ports": unique(["" + (ansible_port!22), "" + http_proxy_port]), "jump": "RETURN"}], [])}
 cluster_ports_closed: >-
   ${[{"protocol": "tcp", "destination_ports": cluster_tcp_ports, "jump": "DROP"}]
   + cluster_random_ports?map(range -> {"protocol": "tcp", "destination_port": range, "syn": "match", "jump": "DROP"})

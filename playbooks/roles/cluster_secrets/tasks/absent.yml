@@ -1,4 +1,4 @@
 - name: remove the cluster's secrets
   file:
-    path: /etc/plumb-cluster
+    path: ${cluster_secrets_dir}
     state: absent

@@ -1,6 +1,6 @@
 - name: create the directory of the cluster's secrets
   file:
-    path: /etc/plumb-cluster
+    path: ${cluster_secrets_dir}
     state: directory
     mode: '0700'
     owner: root

@@ -2,7 +2,7 @@
 
 - name: store the secret of Mesos
   cluster_secret:
-    path: /etc/plumb-cluster/mesos-secret
+    path: ${cluster_secrets_dir}/mesos-secret
     value: ${mesos_secret!""}
     hosts: ${unique((groups.mesos_master![]) + (groups.mesos_agent![]) + (groups.mesos_framework![]))}
   register: mesos_secret_file

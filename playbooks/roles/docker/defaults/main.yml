@@ -1,18 +1,10 @@
 # Defaults for docker. Override them in inventory/group_vars/docker.yml or with -e.
 
-# Debian 12 has docker.io 20.10, the last version with a cluster store: 23.0 removed it. Recommended packages are not installed.
-docker_packages: [docker.io]
-
 # The address at which the other hosts reach this one; overlay networks use it.
-docker_address: ${cluster_address!ansible_host}
+docker_address: ${cluster_own_address}
 
-# Each host uses its own etcd member; a host outside the group etcd uses all members.
-docker_cluster_store: >-
-  etcd://${((groups.etcd)![])?seq_contains(inventory_hostname)?then([], (groups.etcd)![])
-  ?filter(member -> ((hostvars[member].etcd_state)!"present") == "present")
-  ?map(member -> ((hostvars[member].etcd_address)!(hostvars[member].cluster_address)!hostvars[member].ansible_host)
-  + ":" + ((hostvars[member].etcd_client_port)!2379))
-  ?join(",", docker_address + ":" + (etcd_client_port!2379))}
+# Each host uses its own etcd member; a host without one uses all members.
+docker_cluster_store: etcd://${cluster_remote_etcd?join(",", docker_address + ":" + etcd_client_port)}
 
 # With etcd_tls, the client certificate that the role etcd provides. dockerd is restarted after its renewal.
 docker_cluster_store_tls:
@@ -30,9 +22,7 @@ docker_settings: {}
 
 docker_daemon: >-
   ${{"cluster-store": docker_cluster_store, "cluster-advertise": docker_cluster_advertise}
-  + bool(etcd_tls!false)?then(docker_cluster_store_tls, {}) + docker_settings}
-
-docker_daemon_file: /etc/docker/daemon.json
+  + bool(etcd_tls)?then(docker_cluster_store_tls, {}) + docker_settings}
 
 # A docker with a cluster store cannot be in a swarm. With false, a host in a swarm is refused instead.
 docker_leave_swarm: true

@@ -1,7 +1,7 @@
 # Removes what tasks/main.yml sets up: docker with its images, containers, networks and volumes.
 - name: check for dockerd
   stat:
-    path: /usr/bin/dockerd
+    path: /lib/systemd/system/docker.service
   register: docker_program
 
 # The socket first: a request to it starts dockerd again.
@@ -46,7 +46,7 @@
     name: ${docker_packages + (((docker_source.stdout)!"") == "split")?then(["docker-cli"], [])}
     state: absent
     purge: true
-    autoremove: ${teardown_autoremove!true}
+    autoremove: ${teardown_autoremove}
 
 # The directory itself stays if it is a mount point.
 - name: remove the data
@@ -70,6 +70,7 @@
     - ${docker_daemon_file}
     - /etc/docker
     - /etc/systemd/system/docker.service.d
+    - /etc/systemd/system/docker.service.wants
     - /var/lib/containerd
     - /run/docker
     - /run/containerd

@@ -22,6 +22,9 @@
     update_cache: true
     install_recommends: false
 
+- name: verify the files of docker
+  package_files: {name: '${docker_packages + ["containerd", "runc"]}'}
+
 # apt does not restore their modes and owners once they are installed.
 - name: restore modes and owners of the package's files
   file:
@@ -46,3 +49,7 @@
     settings: ${docker_daemon}
     config_file: ${docker_daemon_file}
     leave_swarm: ${docker_leave_swarm}
+
+- name: verify docker's packet filter rules
+  docker_packet_filter: {config_file: "${docker_daemon_file}"}
+  throttle: 1

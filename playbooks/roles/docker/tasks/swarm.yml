@@ -16,6 +16,9 @@
     install_recommends: false
   when: docker_source.stdout != "other"
 
+- name: verify the files of docker
+  package_files: {name: '${docker_packages + ["docker-cli", "containerd", "runc"]}'}
+
 - name: run dockerd
   service:
     name: docker
@@ -27,3 +30,7 @@
     settings: ${docker_settings}
     config_file: ${docker_daemon_file}
   when: docker_settings?has_content
+
+- name: verify docker's packet filter rules
+  docker_packet_filter: {config_file: "${docker_daemon_file}"}
+  throttle: 1

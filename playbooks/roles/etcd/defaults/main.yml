@@ -8,20 +8,13 @@ etcd_packages: [etcd-server, etcd-client]
 # name: etcd compares URLs as text. If the other hosts reach this host at a different address than plumb does, set
 # cluster_address (see inventory/hosts.yml).
 etcd_name: ${inventory_hostname}
-etcd_address: ${cluster_address!ansible_host}
-etcd_peer_port: 2380
-# Normally set in inventory/group_vars/all.yml, because other roles use it too; the default here serves inventories without
-# that file.
-etcd_client_port: 2379
+etcd_address: ${cluster_own_address}
 
 # Keeps clusters apart that must never mix. Read only by members that have no data yet.
 etcd_cluster_token: etcd-cluster-hw5
 
 # Not the package's /var/lib/etcd/default: data that an unconfigured etcd wrote there does not belong to this cluster.
 etcd_data_dir: /var/lib/etcd/cluster
-
-# Settings are written to /etc/etcd/UNIT.env. A second member on the same host needs a separate unit, ports and data directory.
-etcd_unit: etcd
 
 # absent removes the host's member from the cluster and moves its data aside. Keep the host in the group until that is done.
 etcd_state: present
@@ -31,9 +24,7 @@ etcd_prune: false
 # Additional etcd settings as environment variables, for example {ETCD_AUTO_COMPACTION_RETENTION: 1h}.
 etcd_settings: {}
 
-# Whether members and clients use https and must present certificates. Set it in inventory/group_vars/all.yml, because docker
-# and Calico use it too. The files are in /etc/etcd/tls; see `plumb doc etcd_certificates`.
-etcd_tls: false
+# For etcd_tls. The files are in /etc/etcd/tls; see `plumb doc etcd_certificates`.
 # How many days a new certificate is valid, and how many days before its end an apply renews it.
 etcd_tls_days: 730
 etcd_tls_renew_days: 90
@@ -44,7 +35,7 @@ etcd_patience: 60
 # Risky actions that need explicit permission; see `plumb doc etcd_member`. Do not leave them enabled.
 etcd_allow_data_reset: false
 etcd_allow_new_ca: false
-etcd_allow_even: false
+etcd_allow_even: ${cluster_allow_even}
 etcd_allow_single: false
 etcd_recover_from: ''
 etcd_accept_data_loss: false

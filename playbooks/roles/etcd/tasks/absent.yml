@@ -18,7 +18,7 @@
     name: ${etcd_packages}
     state: absent
     purge: true
-    autoremove: ${teardown_autoremove!true}
+    autoremove: ${teardown_autoremove}
 
 - name: remove the etcd files
   file:

@@ -21,6 +21,18 @@
     update_cache: true
     install_recommends: false
 
+# The package restarts its unit.
+- name: verify the files of etcd
+  package_files: {name: "${etcd_packages}"}
+  throttle: 1
+  register: etcd_reinstalled
+
+- import_tasks: ../../cluster/tasks/announce_restart.yml
+  vars:
+    restarted: etcd
+    causes:
+      - ${(etcd_reinstalled.changed)!false}
+
 # apt does not check them again after the installation.
 - name: set mode and owner of the etcd binaries
   file:

@@ -15,9 +15,7 @@
     unit: ${etcd_unit}
     state: ${etcd_state}
     # Includes the hosts that --limit excludes, so that they do not count as removed.
-    members: >-
-      ${groups.etcd?filter(member -> ((hostvars[member].etcd_state)!"present") == "present")
-      ?map(member -> (hostvars[member].etcd_name)!member)}
+    members: ${etcd_member_hosts?map(member -> (hostvars[member].etcd_name)!member)}
     prune: ${etcd_prune}
     # Docker's cluster store requires the v2 API, which etcd 3.4 disables by default.
     enable_v2: true

@@ -2,7 +2,7 @@
 - name: configure the rules for incoming packets
   iptables_chain:
     chain: INPUT
-    policy: "${firewall_http_only?then('DROP', 'ACCEPT')}"
+    policy: "${bool(firewall_http_only)?then('DROP', 'ACCEPT')}"
     persist: "${firewall_persist}"
     rules: >-
       ${firewall_refuse?map(from -> {"source": from, "jump": "REJECT"})
@@ -10,7 +10,7 @@
       + firewall_no_ping?map(from ->
       {"source": from, "protocol": "icmp", "icmp_type": "echo-request", "jump": "DROP"})
       + firewall_rules
-      + firewall_http_only?then([
+      + bool(firewall_http_only)?then([
       {"in_interface": "lo", "jump": "ACCEPT"},
       {"ctstate": ["ESTABLISHED", "RELATED"], "jump": "ACCEPT"},
       {"protocol": "tcp", "destination_ports": firewall_http_ports, "jump": "ACCEPT"}]

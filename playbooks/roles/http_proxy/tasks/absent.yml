@@ -28,4 +28,4 @@
     name: ${http_proxy_packages?filter(package -> package != "curl")}
     state: absent
     purge: true
-    autoremove: ${teardown_autoremove!true}
+    autoremove: ${teardown_autoremove}

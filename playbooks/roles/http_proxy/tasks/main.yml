@@ -22,28 +22,23 @@
     update_cache: true
     install_recommends: false
 
+- name: verify the files of node.js
+  package_files: {name: "${http_proxy_packages}"}
+
 - name: install configurable-http-proxy
-  shell: |
-    set -e
-    folder=$(mktemp -d)
-    trap 'rm -rf "$folder"' EXIT
-    cd "$folder"
-    tar -xzf ${http_proxy_npm}
-    npm() { node package/bin/npm-cli.js "$@" --cache cache --no-audit --no-fund --no-update-notifier --registry ${http_proxy_registry}; }
-    cat >package-lock.json
-    echo '{"name": "http-proxy", "dependencies": {"configurable-http-proxy": "${http_proxy_version}"}}' >package.json
-    # npm keeps the versions of the lock file unless that of the proxy differs. With this strategy, the package contains its dependencies.
-    npm install --install-strategy=shallow --ignore-scripts
-    installed=/usr/local/lib/node_modules/configurable-http-proxy
-    mkdir -p /usr/local/lib/node_modules
-    rm -rf $installed.new
-    cp -R node_modules/configurable-http-proxy $installed.new
-    rm -rf $installed/package.json $installed
-    ln -sfn ../lib/node_modules/configurable-http-proxy/bin/configurable-http-proxy /usr/local/bin/configurable-http-proxy
-    mv $installed.new $installed
-  args:
-    stdin: ${file("package-lock.json")}
-    unless: grep -q '"version"[:] "${http_proxy_version}"' /usr/local/lib/node_modules/configurable-http-proxy/package.json
+  locked_npm_package:
+    name: configurable-http-proxy
+    version: ${http_proxy_version}
+    lock: ${file("package-lock.json")}
+    npm: ${http_proxy_npm}
+    registry: ${http_proxy_registry}
+
+- name: link the proxy's program
+  file:
+    path: /usr/local/bin/configurable-http-proxy
+    src: ../lib/node_modules/configurable-http-proxy/bin/configurable-http-proxy
+    state: link
+    force: true
 
 - name: create the token's directory
   file:
@@ -75,6 +70,9 @@
     src: http-proxy.service.ftl
     dest: ${http_proxy_unit_file}
     mode: '0644'
+
+- name: check the drop-ins of the unit
+  unit_drop_ins: {name: http-proxy, accepted: "${cluster_accepted_drop_ins}"}
 
 - name: run the proxy
   service:

@@ -6,13 +6,5 @@ base_image: ubuntu:latest
 base_image_source: pull
 base_image_path: ''
 
-# The user in both images.
-container_user: calico
-
-ssh_image: ssh:latest
-# The password of that user; if empty, password login is disabled. Keep it in a vault.
+# The password of container_user in the ssh image; if empty, password login is disabled. Keep it in a vault.
 ssh_password: ''
-
-jupyter_image: jupyter:latest
-# pip installs the latest version from PyPI; debian installs the distribution's package, for hosts without access to PyPI.
-jupyter_from: pip

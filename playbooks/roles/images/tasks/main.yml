@@ -22,6 +22,7 @@
       template: ssh/Dockerfile.ftl
       args:
         PASSWORD: ${ssh_password}
+  register: images_ssh
 
 - name: build the Jupyter image
   docker_image:
@@ -30,3 +31,11 @@
     build:
       template: jupyter/Dockerfile.ftl
   register: images_jupyter
+
+# An image that only some hosts get is a copy of the one in use.
+- name: note the images that would be replaced
+  set_fact:
+    images_rebuilt: >-
+      ${dict2items({"images_jupyter": jupyter_image, "images_ssh": ssh_image})
+      ?filter(image -> !ansible_play_hosts?map(host -> hostvars[host][image.key].changed)?seq_contains(false))?map(image -> image.value)}
+  when: ansible_check_mode

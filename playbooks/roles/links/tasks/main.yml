@@ -1,6 +1,6 @@
 - name: enable IP forwarding
   sysctl: {name: net.ipv4.ip_forward, value: "1"}
-  when: links_forward
+  when: bool(links_forward)
 
 - name: create the network namespaces
   network_namespace: {name: "${item.name}"}

@@ -1,34 +1,17 @@
 # Defaults for Mesos agents. Override them in inventory/group_vars/mesos_agent.yml or with -e.
 
-# See roles/mesos_master/defaults/main.yml for the sources of the package.
-mesos_from_package: ${(mesos_package_repository!{})?has_content || (mesos_package_file!"")?has_content || (mesos_package_url!"")?has_content}
-
-# Instead of the package: the URL of the program or of an archive, and its digest, sha256:... Tasks in docker also need
-# mesos-docker-executor in the directory that Mesos was built for, or in that of the flag launcher_dir: a program that needs helpers must
-# come in an archive or from packages.
-mesos_agent_url: ''
-mesos_agent_checksum: ''
-mesos_agent_program: ${mesos_from_package?then("/usr/bin", "/usr/local/sbin")}/mesos-agent
 # curl queries the agent's state.
 mesos_agent_packages: [curl]
 
-mesos_agent_address: ${cluster_address!ansible_host}
+mesos_agent_address: ${cluster_own_address}
 mesos_agent_hostname: ${inventory_hostname}
-mesos_agent_port: 5051
-
-# The ZooKeeper path of the leading master.
-mesos_zk: >-
-  zk://${groups.zookeeper?sort?map(host -> (hostvars[host].cluster_address!hostvars[host].ansible_host) + ":" +
-  (zookeeper_client_port!2181))?join(",")}/mesos
 
 # Attributes that frameworks see, for example {rack: "2"}. A change needs a new agent id, and so mesos_allow_agent_id_change.
 mesos_agent_attributes: {}
 # The resources it offers, for example cpus:4;mem:1024. Mesos detects them when empty.
 mesos_agent_resources: ''
-# Whether the program starts on cgroup v2, so that preflight does not require v1. ClusterD does, Apache Mesos does not.
-mesos_agent_on_cgroup_v2: ${mesos_from_package}
 # The services need only docker. ClusterD's own containerizer aborts on cgroup v1.
-mesos_agent_containerizers: ${mesos_from_package?then("docker", "docker,mesos")}
+mesos_agent_containerizers: ${bool(mesos_from_package)?then("docker", "docker,mesos")}
 # More flags by name. The timeout leaves docker time to pull an image.
 mesos_agent_flags: {executor_registration_timeout: 5mins}
 mesos_agent_package_flags:

@@ -2,3 +2,12 @@
 - name: remove containers of lost tasks
   mesos_leftovers:
     agent: ${mesos_agent_address}:${mesos_agent_port}
+
+- name: replace containers that have an old image
+  mesos_task_images:
+    images: ${(hostvars[groups.mesos_framework?first].mesos_services![])?map(service -> service.image) + [ssh_image]}
+    rebuilt: ${images_rebuilt![]}
+
+- name: note that the host is up
+  set_fact:
+    mesos_agent_reached: true

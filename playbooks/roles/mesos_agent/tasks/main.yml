@@ -23,12 +23,12 @@
     path: ${item}
     state: directory
     mode: '0755'
-  loop: ${["/etc/mesos", mesos_agent_work_dir] + mesos_from_package?then(["/var/lib/mesos/cni"], [])}
+  loop: ${["/etc/mesos", mesos_agent_work_dir] + bool(mesos_from_package)?then(["/var/lib/mesos/cni"], [])}
 
 - import_tasks: ../../mesos_program/tasks/secrets.yml
   vars:
     mesos_secrets_dir: ${mesos_agent_secrets_dir}
-  when: bool(mesos_authentication!false)
+  when: bool(mesos_authentication)
 
 - name: write the credential of the agent
   copy:
@@ -39,20 +39,29 @@
     owner: root
     group: root
   no_log: true
-  when: bool(mesos_authentication!false)
+  when: bool(mesos_authentication)
+  register: mesos_own_written
 
 - name: check for hybrid cgroups
   stat:
     path: /sys/fs/cgroup/unified/cgroup.procs
     get_checksum: false
   register: mesos_hybrid_cgroups
-  when: mesos_from_package
+  when: bool(mesos_from_package)
 
 - name: write the unit
   template:
     src: mesos-agent.service.ftl
     dest: ${mesos_agent_unit_file}
     mode: '0644'
+  register: mesos_unit_written
+
+- name: check the drop-ins of the unit
+  unit_drop_ins: {name: mesos-agent, accepted: "${cluster_accepted_drop_ins}"}
+
+- import_tasks: ../../mesos_program/tasks/announce_restart.yml
+  vars:
+    mesos_program: ${mesos_agent_program}
 
 - name: run the agents
   mesos_agent:
@@ -65,14 +74,14 @@
     resources: ${mesos_agent_resources}
     work_dir: ${mesos_agent_work_dir}
     flags: >-
-      ${combine(mesos_from_package?then(mesos_agent_package_flags, {}),
-      bool(mesos_authentication!false)?then(mesos_agent_authentication_flags, {}), mesos_agent_flags)}
+      ${combine(bool(mesos_from_package)?then(mesos_agent_package_flags, {}),
+      bool(mesos_authentication)?then(mesos_agent_authentication_flags, {}), mesos_agent_flags)}
     login_file: /run/mesos-agent/login
     settings_file: ${mesos_agent_settings_file}
     # The files of a package keep the time of its build; dpkg's list has that of the installation.
     restart_when_newer: >-
-      ${[mesos_agent_unit_file, mesos_agent_program] + mesos_from_package?then(["/var/lib/dpkg/info/aventer-mesos.list"], [])
-      + bool(mesos_authentication!false)?then(["accepted.json", "login", "own.json"]?map(name -> mesos_agent_secrets_dir + "/" + name), [])}
+      ${[mesos_agent_unit_file, mesos_agent_program] + bool(mesos_from_package)?then(["/var/lib/dpkg/info/aventer-mesos.list"], [])
+      + bool(mesos_authentication)?then(["accepted.json", "login", "own.json"]?map(name -> mesos_agent_secrets_dir + "/" + name), [])}
     allow_agent_id_change: ${mesos_allow_agent_id_change}
     patience: ${mesos_agent_patience}
 
@@ -83,4 +92,4 @@
   loop:
     - ${mesos_agent_secrets_dir}
     - /run/mesos-agent
-  when: '!bool(mesos_authentication!false)'
+  when: '!bool(mesos_authentication)'

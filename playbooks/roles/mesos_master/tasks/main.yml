@@ -1,10 +1,10 @@
 - name: check the settings
   assert:
     that:
-      - "[1, 3, 5]?seq_contains(groups.mesos_master?size)"
+      - "[1, 3, 5]?seq_contains(groups.mesos_master?size) || bool(cluster_allow_even)"
       - mesos_master_url?has_content == mesos_master_checksum?has_content
     fail_msg: >-
-      Mesos needs 1, 3 or 5 masters, and the URL of the program needs its digest. The group mesos_master has
+      Mesos needs 1, 3 or 5 masters (2 or 4 with cluster_allow_even: true), and the URL of the program needs its digest. The group mesos_master has
       ${groups.mesos_master?size}; mesos_master_url is "${mesos_master_url}", mesos_master_checksum "${mesos_master_checksum}".
 
 # The first change: if the download fails, nothing has been stopped yet.
@@ -32,13 +32,21 @@
 - import_tasks: ../../mesos_program/tasks/secrets.yml
   vars:
     mesos_secrets_dir: ${mesos_master_secrets_dir}
-  when: bool(mesos_authentication!false)
+  when: bool(mesos_authentication)
 
 - name: write the unit
   template:
     src: mesos-master.service.ftl
     dest: ${mesos_master_unit_file}
     mode: '0644'
+  register: mesos_unit_written
+
+- name: check the drop-ins of the unit
+  unit_drop_ins: {name: mesos-master, accepted: "${cluster_accepted_drop_ins}"}
+
+- import_tasks: ../../mesos_program/tasks/announce_restart.yml
+  vars:
+    mesos_program: ${mesos_master_program}
 
 - name: run the masters
   mesos_master:
@@ -49,14 +57,15 @@
     port: ${mesos_master_port}
     cluster: ${mesos_cluster}
     work_dir: ${mesos_master_work_dir}
-    flags: ${combine(bool(mesos_authentication!false)?then(mesos_master_authentication_flags, {}), mesos_master_flags)}
+    flags: ${combine(bool(mesos_authentication)?then(mesos_master_authentication_flags, {}), mesos_master_flags)}
     login_file: /run/mesos-master/login
     settings_file: ${mesos_master_settings_file}
     # The files of a package keep the time of its build; dpkg's list has that of the installation.
     restart_when_newer: >-
-      ${[mesos_master_unit_file, mesos_master_program] + mesos_from_package?then(["/var/lib/dpkg/info/aventer-mesos.list"], [])
-      + bool(mesos_authentication!false)?then(["accepted.json", "login"]?map(name -> mesos_master_secrets_dir + "/" + name), [])}
+      ${[mesos_master_unit_file, mesos_master_program] + bool(mesos_from_package)?then(["/var/lib/dpkg/info/aventer-mesos.list"], [])
+      + bool(mesos_authentication)?then(["accepted.json", "login"]?map(name -> mesos_master_secrets_dir + "/" + name), [])}
     allow_registry_loss: ${mesos_allow_registry_loss}
+    allow_even: ${cluster_allow_even}
     patience: ${mesos_master_patience}
 
 - name: remove credentials that are no longer used
@@ -66,4 +75,4 @@
   loop:
     - ${mesos_master_secrets_dir}
     - /run/mesos-master
-  when: '!bool(mesos_authentication!false)'
+  when: '!bool(mesos_authentication)'

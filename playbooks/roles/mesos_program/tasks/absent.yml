@@ -4,25 +4,25 @@
     name: aventer-mesos
     state: absent
     purge: true
-    autoremove: ${teardown_autoremove!true}
-  when: mesos_from_package
+    autoremove: ${teardown_autoremove}
+  when: bool(mesos_from_package)
 
 - name: remove the repository of ClusterD
   deb822_repository:
     name: clusterd
     state: absent
-  when: (mesos_package_repository!{})?has_content
+  when: mesos_package_repository?has_content
 
 - name: remove the key of that repository
   file:
     path: /etc/apt/keyrings/clusterd.${item}
     state: absent
   loop: [asc, gpg]
-  when: (mesos_package_repository!{})?has_content
+  when: mesos_package_repository?has_content
 
 - vars:
     archive: /var/lib/mesos/${mesos_program?keep_after_last("/")}.archive
-    prefix: ${mesos_prefix!"/usr/local"}
+    prefix: ${mesos_prefix}
   block:
     - name: remove the files of the archive # noqa: risky-shell-pipe -- a broken archive lists what it can
       shell:

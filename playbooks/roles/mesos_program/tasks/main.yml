@@ -5,12 +5,12 @@
 # An archive is unpacked in mesos_prefix, /usr/local by default. That must be the directory that Mesos was built for (configure --prefix),
 # so that the program finds its helpers and libraries.
 - import_tasks: package.yml
-  when: mesos_from_package
+  when: bool(mesos_from_package)
 
 - vars:
     archive: /var/lib/mesos/${mesos_program?keep_after_last("/")}.archive
-    prefix: ${mesos_prefix!"/usr/local"}
-    is_archive: ${mesos_program_url?matches(r".*[.](tar|t[gxb]z).*")?then(true, false)}
+    prefix: ${mesos_prefix}
+    is_archive: ${mesos_program_url?matches(mesos_archive_pattern)?then(true, false)}
   block:
     - name: download ${mesos_program?keep_after_last("/")}
       get_url:
@@ -21,6 +21,7 @@
         owner: root
         group: root
       when: mesos_program_url?has_content && !is_archive
+      register: mesos_downloaded
 
     - name: create the directory of the archive
       file:
@@ -38,6 +39,7 @@
         owner: root
         group: root
       when: is_archive
+      register: mesos_archive_downloaded
 
     # With the time of unpacking, so that a running daemon counts as older than its program.
     - name: unpack the archive

@@ -1,9 +1,9 @@
-# Installs the package of ClusterD; roles/mesos_master/defaults/main.yml documents the variables. The package has units with the names of
+# Installs the package of ClusterD; roles/cluster/defaults/main.yml documents the variables. The package has units with the names of
 # plumb's, but does not start them, and those in /etc/systemd/system take precedence.
 - vars:
-    package_file: ${mesos_package_file!""}
-    package_url: ${mesos_package_url!""}
-    package_repository: ${mesos_package_repository!{}}
+    package_file: ${mesos_package_file}
+    package_url: ${mesos_package_url}
+    package_repository: ${mesos_package_repository}
     package_copy: /var/lib/mesos/aventer-mesos.deb
   block:
     - name: require one source of Mesos
@@ -16,7 +16,7 @@
     - name: require a way to verify the package
       assert:
         that:
-          - '!package_url?has_content || (mesos_package_checksum!"")?has_content'
+          - '!package_url?has_content || mesos_package_checksum?has_content'
           - '!package_repository?has_content || ["uris", "suites", "signed_by"]?filter(key -> !package_repository[key]?has_content)?size == 0'
         fail_msg: >-
           mesos_package_url needs mesos_package_checksum, in the form sha256:DIGITS. mesos_package_repository needs uris, suites and
@@ -33,10 +33,11 @@
 
     - name: install ClusterD from its repository
       apt:
-        name: aventer-mesos${(mesos_package_version!"")?has_content?then("=" + mesos_package_version, "")}
+        name: aventer-mesos${mesos_package_version?has_content?then("=" + mesos_package_version, "")}
         update_cache: true
         install_recommends: false
       when: package_repository?has_content
+      register: mesos_upgraded
 
     - name: create the directory of the package
       file:
@@ -70,3 +71,4 @@
         update_cache: true
         install_recommends: false
       when: '!package_repository?has_content'
+      register: mesos_installed

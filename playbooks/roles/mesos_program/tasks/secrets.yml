@@ -24,6 +24,7 @@
     owner: root
     group: root
   no_log: true
+  register: mesos_accepted_written
 
 - name: write the login for curl
   copy:
@@ -34,3 +35,4 @@
     owner: root
     group: root
   no_log: true
+  register: mesos_login_written

@@ -14,6 +14,10 @@
 #       parameters: {label: "a=b"}       # more options of docker run
 #       hosts: [node1]                   # agents that may run it, by hostname; all by default
 #       attributes: {rack: "2"}          # attributes that the agent must have
+#       health: {command: "test -e /run/ready", interval: 15, timeout: 15, failures: 4, grace_period: 180}
+#                                        # runs in the container, which is replaced after so many failures in a row
+#
+# The service with jupyter_image and jupyter_address also gets the notebook's token, files, ssh key and health check.
 mesos_services: []
 
 mesos_framework_name: plumb
@@ -24,7 +28,7 @@ mesos_framework_failover_timeout: 604800
 mesos_relaunch_delay: 5
 
 mesos_framework_masters: >-
-  ${groups.mesos_master?sort?map(host -> (hostvars[host].cluster_address!hostvars[host].ansible_host) + ":" + (mesos_master_port!5050))}
+  ${groups.mesos_master?sort?map(host -> cluster_addresses[host] + ":" + mesos_master_port)}
 
 mesos_scheduler_packages: [python3]
 mesos_scheduler_program: /usr/local/lib/mesos-scheduler/scheduler.py

@@ -12,12 +12,14 @@ The configuration is JSON and is reread whenever it changes:
      "state": "/var/lib/mesos-scheduler/state.json", "relaunch_delay": 5,
      "services": [{"name": "web", "image": "web:1", "network": "calico", "ip": "192.0.2.100", "cpus": 0.5, "mem": 256,
                    "command": "", "env": {}, "hosts": ["node1"], "attributes": {"rack": "1"}, "parameters": {"label": "x=y"},
-                   "volumes": ["/etc/token:/run/token:ro"]}]}
+                   "volumes": ["/etc/token:/run/token:ro"],
+                   "health": {"command": "true", "interval": 15, "timeout": 15, "failures": 4, "grace_period": 180}}],
+     "agents": ["192.0.2.1"]}
 
 If credential.json exists beside it, {"principal": "plumb", "secret": "..."}, every request to a master is authenticated.
 
 A changed service is killed and relaunched; a service that is no longer declared is killed. The state file keeps the framework's id and
-its tasks, so that a restarted scheduler resumes both.
+its tasks, so that a restarted scheduler resumes both. Without the file, it takes over the framework of its name from the master.
 
 The framework checkpoints: its tasks survive a restart of their agent. It is partition-aware: a task whose agent does not answer the
 master may still run. A service with a fixed address is then launched elsewhere only once the host itself is lost.
@@ -64,7 +66,7 @@ def read_state(path):
     try:
         with open(path, encoding="utf-8") as file:
             return json.load(file)
-    except FileNotFoundError:
+    except (FileNotFoundError, ValueError):
         return {"framework_id": None, "tasks": {}}
 
 
@@ -113,7 +115,7 @@ def ask_leader(masters, path, body, content_type, login):
         asked.append(master)
         connection = http.client.HTTPConnection(master, timeout=10)
         try:
-            connection.request("POST", path, body, {"Content-Type": content_type, "Accept": "application/json", **login})
+            connection.request("POST" if body else "GET", path, body, {"Content-Type": content_type, "Accept": "application/json", **login})
             answer = connection.getresponse()
             if answer.status != 307 and answer.status < 500:
                 return master, connection, answer
@@ -224,7 +226,17 @@ def task_info(service, task_id, agent_id):
         command["value"] = service["command"]
     return {"name": service["name"], "task_id": {"value": task_id}, "agent_id": {"value": agent_id},
             "resources": [scalar("cpus", service.get("cpus", 0.1)), scalar("mem", service.get("mem", 128))],
-            "container": container, "command": command}
+            "container": container, "command": command, **health_check(service.get("health"))}
+
+
+def health_check(health: dict) -> dict:
+    """The executor runs the command in the container, so a fault of the network between the hosts ends no service."""
+    if not health:
+        return {}
+    fields = {"interval": "interval_seconds", "timeout": "timeout_seconds", "grace_period": "grace_period_seconds",
+              "failures": "consecutive_failures"}
+    return {"health_check": {"type": "COMMAND", "command": {"shell": True, "value": health["command"]}, "delay_seconds": 0,
+                             **{field: health[key] for key, field in fields.items() if key in health}}}
 
 
 def scalar(name, value):
@@ -286,6 +298,14 @@ def answers(agent):
         except OSError:
             pass
     return False
+
+
+def listens(agent: str) -> bool:
+    try:
+        socket.create_connection(tuple(agent.rsplit(":", 1)), 2).close()
+        return True
+    except OSError:
+        return False
 
 
 # ---- the scheduler
@@ -356,6 +376,8 @@ class Scheduler:
         framework = self.framework()
         # A master silently keeps the previous values of these for a known id. It reports a principal that it does not accept.
         fixed = {name: framework.get(name) for name in ("user", "checkpoint")}
+        if not self.state["framework_id"]:
+            self.take_over(fixed)
         if self.state["framework_id"] and not fixed.items() <= self.state.get("fixed", {}).items():
             raise Removed("a framework cannot change its user or checkpointing")
         self.subscription = Subscription(self.config["masters"], framework, self.state["framework_id"], authorization(self.credential))
@@ -365,16 +387,59 @@ class Scheduler:
             with self.lock:
                 self.hear(event)
 
-    def renew(self, problem):
-        """Gives up the framework's id. The master ends the tasks that it still has under that id."""
-        log("%s; registering a new framework" % problem)
-        form = urllib.parse.urlencode({"frameworkId": self.state["framework_id"]})
+    def ask(self, path: str) -> dict:
+        master, connection, answer = ask_leader(self.config["masters"], path, None, "application/json", authorization(self.credential))
+        try:
+            if answer.status != 200:
+                raise Lost(refusal(master, answer))
+            return json.load(answer)
+        except (OSError, ValueError, http.client.HTTPException) as problem:
+            raise Lost("%s: %s" % (master, problem)) from problem
+        finally:
+            connection.close()
+
+    def namesakes(self) -> list:
+        """Returns the other frameworks of this name: those of a scheduler whose state file is lost."""
+        return [one for one in self.ask("/master/frameworks")["frameworks"]
+                if one["name"] == self.config["framework"]["name"] and one["id"] != self.state["framework_id"]]
+
+    def take_over(self, fixed: dict) -> None:
+        """Continues an earlier framework. The id of a task has its service and digest."""
+        earlier = max(self.namesakes(), key=lambda one: len(one["tasks"]), default=None)
+        if not earlier:
+            return
+        agents, tasks = {agent["id"]: agent for agent in self.ask("/master/slaves")["slaves"]}, {}
+        for task in earlier["tasks"]:
+            parts, agent = task["id"].rsplit(".", 2), agents.get(task["slave_id"])
+            if len(parts) == 3 and agent and task["state"] in ALIVE:
+                tasks[task["id"]] = {"service": parts[0], "digest": parts[1], "ip": self.declared().get(parts[0], {}).get("ip"),
+                                     "state": task["state"], "agent": agent["id"], "host": agent["hostname"],
+                                     "address": agent["pid"].partition("@")[2]}
+        log("taking over the framework %s with %d tasks" % (earlier["id"], len(tasks)))
+        with self.lock:
+            self.state = {"framework_id": earlier["id"], "tasks": tasks, "fixed": {name: earlier[name] for name in fixed}}
+            self.save()
+
+    def end_namesakes(self) -> None:
+        """A new leader learns of an earlier framework only when its agents report, which may be after this one has registered."""
+        for earlier in self.namesakes():
+            if not earlier["connected"]:
+                log("ending the earlier framework %s, which may hold addresses" % earlier["id"])
+                self.tear_down(earlier["id"])
+
+    def tear_down(self, framework_id: str) -> None:
+        form = urllib.parse.urlencode({"frameworkId": framework_id})
         master, connection, answer = ask_leader(self.config["masters"], "/master/teardown", form, "application/x-www-form-urlencoded",
                                                 authorization(self.credential))
         told = refusal(master, answer)
         connection.close()
         if answer.status not in (200, 400):  # 400: the master has no such framework
             raise Lost(told)
+
+    def renew(self, problem):
+        """Gives up the framework's id. The master ends the tasks that it still has under that id."""
+        log("%s; registering a new framework" % problem)
+        self.tear_down(self.state["framework_id"])
         with self.lock:
             self.state = {"framework_id": None, "tasks": {}}
             self.save()
@@ -442,6 +507,7 @@ class Scheduler:
             if state == "TASK_RUNNING":
                 task.setdefault("since", time.time())
             task["state"] = state
+            task["healthy"] = status.get("healthy", task.get("healthy", True))
         elif task:
             self.end(task_id, "%s %s" % (state, status.get("message", "")))
         elif state in ALIVE and state != "TASK_UNREACHABLE":
@@ -489,6 +555,8 @@ class Scheduler:
                             self.kill(task_id, task["agent"])
                     if self.missing() and time.time() - revived > 5:
                         revived = time.time()
+                        if any(self.failures.get(service["name"]) for service in self.missing() if service.get("ip")):
+                            self.end_namesakes()
                         self.call("REVIVE")
                     steady = all(task["state"] == "TASK_RUNNING" for task in self.state["tasks"].values())
                     if time.time() - reconciled > (60 if steady else 10):
@@ -507,7 +575,14 @@ class Scheduler:
         with self.lock:
             tasks = [(task_id, task) for task_id, task in self.state["tasks"].items() if self.subscription and task["address"]]
         for task_id, task in tasks:
-            if answers(task["address"]):
+            host = task["address"].rpartition(":")[0]
+            unwanted = digest(self.declared().get(task["service"])) != task["digest"] or task["state"] != "TASK_RUNNING"
+            if unwanted and host not in self.config.get("agents", [host]) and not listens(task["address"]):
+                with self.lock:
+                    if task_id in self.state["tasks"]:
+                        self.end(task_id, "its host %s was removed" % task["host"])
+                        self.save()
+            elif answers(task["address"]):
                 self.silent.pop(task_id, None)
                 if not task.get("answered"):
                     with self.lock:
@@ -545,7 +620,9 @@ def keeps(task, service):
 
 def describe(task, service):
     if task["digest"] != digest(service):
-        return "outdated"
+        return "outdated, so its container is replaced"
+    if not task.get("healthy", True):
+        return "fails its health check, so its container is replaced if that lasts"
     if task["state"] == "TASK_UNREACHABLE":
         return ("the Mesos agent on %s does not answer the master. The container may still run and hold %s, so it is launched elsewhere"
                 " only when the host itself no longer answers" % (task["host"], task["ip"]))
@@ -554,14 +631,14 @@ def describe(task, service):
     return task["state"]
 
 
-def not_running(config):
+def not_running(config, exceptions=()):
     """A line for each service that does not run as declared, and for each task to be killed."""
     state, problems = read_state(config["state"]), []
     tasks, ended = state["tasks"].values(), state.get("ended", {})
     for service in config["services"]:
         name = service["name"]
         states = [describe(task, service) for task in tasks if task["service"] == name]
-        if states != ["TASK_RUNNING"]:
+        if states != ["TASK_RUNNING"] and name not in exceptions:
             problems.append("%s: %s" % (name, ", ".join(states) or "not running" + (
                 "; last end: " + ended[name] if name in ended else "")))
     declared = [service["name"] for service in config["services"]]
@@ -581,6 +658,7 @@ def main():
     parser.add_argument("command", choices=("run", "status", "wait", "subscribed"))
     parser.add_argument("--config", required=True)
     parser.add_argument("--seconds", type=int, default=60, help="how long to wait")
+    parser.add_argument("--except", dest="exceptions", action="append", default=[], help="a service that need not run")
     given = parser.parse_args()
     if given.command == "run":
         signal.signal(signal.SIGTERM, lambda *_: os._exit(0))
@@ -588,7 +666,7 @@ def main():
     deadline = time.time() + (0 if given.command == "status" else given.seconds)
 
     def find_problems() -> list:
-        return not_subscribed(given.config) if given.command == "subscribed" else not_running(read_config(given.config))
+        return not_subscribed(given.config) if given.command == "subscribed" else not_running(read_config(given.config), given.exceptions)
     problems = find_problems()
     if problems and given.command == "wait":
         os.utime(given.config)  # The scheduler rereads it and relaunches without further delay.

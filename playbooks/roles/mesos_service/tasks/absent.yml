@@ -10,7 +10,7 @@
     dest: ${mesos_scheduler_config}
     mode: '0644'
   vars:
-    mesos_services: []
+    mesos_declares_nothing: true
   when: mesos_scheduler_unit.stat.exists
 
 # If Mesos no longer works, the services are removed with docker later.

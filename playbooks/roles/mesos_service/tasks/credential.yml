@@ -1,5 +1,5 @@
 # The scheduler reads the file whenever it subscribes.
-- when: bool(mesos_authentication!false)
+- when: bool(mesos_authentication)
   block:
     - import_tasks: ../../mesos_program/tasks/require_secret.yml
 
@@ -19,4 +19,4 @@
     path: ${mesos_scheduler_config?keep_before_last("/")}/credential.json
     state: absent
   register: mesos_credential_removed
-  when: '!bool(mesos_authentication!false)'
+  when: '!bool(mesos_authentication)'

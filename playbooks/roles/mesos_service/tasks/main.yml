@@ -3,7 +3,7 @@
     that: groups.mesos_framework?size == 1
     fail_msg: >-
       Two schedulers would launch every service twice. The group mesos_framework must have exactly one host, but has
-      ${groups.mesos_framework?size}. When you move the framework to another host, move ${mesos_scheduler_state} too.
+      ${groups.mesos_framework?size}. When you move the framework to another host, stop and disable mesos-scheduler on the old one.
 
 - name: install the packages
   apt:
@@ -42,6 +42,9 @@
     dest: ${mesos_scheduler_unit_file}
     mode: '0644'
 
+- name: check the drop-ins of the unit
+  unit_drop_ins: {name: mesos-scheduler, accepted: "${cluster_accepted_drop_ins}"}
+
 - name: run the scheduler
   service:
     name: mesos-scheduler
@@ -51,14 +54,3 @@
     restart_when_newer:
       - ${mesos_scheduler_unit_file}
       - ${mesos_scheduler_program}
-
-- name: list services that do not run
-  command:
-    argv:
-      - ${mesos_scheduler_program}
-      - status
-      - --config=${mesos_scheduler_config}
-  register: mesos_services_status
-  changed_when: false
-  failed_when: false
-  check_mode: false

@@ -1,10 +1,9 @@
 # The scheduler launches the services; this task waits for it.
 - name: wait until all services run
-  command:
-    argv:
-      - ${mesos_scheduler_program}
-      - wait
-      - --config=${mesos_scheduler_config}
-      - --seconds=${mesos_services_patience}
-    unless: ${mesos_scheduler_program} status --config=${mesos_scheduler_config}
-  when: mesos_services_status.rc != 0
+  mesos_services:
+    scheduler: ${mesos_scheduler_program}
+    config: ${mesos_scheduler_config}
+    declaration: ${template("mesos-services.json.ftl")}
+    # The ssh container of a lost host cannot move.
+    except: ${bool(ssh_containers)?then(cluster_ssh_containers, [])?filter(ssh -> !hostvars[ssh.host].mesos_agent_reached??)?map(ssh -> ssh.name)}
+    patience: ${mesos_services_patience}

@@ -1,2 +1,2 @@
 # The stack that the hosts are about to get.
-stack_wanted: ${stack!"mesos"}
+stack_wanted: ${stack}

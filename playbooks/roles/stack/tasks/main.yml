@@ -8,7 +8,7 @@
       echo mesos
     fi
   environment:
-    DAEMON_FILE: ${docker_daemon_file!"/etc/docker/daemon.json"}
+    DAEMON_FILE: ${docker_daemon_file}
   register: stack_found
   changed_when: false
   check_mode: false

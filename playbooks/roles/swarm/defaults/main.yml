@@ -7,10 +7,12 @@ swarm_managers: >-
     ?map(hosts -> hosts?filter(host -> groups.docker?seq_contains(host))?sequence)?filter(hosts -> hosts?has_content)?first}
 
 # The address at which the other hosts reach this one.
-swarm_address: ${cluster_address!ansible_host}
+swarm_address: ${cluster_own_address}
 
 # absent takes a host out of the swarm; afterwards remove it from the inventory.
 swarm_state: present
+# drain moves the notebook away from a host, for maintenance; pause gives it no new task. Set it for the host in the inventory.
+swarm_availability: active
 # Whether to remove nodes that are down and no longer in the group docker.
 swarm_prune: false
 # After the loss of the quorum, for one run: the manager whose data continues the swarm.

@@ -29,6 +29,22 @@
 
 - import_tasks: nodes.yml
 
+- import_role: {name: notebook, tasks_from: handover}
+  when: bool(notebook_keep_files)
+
+- name: note what the node accepts
+  set_fact:
+    swarm_accepts: ${(swarm_state == "present")?then(swarm_availability, "nothing")}
+
+- name: set the availability of the nodes
+  swarm_availability:
+    host: ${item}
+    availability: ${hostvars[item].swarm_accepts}
+  loop: ${nodes}
+  when: inventory_hostname == (intersect(nodes, swarm_managers)?first)!""
+  vars:
+    nodes: ${ansible_play_hosts?filter(host -> hostvars[host].swarm_accepts != "nothing")}
+
 - name: create the overlay network
   docker_network:
     name: ${swarm_network}
@@ -41,13 +57,19 @@
   docker_swarm_service:
     name: jupyter
     # With a name, each node would ask Docker Hub first, and a rebuilt image would not replace the task.
-    # The default is for an unreachable host, which has no result.
-    image: ${(images_jupyter.image.Id)!jupyter_image}
+    # The name is for a check, which builds nothing, and for an unreachable host, which has no result.
+    image: ${(images_rebuilt![])?seq_contains(jupyter_image)?then(jupyter_image, (images_jupyter.image.Id)!jupyter_image)}
     replicas: 1
     networks: ["${swarm_network}"]
     # One task needs no load balancer, and so no IPVS.
     endpoint_mode: dnsrr
-    mounts: ${bool(jupyter_authentication!false)?then([swarm_token_mount], [])}
+    mounts: ${cluster_notebook_mounts}
+    healthcheck:
+      test: [CMD-SHELL, "${cluster_notebook_health.command}"]
+      interval: ${cluster_notebook_health.interval}s
+      timeout: ${cluster_notebook_health.timeout}s
+      start_period: ${cluster_notebook_health.grace_period}s
+      retries: ${cluster_notebook_health.failures}
     placement:
       constraints: >-
         ${groups.docker?sort?filter(host -> swarm_jupyter_hosts?has_content && !swarm_jupyter_hosts?seq_contains(host))
@@ -59,5 +81,10 @@
     init: true
     wait_timeout: ${swarm_timeout}
   when: swarm_state == "present"
-  vars:
-    swarm_token_mount: {source: /etc/plumb-cluster/jupyter-token, target: /run/secrets/jupyter-token, readonly: true}
+
+# One on each node that takes tasks.
+- name: run the ssh containers
+  include_tasks: ssh.yml
+  loop: ${cluster_ssh_containers?filter(ssh -> ansible_play_hosts?seq_contains(ssh.host))}
+  loop_control: {label: "${item.name}"}
+  when: swarm_state == "present" && hostvars[inventory_hostname].ssh_containers??

@@ -3,7 +3,7 @@
     state: ${swarm_state}
     role: ${swarm_managers?seq_contains(inventory_hostname)?then("manager", "worker")}
     advertise_addr: ${swarm_address}
-    listen_addr: ${swarm_address}:2377
+    listen_addr: ${swarm_address}:${cluster_fixed_ports.swarm}
     members: ${groups.docker}
     prune: ${swarm_prune}
     recover_from: ${swarm_recover_from?has_content?then(swarm_recover_from, omit)}

@@ -6,6 +6,9 @@
     dest: ${swarm_relay_unit_file}
     mode: '0644'
 
+- name: check the drop-ins of the unit
+  unit_drop_ins: {name: jupyter-relay, accepted: "${cluster_accepted_drop_ins}"}
+
 - name: run the relay
   service:
     name: jupyter-relay

@@ -1,10 +1,5 @@
 # Defaults for Weave. Override them in inventory/group_vars/docker.yml or with -e.
 
-# The URL of the program weave and its SHA-256 digest. `curl -L URL | sha256sum` prints the digest of a file you trust.
-weave_url: https://github.com/weaveworks/weave/releases/download/v1.9.8/weave
-weave_checksum: ''
-weave: /usr/local/bin/weave
-
 # The program downloads its images itself. For hosts without access to a registry: the names of the images (weaveworks/weave:1.9.8,
 # weaveworks/weaveexec:1.9.8, weaveworks/plugin:1.9.8 and weaveworks/weavedb:latest), and the path on the host of an archive of all of
 # them, made by `docker save`.
@@ -34,5 +29,5 @@ weave_neighbours: >-
   [weave_hosts[[weave_hosts?seq_index_of(inventory_hostname) - 1, 0]?max]]),
   weave_hosts?filter(host -> host != inventory_hostname)))}
 weave_peers: >-
-  ${weave_topology?is_string?then(weave_neighbours?map(host -> hostvars[host].cluster_address!hostvars[host].ansible_host),
+  ${weave_topology?is_string?then(weave_neighbours?map(host -> cluster_addresses[host]),
   weave_topology[inventory_hostname]![])}

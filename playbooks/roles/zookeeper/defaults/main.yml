@@ -4,16 +4,11 @@
 # once, with its data in /tmp. So this role brings its own unit, user and logging.
 zookeeper_packages: [libzookeeper-java, default-jre-headless]
 
-# The ports at which servers and clients reach this one.
-zookeeper_client_port: 2181
-zookeeper_peer_port: 2888
-zookeeper_election_port: 3888
-
 # A server keeps its id for life. By default it is the position in the sorted list of names: before you add a host that sorts before
 # others, set zookeeper_id for each host.
 zookeeper_servers: >-
   ${groups.zookeeper?sort?map(server -> (hostvars[server].zookeeper_id!(groups.zookeeper?sort?seq_index_of(server) + 1)) + "=" +
-  (hostvars[server].cluster_address!hostvars[server].ansible_host))}
+  cluster_addresses[server])}
 zookeeper_own_id: ${zookeeper_id!(groups.zookeeper?sort?seq_index_of(inventory_hostname) + 1)}
 
 # More settings by their names in zoo.cfg.

@@ -21,7 +21,7 @@
     name: ${zookeeper_packages}
     state: absent
     purge: true
-    autoremove: ${teardown_autoremove!true}
+    autoremove: ${teardown_autoremove}
 
 - name: remove the files
   file:

@@ -1,22 +1,26 @@
 - name: require an odd number of servers
   assert:
     that:
-      - groups.zookeeper?size % 2 == 1
+      - groups.zookeeper?size % 2 == 1 || bool(cluster_allow_even)
     fail_msg: >-
       ZooKeeper needs an odd number of servers: one more would not tolerate one more failure. The group zookeeper has
-      ${groups.zookeeper?size}.
+      ${groups.zookeeper?size}. To accept that, set cluster_allow_even: true.
 
 - name: write the unit
   template:
     src: zookeeper.service.ftl
     dest: ${zookeeper_unit_file}
     mode: '0644'
+  register: zookeeper_unit_written
 
 - name: install ZooKeeper
   apt:
     name: ${zookeeper_packages}
     update_cache: true
     install_recommends: false
+
+- name: verify the files of ZooKeeper
+  package_files: {name: "${zookeeper_packages}"}
 
 - name: create the user
   user:
@@ -51,6 +55,18 @@
     group: zookeeper
     mode: '0750'
 
+- name: give ZooKeeper its data
+  tree_owner: {path: "${zookeeper_data_dir}/version-2", owner: zookeeper}
+
+- name: check the drop-ins of the unit
+  unit_drop_ins: {name: zookeeper, accepted: "${cluster_accepted_drop_ins}"}
+
+- import_tasks: ../../cluster/tasks/announce_restart.yml
+  vars:
+    restarted: ZooKeeper
+    causes:
+      - ${(zookeeper_unit_written.changed)!false}
+
 - name: run the ensemble
   zookeeper:
     id: ${zookeeper_own_id}
@@ -64,4 +80,5 @@
     restart_when_newer:
       - ${zookeeper_unit_file}
     allow_membership_change: ${zookeeper_allow_membership_change}
+    allow_even: ${cluster_allow_even}
     patience: ${zookeeper_patience}

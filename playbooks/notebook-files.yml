@@ -1,0 +1,8 @@
+# Keeps the notebook's files on every host of the group docker. It must run before anything that ends the notebook.
+
+- name: files of the notebook
+  hosts: docker
+  gather_facts: false
+  tasks:
+    - import_role: {name: notebook}
+      when: bool(notebook_keep_files) && !notebook_prepared??

@@ -1,0 +1,127 @@
+# Defaults that several roles share; each of them depends on this role. Override them in inventory/group_vars/all.yml or with -e.
+
+# mesos or swarm; see docs/cluster.md.
+stack: mesos
+# For the stack mesos: calico or weave.
+network_provider: calico
+
+# The protections. Each run warns of those that the inventory leaves at these defaults.
+jupyter_authentication: false
+cluster_firewall: false
+etcd_tls: false
+mesos_authentication: false
+
+# Whether each host runs a container with an SSH server, to which the notebook can log in.
+ssh_containers: false
+
+# Drop-ins that may override settings of the cluster's units, by path.
+cluster_accepted_drop_ins: []
+# Whether etcd, ZooKeeper and the Mesos masters may have an even number of members, which tolerates no more failures than one fewer.
+cluster_allow_even: false
+
+# ---- ports
+
+etcd_client_port: 2379
+etcd_peer_port: 2380
+zookeeper_client_port: 2181
+zookeeper_peer_port: 2888
+zookeeper_election_port: 3888
+mesos_master_port: 5050
+mesos_agent_port: 5051
+notebook_sync_port: 22000
+http_proxy_port: 8888
+# The proxy's API listens on 127.0.0.1 only.
+http_proxy_api_port: 8001
+
+# ---- the notebook
+
+# The user in the images.
+container_user: calico
+ssh_image: ssh:latest
+jupyter_image: jupyter:latest
+# pip installs the latest version from PyPI; debian installs the distribution's package, for hosts without access to PyPI.
+jupyter_from: pip
+
+# Whether the notebook's home directory is kept on all docker hosts. Default: true, unless mesos_services gives the notebook a writable
+# volume, whose files belong to another user id than notebook_uid.
+notebook_keep_files: ${stack == "swarm" || !cluster_notebook_volumes?filter(volume -> !volume?ends_with(":ro"))?has_content}
+# The files are in its subdirectory "files".
+notebook_dir: /var/lib/plumb-notebooks
+# The id of their owner and group, on the hosts and in the container.
+notebook_uid: 28888
+# A notebook is replaced when this many requests in a row, one every 15 seconds, get no answer.
+notebook_health_failures: 4
+
+# ---- programs
+
+# Settings are written to /etc/etcd/UNIT.env. A second member on the same host needs a separate unit, ports and data directory.
+etcd_unit: etcd
+
+# Debian 12 has docker.io 20.10, the last version with a cluster store: 23.0 removed it. Recommended packages are not installed.
+docker_packages: [docker.io]
+docker_daemon_file: /etc/docker/daemon.json
+
+# The URL of calicoctl and the SHA-256 digest of the file. Calico publishes no digest for this release: download the file once,
+# and take the output of `sha256sum`. That pins the file for all hosts and later runs, but does not prove where it came from.
+calicoctl_url: https://github.com/projectcalico/calicoctl/releases/download/v1.1.3/calicoctl
+calicoctl_checksum: ''
+calicoctl: /usr/local/bin/calicoctl
+
+# When to tunnel packets to other hosts: never, always, or cross-subnet. Without a tunnel, all hosts must be on one layer-2 network that
+# does not check source addresses; most clouds do check them. A tunnel needs the kernel module ipip and IP protocol 4 between the hosts.
+# With cross-subnet, each node detects its address and subnet with the method in calico_detection: on the interface that leads to
+# another host, or interface=REGEX.
+calico_ipip: never
+
+# The URL of the program weave and its SHA-256 digest. `curl -L URL | sha256sum` prints the digest of a file you trust.
+weave_url: https://github.com/weaveworks/weave/releases/download/v1.9.8/weave
+weave_checksum: ''
+weave: /usr/local/bin/weave
+
+# Mesos comes from aventer-mesos, the package of ClusterD, which continues Apache Mesos. Set one source in inventory/group_vars/all.yml,
+# for masters and agents:
+#
+#     mesos_package_file: /home/me/aventer-mesos.deb     # on the control machine
+#
+#     mesos_package_url: https://files.example.com/aventer-mesos.deb
+#     mesos_package_checksum: sha256:...
+#
+#     mesos_package_repository: {uris: https://apt.example.com, suites: bookworm, components: main, signed_by: URL or text of the key}
+#     mesos_package_version: 1.11.0-0.9.0.debian12       # optional
+mesos_package_file: ''
+mesos_package_url: ''
+mesos_package_checksum: ''
+mesos_package_repository: {}
+mesos_package_version: ''
+mesos_from_package: ${mesos_package_repository?has_content || mesos_package_file?has_content || mesos_package_url?has_content}
+
+# Instead of the package: the URL of the program and its digest, sha256:... A .tar.gz or other tar archive with helpers and libraries is
+# unpacked; see roles/mesos_program/tasks/main.yml. Or leave both empty, and let mesos_master_packages install mesos_master_program.
+mesos_master_url: ''
+mesos_master_checksum: ''
+mesos_master_program: ${bool(mesos_from_package)?then("/usr/bin", "/usr/local/sbin")}/mesos-master
+mesos_prefix: /usr/local
+
+# Instead of the package: the URL of the program or of an archive, and its digest, sha256:... Tasks in docker also need
+# mesos-docker-executor in the directory that Mesos was built for, or in that of the flag launcher_dir: a program that needs helpers must
+# come in an archive or from packages.
+mesos_agent_url: ''
+mesos_agent_checksum: ''
+mesos_agent_program: ${bool(mesos_from_package)?then("/usr/bin", "/usr/local/sbin")}/mesos-agent
+# Whether the program starts on cgroup v2, so that preflight does not require v1. ClusterD does, Apache Mesos does not.
+mesos_agent_on_cgroup_v2: ${mesos_from_package}
+
+# The ZooKeeper path where masters elect their leader and agents find it.
+mesos_zk: >-
+  zk://${groups.zookeeper?sort?map(host -> cluster_addresses[host] + ":" +
+  zookeeper_client_port)?join(",")}/mesos
+
+# configurable-http-proxy, from npm. Set http_proxy_registry to use another registry. This version supports Debian 12's node.js 18, and
+# its role's files/package-lock.json fixes the versions and digests of its dependencies; another version gets the latest ones.
+http_proxy_version: 5.1.0
+http_proxy_registry: https://registry.npmjs.org/
+# The token of the proxy's API; generated when empty.
+http_proxy_token: ''
+
+# Whether teardown.yml also removes the packages that were installed as dependencies.
+teardown_autoremove: true

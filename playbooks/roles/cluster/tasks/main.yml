@@ -1,0 +1,2 @@
+# The role has the variables and modules that the other roles share.
+[]

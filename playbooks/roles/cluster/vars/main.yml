@@ -1,0 +1,52 @@
+# What follows from the inventory.
+
+cluster_hosts: >-
+  ${unique(flatten(["etcd", "docker", "zookeeper", "mesos_master", "mesos_agent", "mesos_framework", "proxy"]
+  ?map(group -> groups[group]![])))?sort}
+# By host, the address at which the others reach it.
+cluster_addresses: >-
+  ${items2dict(groups.all?map(host -> {"key": host, "value": hostvars[host].cluster_address!hostvars[host].ansible_host!host}))}
+cluster_own_address: ${cluster_address!ansible_host}
+
+# Ports that the programs do not let the playbooks choose.
+cluster_fixed_ports: {bgp: 179, swarm: 2377, vxlan: 4789, weave: 6783, weave_datapath: 6784, gossip: 7946}
+
+# The hosts that must have a member of etcd, including those that --limit excludes.
+etcd_member_hosts: ${(groups.etcd![])?filter(member -> ((hostvars[member].etcd_state)!"present") == "present")}
+# The members that a host without one uses.
+cluster_remote_etcd: >-
+  ${etcd_member_hosts?filter(member -> !etcd_member_hosts?seq_contains(inventory_hostname))
+  ?map(member -> (hostvars[member].etcd_address!cluster_addresses[member]) + ":" + (hostvars[member].etcd_client_port!etcd_client_port))}
+
+cluster_secrets_dir: /etc/plumb-cluster
+cluster_token_file: ${cluster_secrets_dir}/jupyter-token
+
+cluster_notebook_home: /home/${container_user}
+cluster_notebook_volumes: >-
+  ${flatten(flatten((groups.mesos_framework![])?map(host -> hostvars[host].mesos_services![]))
+  ?filter(service -> (service.ip!"") == (jupyter_address!"none"))?map(service -> service.volumes![]))}
+
+# What containers mount, in both stacks.
+cluster_mounts:
+  token: {source: "${cluster_token_file}", target: /run/secrets/jupyter-token, readonly: true}
+  files: {source: "${notebook_dir}/files", target: "${cluster_notebook_home}", readonly: false}
+  ssh_client: {source: "${cluster_secrets_dir}/ssh-client", target: /etc/ssh/ssh_config.d, readonly: true}
+  ssh_server: {source: "${cluster_secrets_dir}/ssh-server", target: /etc/ssh/sshd_config.d, readonly: true}
+cluster_notebook_uses: {token: "${jupyter_authentication}", files: "${notebook_keep_files}", ssh_client: "${ssh_containers}"}
+cluster_notebook_mounts: ${cluster_notebook_uses?keys?filter(name -> bool(cluster_notebook_uses[name]))?map(name -> cluster_mounts[name])}
+
+# Any answer counts: only a notebook that hangs is replaced.
+cluster_notebook_health:
+  command: curl -q --silent --noproxy '*' --max-time 10 --output /dev/null http://${(stack == "swarm")?then("127.0.0.1", jupyter_address)}:${jupyter_port}/api
+  interval: 15
+  timeout: 15
+  grace_period: 180
+  failures: ${int(notebook_health_failures)}
+
+cluster_ssh_hosts: ${groups[(stack == "swarm")?then("docker", "mesos_agent")]?sort}
+# Their addresses follow the notebook's. The swarm chooses others.
+cluster_ssh_containers: >-
+  ${cluster_ssh_hosts?map(host -> {"host": host, "name": "ssh-" + host?replace(".", "-"), "ip": jupyter_address?keep_before_last(".") + "."
+  + (jupyter_address?keep_after_last(".")?number + 1 + cluster_ssh_hosts?seq_index_of(host))})}
+
+mesos_archive_pattern: '.*[.](tar|t[gxb]z).*'

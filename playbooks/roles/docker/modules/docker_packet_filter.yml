@@ -1,0 +1,25 @@
+doc: Restarts a dockerd whose own packet filter rules are gone. It writes them only when it starts.
+args:
+  config_file: {type: path, doc: The settings of dockerd., example: /etc/docker/daemon.json}
+vars:
+  list: |
+    pid=$(systemctl show --property=MainPID --value docker.service) || exit
+    [ "$pid" != 0 ] || exit 0
+    # These settings change which rules it writes.
+    ! grep -qsaE '(iptables|ip-masq)[": =]+false|"bridge"|--bridge|firewall-backend|host-ipv4' "$1" "/proc/$pid/cmdline" || exit 0
+    rules=$(iptables -w -t nat -S && iptables -w -S) || exit
+    has() { printf '%s\n' "$rules" | grep -qE -- "$1"; }
+    has '^-A PREROUTING .*-j DOCKER$' || echo PREROUTING
+    has '^-A POSTROUTING .*! -o docker0 -j MASQUERADE' || echo POSTROUTING
+    has '^-A FORWARD (-i docker0 ! -o docker0 -j ACCEPT|-j DOCKER-FORWARD)' || echo FORWARD
+probes:
+  missing: {command: [sh, -c, "${list}", sh, "${config_file}"]}
+properties:
+  rules:
+    when: missing?has_content
+    now: '"missing in " + missing?replace("\n", ", ")'
+    wanted: '"written by a restart of dockerd, which ends its containers"'
+    steps:
+      - run: [systemctl, reset-failed, docker.service]
+      - run: [systemctl, restart, docker.service]
+footprint: []

@@ -1,0 +1,10 @@
+# Defaults for the notebook's files and page. roles/cluster/defaults/main.yml has the directory, its owner and the port.
+
+# How many days the other hosts keep the last version of a file that was changed or deleted, in the subdirectory "versions".
+notebook_versions_days: 30
+# How long an apply waits for the page, and for a copy that makes no progress, in seconds.
+notebook_patience: 180
+# The notebook, as seen from a host of the group proxy.
+notebook_url: http://127.0.0.1:${http_proxy_port}
+# Whether teardown.yml deletes the notebook's files.
+teardown_notebooks: false

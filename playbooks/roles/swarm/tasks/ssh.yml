@@ -1,0 +1,16 @@
+- name: run ${item.name}
+  docker_swarm_service:
+    name: ${item.name}
+    state: ${(bool(ssh_containers) && hostvars[item.host].swarm_accepts == "active")?then("present", "absent")}
+    image: ${(images_rebuilt![])?seq_contains(ssh_image)?then(ssh_image, (images_ssh.image.Id)!ssh_image)}
+    replicas: 1
+    hostname: ${item.name}
+    networks: ["${swarm_network}"]
+    endpoint_mode: dnsrr
+    mounts: ["${cluster_mounts.ssh_server}"]
+    placement:
+      constraints: ["node.labels.plumb.host == ${item.host}"]
+    restart_config: {condition: any, delay: 2s}
+    update_config: {failure_action: continue}
+    init: true
+    wait_timeout: ${swarm_timeout}

@@ -1,0 +1,30 @@
+# Written by plumb from templates/notebook-sync.service.ftl; the next apply overwrites manual changes.
+[Unit]
+Description=Syncthing: keeps the notebook's files on all hosts
+Wants=network-online.target
+After=network-online.target
+# At a shutdown it stops after the notebook, and sends its last changes.
+Before=docker.service
+RequiresMountsFor=${notebook_dir}
+StartLimitIntervalSec=0
+
+[Service]
+Type=exec
+User=${notebook_user}
+# Skips the benchmark at each start.
+Environment=STHASHING=standard
+ExecStartPre=+/usr/bin/install -d -m 750 -o ${notebook_user} -g ${notebook_user} ${notebook_dir}/files
+ExecStart=${notebook_command?join(" ")} serve
+ExecStop=-${notebook_command?join(" ")} --seconds=5 settle
+TimeoutStopSec=60s
+Restart=always
+RestartSec=2s
+NoNewPrivileges=yes
+ProtectSystem=strict
+ReadWritePaths=${notebook_dir}
+# Also without cluster_firewall.
+IPAddressDeny=any
+IPAddressAllow=${groups.docker?sort?map(host -> cluster_addresses[host])?join(" ")}
+
+[Install]
+WantedBy=multi-user.target
