@@ -2,13 +2,17 @@
 # Jupyter at ${jupyter_address}, <#if token>with a token<#else>without authentication</#if>. Rendered by plumb from jupyter/Dockerfile.ftl.
 FROM ${base_image}
 RUN apt-get update \
-    && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends curl openssh-client <#if jupyter_from == "debian">jupyter-notebook<#else>python3-venv</#if> \
+    && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends <#if jupyter_from == "debian">jupyter-notebook<#else>python3-venv</#if> \
     && rm -rf /var/lib/apt/lists/* /var/cache/apt/*.bin
 <#if jupyter_from == "pip">
 # A virtual environment, because Debian's Python does not allow packages from PyPI.
 RUN python3 -m venv /opt/jupyter && /opt/jupyter/bin/pip install --no-cache-dir jupyter
 ENV PATH=/opt/jupyter/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 </#if>
+# For the health check and the ssh containers.
+RUN command -v curl && command -v ssh || { apt-get update \
+    && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends curl openssh-client \
+    && rm -rf /var/lib/apt/lists/* /var/cache/apt/*.bin; }
 <#if bool(notebook_keep_files)>
 RUN groupadd --gid ${notebook_uid} ${container_user} \
     && useradd --no-log-init --uid ${notebook_uid} --gid ${notebook_uid} --create-home --shell /bin/bash ${container_user}

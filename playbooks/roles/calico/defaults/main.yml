@@ -11,7 +11,8 @@ calico_address: ${cluster_own_address}
 # Calico's datastore. Each host uses its own etcd member; with etcd_tls, the certificates that the role etcd puts on the host.
 # A host without a member uses all members.
 calico_etcd_endpoints: >-
-  ${default(cluster_remote_etcd, [calico_address + ":" + etcd_client_port])?map(member -> bool(etcd_tls)?then("https://", "http://") + member)}
+  ${cluster_remote_etcd?has_content?then(cluster_remote_etcd, [calico_address + ":" + etcd_client_port])
+  ?map(member -> bool(etcd_tls)?then("https://", "http://") + member)}
 
 # Whether the routers between the hosts have routes to the containers' addresses, so that no tunnel is needed.
 calico_routed: false

@@ -56,6 +56,8 @@ notebook_health_failures: 4
 
 # Settings are written to /etc/etcd/UNIT.env. A second member on the same host needs a separate unit, ports and data directory.
 etcd_unit: etcd
+# Where etcd-backup.yml and etcd-restore.yml keep their files on the host.
+etcd_backup_dir: /var/backups/etcd
 
 # Debian 12 has docker.io 20.10, the last version with a cluster store: 23.0 removed it. Recommended packages are not installed.
 docker_packages: [docker.io]

@@ -39,6 +39,3 @@ etcd_allow_even: ${cluster_allow_even}
 etcd_allow_single: false
 etcd_recover_from: ''
 etcd_accept_data_loss: false
-
-# Where etcd-backup.yml and etcd-restore.yml keep their files on the host.
-etcd_backup_dir: /var/backups/etcd

@@ -47,6 +47,9 @@ public final class TerminalReport implements EventSink {
   /** Whether the last line is not empty. */
   private boolean lastLineHasText;
 
+  /** The heading of the current play until the play has something to show, then empty. */
+  private String heading = "";
+
   private int hostWidth;
 
   /**
@@ -101,12 +104,18 @@ public final class TerminalReport implements EventSink {
         Math.max(
             hosts.length(),
             play.hosts().stream().mapToInt(host -> host.value().length()).max().orElse(0));
-    List<String> lines = new ArrayList<>();
-    if (lastLineHasText) {
-      lines.add("");
+    heading = style.bold("Play \"" + play.play() + "\" on " + hosts);
+    if (verbose) {
+      printHeading();
     }
-    lines.add(style.bold("Play \"" + play.play() + "\" on " + hosts));
-    print(lines);
+  }
+
+  private void printHeading() {
+    if (!heading.isEmpty()) {
+      List<String> lines = lastLineHasText ? List.of("", heading) : List.of(heading);
+      heading = "";
+      print(lines);
+    }
   }
 
   private void endTask(TaskResult result, boolean isItem) {
@@ -174,6 +183,7 @@ public final class TerminalReport implements EventSink {
 
   private void endRun(Event.RunEnded ended) {
     flush();
+    heading = "";
     List<String> lines = failures.repeated(ended.hosts(), this::headline, screen.columns());
     if (lastLineHasText || !lines.isEmpty()) {
       lines.add("");
@@ -207,6 +217,7 @@ public final class TerminalReport implements EventSink {
   }
 
   private void print(List<String> lines) {
+    printHeading();
     lastLineHasText = !lines.isEmpty() && !lines.getLast().isEmpty();
     failures.countLines(lines.size());
     screen.print(lines);

@@ -173,7 +173,7 @@ public final class CalicoIpPoolModule implements ClusterModule<CalicoIpPoolSpec,
     private String meanwhile() {
       return spec.state() == Presence.ABSENT
           ? ""
-          : " To add the pool %s now and keep the other one, set \"only: false\"."
+          : " To add the pool %s now and keep the other one, set \"only: false\" (in the cluster's playbooks: -e calico_only_pool=false)."
               .formatted(spec.cidr());
     }
 

@@ -153,7 +153,7 @@ final class DisasterRecovery {
     index above) and rebuild the cluster from it. Data that it does not have is lost, and the others must never be \
     started again with their old data:
             recover_from: %s
-            accept_data_loss: true
+            accept_data_loss: true (in the cluster's playbooks: etcd_recover_from and etcd_accept_data_loss)
       3. Remove both arguments afterwards.\
     """
         .formatted(ClusterView.quorum(voters.size()), voters.size(), seen, proposedMember(view));

@@ -1,5 +1,7 @@
 package dev.plumb.builtin.cluster.etcd;
 
+import dev.plumb.diagnostic.Diagnostic;
+import java.util.List;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleInfo;
@@ -62,5 +64,10 @@ public final class EtcdMemberModule implements ClusterModule<EtcdSpec, HostState
                           .toList()));
             });
     return result;
+  }
+
+  @Override
+  public List<Diagnostic> warnings(Map<HostName, EtcdSpec> specs, Map<HostName, HostState> states) {
+    return MemberRepair.warnings(new ClusterView(specs, states));
   }
 }

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.cluster.etcd;
 
+import dev.plumb.host.systemd.UnitJournal;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,13 @@ record HostState(
     Map<String, String> environment,
     boolean binaryReplaced,
     Data data,
-    Optional<MemberStatus> status) {
+    Optional<MemberStatus> status,
+    UnitJournal.Excerpt journal) {
+
+  /** A host whose journal shows nothing. */
+  HostState(Optional<EtcdVersion> version, boolean active, boolean enabled, boolean needsReload, Optional<String> unitFile, Optional<String> settings, Map<String, String> environment, boolean binaryReplaced, Data data, Optional<MemberStatus> status) {
+    this(version, active, enabled, needsReload, unitFile, settings, environment, binaryReplaced, data, status, UnitJournal.Excerpt.NONE);
+  }
 
   HostState {
     environment = Collections.unmodifiableMap(new TreeMap<>(environment));
@@ -158,7 +165,7 @@ record HostState(
         environment,
         binaryReplaced,
         data,
-        status);
+        status, journal);
   }
 
   HostState withUnitFile(Optional<String> text) {
@@ -172,7 +179,7 @@ record HostState(
         environment,
         binaryReplaced,
         data,
-        status);
+        status, journal);
   }
 
   HostState withSettings(Optional<String> text) {
@@ -186,7 +193,7 @@ record HostState(
         environment,
         binaryReplaced,
         data,
-        status);
+        status, journal);
   }
 
   HostState withFiles(String unit, String newSettings) {
@@ -204,7 +211,7 @@ record HostState(
         environment,
         binaryReplaced,
         data,
-        status);
+        status, journal);
   }
 
   HostState withNeedsReload(boolean outdated) {
@@ -218,7 +225,7 @@ record HostState(
         environment,
         binaryReplaced,
         data,
-        status);
+        status, journal);
   }
 
   HostState withData(Data newData) {
@@ -232,7 +239,7 @@ record HostState(
         environment,
         binaryReplaced,
         newData,
-        status);
+        status, journal);
   }
 
   HostState withStatus(Optional<MemberStatus> newStatus) {
@@ -246,7 +253,7 @@ record HostState(
         environment,
         binaryReplaced,
         data,
-        newStatus);
+        newStatus, journal);
   }
 
   HostState with(MemberReport r) {
@@ -260,12 +267,17 @@ record HostState(
         r.environment(),
         r.binaryReplaced(),
         r.data(),
-        r.status());
+        r.status(), journal);
+  }
+
+  /** The journal of a member that works is of no interest, and would make equal states differ. */
+  HostState withJournal(UnitJournal.Excerpt excerpt) {
+    return status.filter(MemberStatus::hasQuorum).isPresent() || !hasData() ? this : new HostState(version, active, enabled, needsReload, unitFile, settings, environment, binaryReplaced, data, status, excerpt);
   }
 
   HostState started(Map<String, String> with) {
     return new HostState(
-        version, true, enabled, needsReload, unitFile, settings, with, false, data, status);
+        version, true, enabled, needsReload, unitFile, settings, with, false, data, status, UnitJournal.Excerpt.NONE);
   }
 
   HostState stopped() {
@@ -279,6 +291,6 @@ record HostState(
         Map.of(),
         false,
         data,
-        Optional.empty());
+        Optional.empty(), journal);
   }
 }

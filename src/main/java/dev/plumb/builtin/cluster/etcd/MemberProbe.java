@@ -1,5 +1,6 @@
 package dev.plumb.builtin.cluster.etcd;
 
+import dev.plumb.host.systemd.UnitJournal;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.host.systemd.ServiceState;
 import dev.plumb.host.systemd.UnitName;
@@ -30,7 +31,20 @@ final class MemberProbe {
         .and(version(), HostState::withVersion)
         .and(text(spec.unitFile()), HostState::withUnitFile)
         .and(text(spec.settingsFile()), HostState::withSettings)
-        .and(Probe.of(SCRIPT.command(words), MemberReport::read), HostState::with);
+        .and(Probe.of(SCRIPT.command(words), MemberReport::read), HostState::with)
+        .and(journal(spec).probe(), HostState::withJournal);
+  }
+
+  /** The errors are those of etcd's packages wal, snap and backend, and of bbolt. */
+  static UnitJournal journal(EtcdSpec spec) {
+    return new UnitJournal(
+        UnitName.of(spec.service()),
+        spec.dataDir().child("member"),
+        "ready to serve client requests",
+        "wal(pb)?: (crc mismatch|file not found|snapshot|max entry size|slice bounds)|(read|open) wal error"
+            + "|failed to (read|open) WAL|proto: (illegal|wrong wireType|Record)|unexpected EOF.*wal"
+            + "|(cannot|failed to) open database|recovering backend from snapshot|failed to recover v3 backend"
+            + "|database file .* (is missing|does not match)|fatal error: fault|invalid page type|invalid freelist page|freepages: failed");
   }
 
   private static Probe<Optional<EtcdVersion>> version() {

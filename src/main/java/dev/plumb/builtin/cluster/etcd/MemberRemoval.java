@@ -77,7 +77,7 @@ final class MemberRemoval {
           """
           The members are %s, and %s is to be removed. During the removal, a failure of either member stops the \
           cluster, and the remaining member tolerates no failure. If that is intended, set:
-              allow_single: true\
+              allow_single: true (in the cluster's playbooks: -e etcd_allow_single=true)\
           """
               .formatted(Refusals.names(view.voters()), member.displayName()));
     }

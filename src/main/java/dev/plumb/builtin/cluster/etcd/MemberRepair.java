@@ -1,5 +1,7 @@
 package dev.plumb.builtin.cluster.etcd;
 
+import dev.plumb.diagnostic.Place;
+import java.util.List;
 import dev.plumb.builtin.cluster.etcd.HostState.Ids;
 import dev.plumb.builtin.cluster.etcd.HostState.Member;
 import dev.plumb.change.ClusterPlan;
@@ -28,7 +30,7 @@ final class MemberRepair {
           %s on %s holds data of this cluster%s, but the cluster has no such member: it was removed, or the data is \
           from an earlier installation. etcd rejects members with such data. If the data is not needed, let the \
           host rejoin, which moves the data aside:
-              allow_data_reset: true\
+              allow_data_reset: true (in the cluster's playbooks: -e etcd_allow_data_reset=true)\
           """
               .formatted(
                   spec.dataDir(),
@@ -41,12 +43,12 @@ final class MemberRepair {
   }
 
   /**
-   * Moves aside the data of a member that lost its log and was restarted with an empty one. The
+   * Moves aside the data of a member that cannot read it, or that lost its log and was restarted with an empty one. The
    * member is then replaced like one without data.
    */
   static Optional<ClusterPlan<HostState>> lostLog(ClusterView view) {
     return view.wanted().stream()
-        .filter(host -> view.state(host).data() instanceof HostState.Data.LostLog)
+        .filter(host -> view.state(host).data() instanceof HostState.Data.LostLog || (view.state(host).hasData() && view.state(host).journal().showsDamage()))
         .filter(host -> view.memberOf(host).filter(view::alive).isEmpty())
         .findFirst()
         .flatMap(host -> new RoundBuilder(view).stop(host).moveDataAside(host).plan());
@@ -70,17 +72,7 @@ final class MemberRepair {
                 member.learner() ? Etcdctl.responding(spec) : Etcdctl.healthy(spec),
                 Diagnostic.error(
                     "Member does not become healthy",
-                    """
-                    %s runs as specified, but did not answer within %d s. To find the reason, run on the host:
-                        journalctl -u %s -n 50
-                    If its data is damaged and the other members are healthy, move %s away and apply again: the \
-                    member then rejoins.\
-                    """
-                        .formatted(
-                            spec.name(),
-                            spec.patience().toSeconds(),
-                            spec.service(),
-                            spec.dataDir()))));
+"%s runs as specified, but did not answer within %d s. %s%s".formatted(spec.name(), spec.patience().toSeconds(), advice(spec), state.journal().quoted()))));
       }
       RoundBuilder round = new RoundBuilder(view);
       if (moved) {
@@ -90,10 +82,26 @@ final class MemberRepair {
       return round
           .write(host, view.config(host))
           .startExisting(host, ids)
-          .await(host, member.learner())
+          .awaitRepaired(host, member.learner())
           .plan();
     }
     return Optional.empty();
+  }
+
+  static String advice(EtcdSpec spec) {
+    return """
+        Check that the other members reach it, and that its disk has space. If it hangs, run on the host: systemctl restart %s
+        If its data is damaged and the other members are healthy, stop it, move %s away and apply again: the member then rejoins."""
+        .formatted(spec.service(), spec.dataDir());
+  }
+
+  /** Names the members that run without working, for which a check can only report a wait. */
+  static List<Diagnostic> warnings(ClusterView view) {
+    return view.wanted().stream()
+        .filter(host -> view.state(host).isRunning() && view.state(host).hasData())
+        .filter(host -> view.memberOf(host).filter(view::alive).isEmpty())
+        .map(host -> Diagnostic.warning("Member is not healthy", Place.NONE, "etcd on %s runs, but does not answer with a quorum.%s".formatted(host, view.state(host).journal().quoted())))
+        .toList();
   }
 
   /** Completes an interrupted addition: the cluster lists the member, which only needs a start. */

@@ -214,6 +214,14 @@ final class RoundBuilder {
     return this;
   }
 
+  /** Waits until a member that was down works, or its data proves damaged. */
+  RoundBuilder awaitRepaired(HostName host, boolean learner) {
+    EtcdSpec spec = view.spec(host);
+    Step.Await works = learner ? Etcdctl.responding(spec) : Etcdctl.healthy(spec);
+    change(host, "healthy", "no", "yes", MemberProbe.journal(spec).explaining(works, true, MemberRepair.advice(spec)));
+    return this;
+  }
+
   RoundBuilder add(HostName helper, HostName host, boolean learner) {
     EtcdSpec added = view.spec(host);
     change(

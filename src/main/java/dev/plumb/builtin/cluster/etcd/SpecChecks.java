@@ -54,7 +54,7 @@ final class SpecChecks {
             "Even number of members",
             """
             %d members are specified: %s. They tolerate no more failures than %d, while one more member can fail. \
-            Specify one less or one more, or set "allow_even: true".\
+            Specify one less or one more, or set "allow_even: true" (in the cluster's playbooks: cluster_allow_even).\
             """
                 .formatted(names.size(), String.join(", ", names), names.size() - 1))
         : Optional.empty();

@@ -113,7 +113,7 @@ public final class MesosMasterModule
       members.add(member(host, spec, found));
       masters = spec.masters().size();
       founding &= !found.hasLog() || losesRegistry(spec, found);
-      needed = spec.masters().size() > 1 ? spec.majority() : 0;
+      needed = Math.min(spec.majority(), masters - 1);
       int quorum = found.quorum(spec);
       if (found.daemon().running() && quorum > 1 && quorum < spec.majority()) {
         before = quorum;
@@ -126,7 +126,7 @@ public final class MesosMasterModule
           Mesos creates its replicated log only while all %d masters run, and this run reaches only %s. \
           Later, %d of them are enough. Repair the other hosts, or run without --limit.\
           """
-              .formatted(masters, states.keySet().stream().sorted().toList(), needed));
+              .formatted(masters, states.keySet().stream().sorted().toList(), masters / 2 + 1));
     }
     if (before == 0) {
       return new RollingRestart<>("Mesos master", needed, members, states).plan();
@@ -194,7 +194,7 @@ public final class MesosMasterModule
               The Mesos master on %s has its own log (quorum 1), and must become one of %d with quorum %d. \
               Its log cannot be migrated: it would be removed, and with it the registry of agents. Agents \
               register again, and tasks keep running. If this is intended, set once:
-                  allow_registry_loss: true\
+                  allow_registry_loss: true (in the cluster's playbooks: -e mesos_allow_registry_loss=true)\
               """
                   .formatted(host, spec.masters().size(), spec.majority())));
     }

@@ -63,6 +63,7 @@ record MesosMasterSpec(
                 "Whether growing from one master may remove its log, and with it the registry of"
                     + " agents.")
         boolean allowRegistryLoss,
+    @Canonical.Added @Arg(doc = "Whether the number of masters may be even. With two, each restart interrupts the service.") boolean allowEven,
     @Arg(doc = "How long to wait until the master is healthy.", example = "60", defaultValue = "60")
         Duration patience) {
 
@@ -72,7 +73,7 @@ record MesosMasterSpec(
           "must have a \"zk\" such as \"zk://192.0.2.1:2181/mesos\", but was \"" + zk + "\"");
     }
     int count = masters.size();
-    if (count != 1 && count != 3 && count != 5) {
+    if (count != 1 && count != 3 && count != 5 && !(allowEven && (count == 2 || count == 4))) {
       throw new IllegalArgumentException(
           "must have 1, 3 or 5 \"masters\", but has %d".formatted(count));
     }

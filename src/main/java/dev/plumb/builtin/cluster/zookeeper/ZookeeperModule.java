@@ -1,5 +1,7 @@
 package dev.plumb.builtin.cluster.zookeeper;
 
+import dev.plumb.diagnostic.Place;
+import dev.plumb.host.systemd.UnitJournal;
 import static java.util.Objects.requireNonNull;
 
 import dev.plumb.change.ClusterPlan;
@@ -38,7 +40,15 @@ public final class ZookeeperModule
    *
    * @param hasData whether its data directory has transactions
    */
-  record ServerState(ServiceState daemon, Mode mode, boolean hasData) {}
+  record ServerState(ServiceState daemon, Mode mode, boolean hasData, UnitJournal.Excerpt journal) {
+    ServerState(ServiceState daemon, Mode mode, boolean hasData) {
+      this(daemon, mode, hasData, UnitJournal.Excerpt.NONE);
+    }
+
+    boolean serves() {
+      return mode != Mode.NOT_SERVING && mode != Mode.HANGING;
+    }
+  }
 
   /** The mode that a server reports. */
   enum Mode {
@@ -76,8 +86,14 @@ public final class ZookeeperModule
   }
 
   @Override
+  public List<Diagnostic> warnings(Map<HostName, ZookeeperSpec> specs, Map<HostName, ServerState> states) {
+return new TreeMap<>(states).entrySet().stream().filter(one -> one.getValue().daemon().running() && !one.getValue().serves())
+ .map(one -> Diagnostic.warning("Server does not serve", Place.NONE, "ZooKeeper on %s runs, but does not serve.%s".formatted(one.getKey(), one.getValue().journal().quoted()))).toList();
+  }
+
+  @Override
   public int rounds(int hosts) {
-    return RollingRestart.rounds(hosts);
+    return RollingRestart.rounds(hosts) + 2; // A start that shows damage, and its repair.
   }
 
   @Override
@@ -89,7 +105,8 @@ public final class ZookeeperModule
         ServiceState.probe(spec.unit(), files, watched),
         Probe.of(Command.shell(SRVR, String.valueOf(spec.clientPort())), ZookeeperModule::readMode),
         FolderEntries.probe(spec.dataDir().child("version-2")).map(names -> !names.isEmpty()),
-        ServerState::new);
+        ServerRepair.journal(spec).probe(),
+        (daemon, mode, hasData, journal) -> new ServerState(daemon, mode, hasData, mode == Mode.NOT_SERVING ? journal : UnitJournal.Excerpt.NONE));
   }
 
   static Reading<Mode> readMode(Exec.Exited srvr) {
@@ -136,8 +153,10 @@ public final class ZookeeperModule
       servers = Math.max(servers, spec.servers().size());
       members.add(member(host, spec, found));
     }
-    int needed = servers > 1 ? servers / 2 + 1 : 0;
-    return new RollingRestart<>("ZooKeeper server", needed, members, states).plan();
+    int majority = servers / 2 + 1;
+    ServerRepair repair = new ServerRepair(specs, states, majority);
+    int needed = Math.min(majority, servers - 1);
+    return repair.setDamagedDataAside().orElseGet(() -> repair.explained(new RollingRestart<>("ZooKeeper server", needed, members, states).plan()));
   }
 
   private static RollingMember<ServerState> member(
@@ -205,7 +224,7 @@ public final class ZookeeperModule
             """
             The ZooKeeper server on %s has data and %s; declared: %s. Servers that disagree on their \
             members can lose data. If the change is intended, make it on one server at a time with:
-                allow_membership_change: true\
+                allow_membership_change: true (in the cluster's playbooks: -e zookeeper_allow_membership_change=true)\
             """
                 .formatted(host, was, asked)));
   }

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.cluster.zookeeper;
 
+import dev.plumb.value.Canonical;
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.module.Arg;
 import dev.plumb.value.RemotePath;
@@ -47,6 +48,7 @@ record ZookeeperSpec(
                 "Whether the members or the id of a server with data may change. Do it one server"
                     + " at a time.")
         boolean allowMembershipChange,
+    @Canonical.Added @Arg(doc = "Whether the number of servers may be even. With two, each restart interrupts the service.") boolean allowEven,
     @Arg(doc = "How long to wait until the server serves.", example = "60", defaultValue = "60")
         Duration patience) {
 
@@ -76,7 +78,7 @@ record ZookeeperSpec(
           "must have its \"id\" %d among \"servers\", and each id only once, but they are %s"
               .formatted(id, servers));
     }
-    if (servers.size() % 2 == 0) {
+    if (servers.size() % 2 == 0 && !allowEven) {
       throw new IllegalArgumentException(
           "must have an odd number of \"servers\": %d tolerate no more failures than %d"
               .formatted(servers.size(), servers.size() - 1));

@@ -251,7 +251,7 @@ final class NetworkPlanner {
     unprobed.forEach(host -> users.add("    on %s: unknown, the probe failed".formatted(host)));
     return ClusterPlan.refused(
         "Network is in use",
-        "%s containers:\n%s\nRemove them first, or disconnect them:\n    docker network disconnect %s CONTAINER"
+        "%s containers:\n%s\nRemove them first, or disconnect them:\n    docker network disconnect --force %s CONTAINER"
             .formatted(reason, String.join("\n", users), spec.name()));
   }
 

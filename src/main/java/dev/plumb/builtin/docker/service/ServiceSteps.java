@@ -1,5 +1,9 @@
 package dev.plumb.builtin.docker.service;
 
+import dev.plumb.host.text.JsonView;
+import dev.plumb.json.JsonWriter;
+import dev.plumb.value.Bytes;
+import dev.plumb.builtin.docker.EngineApi;
 import dev.plumb.builtin.docker.service.SwarmServiceState.Service;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
@@ -12,19 +16,30 @@ final class ServiceSteps {
 
   private static final ShellScript RUNS = ShellScript.of(ServiceSteps.class, "service-runs.sh");
 
+  private static final ShellScript POST = ShellScript.of(ServiceSteps.class, "service-post.sh");
   private static final ShellScript WAIT = ShellScript.of(ServiceSteps.class, "service-wait.sh");
 
   private ServiceSteps() {}
 
   static Step create(SwarmServiceSpec spec, Value.Entries serviceSpec) {
-    return spec.api().post("/services/create", serviceSpec);
+    return post(spec, "/services/create", serviceSpec);
   }
 
   static Step update(SwarmServiceSpec spec, Service service, Value.Entries serviceSpec) {
-    return spec.api()
-        .post(
+    return post(spec, 
             "/services/%s/update?version=%d".formatted(service.id(), service.version()),
             serviceSpec);
+  }
+
+  private static Step post(SwarmServiceSpec spec, String path, Value.Entries serviceSpec) {
+    String image = new JsonView(serviceSpec).object("TaskTemplate").object("ContainerSpec").text("Image");
+    return new Step.Run(spec.api().limited(Command.shell("# docker API: POST\n" + EngineApi.FUNCTION + POST.text(), path, registry(image)).withInput(Bytes.utf8(JsonWriter.write(serviceSpec)))));
+  }
+
+  /** Returns the name under which docker keeps the login for an image. */
+  static String registry(String image) {
+    String first = image.substring(0, Math.max(0, image.indexOf('/')));
+    return first.matches("localhost|[\\w-]*[.:][\\w.:-]*") && !first.matches("(index\\.)?docker\\.io") ? first : "https://index.docker.io/v1/";
   }
 
   static Step remove(Service service) {

@@ -49,6 +49,17 @@ final class NodePlanner {
                     .forEach(node -> current.put(host, node)));
   }
 
+  List<SwarmNode> voters() {
+    return nodes.stream().filter(node -> node.vote() != Vote.NONE).toList();
+  }
+
+  /** Returns whether most voters still have their data, whatever the leader reports. */
+  boolean hasMajority() {
+    List<String> wiped = Stream.concat(view.newcomers().stream(), view.shared().wiped().stream()).map(HostName::value).toList();
+    long lost = voters().stream().filter(node -> !current.containsValue(node) && wiped.contains(node.owner())).count();
+    return lost == 0 || 2 * lost < voters().size();
+  }
+
   ClusterPlan<SwarmState> plan() {
     return strangers()
         .or(this::lastManager)

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.docker.swarm;
 
+import dev.plumb.value.Canonical;
 import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.builtin.docker.EngineApi;
 import dev.plumb.diagnostic.Language;
@@ -59,6 +60,7 @@ record SwarmSpec(
                     + " task.",
             example = "[node0, node1, node2]")
         List<HostName> members,
+    @Canonical.Added @Arg(doc = "Members outside the task that have lost their data. Their old nodes do not count for the quorum.", example = "[node2]") List<HostName> wiped,
     @Arg(
             doc =
                 "Whether to remove nodes that are down and belong to none of the members. Requires"

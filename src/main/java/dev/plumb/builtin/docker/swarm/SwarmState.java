@@ -23,8 +23,16 @@ sealed interface SwarmState {
    */
   record Unavailable(DockerInspection why, boolean hasData) implements SwarmState {}
 
-  /** The host is in no swarm. */
-  record Outside() implements SwarmState {}
+  /**
+   * The host is in no swarm.
+   *
+   * @param hasData whether it still has the files of a node, as after a failed recovery
+   */
+  record Outside(boolean hasData) implements SwarmState {
+    Outside() {
+      this(false);
+    }
+  }
 
   /** The host is a manager whose data is encrypted, and waits for the key. */
   record Locked() implements SwarmState {}
@@ -80,7 +88,9 @@ sealed interface SwarmState {
   String SCRIPT =
       """
       # docker info and docker node inspect
-      [ -e /var/lib/docker/swarm/docker-state.json ] && echo data || echo no data
+      root=$(sed -n 's/.*"data-root" *: *"\\([^"]*\\)".*/\\1/p' /etc/docker/daemon.json 2>/dev/null)
+      case $DOCKER_HOST$DOCKER_CONTEXT in '' | default | unix://*/run/docker.sock) ;; *) root=/dev/null ;; esac
+      [ -e "${root:-/var/lib/docker}/swarm/docker-state.json" ] && echo data || echo no data
       %sinfo=$(timeout 60 docker info --format '{{json .Swarm}}') || exit 1
       printf '%%s\\n' "$info"
       printf '%%s' "$info" | grep -q '"ControlAvailable":true,"Error":""' || exit 0
@@ -110,7 +120,7 @@ sealed interface SwarmState {
     }
     return Reading.of(
         switch (info.get().text("LocalNodeState")) {
-          case "inactive" -> new Outside();
+          case "inactive" -> new Outside(parts[0].equals("data"));
           case "locked" -> new Locked();
           default -> member(info.get(), parts[2], ended);
         });

@@ -20,11 +20,21 @@ final class SwarmSteps {
 
   static final Duration PATIENCE = Duration.ofMinutes(2);
 
+  static final String AUTOLOCK = "docker cannot start a new cluster from data that autolock encrypts, and leaves the swarm when it fails. While the swarm has a quorum, turn it off first:\n    docker swarm update --autolock=false";
+
+  /** Without a leader, only the node's key shows autolock. */
+  private static final String UNLESS_LOCKED = """
+      if grep -qs ENCRYPTED "$(docker info --format '{{.DockerRootDir}}')/swarm/certificates/swarm-node.key"; then
+        echo '%s' >&2
+        exit 1
+      fi
+      """.formatted(AUTOLOCK);
+
   private SwarmSteps() {}
 
   static Step found(SwarmSpec spec) {
     CommandBuilder init =
-        init(spec)
+        init(spec, "")
             .option("--data-path-port", spec.dataPathPort())
             .option("--default-addr-pool-mask-length", spec.subnetSize());
     spec.defaultAddrPool().forEach(pool -> init.add("--default-addr-pool", pool));
@@ -37,13 +47,13 @@ final class SwarmSteps {
   }
 
   static Step recover(SwarmSpec spec) {
-    return init(spec).add("--force-new-cluster").step();
+    return init(spec, UNLESS_LOCKED).add("--force-new-cluster").step();
   }
 
-  private static CommandBuilder init(SwarmSpec spec) {
+  private static CommandBuilder init(SwarmSpec spec, String guard) {
     // Its output has a join token.
     return new CommandBuilder(
-            "/bin/sh", "-c", "# docker swarm init\ndocker swarm init \"$@\" >/dev/null", "sh")
+            "/bin/sh", "-c", "# docker swarm init\n" + guard + "docker swarm init \"$@\" >/dev/null", "sh")
         .option("--advertise-addr", spec.advertiseAddr())
         .option("--listen-addr", Optional.of(spec.listenAddr()))
         .option("--data-path-addr", spec.dataPathAddr());
@@ -152,6 +162,10 @@ final class SwarmSteps {
     return await(
         Command.shell(
             "# docker info shows no rotation of the CA\ndocker info --format '{{.Swarm.Cluster.RootRotationInProgress}}' | grep -qx false"));
+  }
+
+  static Step.Await awaitNoLeader() {
+    return await(Command.shell("# docker node ls finds no leader\n! docker node ls --quiet"));
   }
 
   static Step.Await awaitLeader() {

@@ -290,6 +290,9 @@ final class SimulatedHosts {
     if (what.startsWith("etcdctl ")) {
       return tell(words.subList(4, words.size()));
     }
+    if (what.startsWith("wait for the daemon of")) {
+      return ask(name, words.subList(words.indexOf("etcdctl"), words.size()));
+    }
     if (what.startsWith("systemctl")) {
       switch (words.get(1)) {
         case "daemon-reload" -> {}

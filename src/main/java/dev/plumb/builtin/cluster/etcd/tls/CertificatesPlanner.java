@@ -1,5 +1,6 @@
 package dev.plumb.builtin.cluster.etcd.tls;
 
+import dev.plumb.diagnostic.Place;
 import static java.util.Objects.requireNonNull;
 
 import dev.plumb.builtin.cluster.etcd.tls.CertificateSteps.Issuer;
@@ -31,6 +32,24 @@ final class CertificatesPlanner {
       Map<HostName, CertificatesSpec> specs, Map<HostName, HostCertificates> states) {
     this.specs = specs;
     this.states = new TreeMap<>(states);
+  }
+
+  List<Diagnostic> warnings() {
+    List<Diagnostic> warnings = new ArrayList<>();
+    List<HostName> ending = hosts(h -> state(h).has(Flag.CA_EXPIRING) && !state(h).has(Flag.CA_EXPIRED));
+    if (!ending.isEmpty()) {
+      CertificatesSpec spec = spec(ending.getFirst());
+      warnings.add(Diagnostic.warning("CA expires soon", Place.NONE,
+          "%s/ca.crt on %s ends within %d days, and with it all its certificates. Renew it on all hosts, or replace it. %s"
+              .formatted(spec.directory(), HostName.join(ending), spec.renewDays(), howToReplace())));
+    }
+    List<HostName> renewed = hosts(h -> state(h).faults().containsKey("client") && (state(h).has(Flag.TRUSTS) || state(h).modes().containsKey("client.crt")));
+    if (!renewed.isEmpty()) {
+      warnings.add(Diagnostic.warning("New certificate restarts its clients", Place.NONE,
+          "client.crt on %s must be issued again. If a dockerd uses it, docker_daemon then restarts that dockerd, which ends its containers."
+              .formatted(HostName.join(renewed))));
+    }
+    return warnings;
   }
 
   ClusterPlan<HostCertificates> plan() {
@@ -179,7 +198,7 @@ final class CertificatesPlanner {
   private static String howToReplace() {
     return """
     To replace it, stop etcd and remove ca.crt on the hosts of all members, which keeps the data, and apply once with:
-        allow_new_ca: true\
+        allow_new_ca: true (in the cluster's playbooks: -e etcd_allow_new_ca=true)\
     """;
   }
 

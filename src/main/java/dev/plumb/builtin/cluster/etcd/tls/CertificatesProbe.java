@@ -54,6 +54,7 @@ final class CertificatesProbe {
         case "flag" -> flags.add(Flag.valueOf(words[1]));
         case "fault" -> faults.put(words[1], words[2]);
         case "mode" -> modes.put(words[1], words[2]);
+        case "source" -> advertised.add(words[1]);
         case "urls" ->
             List.of(words[1].split(",")).stream()
                 .map(url -> url.replaceFirst("^https?://(.*):\\d+$", "$1"))

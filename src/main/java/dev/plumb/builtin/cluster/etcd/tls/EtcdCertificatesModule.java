@@ -1,5 +1,7 @@
 package dev.plumb.builtin.cluster.etcd.tls;
 
+import dev.plumb.diagnostic.Diagnostic;
+import java.util.List;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleInfo;
@@ -29,6 +31,11 @@ public final class EtcdCertificatesModule
   public ClusterPlan<HostCertificates> plan(
       Map<HostName, CertificatesSpec> specs, Map<HostName, HostCertificates> states) {
     return new CertificatesPlanner(specs, states).plan();
+  }
+
+  @Override
+  public List<Diagnostic> warnings(Map<HostName, CertificatesSpec> specs, Map<HostName, HostCertificates> states) {
+return new CertificatesPlanner(specs, states).warnings();
   }
 
   @Override

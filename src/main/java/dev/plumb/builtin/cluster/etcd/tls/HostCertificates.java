@@ -13,7 +13,7 @@ import java.util.Set;
  * @param flags what else holds on the host
  * @param faults by the name of a pair of files, why it must be issued; a good pair has no entry
  * @param modes by the name of a file, its mode and owner, such as {@code 600 root}
- * @param advertised the addresses in the member's current settings
+ * @param advertised the addresses in the member's current settings, and those that its packets can come from
  */
 record HostCertificates(
     boolean hasOpenssl,
@@ -27,6 +27,8 @@ record HostCertificates(
     /** ca.key belongs to ca.crt. */
     CA_KEY,
     CA_EXPIRED,
+    /** The CA ends within the days of renewal. */
+    CA_EXPIRING,
     /** The member has data. */
     DATA,
     /** The member's settings refer to ca.crt. */

@@ -6,6 +6,11 @@ dir=$1 name=$2 owner=$3
 pem=$(cat) || exit
 part() { printf '%s\n' "$pem" | sed -n "/^-----BEGIN .*$1-----/,/^-----END /p"; }
 put() {
+  # A new time on the same content would restart the programs that read the file.
+  if [ ! -h "$dir/$name.$2" ] && [ "$(part "$1")" = "$(sed -n '/^-----BEGIN /,/^-----END /p' "$dir/$name.$2" 2>/dev/null)" ]; then
+    chown -- "$3" "$dir/$name.$2" && chmod "$4" "$dir/$name.$2"
+    return
+  fi
   rm -f -- "$dir/.new" && part "$1" >"$dir/.new" && chown -- "$3" "$dir/.new" && chmod "$4" "$dir/.new" &&
     sync -- "$dir/.new" && mv -fT -- "$dir/.new" "$dir/$name.$2"
 }

@@ -33,8 +33,21 @@ if present ca.crt && print=$(openssl x509 -in "$dir/ca.crt" -noout -sha256 -fing
   echo "ca ${print#*=}"
   present ca.key && paired ca && echo "flag CA_KEY"
   openssl x509 -in "$dir/ca.crt" -noout -checkend 0 >/dev/null || echo "flag CA_EXPIRED"
+  openssl x509 -in "$dir/ca.crt" -noout -checkend "$seconds" >/dev/null || echo "flag CA_EXPIRING"
 fi
 fault client sslclient
+# A member rejects a peer whose packets come from an address that its certificate lacks. A new certificate gets every address that
+# a route may choose. One that is in use without the CA's key cannot be replaced, and has proved itself.
+if [ "$#" != 0 ] && command -v ip >/dev/null; then
+  ip -o addr show scope global | awk '$2 !~ /^(docker|br-|cali|tunl|weave)/ { sub("/.*", "", $4); print "source " $4 }'
+  if present ca.key || ! grep -qs '^ETCD_PEER_TRUSTED_CA_FILE=' "/etc/etcd/$unit.env"; then
+    for address in "$@"; do
+      case $address in IP:*.*) ;; *) continue ;; esac
+      source=$(ip -4 route show match "${address#IP:}" scope link | sed -n 's/.* src \([^ ]*\).*/\1/p' | tail -n 1)
+      [ -z "$source" ] || { echo "source $source"; set -- "$@" "IP:$source"; }
+    done
+  fi
+fi
 [ "$#" = 0 ] || fault "member-$unit" sslserver "$@"
 for file in . ca.crt ca.key client.crt client.key "member-$unit.crt" "member-$unit.key"; do
   exists "$dir/$file" || continue

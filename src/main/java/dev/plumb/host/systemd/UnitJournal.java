@@ -1,0 +1,63 @@
+package dev.plumb.host.systemd;
+
+import java.util.TreeMap;
+import java.util.Map;
+import dev.plumb.value.Bytes;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.ShellScript;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.RemotePath;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a daemon has logged about its present data since it last served.
+ *
+ * @param data a directory that is created with the data; earlier lines are about other data
+ * @param served an extended regular expression for a line that shows that the data was read
+ * @param damaged one for a line that shows that it cannot be read
+ */
+public record UnitJournal(UnitName unit, RemotePath data, String served, String damaged) {
+
+  private static final ShellScript READ = ShellScript.of(UnitJournal.class, "journal-read.sh");
+  private static final ShellScript WAIT = ShellScript.of(UnitJournal.class, "journal-wait.sh");
+
+  /** The verdict, and the last lines without stack traces. */
+  public record Excerpt(boolean showsDamage, String lines) {
+    public static final Excerpt NONE = new Excerpt(false, "");
+
+    /** Returns the lines as the end of a message. */
+    public String quoted() {
+      return lines.isBlank() ? "" : "\nIts journal ends with:\n" + lines.indent(4).stripTrailing();
+    }
+  }
+
+  /** A journal that cannot be read is no evidence of damage. */
+  public Probe<Excerpt> probe() {
+    return Probe.of(
+        READ.command(unit.value(), data.value()).withEnvironment(Map.of("SERVED", served, "DAMAGED", damaged)),
+        ended -> Reading.of(new Excerpt(ended.status() == 3, ended.out().strip())));
+  }
+
+  /**
+   * Returns a wait that fails with the journal and the advice.
+   *
+   * @param endsAtDamage whether it succeeds as soon as the data proves damaged, so that the next
+   *     plan can replace it
+   */
+  public Step explaining(Step.Await wait, boolean endsAtDamage, String advice) {
+    Command condition = wait.condition();
+    Map<String, String> settings = new TreeMap<>(condition.environment());
+    settings.putAll(Map.of("SERVED", served, "DAMAGED", endsAtDamage ? damaged : ""));
+    List<String> words = new ArrayList<>(List.of(unit.value(), data.value()));
+    words.add(Long.toString(wait.timeout().toSeconds()));
+    words.addAll(condition.words());
+    return new Step.Run(
+        WAIT.command(words.toArray(String[]::new))
+            .withEnvironment(settings)
+            .withInput(Bytes.utf8(advice + "\n"))
+            .withTimeout(wait.timeout().plusMinutes(2)));
+  }
+}

@@ -1,0 +1,4 @@
+# title: read the journal of
+# include journal-functions.sh
+last_lines
+! damaged || exit 3
