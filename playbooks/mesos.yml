@@ -1,12 +1,7 @@
 # Runs Mesos: masters elect a leader through ZooKeeper, agents register with that leader.
 
 - import_playbook: mesos-secret.yml
-
-- name: zookeeper
-  hosts: zookeeper
-  gather_facts: false
-  roles:
-    - zookeeper
+- import_playbook: zookeeper.yml
 
 - name: mesos masters
   hosts: mesos_master

@@ -15,16 +15,16 @@
 - name: images for the swarm
   hosts: docker
   gather_facts: false
-  vars:
+  vars: &any_address
     # The swarm chooses the address of the container.
-    jupyter_address: 0.0.0.0
+    notebook_listen_address: 0.0.0.0
   roles:
     - images
 
 - name: swarm
   hosts: docker
   gather_facts: false
-  vars: {stack: swarm}
+  vars: *any_address
   roles:
     - swarm
 

@@ -1,5 +1,5 @@
 <#assign token = bool(jupyter_authentication)>
-# Jupyter at ${jupyter_address}, <#if token>with a token<#else>without authentication</#if>. Rendered by plumb from jupyter/Dockerfile.ftl.
+# Jupyter at ${notebook_listen_address}, <#if token>with a token<#else>without authentication</#if>. Rendered by plumb from jupyter/Dockerfile.ftl.
 FROM ${base_image}
 RUN apt-get update \
     && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends <#if jupyter_from == "debian">jupyter-notebook<#else>python3-venv</#if> \
@@ -26,7 +26,7 @@ WORKDIR /home/${container_user}
 EXPOSE ${jupyter_port}
 <#if token>
 # An empty token would turn authentication off, so the notebook does not start without one.
-CMD ["sh", "-c", "export JUPYTER_TOKEN=\"$(cat /run/secrets/jupyter-token)\" && test -n \"$JUPYTER_TOKEN\" && exec jupyter notebook --ip=${jupyter_address} --port=${jupyter_port} --no-browser"]
+CMD ["sh", "-c", "export JUPYTER_TOKEN=\"$(cat /run/secrets/jupyter-token)\" && test -n \"$JUPYTER_TOKEN\" && exec jupyter notebook --ip=${notebook_listen_address} --port=${jupyter_port} --no-browser"]
 <#else>
-CMD ["jupyter", "notebook", "--NotebookApp.token=", "--ip=${jupyter_address}", "--port=${jupyter_port}", "--no-browser"]
+CMD ["jupyter", "notebook", "--NotebookApp.token=", "--ip=${notebook_listen_address}", "--port=${jupyter_port}", "--no-browser"]
 </#if>

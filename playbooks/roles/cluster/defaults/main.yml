@@ -41,6 +41,8 @@ ssh_image: ssh:latest
 jupyter_image: jupyter:latest
 # pip installs the latest version from PyPI; debian installs the distribution's package, for hosts without access to PyPI.
 jupyter_from: pip
+# The address on which it listens in its container.
+notebook_listen_address: ${jupyter_address}
 
 # Whether the notebook's home directory is kept on all docker hosts. Default: true, unless mesos_services gives the notebook a writable
 # volume, whose files belong to another user id than notebook_uid.

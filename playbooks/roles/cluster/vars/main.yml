@@ -37,7 +37,7 @@ cluster_notebook_mounts: ${cluster_notebook_uses?keys?filter(name -> bool(cluste
 
 # Any answer counts: only a notebook that hangs is replaced.
 cluster_notebook_health:
-  command: curl -q --silent --noproxy '*' --max-time 10 --output /dev/null http://${(stack == "swarm")?then("127.0.0.1", jupyter_address)}:${jupyter_port}/api
+  command: curl -q --silent --noproxy '*' --max-time 10 --output /dev/null http://${notebook_listen_address}:${jupyter_port}/api
   interval: 15
   timeout: 15
   grace_period: 180

@@ -35,7 +35,7 @@ class MesosLabTest {
   private static final String SERVICES =
       "{\"mesos_services\": [{\"name\": \"web\", \"image\": \"test/web\", \"network\": \"testnet\","
           + " \"ip\": \"198.51.100.100\", \"mem\": 64, \"hosts\": [\"node0\"]}],"
-          + " \"jupyter_address\": \"198.51.100.100\"}";
+          + " \"ssh_containers\": false, \"notebook_keep_files\": false, \"jupyter_address\": \"198.51.100.100\"}";
 
   private static final String IMAGE =
       """
@@ -143,7 +143,7 @@ class MesosLabTest {
   void findsAndRepairsAContainerThatWasKilled() {
     String before = output("node0", "docker ps -q --filter ancestor=test/web");
     output("node0", "docker kill " + before);
-    isFoundAndRepaired("node0", "command");
+    isFoundAndRepaired("node0", "services");
     assertThat(output("node0", "docker ps -q --filter ancestor=test/web")).isNotEqualTo(before);
   }
 

@@ -1,0 +1,7 @@
+# Runs ZooKeeper on the hosts of the group zookeeper, as one ensemble.
+
+- name: zookeeper
+  hosts: zookeeper
+  gather_facts: false
+  roles:
+    - zookeeper
