@@ -34,11 +34,10 @@ public record UnitJournal(UnitName unit, RemotePath data, String served, String 
     }
   }
 
-  /** A journal that cannot be read is no evidence of damage. */
+  /** A host without a journal has no evidence of damage. */
   public Probe<Excerpt> probe() {
-    return Probe.of(
-        READ.command(unit.value(), data.value()).withEnvironment(Map.of("SERVED", served, "DAMAGED", damaged)),
-        ended -> Reading.of(new Excerpt(ended.status() == 3, ended.out().strip())));
+    Command read = READ.command(unit.value(), data.value()).withEnvironment(Map.of("SERVED", served, "DAMAGED", damaged));
+    return Probe.of(read, ended -> ended.succeeded() || ended.status() == 3 ? Reading.of(new Excerpt(!ended.succeeded(), ended.out().strip())) : Probe.unreadable(read, ended));
   }
 
   /**

@@ -45,8 +45,6 @@ class TerminalReportTest {
                 ended(Map.of(host("node0"), STEADY, host("node10"), STEADY))))
         .isEqualTo(
             """
-            Play "Bring up etcd" on node0, node10
-
             Applied in 0.4 s: 2 hosts in sync.
             node0  : ok=40 changed=0 unknown=0 skipped=0 failed=0
             node10 : ok=40 changed=0 unknown=0 skipped=0 failed=0
@@ -235,7 +233,7 @@ class TerminalReportTest {
     for (int i = 0; i < many.length; i++) {
       many[i] = "node" + i;
     }
-    assertThat(text("apply", false, play(many)))
+    assertThat(text("apply", true, play(many)))
         .isEqualTo("Play \"Bring up etcd\" on 300 hosts (node0-node299)\n");
   }
 

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.docker.service;
 
+import java.util.Map;
 import dev.plumb.host.text.JsonView;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.value.Bytes;
@@ -33,7 +34,7 @@ final class ServiceSteps {
 
   private static Step post(SwarmServiceSpec spec, String path, Value.Entries serviceSpec) {
     String image = new JsonView(serviceSpec).object("TaskTemplate").object("ContainerSpec").text("Image");
-    return new Step.Run(spec.api().limited(Command.shell("# docker API: POST\n" + EngineApi.FUNCTION + POST.text(), path, registry(image)).withInput(Bytes.utf8(JsonWriter.write(serviceSpec)))));
+    return new Step.Run(spec.api().limited(Command.shell("# docker API: POST\n" + EngineApi.FUNCTION + POST.text(), path).withEnvironment(Map.of("REGISTRY", registry(image))).withInput(Bytes.utf8(JsonWriter.write(serviceSpec)))));
   }
 
   /** Returns the name under which docker keeps the login for an image. */

@@ -203,7 +203,7 @@ class CalicoIpPoolModuleTest {
                   docker network calico
                   address 192.0.2.100 of libnetwork on node1
               Without the pool, Calico would assign these addresses to other containers. Stop the containers and remove the networks first, then run again. \
-              To add the pool 198.51.100.0/24 now and keep the other one, set "only: false".\
+              To add the pool 198.51.100.0/24 now and keep the other one, set "only: false" (in the cluster's playbooks: -e calico_only_pool=false).\
               """);
     }
 

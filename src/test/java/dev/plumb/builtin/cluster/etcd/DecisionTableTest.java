@@ -543,7 +543,7 @@ class DecisionTableTest {
             raft index above) and rebuild the cluster from it. Data that it does not have is lost, and the others \
             must never be started again with their old data:
                     recover_from: node1
-                    accept_data_loss: true
+                    accept_data_loss: true (in the cluster's playbooks: etcd_recover_from and etcd_accept_data_loss)
               3. Remove both arguments afterwards.\
             """);
   }

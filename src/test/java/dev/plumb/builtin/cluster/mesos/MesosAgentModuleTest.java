@@ -146,7 +146,7 @@ class MesosAgentModuleTest {
               The Mesos agent on a would not start with its current id: attributes is rack:1, but rack:2 is \
               declared. With a new id, all its tasks are lost, and frameworks relaunch them, perhaps \
               elsewhere. Revert the change, or drain the agent and set once:
-                  allow_agent_id_change: true
+                  allow_agent_id_change: true (in the cluster's playbooks: -e mesos_allow_agent_id_change=true)
               Since Mesos 1.5, changes that only add something need no new id with:
                   flags: {reconfiguration_policy: additive}\
               """);

@@ -278,7 +278,7 @@ class MesosMasterModuleTest {
               The Mesos master on a has its own log (quorum 1), and must become one of 3 with quorum 2. Its \
               log cannot be migrated: it would be removed, and with it the registry of agents. Agents \
               register again, and tasks keep running. If this is intended, set once:
-                  allow_registry_loss: true\
+                  allow_registry_loss: true (in the cluster's playbooks: -e mesos_allow_registry_loss=true)\
               """);
     }
 

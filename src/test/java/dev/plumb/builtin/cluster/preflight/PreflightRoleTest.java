@@ -13,15 +13,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PreflightRoleTest {
 
   @ParameterizedTest
-  @CsvSource({"mesos, 179 7946", "swarm, 2377 7946"})
+  @CsvSource({"mesos, 179 22000 7946", "swarm, 22000 2377 7946"})
   void checksThePortsOfDocker(String stack, String ports, @TempDir Path folder) throws IOException {
-    Files.copy(Path.of("playbooks/roles/preflight/defaults/main.yml"), folder.resolve("role.yml"));
+    Files.createSymbolicLink(folder.resolve("roles"), Path.of("playbooks/roles").toAbsolutePath());
     Files.writeString(
         folder.resolve("site.yml"),
         """
         - hosts: all
           gather_facts: false
-          vars_files: [role.yml]
+          roles: [{role: preflight, when: false}]
           tasks:
             - debug: {msg: '<${preflight_ports?keys?sort?join(" ")}>'}
         """);

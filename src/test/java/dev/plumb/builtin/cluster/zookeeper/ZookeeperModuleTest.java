@@ -1,5 +1,6 @@
 package dev.plumb.builtin.cluster.zookeeper;
 
+import dev.plumb.host.systemd.UnitJournal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.builtin.cluster.zookeeper.ZookeeperModule.Mode;
@@ -208,7 +209,7 @@ class ZookeeperModuleTest {
               declared: {server.1=192.0.2.1:2888:3888, server.2=192.0.2.2:2888:3888, \
               server.3=192.0.2.3:2888:3888}. Servers that disagree on their members can lose data. If the \
               change is intended, make it on one server at a time with:
-                  allow_membership_change: true\
+                  allow_membership_change: true (in the cluster's playbooks: -e zookeeper_allow_membership_change=true)\
               """);
       zookeeper
           .scenario()
@@ -258,5 +259,16 @@ class ZookeeperModuleTest {
   })
   void readsTheMode(String said, Mode mode) {
     assertThat(ZookeeperModule.readMode(Exec.Exited.of(0, said, ""))).isEqualTo(Reading.of(mode));
+  }
+
+  private String planForDamage(ServerState second) {
+    ServerState damaged = new ServerState(good(3, Mode.FOLLOWER).daemon(), Mode.NOT_SERVING, true, new UnitJournal.Excerpt(true, "no epoch"));
+    return zookeeper.scenario().host("a", args(1), good(1, Mode.LEADER)).host("b", args(2), second).host("c", args(3), damaged).plan().rounds().toString();
+  }
+
+  @Test
+  void setsDamagedDataAsideOnlyWhileAMajorityServes() {
+    assertThat(planForDamage(good(2, Mode.FOLLOWER))).contains("moved aside");
+    assertThat(planForDamage(good(2, Mode.NOT_SERVING))).doesNotContain("moved aside");
   }
 }

@@ -257,7 +257,7 @@ class DockerNetworkModuleTest {
                   on node1: jupyter
                   on node2: ssh, web
               Remove them first, or disconnect them:
-                  docker network disconnect calico CONTAINER
+                  docker network disconnect --force calico CONTAINER
               """);
     }
 
@@ -288,7 +288,7 @@ class DockerNetworkModuleTest {
                   on node0: jupyter
                   on node1: unknown, the probe failed
               Remove them first, or disconnect them:
-                  docker network disconnect calico CONTAINER
+                  docker network disconnect --force calico CONTAINER
               """);
     }
 

@@ -452,4 +452,24 @@ class DockerSwarmModuleTest {
                     manager(0))))
         .containsExactly("node0: signing_ca_cert: different -> as declared");
   }
+
+  @Test
+  void foundsNoSwarmOverData() {
+    all(MANAGER, OUTSIDE, new Outside(true)).plan().isRefused("Host has the data of a swarm");
+  }
+
+  @Test
+  void renewsNoSwarmWithAutolock() {
+    JsonView locked = JsonView.parseObject("{\"Spec\":{\"EncryptionConfig\":{\"AutoLockManagers\":true}}}").orElseThrow();
+
+    all("{force: true}", ((Member) on(0, manager(0))).with(new SwarmState.Swarm(locked, Map.of()))).plan().isRefused("Swarm has autolock");
+  }
+
+  @Test
+  void distrustsALeaderWhoseMajorityIsWiped() {
+    SwarmState stale = on(0, manager(0), manager(1), manager(2));
+
+    all(MANAGER, stale, OUTSIDE, OUTSIDE).plan().isRefused("Swarm has no quorum");
+    all("{wiped: [node1, node2]}", stale).plan().isRefused("Swarm has no quorum");
+  }
 }

@@ -1,5 +1,7 @@
 package dev.plumb.builtin.cluster.etcd.tls;
 
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.value.HostName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.builtin.cluster.etcd.tls.HostCertificates.Flag;
@@ -174,5 +176,18 @@ class EtcdCertificatesModuleTest {
         .change()
         .steps()
         .toString();
+  }
+
+  private List<String> warnings(HostCertificates state) {
+    HostName host = HostName.of("a");
+    return new EtcdCertificatesModule().warnings(Map.of(host, harness.read(MEMBER)), Map.of(host, state)).stream().map(Diagnostic::summary).toList();
+  }
+
+  @Test
+  void warnsOfACaThatEndsSoonAndOfARestart() {
+    assertThat(warnings(working())).isEmpty();
+    assertThat(warnings(has("", NOTHING))).isEmpty();
+    assertThat(warnings(has("ours", Map.of(), Flag.CA_EXPIRING))).containsExactly("CA expires soon");
+    assertThat(warnings(has("ours", Map.of("client", "expiring"), Flag.TRUSTS))).containsExactly("New certificate restarts its clients");
   }
 }
