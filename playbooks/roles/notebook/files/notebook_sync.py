@@ -65,8 +65,8 @@ class Syncthing:
             return ["the folder is paused or was reconfigured"]
         found = [f"{name} is on" for name in OUTSIDE_CONTACTS if config["options"][name]]
         status = self.ask(f"db/status?folder={FOLDER}")
-        if status["error"] or status.get("watchError"):
-            return [status["error"] or status["watchError"]]
+        if failure := status.get("error") or status.get("watchError"):
+            return [failure]
         found += [f"{error['path']!r}: {error['error']}" for error in self.ask(f"folder/errors?folder={FOLDER}&perpage=3")["errors"] or []]
         if status["needTotalItems"] or status["state"] != "idle":
             found.append(f"{status['state']} with {status['needTotalItems']} files to fetch")

@@ -1,5 +1,6 @@
 package dev.plumb.host.systemd;
 
+import java.util.stream.Collectors;
 import java.util.TreeMap;
 import java.util.Map;
 import dev.plumb.value.Bytes;
@@ -9,8 +10,6 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.RemotePath;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * What a daemon has logged about its present data since it last served.
@@ -50,11 +49,10 @@ public record UnitJournal(UnitName unit, RemotePath data, String served, String 
     Command condition = wait.condition();
     Map<String, String> settings = new TreeMap<>(condition.environment());
     settings.putAll(Map.of("SERVED", served, "DAMAGED", endsAtDamage ? damaged : ""));
-    List<String> words = new ArrayList<>(List.of(unit.value(), data.value()));
-    words.add(Long.toString(wait.timeout().toSeconds()));
-    words.addAll(condition.words());
+    // Not as arguments, which an error would print before the journal.
+    settings.put("CONDITION", condition.words().stream().map(word -> "'" + word.replace("'", "'\\''") + "'").collect(Collectors.joining(" ")));
     return new Step.Run(
-        WAIT.command(words.toArray(String[]::new))
+        WAIT.command(unit.value(), data.value(), Long.toString(wait.timeout().toSeconds()))
             .withEnvironment(settings)
             .withInput(Bytes.utf8(advice + "\n"))
             .withTimeout(wait.timeout().plusMinutes(2)));

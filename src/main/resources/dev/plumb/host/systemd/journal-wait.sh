@@ -1,7 +1,7 @@
 # title: wait for the daemon of
 # include journal-functions.sh
 seconds=$3
-shift 3
+eval "set -- ${CONDITION:?}"
 end=$(($(date +%s) + seconds))
 until "$@" </dev/null >/dev/null 2>&1 || damaged; do
   if [ "$(date +%s)" -ge "$end" ]; then

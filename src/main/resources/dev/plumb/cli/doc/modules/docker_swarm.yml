@@ -1,3 +1,5 @@
+notes:
+  - No swarm is founded while a host has the data of one. `force` and `recover_from` do not work with autolock, and change nothing then.
 returns:
   node_id, swarm_id, role: The node, its swarm, and manager or worker.
   swarm_facts: "On a manager, what docker reports of the swarm. `JoinTokens` has `Manager` and `Worker`, which reports mask."

@@ -1,3 +1,5 @@
+notes:
+  - A new or changed service gets the manager's login for the registry of its image, so that all nodes can pull it.
 returns:
   service_id, running_tasks: The service, and how many of its tasks run.
   swarm_service: "Its image, command, args, user, labels, container_labels, constraints, mode and replicas."

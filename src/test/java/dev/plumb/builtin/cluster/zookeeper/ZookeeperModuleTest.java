@@ -111,9 +111,9 @@ class ZookeeperModuleTest {
               a: serving: no -> yes
                 wait until ZooKeeper serves at port 2181
               b: serving: no -> yes
-                wait until ZooKeeper serves at port 2181
+                run wait for the daemon of zookeeper.service /var/lib/zookeeper/version-2 60
               c: serving: no -> yes
-                wait until ZooKeeper serves at port 2181
+                run wait for the daemon of zookeeper.service /var/lib/zookeeper/version-2 60
               then
               in sync
               """);
@@ -170,7 +170,7 @@ class ZookeeperModuleTest {
               b: running: no -> yes
                 run systemctl start -- zookeeper.service
               b: serving: no -> yes
-                wait until ZooKeeper serves at port 2181
+                run wait for the daemon of zookeeper.service /var/lib/zookeeper/version-2 60
               """);
     }
 
