@@ -72,6 +72,6 @@ cluster:
     cluster_allow_public: false
     ssh_containers: true
     # For the command that a run prints at its end.
-    cluster_inventory: inventory/lab.yml
+    notebook_run_command: plumb lab ssh node0
     # Known, so that tests can use the API of the proxy.
     http_proxy_token: lab-token-lab-token

@@ -61,7 +61,7 @@ $(for host in "${hosts[@]}"; do printf '    %s:\n      ansible_host: %s\n' "$hos
     cluster_allow_public: false
     ssh_containers: true
     # For the command that a run prints at its end.
-    cluster_inventory: $(inventory_to_use)
+    notebook_run_command: $lab_command ssh ${hosts[0]}
     # Known, so that tests can use the API of the proxy.
     http_proxy_token: lab-token-lab-token
 YAML

@@ -6,5 +6,7 @@ notebook_versions_days: 30
 notebook_patience: 180
 # The notebook, as seen from a host of the group proxy.
 notebook_url: http://127.0.0.1:${http_proxy_port}
+# How you run a command on a host, for the hint at the end of a run.
+notebook_run_command: plumb run ${inventory_hostname} -a
 # Whether teardown.yml deletes the notebook's files.
 teardown_notebooks: false

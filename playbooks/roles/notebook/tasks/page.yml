@@ -20,7 +20,7 @@
       </#list>
       <#if bool(jupyter_authentication)>
       To print its token:
-          plumb run ${inventory_hostname}<#if cluster_inventory??> -i ${quote(cluster_inventory)}</#if> -a 'cat ${cluster_token_file}'
+          ${notebook_run_command} 'cat ${cluster_token_file}'
       </#if>
   run_once: true
   when: "!ansible_check_mode"

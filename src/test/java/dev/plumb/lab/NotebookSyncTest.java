@@ -11,7 +11,13 @@ class NotebookSyncTest {
   @Test
   void letsNoOldFileReplaceANewerOne(@TempDir Path folder) throws Exception {
     try (MesosPrograms programs = new MesosPrograms(folder)) {
-      assertThat(programs.run("python3", "src/test/resources/notebook/offline_changes.py", "playbooks/roles/notebook/files", folder.toString())).isEqualTo("0: ");
+      assertThat(
+              programs.run(
+                  "python3",
+                  "src/test/resources/notebook/offline_changes.py",
+                  "playbooks/roles/notebook/files",
+                  folder.toString()))
+          .isEqualTo("0: ");
     }
   }
 }

@@ -1,15 +1,15 @@
 package dev.plumb.host.systemd;
 
-import java.util.stream.Collectors;
-import java.util.TreeMap;
-import java.util.Map;
-import dev.plumb.value.Bytes;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * What a daemon has logged about its present data since it last served.
@@ -35,8 +35,15 @@ public record UnitJournal(UnitName unit, RemotePath data, String served, String 
 
   /** A host without a journal has no evidence of damage. */
   public Probe<Excerpt> probe() {
-    Command read = READ.command(unit.value(), data.value()).withEnvironment(Map.of("SERVED", served, "DAMAGED", damaged));
-    return Probe.of(read, ended -> ended.succeeded() || ended.status() == 3 ? Reading.of(new Excerpt(!ended.succeeded(), ended.out().strip())) : Probe.unreadable(read, ended));
+    Command read =
+        READ.command(unit.value(), data.value())
+            .withEnvironment(Map.of("SERVED", served, "DAMAGED", damaged));
+    return Probe.of(
+        read,
+        ended ->
+            ended.succeeded() || ended.status() == 3
+                ? Reading.of(new Excerpt(!ended.succeeded(), ended.out().strip()))
+                : Probe.unreadable(read, ended));
   }
 
   /**
@@ -50,7 +57,11 @@ public record UnitJournal(UnitName unit, RemotePath data, String served, String 
     Map<String, String> settings = new TreeMap<>(condition.environment());
     settings.putAll(Map.of("SERVED", served, "DAMAGED", endsAtDamage ? damaged : ""));
     // Not as arguments, which an error would print before the journal.
-    settings.put("CONDITION", condition.words().stream().map(word -> "'" + word.replace("'", "'\\''") + "'").collect(Collectors.joining(" ")));
+    settings.put(
+        "CONDITION",
+        condition.words().stream()
+            .map(word -> "'" + word.replace("'", "'\\''") + "'")
+            .collect(Collectors.joining(" ")));
     return new Step.Run(
         WAIT.command(unit.value(), data.value(), Long.toString(wait.timeout().toSeconds()))
             .withEnvironment(settings)

@@ -1,14 +1,14 @@
 package dev.plumb.builtin.cluster.etcd;
 
-import dev.plumb.diagnostic.Diagnostic;
-import java.util.List;
 import dev.plumb.change.ClusterPlan;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Manages the membership of an etcd cluster and keeps its members healthy. */

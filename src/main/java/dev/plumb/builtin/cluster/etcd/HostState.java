@@ -35,8 +35,29 @@ record HostState(
     UnitJournal.Excerpt journal) {
 
   /** A host whose journal shows nothing. */
-  HostState(Optional<EtcdVersion> version, boolean active, boolean enabled, boolean needsReload, Optional<String> unitFile, Optional<String> settings, Map<String, String> environment, boolean binaryReplaced, Data data, Optional<MemberStatus> status) {
-    this(version, active, enabled, needsReload, unitFile, settings, environment, binaryReplaced, data, status, UnitJournal.Excerpt.NONE);
+  HostState(
+      Optional<EtcdVersion> version,
+      boolean active,
+      boolean enabled,
+      boolean needsReload,
+      Optional<String> unitFile,
+      Optional<String> settings,
+      Map<String, String> environment,
+      boolean binaryReplaced,
+      Data data,
+      Optional<MemberStatus> status) {
+    this(
+        version,
+        active,
+        enabled,
+        needsReload,
+        unitFile,
+        settings,
+        environment,
+        binaryReplaced,
+        data,
+        status,
+        UnitJournal.Excerpt.NONE);
   }
 
   HostState {
@@ -165,7 +186,8 @@ record HostState(
         environment,
         binaryReplaced,
         data,
-        status, journal);
+        status,
+        journal);
   }
 
   HostState withUnitFile(Optional<String> text) {
@@ -179,7 +201,8 @@ record HostState(
         environment,
         binaryReplaced,
         data,
-        status, journal);
+        status,
+        journal);
   }
 
   HostState withSettings(Optional<String> text) {
@@ -193,7 +216,8 @@ record HostState(
         environment,
         binaryReplaced,
         data,
-        status, journal);
+        status,
+        journal);
   }
 
   HostState withFiles(String unit, String newSettings) {
@@ -211,7 +235,8 @@ record HostState(
         environment,
         binaryReplaced,
         data,
-        status, journal);
+        status,
+        journal);
   }
 
   HostState withNeedsReload(boolean outdated) {
@@ -225,7 +250,8 @@ record HostState(
         environment,
         binaryReplaced,
         data,
-        status, journal);
+        status,
+        journal);
   }
 
   HostState withData(Data newData) {
@@ -239,7 +265,8 @@ record HostState(
         environment,
         binaryReplaced,
         newData,
-        status, journal);
+        status,
+        journal);
   }
 
   HostState withStatus(Optional<MemberStatus> newStatus) {
@@ -253,7 +280,8 @@ record HostState(
         environment,
         binaryReplaced,
         data,
-        newStatus, journal);
+        newStatus,
+        journal);
   }
 
   HostState with(MemberReport r) {
@@ -267,17 +295,41 @@ record HostState(
         r.environment(),
         r.binaryReplaced(),
         r.data(),
-        r.status(), journal);
+        r.status(),
+        journal);
   }
 
   /** The journal of a member that works is of no interest, and would make equal states differ. */
   HostState withJournal(UnitJournal.Excerpt excerpt) {
-    return status.filter(MemberStatus::hasQuorum).isPresent() || !hasData() ? this : new HostState(version, active, enabled, needsReload, unitFile, settings, environment, binaryReplaced, data, status, excerpt);
+    return status.filter(MemberStatus::hasQuorum).isPresent() || !hasData()
+        ? this
+        : new HostState(
+            version,
+            active,
+            enabled,
+            needsReload,
+            unitFile,
+            settings,
+            environment,
+            binaryReplaced,
+            data,
+            status,
+            excerpt);
   }
 
   HostState started(Map<String, String> with) {
     return new HostState(
-        version, true, enabled, needsReload, unitFile, settings, with, false, data, status, UnitJournal.Excerpt.NONE);
+        version,
+        true,
+        enabled,
+        needsReload,
+        unitFile,
+        settings,
+        with,
+        false,
+        data,
+        status,
+        UnitJournal.Excerpt.NONE);
   }
 
   HostState stopped() {
@@ -291,6 +343,7 @@ record HostState(
         Map.of(),
         false,
         data,
-        Optional.empty(), journal);
+        Optional.empty(),
+        journal);
   }
 }

@@ -1,8 +1,8 @@
 package dev.plumb.builtin.cluster.etcd;
 
-import dev.plumb.host.systemd.UnitJournal;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.host.systemd.ServiceState;
+import dev.plumb.host.systemd.UnitJournal;
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;

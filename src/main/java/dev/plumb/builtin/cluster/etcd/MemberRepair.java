@@ -1,12 +1,12 @@
 package dev.plumb.builtin.cluster.etcd;
 
-import dev.plumb.diagnostic.Place;
-import java.util.List;
 import dev.plumb.builtin.cluster.etcd.HostState.Ids;
 import dev.plumb.builtin.cluster.etcd.HostState.Member;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.value.HostName;
+import java.util.List;
 import java.util.Optional;
 
 /** Repairs existing members; starts no new membership change. */
@@ -43,12 +43,15 @@ final class MemberRepair {
   }
 
   /**
-   * Moves aside the data of a member that cannot read it, or that lost its log and was restarted with an empty one. The
-   * member is then replaced like one without data.
+   * Moves aside the data of a member that cannot read it, or that lost its log and was restarted
+   * with an empty one. The member is then replaced like one without data.
    */
   static Optional<ClusterPlan<HostState>> lostLog(ClusterView view) {
     return view.wanted().stream()
-        .filter(host -> view.state(host).data() instanceof HostState.Data.LostLog || (view.state(host).hasData() && view.state(host).journal().showsDamage()))
+        .filter(
+            host ->
+                view.state(host).data() instanceof HostState.Data.LostLog
+                    || (view.state(host).hasData() && view.state(host).journal().showsDamage()))
         .filter(host -> view.memberOf(host).filter(view::alive).isEmpty())
         .findFirst()
         .flatMap(host -> new RoundBuilder(view).stop(host).moveDataAside(host).plan());
@@ -72,7 +75,12 @@ final class MemberRepair {
                 member.learner() ? Etcdctl.responding(spec) : Etcdctl.healthy(spec),
                 Diagnostic.error(
                     "Member does not become healthy",
-"%s runs as specified, but did not answer within %d s. %s%s".formatted(spec.name(), spec.patience().toSeconds(), advice(spec), state.journal().quoted()))));
+                    "%s runs as specified, but did not answer within %d s. %s%s"
+                        .formatted(
+                            spec.name(),
+                            spec.patience().toSeconds(),
+                            advice(spec),
+                            state.journal().quoted()))));
       }
       RoundBuilder round = new RoundBuilder(view);
       if (moved) {
@@ -100,7 +108,13 @@ final class MemberRepair {
     return view.wanted().stream()
         .filter(host -> view.state(host).isRunning() && view.state(host).hasData())
         .filter(host -> view.memberOf(host).filter(view::alive).isEmpty())
-        .map(host -> Diagnostic.warning("Member is not healthy", Place.NONE, "etcd on %s runs, but does not answer with a quorum.%s".formatted(host, view.state(host).journal().quoted())))
+        .map(
+            host ->
+                Diagnostic.warning(
+                    "Member is not healthy",
+                    Place.NONE,
+                    "etcd on %s runs, but does not answer with a quorum.%s"
+                        .formatted(host, view.state(host).journal().quoted())))
         .toList();
   }
 

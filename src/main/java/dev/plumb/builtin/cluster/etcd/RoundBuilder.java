@@ -218,7 +218,12 @@ final class RoundBuilder {
   RoundBuilder awaitRepaired(HostName host, boolean learner) {
     EtcdSpec spec = view.spec(host);
     Step.Await works = learner ? Etcdctl.responding(spec) : Etcdctl.healthy(spec);
-    change(host, "healthy", "no", "yes", MemberProbe.journal(spec).explaining(works, true, MemberRepair.advice(spec)));
+    change(
+        host,
+        "healthy",
+        "no",
+        "yes",
+        MemberProbe.journal(spec).explaining(works, true, MemberRepair.advice(spec)));
     return this;
   }
 

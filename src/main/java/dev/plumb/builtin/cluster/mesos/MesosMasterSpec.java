@@ -63,7 +63,11 @@ record MesosMasterSpec(
                 "Whether growing from one master may remove its log, and with it the registry of"
                     + " agents.")
         boolean allowRegistryLoss,
-    @Canonical.Added @Arg(doc = "Whether the number of masters may be even. With two, each restart interrupts the service.") boolean allowEven,
+    @Canonical.Added
+        @Arg(
+            doc =
+                "Whether the number of masters may be even. With two, each restart interrupts the service.")
+        boolean allowEven,
     @Arg(doc = "How long to wait until the master is healthy.", example = "60", defaultValue = "60")
         Duration patience) {
 

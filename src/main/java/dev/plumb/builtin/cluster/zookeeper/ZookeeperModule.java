@@ -1,16 +1,16 @@
 package dev.plumb.builtin.cluster.zookeeper;
 
-import dev.plumb.diagnostic.Place;
-import dev.plumb.host.systemd.UnitJournal;
 import static java.util.Objects.requireNonNull;
 
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.host.files.FolderEntries;
 import dev.plumb.host.systemd.MissingUnit;
 import dev.plumb.host.systemd.RollingMember;
 import dev.plumb.host.systemd.RollingRestart;
 import dev.plumb.host.systemd.ServiceState;
+import dev.plumb.host.systemd.UnitJournal;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.remote.Command;
@@ -86,9 +86,19 @@ public final class ZookeeperModule
   }
 
   @Override
-  public List<Diagnostic> warnings(Map<HostName, ZookeeperSpec> specs, Map<HostName, ServerState> states) {
-return new TreeMap<>(states).entrySet().stream().filter(one -> one.getValue().daemon().running() && !one.getValue().serves())
- .map(one -> Diagnostic.warning("Server does not serve", Place.NONE, "ZooKeeper on %s runs, but does not serve.%s".formatted(one.getKey(), one.getValue().journal().quoted()))).toList();
+  public List<Diagnostic> warnings(
+      Map<HostName, ZookeeperSpec> specs, Map<HostName, ServerState> states) {
+    return new TreeMap<>(states)
+        .entrySet().stream()
+            .filter(one -> one.getValue().daemon().running() && !one.getValue().serves())
+            .map(
+                one ->
+                    Diagnostic.warning(
+                        "Server does not serve",
+                        Place.NONE,
+                        "ZooKeeper on %s runs, but does not serve.%s"
+                            .formatted(one.getKey(), one.getValue().journal().quoted())))
+            .toList();
   }
 
   @Override
@@ -106,7 +116,12 @@ return new TreeMap<>(states).entrySet().stream().filter(one -> one.getValue().da
         Probe.of(Command.shell(SRVR, String.valueOf(spec.clientPort())), ZookeeperModule::readMode),
         FolderEntries.probe(spec.dataDir().child("version-2")).map(names -> !names.isEmpty()),
         ServerRepair.journal(spec).probe(),
-        (daemon, mode, hasData, journal) -> new ServerState(daemon, mode, hasData, mode == Mode.NOT_SERVING ? journal : UnitJournal.Excerpt.NONE));
+        (daemon, mode, hasData, journal) ->
+            new ServerState(
+                daemon,
+                mode,
+                hasData,
+                mode == Mode.NOT_SERVING ? journal : UnitJournal.Excerpt.NONE));
   }
 
   static Reading<Mode> readMode(Exec.Exited srvr) {
@@ -156,7 +171,12 @@ return new TreeMap<>(states).entrySet().stream().filter(one -> one.getValue().da
     int majority = servers / 2 + 1;
     ServerRepair repair = new ServerRepair(specs, states, majority);
     int needed = Math.min(majority, servers - 1);
-    return repair.setDamagedDataAside().orElseGet(() -> repair.explained(new RollingRestart<>("ZooKeeper server", needed, members, states).plan()));
+    return repair
+        .setDamagedDataAside()
+        .orElseGet(
+            () ->
+                repair.explained(
+                    new RollingRestart<>("ZooKeeper server", needed, members, states).plan()));
   }
 
   private static RollingMember<ServerState> member(

@@ -1,8 +1,8 @@
 package dev.plumb.builtin.cluster.zookeeper;
 
-import dev.plumb.value.Canonical;
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.module.Arg;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -48,7 +48,11 @@ record ZookeeperSpec(
                 "Whether the members or the id of a server with data may change. Do it one server"
                     + " at a time.")
         boolean allowMembershipChange,
-    @Canonical.Added @Arg(doc = "Whether the number of servers may be even. With two, each restart interrupts the service.") boolean allowEven,
+    @Canonical.Added
+        @Arg(
+            doc =
+                "Whether the number of servers may be even. With two, each restart interrupts the service.")
+        boolean allowEven,
     @Arg(doc = "How long to wait until the server serves.", example = "60", defaultValue = "60")
         Duration patience) {
 

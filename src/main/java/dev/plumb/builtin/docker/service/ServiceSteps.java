@@ -1,16 +1,16 @@
 package dev.plumb.builtin.docker.service;
 
-import java.util.Map;
-import dev.plumb.host.text.JsonView;
-import dev.plumb.json.JsonWriter;
-import dev.plumb.value.Bytes;
 import dev.plumb.builtin.docker.EngineApi;
 import dev.plumb.builtin.docker.service.SwarmServiceState.Service;
+import dev.plumb.host.text.JsonView;
+import dev.plumb.json.JsonWriter;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.Value;
 import java.time.Duration;
+import java.util.Map;
 
 /** The steps that change and await a service. */
 final class ServiceSteps {
@@ -27,20 +27,30 @@ final class ServiceSteps {
   }
 
   static Step update(SwarmServiceSpec spec, Service service, Value.Entries serviceSpec) {
-    return post(spec, 
-            "/services/%s/update?version=%d".formatted(service.id(), service.version()),
-            serviceSpec);
+    return post(
+        spec,
+        "/services/%s/update?version=%d".formatted(service.id(), service.version()),
+        serviceSpec);
   }
 
   private static Step post(SwarmServiceSpec spec, String path, Value.Entries serviceSpec) {
-    String image = new JsonView(serviceSpec).object("TaskTemplate").object("ContainerSpec").text("Image");
-    return new Step.Run(spec.api().limited(Command.shell("# docker API: POST\n" + EngineApi.FUNCTION + POST.text(), path).withEnvironment(Map.of("REGISTRY", registry(image))).withInput(Bytes.utf8(JsonWriter.write(serviceSpec)))));
+    String image =
+        new JsonView(serviceSpec).object("TaskTemplate").object("ContainerSpec").text("Image");
+    return new Step.Run(
+        spec.api()
+            .limited(
+                Command.shell("# docker API: POST\n" + EngineApi.FUNCTION + POST.text(), path)
+                    .withEnvironment(Map.of("REGISTRY", registry(image)))
+                    .withInput(Bytes.utf8(JsonWriter.write(serviceSpec)))));
   }
 
   /** Returns the name under which docker keeps the login for an image. */
   static String registry(String image) {
     String first = image.substring(0, Math.max(0, image.indexOf('/')));
-    return first.matches("localhost|[\\w-]*[.:][\\w.:-]*") && !first.matches("(index\\.)?docker\\.io") ? first : "https://index.docker.io/v1/";
+    return first.matches("localhost|[\\w-]*[.:][\\w.:-]*")
+            && !first.matches("(index\\.)?docker\\.io")
+        ? first
+        : "https://index.docker.io/v1/";
   }
 
   static Step remove(Service service) {

@@ -55,8 +55,14 @@ final class NodePlanner {
 
   /** Returns whether most voters still have their data, whatever the leader reports. */
   boolean hasMajority() {
-    List<String> wiped = Stream.concat(view.newcomers().stream(), view.shared().wiped().stream()).map(HostName::value).toList();
-    long lost = voters().stream().filter(node -> !current.containsValue(node) && wiped.contains(node.owner())).count();
+    List<String> wiped =
+        Stream.concat(view.newcomers().stream(), view.shared().wiped().stream())
+            .map(HostName::value)
+            .toList();
+    long lost =
+        voters().stream()
+            .filter(node -> !current.containsValue(node) && wiped.contains(node.owner()))
+            .count();
     return lost == 0 || 2 * lost < voters().size();
   }
 

@@ -40,19 +40,32 @@ final class SwarmPlanner {
     if (guide.isPresent()) {
       NodePlanner nodes = new NodePlanner(view, guide.get());
       if (nodes.hasMajority()) {
-        return renewsLockedSwarm(guide.get()) ? ClusterPlan.refused("Swarm has autolock", SwarmSteps.AUTOLOCK) : nodes.plan();
+        return renewsLockedSwarm(guide.get())
+            ? ClusterPlan.refused("Swarm has autolock", SwarmSteps.AUTOLOCK)
+            : nodes.plan();
       }
       // A leader answers for some seconds after it has lost its majority.
-      return view.shared().recoverFrom().isEmpty() ? noQuorum(nodes.voters().size(), guide.get())
-          : new ClusterPlan.Waiting<>(guide.get(), SwarmSteps.awaitNoLeader(), Diagnostic.error("Old managers still run",
-              "Half of the managers or more have lost their data, but the swarm keeps its leader. If the inventory now names other machines, stop docker on the old ones."));
+      return view.shared().recoverFrom().isEmpty()
+          ? noQuorum(nodes.voters().size(), guide.get())
+          : new ClusterPlan.Waiting<>(
+              guide.get(),
+              SwarmSteps.awaitNoLeader(),
+              Diagnostic.error(
+                  "Old managers still run",
+                  "Half of the managers or more have lost their data, but the swarm keeps its leader. If the inventory now names other machines, stop docker on the old ones."));
     }
     return managers.isEmpty() ? withoutManager() : withoutLeader(managers);
   }
 
   private boolean renewsLockedSwarm(HostName guide) {
-    return view.specs().values().stream().anyMatch(spec -> spec.force() && spec.state() == SwarmSpec.State.PRESENT)
-        && view.member(guide).swarm().inspection().object("Spec").object("EncryptionConfig").isTrue("AutoLockManagers");
+    return view.specs().values().stream()
+            .anyMatch(spec -> spec.force() && spec.state() == SwarmSpec.State.PRESENT)
+        && view.member(guide)
+            .swarm()
+            .inspection()
+            .object("Spec")
+            .object("EncryptionConfig")
+            .isTrue("AutoLockManagers");
   }
 
   /** Returns whether no manager is left to hand the swarm to. */
@@ -73,13 +86,21 @@ final class SwarmPlanner {
           Run again with all hosts. If a host is lost for good, remove it from the inventory."""
               .formatted(view.describe()));
     }
-    List<HostName> withData = view.states().keySet().stream().filter(host -> view.states().get(host) instanceof SwarmState.Outside(boolean hasData) && hasData).toList();
+    List<HostName> withData =
+        view.states().keySet().stream()
+            .filter(
+                host ->
+                    view.states().get(host) instanceof SwarmState.Outside(boolean hasData)
+                        && hasData)
+            .toList();
     if (!withData.isEmpty()) {
-      return ClusterPlan.refused("Host has the data of a swarm", """
+      return ClusterPlan.refused(
+          "Host has the data of a swarm",
+          """
           docker on %s is in no swarm, but still has the data of one, which a new swarm would erase. To return to that swarm, run there:
               systemctl restart docker
           A swarm with autolock then needs "docker swarm unlock". To begin again, stop docker and move /var/lib/docker/swarm away."""
-          .formatted(HostName.join(withData)));
+              .formatted(HostName.join(withData)));
     }
     Optional<HostName> founder =
         view.newcomers().stream()
@@ -162,8 +183,7 @@ final class SwarmPlanner {
           - Bring the missing managers back with their /var/lib/docker/swarm, and run again.
           - If their data is lost, continue from one manager's data, for one run: "recover_from: %s" (in the cluster's playbooks: -e swarm_recover_from=%s). Changes that only the lost managers had are lost.
           - Dissolve the swarm with its services: "state: absent" and "force: true" on all hosts."""
-            .formatted(
-                known, known / 2 + 1, view.describe(), survivor, survivor));
+            .formatted(known, known / 2 + 1, view.describe(), survivor, survivor));
   }
 
   private ClusterPlan<SwarmState> recover(HostName source, List<HostName> managers) {

@@ -1,10 +1,10 @@
 package dev.plumb.builtin.docker.swarm;
 
-import dev.plumb.value.Canonical;
 import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.builtin.docker.EngineApi;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.module.Arg;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Secret;
 import java.util.List;
@@ -60,7 +60,12 @@ record SwarmSpec(
                     + " task.",
             example = "[node0, node1, node2]")
         List<HostName> members,
-    @Canonical.Added @Arg(doc = "Members outside the task that have lost their data. Their old nodes do not count for the quorum.", example = "[node2]") List<HostName> wiped,
+    @Canonical.Added
+        @Arg(
+            doc =
+                "Members outside the task that have lost their data. Their old nodes do not count for the quorum.",
+            example = "[node2]")
+        List<HostName> wiped,
     @Arg(
             doc =
                 "Whether to remove nodes that are down and belong to none of the members. Requires"

@@ -20,15 +20,18 @@ final class SwarmSteps {
 
   static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  static final String AUTOLOCK = "docker cannot start a new cluster from data that autolock encrypts, and leaves the swarm when it fails. While the swarm has a quorum, turn it off first:\n    docker swarm update --autolock=false";
+  static final String AUTOLOCK =
+      "docker cannot start a new cluster from data that autolock encrypts, and leaves the swarm when it fails. While the swarm has a quorum, turn it off first:\n    docker swarm update --autolock=false";
 
   /** Without a leader, only the node's key shows autolock. */
-  private static final String UNLESS_LOCKED = """
+  private static final String UNLESS_LOCKED =
+      """
       if grep -qs ENCRYPTED "$(docker info --format '{{.DockerRootDir}}')/swarm/certificates/swarm-node.key"; then
         echo '%s' >&2
         exit 1
       fi
-      """.formatted(AUTOLOCK);
+      """
+          .formatted(AUTOLOCK);
 
   private SwarmSteps() {}
 
@@ -53,7 +56,10 @@ final class SwarmSteps {
   private static CommandBuilder init(SwarmSpec spec, String guard) {
     // Its output has a join token.
     return new CommandBuilder(
-            "/bin/sh", "-c", "# docker swarm init\n" + guard + "docker swarm init \"$@\" >/dev/null", "sh")
+            "/bin/sh",
+            "-c",
+            "# docker swarm init\n" + guard + "docker swarm init \"$@\" >/dev/null",
+            "sh")
         .option("--advertise-addr", spec.advertiseAddr())
         .option("--listen-addr", Optional.of(spec.listenAddr()))
         .option("--data-path-addr", spec.dataPathAddr());

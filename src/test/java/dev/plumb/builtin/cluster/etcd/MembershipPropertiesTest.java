@@ -123,7 +123,9 @@ class MembershipPropertiesTest {
             if (!hosts.carryOut(change, step)) {
               // What nobody answers for cannot be known to be of no use.
               boolean useless = !hosts.hasQuorum() && (foreign(hosts) || fails(hosts));
-              boolean itself = (step instanceof Step.Await || step.toString().startsWith("run wait for")) && fails(hosts.hosts.get(change.host()));
+              boolean itself =
+                  (step instanceof Step.Await || step.toString().startsWith("run wait for"))
+                      && fails(hosts.hosts.get(change.host()));
               assertThat(useless || itself).as(String.join("\n", hosts.log)).isTrue();
               return new ClusterPlan.Blocked<>(Diagnostic.error("Failed", step.toString()), false);
             }

@@ -291,7 +291,9 @@ final class SimulatedHosts {
       return tell(words.subList(4, words.size()));
     }
     if (what.startsWith("wait for the daemon of")) {
-      return ask(name, List.of(command.environment().getOrDefault("CONDITION", "").replace("'", "").split(" ")));
+      return ask(
+          name,
+          List.of(command.environment().getOrDefault("CONDITION", "").replace("'", "").split(" ")));
     }
     if (what.startsWith("systemctl")) {
       switch (words.get(1)) {

@@ -1,12 +1,12 @@
 package dev.plumb.builtin.cluster.zookeeper;
 
-import dev.plumb.host.systemd.UnitJournal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.builtin.cluster.zookeeper.ZookeeperModule.Mode;
 import dev.plumb.builtin.cluster.zookeeper.ZookeeperModule.ServerState;
 import dev.plumb.host.files.TextFile;
 import dev.plumb.host.systemd.ServiceState;
+import dev.plumb.host.systemd.UnitJournal;
 import dev.plumb.module.ClusterHarness;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Reading;
@@ -262,8 +262,20 @@ class ZookeeperModuleTest {
   }
 
   private String planForDamage(ServerState second) {
-    ServerState damaged = new ServerState(good(3, Mode.FOLLOWER).daemon(), Mode.NOT_SERVING, true, new UnitJournal.Excerpt(true, "no epoch"));
-    return zookeeper.scenario().host("a", args(1), good(1, Mode.LEADER)).host("b", args(2), second).host("c", args(3), damaged).plan().rounds().toString();
+    ServerState damaged =
+        new ServerState(
+            good(3, Mode.FOLLOWER).daemon(),
+            Mode.NOT_SERVING,
+            true,
+            new UnitJournal.Excerpt(true, "no epoch"));
+    return zookeeper
+        .scenario()
+        .host("a", args(1), good(1, Mode.LEADER))
+        .host("b", args(2), second)
+        .host("c", args(3), damaged)
+        .plan()
+        .rounds()
+        .toString();
   }
 
   @Test

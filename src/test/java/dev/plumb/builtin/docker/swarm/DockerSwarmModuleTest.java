@@ -460,9 +460,13 @@ class DockerSwarmModuleTest {
 
   @Test
   void renewsNoSwarmWithAutolock() {
-    JsonView locked = JsonView.parseObject("{\"Spec\":{\"EncryptionConfig\":{\"AutoLockManagers\":true}}}").orElseThrow();
+    JsonView locked =
+        JsonView.parseObject("{\"Spec\":{\"EncryptionConfig\":{\"AutoLockManagers\":true}}}")
+            .orElseThrow();
 
-    all("{force: true}", ((Member) on(0, manager(0))).with(new SwarmState.Swarm(locked, Map.of()))).plan().isRefused("Swarm has autolock");
+    all("{force: true}", ((Member) on(0, manager(0))).with(new SwarmState.Swarm(locked, Map.of())))
+        .plan()
+        .isRefused("Swarm has autolock");
   }
 
   @Test

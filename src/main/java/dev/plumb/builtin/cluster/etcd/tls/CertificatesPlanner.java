@@ -1,6 +1,5 @@
 package dev.plumb.builtin.cluster.etcd.tls;
 
-import dev.plumb.diagnostic.Place;
 import static java.util.Objects.requireNonNull;
 
 import dev.plumb.builtin.cluster.etcd.tls.CertificateSteps.Issuer;
@@ -8,6 +7,7 @@ import dev.plumb.builtin.cluster.etcd.tls.HostCertificates.Flag;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,18 +36,30 @@ final class CertificatesPlanner {
 
   List<Diagnostic> warnings() {
     List<Diagnostic> warnings = new ArrayList<>();
-    List<HostName> ending = hosts(h -> state(h).has(Flag.CA_EXPIRING) && !state(h).has(Flag.CA_EXPIRED));
+    List<HostName> ending =
+        hosts(h -> state(h).has(Flag.CA_EXPIRING) && !state(h).has(Flag.CA_EXPIRED));
     if (!ending.isEmpty()) {
       CertificatesSpec spec = spec(ending.getFirst());
-      warnings.add(Diagnostic.warning("CA expires soon", Place.NONE,
-          "%s/ca.crt on %s ends within %d days, and with it all its certificates. Renew it on all hosts, or replace it. %s"
-              .formatted(spec.directory(), HostName.join(ending), spec.renewDays(), howToReplace())));
+      warnings.add(
+          Diagnostic.warning(
+              "CA expires soon",
+              Place.NONE,
+              "%s/ca.crt on %s ends within %d days, and with it all its certificates. Renew it on all hosts, or replace it. %s"
+                  .formatted(
+                      spec.directory(), HostName.join(ending), spec.renewDays(), howToReplace())));
     }
-    List<HostName> renewed = hosts(h -> state(h).faults().containsKey("client") && (state(h).has(Flag.TRUSTS) || state(h).modes().containsKey("client.crt")));
+    List<HostName> renewed =
+        hosts(
+            h ->
+                state(h).faults().containsKey("client")
+                    && (state(h).has(Flag.TRUSTS) || state(h).modes().containsKey("client.crt")));
     if (!renewed.isEmpty()) {
-      warnings.add(Diagnostic.warning("New certificate restarts its clients", Place.NONE,
-          "client.crt on %s must be issued again. If a dockerd uses it, docker_daemon then restarts that dockerd, which ends its containers."
-              .formatted(HostName.join(renewed))));
+      warnings.add(
+          Diagnostic.warning(
+              "New certificate restarts its clients",
+              Place.NONE,
+              "client.crt on %s must be issued again. If a dockerd uses it, docker_daemon then restarts that dockerd, which ends its containers."
+                  .formatted(HostName.join(renewed))));
     }
     return warnings;
   }

@@ -1,12 +1,12 @@
 package dev.plumb.builtin.cluster.etcd.tls;
 
-import dev.plumb.diagnostic.Diagnostic;
-import java.util.List;
 import dev.plumb.change.ClusterPlan;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
+import java.util.List;
 import java.util.Map;
 
 /** Keeps the CA of an etcd cluster on its members' hosts, and issues certificates from it. */
@@ -34,8 +34,9 @@ public final class EtcdCertificatesModule
   }
 
   @Override
-  public List<Diagnostic> warnings(Map<HostName, CertificatesSpec> specs, Map<HostName, HostCertificates> states) {
-return new CertificatesPlanner(specs, states).warnings();
+  public List<Diagnostic> warnings(
+      Map<HostName, CertificatesSpec> specs, Map<HostName, HostCertificates> states) {
+    return new CertificatesPlanner(specs, states).warnings();
   }
 
   @Override

@@ -13,7 +13,8 @@ import java.util.Set;
  * @param flags what else holds on the host
  * @param faults by the name of a pair of files, why it must be issued; a good pair has no entry
  * @param modes by the name of a file, its mode and owner, such as {@code 600 root}
- * @param advertised the addresses in the member's current settings, and those that its packets can come from
+ * @param advertised the addresses in the member's current settings, and those that its packets can
+ *     come from
  */
 record HostCertificates(
     boolean hasOpenssl,

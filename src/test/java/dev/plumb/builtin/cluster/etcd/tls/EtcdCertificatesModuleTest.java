@@ -1,13 +1,13 @@
 package dev.plumb.builtin.cluster.etcd.tls;
 
-import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.value.HostName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.builtin.cluster.etcd.tls.HostCertificates.Flag;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.ClusterHarness;
+import dev.plumb.value.HostName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -180,14 +180,19 @@ class EtcdCertificatesModuleTest {
 
   private List<String> warnings(HostCertificates state) {
     HostName host = HostName.of("a");
-    return new EtcdCertificatesModule().warnings(Map.of(host, harness.read(MEMBER)), Map.of(host, state)).stream().map(Diagnostic::summary).toList();
+    return new EtcdCertificatesModule()
+        .warnings(Map.of(host, harness.read(MEMBER)), Map.of(host, state)).stream()
+            .map(Diagnostic::summary)
+            .toList();
   }
 
   @Test
   void warnsOfACaThatEndsSoonAndOfARestart() {
     assertThat(warnings(working())).isEmpty();
     assertThat(warnings(has("", NOTHING))).isEmpty();
-    assertThat(warnings(has("ours", Map.of(), Flag.CA_EXPIRING))).containsExactly("CA expires soon");
-    assertThat(warnings(has("ours", Map.of("client", "expiring"), Flag.TRUSTS))).containsExactly("New certificate restarts its clients");
+    assertThat(warnings(has("ours", Map.of(), Flag.CA_EXPIRING)))
+        .containsExactly("CA expires soon");
+    assertThat(warnings(has("ours", Map.of("client", "expiring"), Flag.TRUSTS)))
+        .containsExactly("New certificate restarts its clients");
   }
 }
