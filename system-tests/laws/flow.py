@@ -73,7 +73,10 @@ class Flow:
 
     def failure(self) -> Task:
         name = self.name()
-        return {"name": name, "fail": {"msg": f"<{name}>"}} | self.some(when=(0.9, self.on_some_hosts), ignore_errors=(0.1, True), run_once=(0.05, True))
+        task: Task = {"name": name, "fail": {"msg": f"<{name}>"}} | self.some(when=(0.9, self.on_some_hosts), ignore_errors=(0.1, True), run_once=(0.05, True))
+        if "rescue" in self.around:
+            task.pop("run_once", None)  # Ansible would send the other hosts into this rescue afterwards.
+        return task
 
     def keywords(self) -> Task:
         return self.some(when=(0.2, self.condition), run_once=(0.12, True), tags=(0.15, "red", "blue", "always", "never"), notify=(0.35, *self.topics))
