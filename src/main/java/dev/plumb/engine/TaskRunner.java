@@ -145,14 +145,16 @@ final class TaskRunner {
     List<HostRun> inside =
         on.stream()
             .filter(
-                host -> !host.isUnreachable() && instance.isIncludedOn(host.vars()).orElse(true))
+                host ->
+                    !host.isUnreachable()
+                        && context.expressions().takesIncludes(instance, host.vars()))
             .toList();
     HostRun first = (inside.isEmpty() ? on : inside).getFirst();
     List<HostTask> tasks = runEach(instance, List.of(first));
     tasks.forEach(task -> task.outcomes().shareFailure(inside));
     inside.forEach(host -> host.unknowns().share(instance, first.unknowns()));
     // As in Ansible, hosts outside of the include get the variables too.
-    List<HostVars> all = (inside.isEmpty() ? inside : hosts).stream().map(HostRun::vars).toList();
+    List<HostVars> all = (inside.isEmpty() ? on : hosts).stream().map(HostRun::vars).toList();
     tasks.getFirst().outcomes().sharedVariables().forEach(name -> first.vars().copy(name, all));
     return tasks;
   }

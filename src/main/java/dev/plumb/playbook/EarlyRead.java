@@ -14,11 +14,20 @@ import java.util.function.Supplier;
 public final class EarlyRead<T> {
   private final Map<Path, Object> states;
   private final Supplier<T> reader;
+  private final int outerConditions;
 
   /**
    * @param states the {@link #state} in which each file was read
    */
   public EarlyRead(Map<Path, Object> states, Supplier<T> reader) {
+    this(states, reader, 0);
+  }
+
+  /**
+   * @param outerConditions the number of conditions that an include inherits
+   */
+  public EarlyRead(Map<Path, Object> states, Supplier<T> reader, int outerConditions) {
+    this.outerConditions = outerConditions;
     this.states = Map.copyOf(states);
     this.reader = reader;
   }
@@ -48,5 +57,9 @@ public final class EarlyRead<T> {
    */
   public T readAgain() {
     return reader.get();
+  }
+
+  public int outerConditions() {
+    return outerConditions;
   }
 }

@@ -296,4 +296,14 @@ class EngineLawsTest {
     project.plumb("convert", project.path("old"), "-o", project.path("new"));
     assertThat(project.file("new/site.yml")).content().contains("when: \"x??\"}");
   }
+
+  @Test
+  void runsOnceInAnIncludeBelowAConditionalBlock() {
+    write("once.yml", "- {shell: echo once >>DIR/log, run_once: true}");
+    run(
+        0,
+        "apply -i a,b,c",
+        "tasks: [{block: [{include_tasks: once.yml}], when: inventory_hostname != 'a'}]");
+    assertLog("once");
+  }
 }

@@ -136,4 +136,14 @@ public final class RunInputs {
   public List<Diagnostic> takeWarnings() {
     return files.takeWarnings();
   }
+
+  /** Returns whether an earlier task of a check would change one of the files. */
+  public boolean isPending(EarlyRead<?> read) {
+    try {
+      requireKnown(read);
+      return false;
+    } catch (UnknownValueException _) {
+      return true;
+    }
+  }
 }

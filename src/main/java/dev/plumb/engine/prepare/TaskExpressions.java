@@ -41,6 +41,25 @@ public record TaskExpressions(RunVars run, Templates templates) {
     IncludeConditions.decide(instance, host, templates, scope(instance, host, Map.of()));
   }
 
+  /**
+   * Returns whether a host takes the includes around a task, also by the conditions around them.
+   */
+  public boolean takesIncludes(TaskInstance instance, HostVars host) {
+    var includes = instance.task().location().includes();
+    try {
+      return instance.isIncludedOn(host).orElse(true)
+          && instance.task().inherited().when().stream()
+              .limit(includes.isEmpty() ? 0 : includes.getLast().outerConditions())
+              .allMatch(
+                  each ->
+                      IncludeConditions.holds(
+                          each, instance, host, templates, scope(instance, host, Map.of())));
+    } catch (UnknownValueException | BadInputException | UnreachableException _) {
+      // The task reports it.
+      return true;
+    }
+  }
+
   private HostScope scope(TaskInstance instance, HostVars host, Map<String, Value> local) {
     return new HostScope(
         run, host, instance.play(), Optional.of(instance.task()), local, _ -> false, false);

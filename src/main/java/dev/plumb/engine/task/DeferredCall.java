@@ -32,6 +32,12 @@ record DeferredCall(HostTask task, int index, PreparedTask.Item.Deferred item) {
     for (String name : written.variablesSet()) {
       task.host().vars().set(name, new Value.Unknown(item.reason(), Place.NONE));
     }
+    if (written.location().includes().stream()
+        .anyMatch(task.context().preparer().inputs()::isPending)) {
+      // It stands for whatever its file will contain.
+      task.host().addUnreadInclude();
+      return Outcome.unknownUntilApply(item.reason());
+    }
     if (written.neverChanges()
         && written.has(ModuleTrait.TAKES_COMMAND_LINE)
         && !written.declaredReadOnly()) {

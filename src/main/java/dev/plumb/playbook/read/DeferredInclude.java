@@ -69,6 +69,7 @@ final class DeferredInclude implements Include {
     String name = args.getOrDefault(kind == Kind.ROLE ? "name" : "file", "");
     List<Task> tasks =
         context.including(
+            inherited,
             () ->
                 switch (kind) {
                   case TASKS -> lists.imports().tasks(name, inherited, requestedAt, handlers);

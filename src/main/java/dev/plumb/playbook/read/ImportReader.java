@@ -125,6 +125,7 @@ final class ImportReader {
         loading.attempt(
             () ->
                 loading.including(
+                    around,
                     () -> readNow(kind, entries, key, around, handlers),
                     () -> TaskListReader.readAlone(entries, around, contexts.get(), folder)));
     if (!read.errors().isEmpty() && !AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(fields.language())) {

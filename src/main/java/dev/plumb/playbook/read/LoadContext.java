@@ -93,10 +93,12 @@ final class LoadContext {
   }
 
   /** Reads the tasks of an include, and marks them so that the run can read them again. */
-  List<Task> including(Supplier<List<Task>> read, Supplier<Include.IncludedTasks> again) {
+  List<Task> including(
+      InheritedKeywords around, Supplier<List<Task>> read, Supplier<Include.IncludedTasks> again) {
     Map<Path, Object> states = new HashMap<>();
     List<Task> found = tracking(states, read);
-    EarlyRead<Include.IncludedTasks> source = new EarlyRead<>(states, again);
+    EarlyRead<Include.IncludedTasks> source =
+        new EarlyRead<>(states, again, around.inherited().when().size());
     return found.stream().map(task -> task.within(source)).toList();
   }
 
