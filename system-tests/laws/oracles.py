@@ -44,7 +44,7 @@ class Plumb:
     """The build of a checkout, in one JVM for all runs."""
 
     def __init__(self, checkout: Path) -> None:
-        java = Path(os.environ["JAVA_HOME"], "bin/java") if "JAVA_HOME" in os.environ else "java"
+        java = os.environ["JAVA_HOME"] + "/bin/java" if "JAVA_HOME" in os.environ else "java"
         self.process = subprocess.Popen([java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx1g", "-XX:-UsePerfData", "--enable-native-access=ALL-UNNAMED", f"-Duser.home={WORK}",
                                          "-cp", f"{checkout}/target/classes:{checkout}/target/lib/*", Path(__file__).with_name("Runs.java")],
                                         stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
-import yaml
+import yaml  # type: ignore
 
 HOSTS = ["a", "b", "c"]
 # Each run has its own mount namespace, with a file system in memory there.

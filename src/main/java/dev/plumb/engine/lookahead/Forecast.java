@@ -4,6 +4,7 @@ import dev.plumb.change.Plan;
 import dev.plumb.engine.predict.Impact;
 import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.SharesState;
 import dev.plumb.module.TaskModule;
 import dev.plumb.value.RemotePath;
@@ -47,6 +48,12 @@ sealed interface Forecast {
     /** Their tasks would not find their content after a later edit. */
     private final Set<RemotePath> writtenWhole = new HashSet<>();
 
+    private boolean hasEdit;
+
+    private static boolean has(Impact impact, PathUse.Access access) {
+      return impact.footprint().paths().stream().anyMatch(use -> use.access() == access);
+    }
+
     @Override
     public <S extends Record, T> boolean covers(ModuleCall<S, T> call, TaskModule<S, T> module) {
       return Impact.canBeGrouped(call, module);
@@ -66,6 +73,11 @@ sealed interface Forecast {
           || !Collections.disjoint(writtenWhole, impact.paths())) {
         return false;
       }
+      // The edited path may be a link to the removed one.
+      if (hasEdit && !impact.changes().isEmpty() && has(impact, PathUse.Access.REMOVES)) {
+        return false;
+      }
+      hasEdit |= has(impact, PathUse.Access.EDITS);
       impact.paths().stream().filter(impact::writesWhole).forEach(writtenWhole::add);
       pending.add(impact, isForecast);
       // Its task probes after the whole group: no later change may affect what it finds.
