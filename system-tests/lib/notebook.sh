@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # For suites that use the notebook of a running cluster, after accept.sh.
-# shellcheck disable=SC2154 # accept.sh sets the variables
+# shellcheck disable=SC2154,SC2034 # accept.sh sets variables, and the suites use others
 
 readonly files=/var/lib/plumb-notebooks/files token_file=/etc/plumb-cluster/jupyter-token
 # The host whose proxy and token the requests use.

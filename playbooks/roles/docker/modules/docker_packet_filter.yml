@@ -1,4 +1,4 @@
-doc: Restarts a dockerd whose own packet filter rules are gone. It writes them only when it starts.
+doc: Restarts a dockerd whose own bridge or packet filter rules are gone. It makes them only when it starts.
 args:
   config_file: {type: path, doc: The settings of dockerd., example: /etc/docker/daemon.json}
 vars:
@@ -9,6 +9,7 @@ vars:
     ! grep -qsaE '(iptables|ip-masq)[": =]+false|"bridge"|--bridge|firewall-backend|host-ipv4' "$1" "/proc/$pid/cmdline" || exit 0
     rules=$(iptables -w -t nat -S && iptables -w -S) || exit
     has() { printf '%s\n' "$rules" | grep -qE -- "$1"; }
+    [ -e /sys/class/net/docker0 ] || echo 'the bridge docker0'
     has '^-A PREROUTING .*-j DOCKER$' || echo PREROUTING
     has '^-A POSTROUTING .*! -o docker0 -j MASQUERADE' || echo POSTROUTING
     has '^-A FORWARD (-i docker0 ! -o docker0 -j ACCEPT|-j DOCKER-FORWARD)' || echo FORWARD
@@ -17,7 +18,7 @@ probes:
 properties:
   rules:
     when: missing?has_content
-    now: '"missing in " + missing?replace("\n", ", ")'
+    now: '"missing for " + missing?replace("\n", ", ")'
     wanted: '"written by a restart of dockerd, which ends its containers"'
     steps:
       - run: [systemctl, reset-failed, docker.service]

@@ -38,6 +38,9 @@
     - {path: /usr/bin/docker, mode: '0755'}
     - {path: /etc/default/docker, mode: '0644'}
 
+- name: verify docker's own files
+  docker_state_files: {}
+
 - name: enable dockerd at boot
   service:
     name: docker

@@ -19,6 +19,9 @@
 - name: verify the files of docker
   package_files: {name: '${docker_packages + ["docker-cli", "containerd", "runc"]}'}
 
+- name: verify docker's own files
+  docker_state_files: {}
+
 - name: run dockerd
   service:
     name: docker

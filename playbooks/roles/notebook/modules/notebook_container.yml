@@ -1,4 +1,4 @@
-doc: Ends a notebook whose mounts no longer show the host's files, so that Mesos or the swarm starts another, and resumes a paused one.
+doc: Ends a notebook whose mounts no longer show the host's files or that has lost a program of its image, so that Mesos or the swarm starts another, and resumes a paused one.
 args:
   mounts: {type: any, doc: "The mounts, each with source and target.", example: "[{source: /etc/token, target: /run/token}]"}
   only_with: {type: path, doc: The target of a mount that marks the containers., example: /home/calico}
@@ -14,6 +14,7 @@ vars:
       shown=$(docker inspect --format '{{.State.Pid}} {{.State.Status}}' "$id") || continue
       echo "$shown" | { read -r pid state
         echo "$id $state"
+        docker diff "$id" | sed -nE "s,^D (/(usr|opt)/.*),$id old image without \1,p" | head -n 1
         printf '%s\n' "$@" | while read -r source && read -r target; do
           ! grep -qsF " $target " "/proc/$pid/mountinfo" || [ "$source" -ef "/proc/$pid/root$target" ] ||
             cmp -s -- "$source" "/proc/$pid/root$target" || echo "$id old $source"

@@ -12,6 +12,6 @@ damaged() {
   [ -n "$damage" ] && [ "$began" != 0 ] && journal | grep -viE 'permission denied|no space left' | grep -qE -- "$damage"
 }
 last_lines() {
-  journal | grep -vE '^([[:space:]]|goroutine |created by |INFO |$)|^[^ ]*\(.*\)$|"level":"info"|^St(art|opp)(ed|ing) |\.service: (Sched|Consum|Failed with)' |
+  journal | grep -vE '^([[:space:]]|goroutine |created by |INFO |recognized and used |Failed to start |$)|^[^ ]*\(.*\)$|"level":"info"|^St(art|opp)(ed|ing) |\.service: (Sched|Consum|Failed with)' |
     tail -n 6 | cut -c 1-300
 }

@@ -89,7 +89,8 @@ record HostState(
 
     /**
      * The log of a member that lost its data and restarted under its old id: it lacks entries that
-     * the member had acknowledged, so etcd crashes as soon as the others refer to them.
+     * the member had acknowledged, so etcd crashes as soon as the others refer to them. Data that
+     * etcd cannot read counts as the same.
      */
     record LostLog(Ids ids) implements Data {}
 
@@ -312,7 +313,9 @@ record HostState(
             settings,
             environment,
             binaryReplaced,
-            data,
+            excerpt.showsDamage() && data instanceof Data.Known(Ids ids)
+                ? new Data.LostLog(ids)
+                : data,
             status,
             excerpt);
   }

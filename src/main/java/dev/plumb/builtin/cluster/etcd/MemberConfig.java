@@ -123,7 +123,8 @@ final class MemberConfig {
         running,
         found.binaryReplaced(),
         found.data(),
-        found.status());
+        found.status(),
+        found.journal());
   }
 
   private static String digest(String unit) {

@@ -106,7 +106,7 @@ final class MemberRepair {
   /** Names the members that run without working, for which a check can only report a wait. */
   static List<Diagnostic> warnings(ClusterView view) {
     return view.wanted().stream()
-        .filter(host -> view.state(host).isRunning() && view.state(host).hasData())
+        .filter(host -> view.state(host).active() && view.state(host).hasData())
         .filter(host -> view.memberOf(host).filter(view::alive).isEmpty())
         .map(
             host ->
