@@ -31,7 +31,7 @@
     state: directory
     owner: ${item.owner!notebook_user}
     group: ${notebook_user}
-    mode: '0750'
+    mode: ${item.mode!"0750"}
   loop:
     - {path: "${dirname(notebook_program)}", owner: root}
     - {path: "${dirname(notebook_config)}", owner: root}
@@ -39,7 +39,8 @@
     - {path: "${notebook_dir}/files"}
     - {path: "${notebook_dir}/incoming"}
     - {path: "${notebook_dir}/versions"}
-    - {path: "${notebook_dir}/state"}
+    # Syncthing sets this mode at each start.
+    - {path: "${notebook_dir}/state", mode: '0700'}
   loop_control: {label: "${item.path}"}
 
 - name: give the notebook its files
