@@ -29,7 +29,8 @@ class Run:
     ended: list[dict[str, Any]]
 
     def count(self, *statuses: str) -> collections.Counter[tuple[str, str]]:
-        return collections.Counter((each["host"], each["task"]) for each in self.ended if each["item"] is None and each["status"] in statuses)
+        """Counts the runs of each task on each host. Only the items of a loop are reported, and all loops here have at most one."""
+        return collections.Counter((each["host"], each["task"]) for each in self.ended if each["status"] in statuses)
 
     def results(self) -> list[tuple[Any, ...]]:
         return [(host, each["task"], each["item"], each["status"], each["changes"]) for host in HOSTS for each in self.ended if each["host"] == host] + [(self.status,)]
