@@ -577,13 +577,8 @@
       </properties>
     </profile>
     <profile>
-      <!-- Checks of the compiler for developers. The first start of a checkout builds without the tests and without these. -->
+      <!-- It takes longer than the compilation itself, so only src/build/verify selects it. -->
       <id>error-prone</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
       <build>
         <plugins>
           <plugin>
@@ -593,8 +588,6 @@
               <!-- Error Prone needs internals of javac, which only a separate process can export. -->
               <fork>true</fork>
               <compilerArgs combine.children="append">
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:ReservedCodeCacheSize=200m</arg>
                 <arg>-J-XX:+UseParallelGC</arg>
                 <arg>-J-Xms2g</arg>
                 <arg>-XDcompilePolicy=simple</arg>
@@ -653,7 +646,7 @@
             </configuration>
             <executions>
               <execution>
-                <phase>process-sources</phase>
+                <phase>prepare-package</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>
