@@ -4,7 +4,9 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.value.Value;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -25,6 +27,7 @@ final class AnsibleCfg {
    */
   static Map<String, Value.Text> parse(SourceText source) {
     Map<String, Value.Text> values = new LinkedHashMap<>();
+    List<String> sections = new ArrayList<>();
     String section = "";
     String key = "";
     int keyIndent = 0;
@@ -43,6 +46,7 @@ final class AnsibleCfg {
         values.put(key, new Value.Text((continued + " " + line).strip(), false, continued.place()));
       } else if (header.matches()) {
         section = header.group(1);
+        sections.add(section);
         key = "";
       } else if (entry.matches() && !section.isEmpty()) {
         key = section + "." + strip(entry.group(1)).toLowerCase(Locale.ROOT);
@@ -56,6 +60,15 @@ final class AnsibleCfg {
             "Invalid setting", place, "A line must be [SECTION], or KEY = VALUE below a section.");
       }
     }
+    // Each section of the file inherits the entries of this one.
+    Map.copyOf(values)
+        .forEach(
+            (name, value) -> {
+              if (name.startsWith("DEFAULT.")) {
+                sections.forEach(
+                    other -> values.putIfAbsent(other + name.substring(name.indexOf('.')), value));
+              }
+            });
     return values;
   }
 

@@ -40,17 +40,21 @@ public final class AnsibleConfig {
     Map<String, Value.Text> written = file.map(this::parse).orElse(Map.of());
     Path folder = file.map(Path::getParent).orElse(directory);
     for (ConfigKey setting : ConfigKey.ALL) {
-      String variable = overrides ? environment.getOrDefault(setting.variable(), "") : "";
+      Optional<String> variable =
+          setting.variables().stream()
+              .filter(name -> overrides && environment.containsKey(name))
+              .findFirst();
+      String given = variable.map(environment::get).orElse("");
       if (variable.isEmpty()) {
         setting.keys().stream()
             .flatMap(key -> Stream.ofNullable(written.get(key)))
             .findFirst()
             .filter(text -> !text.text().isEmpty())
             .ifPresent(text -> values.put(setting, convert(setting, text, folder)));
-      } else {
-        Place place =
-            new Place(SourceText.hidden("the variable " + setting.variable(), ""), 0, 0, 0);
-        values.put(setting, convert(setting, new Value.Text(variable, false, place), directory));
+      } else if (!given.isEmpty() || setting.type() == ConfigKey.Type.BOOLEAN) {
+        // An empty variable hides the file's value too.
+        Place place = new Place(SourceText.hidden("the variable " + variable.get(), ""), 0, 0, 0);
+        values.put(setting, convert(setting, new Value.Text(given, false, place), directory));
       }
     }
   }
@@ -66,7 +70,7 @@ public final class AnsibleConfig {
       Path directory, Map<String, String> environment, Function<Path, Optional<String>> doubt) {
     Optional<Path> named =
         Optional.ofNullable(environment.get("ANSIBLE_CONFIG"))
-            .map(directory::resolve)
+            .map(name -> directory.resolve(expanded(name, environment)))
             .map(path -> Files.isDirectory(path) ? path.resolve(FILE) : path)
             .filter(Files::isRegularFile);
     Path own = directory.resolve(FILE);
@@ -136,20 +140,23 @@ public final class AnsibleConfig {
   }
 
   private String path(String written, Path folder) {
-    String expanded =
+    return shown(
+            folder.resolve(expanded(written.replace("{{CWD}}", directory.toString()), environment)))
+        .toString();
+  }
+
+  /** Replaces environment variables and the home directory. */
+  private static String expanded(String path, Map<String, String> environment) {
+    String text =
         VARIABLE
-            .matcher(written.replace("{{CWD}}", directory.toString()))
+            .matcher(path)
             .replaceAll(
                 found ->
                     Matcher.quoteReplacement(
                         environment.getOrDefault(
                             Objects.requireNonNullElse(found.group(1), found.group(2)),
                             found.group())));
-    return shown(
-            expanded.matches("~(/.*)?")
-                ? Path.of(home(environment) + expanded.substring(1))
-                : folder.resolve(expanded))
-        .toString();
+    return text.matches("~(/.*)?") ? home(environment) + text.substring(1) : text;
   }
 
   /** Returns a path as a user would write it. */
@@ -180,12 +187,27 @@ public final class AnsibleConfig {
             options.put(setting.target(), List.of());
           }
         });
+    // As an option, the general setting would override the setting of one become method.
+    List<String> general = options.getOrDefault("--become-user", List.of());
+    if (engineSettings().entrySet().stream()
+        .anyMatch(
+            each ->
+                each.getKey().endsWith("_user") && !general.contains(each.getValue().toString()))) {
+      options.remove("--become-user");
+    }
     // As in Ansible, a project may name an inventory that each user creates.
     List<String> inventories =
         options.getOrDefault("--inventory", List.of("/etc/ansible/hosts")).stream()
-            .filter(name -> Files.exists(Path.of(name)))
+            .filter(
+                name ->
+                    Files.exists(Path.of(name))
+                        || (options.containsKey("--inventory")
+                            && is("any_unparsed_is_failed", "true")))
             .toList();
-    options.compute("--inventory", (_, _) -> inventories.isEmpty() ? null : inventories);
+    options.compute(
+        "--inventory",
+        (_, named) ->
+            !inventories.isEmpty() ? inventories : is("unparsed_is_failed", "true") ? named : null);
     return options;
   }
 
@@ -196,6 +218,18 @@ public final class AnsibleConfig {
         ConfigKey.Use.VARIABLE,
         (setting, given) -> variables.put(setting.target(), given.getFirst()));
     return variables;
+  }
+
+  /** Returns the settings that the engine asks for. */
+  public Map<String, Value> engineSettings() {
+    Map<String, Value> settings = new LinkedHashMap<>();
+    each(
+        ConfigKey.Use.ENGINE, (setting, given) -> settings.put(setting.target(), given.getFirst()));
+    // A password in a file counts as one of the command line.
+    settings
+        .keySet()
+        .removeIf(name -> name.endsWith("_pass") && own("ansible_become_password").isPresent());
+    return settings;
   }
 
   /** Returns the passwords that are in files, by the names of their variables. */
@@ -234,7 +268,8 @@ public final class AnsibleConfig {
             boolean ignored =
                 setting.use() == ConfigKey.Use.FIXED
                     ? !value.text().matches(setting.target())
-                    : key.equals("ansible_managed") && value.text().matches(".*[{%].*");
+                    : (key.equals("ansible_managed") && value.text().matches(".*[{%].*"))
+                        || (key.equals("gathering") && value.text().equals("smart"));
             if (ignored) {
               warnings.add(
                   Diagnostic.warning(
@@ -251,6 +286,16 @@ public final class AnsibleConfig {
             }
           }
         });
+    for (String kind : List.of("become", "callback", "connection", "vars")) {
+      if (Files.isDirectory(directory.resolve(kind + "_plugins"))) {
+        warnings.add(
+            Diagnostic.warning(
+                "Plugins of Ansible not run",
+                Place.NONE,
+                "plumb does not run the plugins in %s_plugins, so results may differ from Ansible's."
+                    .formatted(kind)));
+      }
+    }
     return warnings;
   }
 

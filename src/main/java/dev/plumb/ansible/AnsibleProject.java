@@ -144,6 +144,7 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
           case ModuleFinder.Lookup.ActionPlugin(Path file) ->
               "It is an action plugin (%s), which runs only within Ansible. Replace the task."
                   .formatted(file);
+          case ModuleFinder.Lookup.Removed(String advice) -> "Ansible has removed it. " + advice;
           case ModuleFinder.Lookup.NoCollection(String collection) ->
               new Requirements(locations.visited()).forCollection(collection) + option;
           case ModuleFinder.Lookup.NotFound _ ->
@@ -190,5 +191,22 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
       variables.putAll(config.passwords());
     }
     return variables;
+  }
+
+  @Override
+  public boolean hasOwnModule(String fullName) {
+    // Without plugins, plumb's module stands in for a copy of Ansible's in a directory library.
+    return (choice.plugins() || !fullName.startsWith("ansible.legacy.")) && modules.isOwn(fullName);
+  }
+
+  @Override
+  public boolean isInActionGroup(String module, String group) {
+    // plumb has modules of collections that need not be installed. Their names begin with the
+    // collection's.
+    String word = group.replaceFirst("\\.all$", "").replaceFirst(".*\\.", "");
+    return modules
+        .actionGroup(group)
+        .map(members -> members.contains(module.replaceFirst(".*\\.", "")))
+        .orElseGet(() -> ProjectLayout.super.isInActionGroup(module, word));
   }
 }

@@ -2,16 +2,17 @@ package dev.plumb.ansible;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * A setting of Ansible that can change the result of a run. The others concern its output and its
  * speed.
  *
  * @param keys as {@code SECTION.KEY}; the first that a file has counts
- * @param variable the environment variable that overrides the file
+ * @param variables the environment variables that override the file; the first that is set counts
  * @param target depends on the use: an option, a variable, a keyword, or a pattern
  */
-record ConfigKey(List<String> keys, String variable, Type type, Use use, String target) {
+record ConfigKey(List<String> keys, List<String> variables, Type type, Use use, String target) {
 
   enum Type {
     STRING,
@@ -32,6 +33,8 @@ record ConfigKey(List<String> keys, String variable, Type type, Use use, String 
     VARIABLE,
     /** The default of a keyword of plays. */
     KEYWORD,
+    /** The engine asks for it. The target is the variable that overrides it, if there is one. */
+    ENGINE,
     /** This package asks for it by the name in the target. */
     OWN,
     /** plumb behaves as with the values that the target matches; others are reported. */
@@ -45,7 +48,7 @@ record ConfigKey(List<String> keys, String variable, Type type, Use use, String 
       defaults.remote_user REMOTE_USER string option --user
       defaults.private_key_file PRIVATE_KEY_FILE path option --private-key
       defaults.forks FORKS string option --forks
-      ssh_connection.timeout,defaults.timeout TIMEOUT string option --timeout
+      ssh_connection.timeout,defaults.timeout SSH_TIMEOUT,TIMEOUT string option --timeout
       defaults.ask_pass ASK_PASS boolean option --ask-pass
       defaults.vault_password_file VAULT_PASSWORD_FILE path option --vault-password-file
       defaults.vault_identity_list VAULT_IDENTITY_LIST strings option --vault-id
@@ -60,15 +63,15 @@ record ConfigKey(List<String> keys, String variable, Type type, Use use, String 
       tags.skip SKIP_TAGS strings option --skip-tags
       defaults.ansible_managed MANAGED string variable ansible_managed
       defaults.remote_port REMOTE_PORT string variable ansible_port
-      ssh_connection.host_key_checking,defaults.host_key_checking HOST_KEY_CHECKING boolean variable ansible_host_key_checking
+      ssh_connection.host_key_checking,defaults.host_key_checking SSH_HOST_KEY_CHECKING,HOST_KEY_CHECKING boolean variable ansible_host_key_checking
       ssh_connection.ssh_args SSH_ARGS string variable ansible_ssh_args
       ssh_connection.ssh_common_args SSH_COMMON_ARGS string variable ansible_ssh_common_args
       ssh_connection.ssh_extra_args SSH_EXTRA_ARGS string variable ansible_ssh_extra_args
       ssh_connection.ssh_executable SSH_EXECUTABLE string variable ansible_ssh_executable
       ssh_connection.retries,connection.retries SSH_RETRIES string variable ansible_ssh_retries
       privilege_escalation.become_method BECOME_METHOD string variable ansible_become_method
-      sudo_become_plugin.executable,privilege_escalation.become_exe BECOME_EXE string variable ansible_become_exe
-      sudo_become_plugin.flags,privilege_escalation.become_flags BECOME_FLAGS string variable ansible_become_flags
+      privilege_escalation.become_exe BECOME_EXE string variable ansible_become_exe
+      privilege_escalation.become_flags BECOME_FLAGS string variable ansible_become_flags
       defaults.transport TRANSPORT string option --connection
       defaults.any_errors_fatal ANY_ERRORS_FATAL boolean keyword any_errors_fatal
       defaults.no_log NO_LOG boolean keyword no_log
@@ -88,7 +91,57 @@ record ConfigKey(List<String> keys, String variable, Type type, Use use, String 
       defaults.test_plugins TEST_PLUGINS search_path own plugins/test
       defaults.lookup_plugins LOOKUP_PLUGINS search_path own plugins/lookup
       defaults.action_plugins ACTION_PLUGINS search_path own plugins/action
-      defaults.allow_broken_conditionals ALLOW_BROKEN_CONDITIONALS boolean fixed false
+      sudo_become_plugin.user,privilege_escalation.become_user SUDO_USER,BECOME_USER string engine ansible_sudo_user
+      sudo_become_plugin.executable,privilege_escalation.become_exe SUDO_EXE,BECOME_EXE string engine ansible_sudo_exe
+      sudo_become_plugin.flags,privilege_escalation.become_flags SUDO_FLAGS,BECOME_FLAGS string engine ansible_sudo_flags
+      sudo_become_plugin.password SUDO_PASS,BECOME_PASS string engine ansible_sudo_pass
+      su_become_plugin.user,privilege_escalation.become_user SU_USER,BECOME_USER string engine ansible_su_user
+      su_become_plugin.executable,privilege_escalation.become_exe SU_EXE,BECOME_EXE string engine ansible_su_exe
+      su_become_plugin.flags,privilege_escalation.become_flags SU_FLAGS,BECOME_FLAGS string engine ansible_su_flags
+      su_become_plugin.password SU_PASS,BECOME_PASS string engine ansible_su_pass
+      doas_become_plugin.user,privilege_escalation.become_user DOAS_USER,BECOME_USER string engine ansible_doas_user
+      doas_become_plugin.executable,privilege_escalation.become_exe DOAS_EXE,BECOME_EXE string engine ansible_doas_exe
+      doas_become_plugin.flags,privilege_escalation.become_flags DOAS_FLAGS,BECOME_FLAGS string engine ansible_doas_flags
+      doas_become_plugin.password DOAS_PASS,BECOME_PASS string engine ansible_doas_pass
+      run0_become_plugin.user,privilege_escalation.become_user RUN0_USER,BECOME_USER string engine ansible_run0_user
+      run0_become_plugin.executable,privilege_escalation.become_exe RUN0_EXE,BECOME_EXE string engine ansible_run0_exe
+      run0_become_plugin.flags,privilege_escalation.become_flags RUN0_FLAGS,BECOME_FLAGS string engine ansible_run0_flags
+      sudo_become_plugin.chdir SUDO_CHDIR string engine ansible_sudo_chdir
+      ssh_connection.pkcs11_provider PKCS11_PROVIDER string engine ansible_ssh_pkcs11_provider
+      - PRIVATE_KEY string engine ansible_private_key
+      - PRIVATE_KEY_PASSPHRASE string engine ansible_ssh_private_key_passphrase
+      chroot_connection.exe CHROOT_EXE string engine ansible_chroot_exe
+      docker_connection.extra_cli_args - string engine ansible_docker_extra_args
+      docker_connection.privileged DOCKER_PRIVILEGED string engine ansible_docker_privileged
+      docker_connection.working_dir DOCKER_WORKING_DIR string engine ansible_docker_working_dir
+      defaults.podman_executable PODMAN_EXECUTABLE string engine ansible_podman_executable
+      defaults.podman_extra_args PODMAN_EXTRA_ARGS string engine ansible_podman_extra_args
+      paramiko_connection.remote_port REMOTE_PARAMIKO_PORT string engine ansible_paramiko_port
+      paramiko_connection.private_key_file PARAMIKO_PRIVATE_KEY_FILE string engine ansible_paramiko_private_key_file
+      paramiko_connection.proxy_command PARAMIKO_PROXY_COMMAND string engine ansible_paramiko_proxy_command
+      paramiko_connection.remote_user PARAMIKO_REMOTE_USER string engine ansible_paramiko_user
+      paramiko_connection.host_key_checking PARAMIKO_HOST_KEY_CHECKING string engine ansible_paramiko_host_key_checking
+      inventory.host_pattern_mismatch HOST_PATTERN_MISMATCH string engine host_pattern_mismatch
+      defaults.allow_embedded_templates ALLOW_EMBEDDED_TEMPLATES boolean fixed true
+      defaults.become_plugins BECOME_PLUGINS string fixed -
+      defaults.collections_on_ansible_version_mismatch COLLECTIONS_ON_ANSIBLE_VERSION_MISMATCH string fixed warning|ignore
+      defaults.collections_scan_sys_path COLLECTIONS_SCAN_SYS_PATH boolean fixed true
+      defaults.connection_plugins CONNECTION_PLUGINS string fixed -
+      defaults.module_args MODULE_ARGS string fixed -
+      defaults.poll_interval POLL_INTERVAL string fixed [1-9][0-9]*
+      selinux.special_context_filesystems SELINUX_SPECIAL_FS string fixed -
+      defaults.vault_encrypt_identity VAULT_ENCRYPT_IDENTITY string fixed -
+      defaults.duplicate_dict_key DUPLICATE_YAML_DICT_KEY string fixed warn|ignore
+      defaults.enable_task_debugger ENABLE_TASK_DEBUGGER boolean fixed false
+      defaults.invalid_task_attribute_failed INVALID_TASK_ATTRIBUTE_FAILED boolean fixed true
+      inventory.enable_plugins INVENTORY_ENABLED string fixed -
+      defaults.module_ignore_exts MODULE_IGNORE_EXTS string fixed -
+      defaults.plugin_filters_cfg - string fixed -
+      defaults.retry_files_enabled RETRY_FILES_ENABLED boolean fixed false
+      defaults.run_vars_plugins RUN_VARS_PLUGINS string fixed demand
+      defaults.vault_encrypt_salt VAULT_ENCRYPT_SALT string fixed -
+      inventory.any_unparsed_is_failed INVENTORY_ANY_UNPARSED_IS_FAILED boolean own any_unparsed_is_failed
+      inventory.unparsed_is_failed INVENTORY_UNPARSED_FAILED boolean own unparsed_is_failed
       defaults.error_on_missing_handler ERROR_ON_MISSING_HANDLER boolean own error_on_missing_handler
       defaults.error_on_undefined_vars ERROR_ON_UNDEFINED_VARS boolean fixed true
       defaults.executable EXECUTABLE string fixed /bin/sh
@@ -114,14 +167,14 @@ record ConfigKey(List<String> keys, String variable, Type type, Use use, String 
   static final List<ConfigKey> ALL = TABLE.lines().map(ConfigKey::parse).toList();
 
   static ConfigKey of(String variable) {
-    return ALL.stream().filter(key -> key.variable().equals(variable)).findFirst().orElseThrow();
+    return ALL.stream().filter(key -> key.variables().contains(variable)).findFirst().orElseThrow();
   }
 
   private static ConfigKey parse(String line) {
     String[] words = line.split(" ", 5);
     return new ConfigKey(
         List.of(words[0].split(",")),
-        "ANSIBLE_" + words[1],
+        Stream.of(words[1].split(",")).map(name -> "ANSIBLE_" + name).toList(),
         Type.valueOf(words[2].toUpperCase(Locale.ROOT)),
         Use.valueOf(words[3].toUpperCase(Locale.ROOT)),
         words[4]);

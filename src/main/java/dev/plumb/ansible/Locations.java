@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  */
 final class Locations {
 
+  private volatile boolean isPlaybookHere;
   private final AnsibleConfig config;
   private final List<Path> content;
   private final Optional<InstalledAnsible> installation;
@@ -29,6 +30,9 @@ final class Locations {
   }
 
   void add(Path folder) {
+    if (folder.normalize().equals(Path.of(""))) {
+      isPlaybookHere = true;
+    }
     visited.addIfAbsent(folder.normalize());
   }
 
@@ -83,7 +87,9 @@ final class Locations {
           default -> kind + "_plugins";
         };
     return Stream.concat(
-            visited.stream().map(folder -> folder.resolve(local)),
+            // Ansible does not search the working directory, so it comes last.
+            Stream.concat(visited.stream().skip(isPlaybookHere ? 0 : 1), Stream.of(Path.of("")))
+                .map(folder -> folder.resolve(local)),
             config.searchPath("plugins/" + kind).stream())
         .filter(Files::isDirectory)
         .distinct()

@@ -6,8 +6,10 @@ import dev.plumb.playbook.yaml.YamlReader;
 import dev.plumb.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -37,6 +39,8 @@ final class ModuleFinder {
 
     record NoCollection(String collection) implements Lookup {}
 
+    record Removed(String advice) implements Lookup {}
+
     record NotFound() implements Lookup {}
   }
 
@@ -51,10 +55,11 @@ final class ModuleFinder {
    * @param redirects whether to follow modules that have moved, which takes time
    */
   Lookup find(String name, boolean redirects) {
-    return find(BUILTIN.matcher(name).replaceFirst(""), redirects ? MAX_REDIRECTS : 0);
+    return find(name, redirects ? MAX_REDIRECTS : 0);
   }
 
-  private Lookup find(String name, int redirects) {
+  private Lookup find(String written, int redirects) {
+    String name = BUILTIN.matcher(written).replaceFirst("");
     if (!NAME.matcher(name).matches()) {
       return new Lookup.NotFound();
     }
@@ -65,6 +70,7 @@ final class ModuleFinder {
               () ->
                   own("modules", name)
                       .map(file -> new Lookup.Program(file, "ansible.modules." + name)))
+          .filter(_ -> !written.startsWith("ansible.builtin."))
           .or(
               () ->
                   locations
@@ -101,7 +107,13 @@ final class ModuleFinder {
     Path module = root.resolve(modules).resolve(file);
     Function<String, Optional<Value>> route =
         path ->
-            redirects == 0 ? Optional.empty() : route(root.resolve(routing), path.formatted(name));
+            redirects == 0
+                ? Optional.empty()
+                : route(root.resolve(routing), "plugin_routing " + path.formatted(name));
+    if (route.apply("modules %s tombstone").isPresent()) {
+      return new Lookup.Removed(
+          route.apply("modules %s tombstone warning_text").map(Value::toString).orElse(""));
+    }
     if (Files.exists(action)) {
       return new Lookup.ActionPlugin(action);
     }
@@ -113,7 +125,7 @@ final class ModuleFinder {
     }
     return route
         .apply("modules %s redirect")
-        .map(target -> find(BUILTIN.matcher(target.toString()).replaceFirst(""), redirects - 1))
+        .map(target -> find(target.toString(), redirects - 1))
         .orElseGet(
             () ->
                 Files.exists(module) && !isForWindows(module)
@@ -127,7 +139,7 @@ final class ModuleFinder {
   }
 
   /**
-   * @param keys below {@code plugin_routing}, separated by spaces
+   * @param keys separated by spaces
    */
   private Optional<Value> route(Path file, String keys) {
     Optional<Value> found =
@@ -139,7 +151,7 @@ final class ModuleFinder {
                             new SourceText(file.toString(), SourceFiles.text(file)),
                             new Diagnostics())
                         .orElse(Value.nothing())));
-    for (String key : ("plugin_routing " + keys).split(" ", -1)) {
+    for (String key : keys.split(" ", -1)) {
       found =
           found.flatMap(
               value ->
@@ -156,5 +168,57 @@ final class ModuleFinder {
             file -> String.valueOf(file.getFileName()).replaceFirst("\\.\\w+$", "").equals(name))
         .filter(file -> !NO_MODULE.matcher(file.toString()).matches())
         .findFirst();
+  }
+
+  /**
+   * Returns whether a collection, or for {@code ansible.legacy} the project, has a module's file.
+   */
+  boolean isOwn(String fullName) {
+    String name = BUILTIN.matcher(fullName).replaceFirst("");
+    if (!name.contains(".")) {
+      return own("modules", name).isPresent();
+    }
+    Lookup found = find(name, 0);
+    return found instanceof Lookup.Program || found instanceof Lookup.ActionPlugin;
+  }
+
+  /**
+   * Returns the short names of the modules in a group; empty if no installed collection defines it.
+   */
+  Optional<Set<String>> actionGroup(String group) {
+    return actionGroup(group, new HashSet<>());
+  }
+
+  private Optional<Set<String>> actionGroup(String group, Set<String> seen) {
+    String collection = group.replaceFirst("\\.?\\w+$", "");
+    if (collection.isEmpty()
+        || !seen.add(group)
+        || !(locations
+                .collection(collection)
+                .flatMap(
+                    folder ->
+                        route(
+                            folder.resolve("meta/runtime.yml"), "action_groups " + lastWord(group)))
+                .orElse(null)
+            instanceof Value.Items entries)) {
+      return Optional.empty();
+    }
+    Set<String> members = new HashSet<>();
+    for (Value entry : entries.list()) {
+      if (entry instanceof Value.Entries more) {
+        // Its only key is "metadata", whose only key is "extend_group".
+        more.forEachScalar(
+            other ->
+                actionGroup((other.toString().contains(".") ? "" : collection + ".") + other, seen)
+                    .ifPresent(members::addAll));
+      } else {
+        members.add(lastWord(entry.toString()));
+      }
+    }
+    return Optional.of(members);
+  }
+
+  private static String lastWord(String name) {
+    return name.substring(name.lastIndexOf('.') + 1);
   }
 }

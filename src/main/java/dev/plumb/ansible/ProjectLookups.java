@@ -128,7 +128,7 @@ final class ProjectLookups {
               .filter(
                   text ->
                       text.matches("[0-9]{1,9}")
-                          && key.variable().matches(".*(FORKS|PORT|TIMEOUT)"))
+                          && key.variables().getFirst().matches(".*(FORKS|PORT|TIMEOUT)"))
               .<Value>map(text -> Value.number(Integer.parseInt(text)))
               .orElse(Value.of(first));
     };

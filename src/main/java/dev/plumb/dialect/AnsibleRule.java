@@ -17,6 +17,12 @@ public enum AnsibleRule {
       "`run_once`, `check_mode`, `diff`, `any_errors_fatal`, `ignore_unreachable`, `delegate_facts`, the module of `action`",
       "can be templates that do not use `item`; the report then has an extra line for the task"),
   MORE_PLAY_KEYWORDS("`fact_path`, `validate_argspec`", "are keywords of a play"),
+  INNER_DEFAULTS_REPLACE(
+      "an entry of `module_defaults`",
+      "replaces the outer entry for that module instead of adding to it, and can name an action group"),
+  OWN_MODULES_FIRST(
+      "a short name of a module",
+      "means the module of that name in `collections` or, with `--ansible-plugins`, in `library/`, before plumb's"),
   LOOPS_ARE_LOOKUPS("`with_NAME`", "is the lookup of that name, and works for every lookup"),
   FATAL_ERRORS_RUN_RESCUE(
       "`any_errors_fatal`",
@@ -59,6 +65,14 @@ public enum AnsibleRule {
   FACTS_STAY_AS_GIVEN(
       "`set_fact`, `include_vars`",
       "keep strings such as `\"true\"`; `include_vars` accepts any name"),
+  PLUGIN_VARIABLES(
+      "the variables of one connection or become method",
+      "win over the general ones: `ansible_ssh_user` over `ansible_user`, `ansible_sudo_user` over `ansible_become_user`. Those that plumb cannot follow are errors, not warnings"),
+  ROLE_NAMES_HAVE_COLLECTION(
+      "`ansible_role_name`, `ansible_parent_role_names`", "include the role's collection"),
+  DISTRIBUTION_FACTS(
+      "the facts of the distribution",
+      "have Ansible's values, such as `NA` for a missing one and the service pack as the release of SLES"),
   ROLE_NAME_VARIABLES("`ansible_role_names` and the other variables with names of roles", "exist"),
   DELEGATE_ADDRESS(
       "`ansible_host` in a delegated task",

@@ -164,7 +164,10 @@ public final class Engine implements RunExecutor {
             inventory.current(),
             playbooks,
             options.extraVars(),
-            new VariableRules(defaults(inventory, options), options.variables().mergesMappings()),
+            new VariableRules(
+                defaults(inventory, options),
+                options.variables().mergesMappings(),
+                options.variables().settings()),
             check,
             factNames);
     LocalFiles files = new LocalFiles(hooks.inputs()::read, decryption);

@@ -103,6 +103,11 @@ final class PlayTargets {
         mayChange |= InventoryChanges.arePossibleIn(play);
       }
     }
+    if (Value.text("error").equals(options.variables().settings().get("host_pattern_mismatch"))) {
+      warnings.stream()
+          .filter(warning -> !ProblemKind.PLAY_WITHOUT_HOSTS.matches(warning))
+          .forEach(each -> problems.addError(each.summary(), each.place(), each.detail()));
+    }
     problems.throwIfErrors();
     if (hosts.all().isEmpty() && !targets.isEmpty()) {
       options

@@ -99,15 +99,19 @@ final class PythonRandom {
 
   /** As {@link #below(int)}. */
   long below(long limit) {
-    int bits = Long.SIZE - Long.numberOfLeadingZeros(limit);
-    long number;
+    return below(BigInteger.valueOf(limit)).longValueExact();
+  }
+
+  /** As {@link #below(int)}. */
+  BigInteger below(BigInteger limit) {
+    BigInteger number;
     do {
-      long low = Integer.toUnsignedLong(word());
-      number =
-          bits <= 32
-              ? low >>> (32 - bits)
-              : low | Integer.toUnsignedLong(word()) >>> (64 - bits) << 32;
-    } while (number >= limit);
+      number = BigInteger.ZERO;
+      for (int done = 0; done < limit.bitLength(); done += 32) {
+        long bits = Integer.toUnsignedLong(word()) >>> Math.max(0, done + 32 - limit.bitLength());
+        number = number.or(BigInteger.valueOf(bits).shiftLeft(done));
+      }
+    } while (number.compareTo(limit) >= 0);
     return number;
   }
 }

@@ -6,7 +6,6 @@ import dev.plumb.function.python.PyDateTime;
 import dev.plumb.function.python.PyError;
 import dev.plumb.function.python.PyNumbers;
 import dev.plumb.function.python.PyOperators;
-import dev.plumb.function.python.PyRange;
 import dev.plumb.function.python.PyValues;
 import dev.plumb.function.python.Signatures;
 import dev.plumb.function.python.TimeFormat;
@@ -167,16 +166,21 @@ final class ValueFilters {
 
   private static Object random(Object value, CallArgs args) {
     PythonRandom random = generator(args.get("seed", Py.NONE));
-    long step = args.flag("step") ? args.integer("step") : 1;
-    long start = args.integer("start", 0);
-    if (value instanceof Long end) {
-      long count = new PyRange(start, end, step).length();
-      if (count == 0) {
+    BigInteger step = args.flag("step") ? PyNumbers.big(args.get("step")) : BigInteger.ONE;
+    BigInteger start = args.flag("start") ? PyNumbers.big(args.get("start")) : BigInteger.ZERO;
+    if (value instanceof Long || value instanceof BigInteger) {
+      BigInteger count =
+          PyNumbers.big(value)
+              .subtract(start)
+              .add(step)
+              .subtract(BigInteger.valueOf(step.signum()))
+              .divide(step);
+      if (count.signum() <= 0) {
         throw PyError.failure("The range is empty.");
       }
-      return start + step * random.below(count);
+      return PyNumbers.of(start.add(step.multiply(random.below(count))));
     }
-    if (start != 0 || args.flag("step")) {
+    if (start.signum() != 0 || args.flag("step")) {
       throw PyError.failure("A start and a step require an integer.");
     }
     List<Object> items = Py.items(value);

@@ -63,4 +63,29 @@ public record Role(
     String inRole = name + " : " + handler;
     return Stream.concat(Stream.of(inRole), collection().stream().map(each -> each + "." + inRole));
   }
+
+  /** Returns the name with the collection, if any. */
+  public String fullName() {
+    return collection().map(each -> each + ".").orElse("") + name;
+  }
+
+  /** Returns the variables with the names of this role and its parents, as Ansible has them. */
+  public Value.Entries names() {
+    Value.Entries own =
+        Value.object(
+            "role_name",
+            name,
+            "ansible_role_name",
+            fullName(),
+            "ansible_collection_name",
+            collection());
+    return parent
+        .map(
+            outer ->
+                own.overriddenBy(
+                    Value.object(
+                        "ansible_parent_role_names",
+                        outer.withParents().map(Role::fullName).toList())))
+        .orElse(own);
+  }
 }

@@ -84,6 +84,13 @@ class Loader:
     def path_dwim(self, path: str) -> str:
         return os.path.join(self.folder, os.path.expanduser(path))
 
+    def path_dwim_relative(self, path: str, dirname: str, source: str, is_role: bool = False) -> str:
+        """Returns a file of a role or of the playbook; if there is none, where it would be next to the playbook."""
+        base = os.path.dirname(os.path.abspath(path)) if os.path.basename(os.path.abspath(path)) == "tasks" else path
+        folders = [(path, dirname), (base, dirname), (base, "tasks"), (".", dirname), (base, ""), (self.folder, dirname)]
+        paths = (os.path.abspath(os.path.join(*folder, os.path.expanduser(source))) for folder in folders)
+        return next(filter(os.path.exists, paths), self.path_dwim(source))
+
 
 def option(name: str, rule: Any, direct: Any, variables: Any, settings: configparser.ConfigParser) -> Any:
     """Returns the value of a documented option: from the call, a variable, the environment, ansible.cfg or its default."""

@@ -84,7 +84,7 @@ class AnsiblePluginsTest {
         - import_role: {name: a}
         - {broken: , register: broken, failed_when: broken.code != 3}
         - {mute: , register: mute, ignore_errors: true}
-        - ping:
+        - ansible.builtin.ping:
         - assert:
             that:
               - json.given.text == text and 'left_out' not in json.given and json is not changed
@@ -242,5 +242,24 @@ class AnsiblePluginsTest {
                 "check", task, "--ansible", "--ansible-plugins", "-i", project.path("inventory")))
         .as(project::output)
         .isZero();
+  }
+
+  @Test
+  void findsTheFileOfALookupThroughTheLoader() {
+    requireAnsible();
+    project.write("roles/a/templates/t", "");
+    project.write(
+        "roles/a/lookup_plugins/source.py",
+        """
+    from ansible.plugins.lookup import LookupBase
+    class LookupModule(LookupBase):
+        def run(self, terms, variables):
+            return [self._loader.path_dwim_relative(variables["role_path"], "templates", terms[0])]
+    """);
+    project.write(
+        "roles/a/tasks/main.yml",
+        "- assert: {that: \"lookup('source', 't') == role_path + '/templates/t'\"}");
+
+    succeeds("check", "- import_role: {name: a}");
   }
 }

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The facts of a host, by Ansible's names. */
-record HostFacts(Map<String, Value> facts) {
+record HostFacts(Map<String, Value> facts, AnsibleDistribution distribution) {
 
   /** The architecture of programs by the width of their addresses. */
   private static final Map<String, String> X86 = Map.of("64", "x86_64", "32", "i386");
@@ -88,7 +88,7 @@ record HostFacts(Map<String, Value> facts) {
             NetworkFacts.of(host).facts())
         .forEach(
             part -> part.forEach((name, value) -> facts.putIfAbsent("ansible_" + name, value)));
-    return new HostFacts(facts);
+    return new HostFacts(facts, new AnsibleDistribution(release(host), host.first("centos")));
   }
 
   private static void virtualization(FactSections host, Map<String, Value> facts) {

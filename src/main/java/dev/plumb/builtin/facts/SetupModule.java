@@ -130,6 +130,9 @@ public final class SetupModule implements ReadOnlyModule<SetupModule.Spec, HostF
       VirtualizationNames.useAnsibles(kept);
       kept.replaceAll((_, fact) -> NetworkFacts.withoutZeroMacAddress(fact));
     }
+    if (AnsibleRule.DISTRIBUTION_FACTS.appliesTo(spec.language())) {
+      state.distribution().correct(kept);
+    }
     kept.keySet().removeIf(name -> !spec.includes(name));
     return kept;
   }

@@ -107,7 +107,8 @@ public final class GitModule implements TaskModule<GitSpec, GitState> {
       changes.add(Change.of("commit", before, shorten(wanted.commit())));
     }
     changes.addAll(others);
-    if (!url.isEmpty()) {
+    // Ansible stores a path as a URL.
+    if (!url.isEmpty() && !url.equals("file://" + spec.url())) {
       Change.addDifference(changes, "remote", url, spec.url());
     }
     if (changes.isEmpty()) {

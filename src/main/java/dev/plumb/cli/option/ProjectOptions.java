@@ -136,6 +136,7 @@ public record ProjectOptions(ProjectLayout layout, Optional<AnsibleProject> ansi
     Flags.text(given, "--limit")
         .ifPresent(limit -> variables.put("ansible_limit", Value.text(limit)));
     Flags.text(given, "--user").ifPresent(user -> variables.put("ansible_user", Value.text(user)));
-    return new VariableRules(variables, layout.mergesMappings());
+    return new VariableRules(
+        variables, layout.mergesMappings(), ansible.get().config().engineSettings());
   }
 }

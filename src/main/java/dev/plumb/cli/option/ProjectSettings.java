@@ -56,6 +56,10 @@ public final class ProjectSettings {
   /** The settings that name files which plumb may run. */
   private static final Set<String> PROGRAMS = Set.of("inventory", "vault_password_file", MODULES);
 
+  /** In Ansible, these options add to their settings instead of replacing them. */
+  private static final Set<String> ADDED_TO_SETTINGS =
+      Set.of("--tags", "--skip-tags", "--vault-id", "--vault-password-file");
+
   private ProjectSettings() {}
 
   /**
@@ -241,12 +245,17 @@ public final class ProjectSettings {
         .forEach(
             (option, values) -> {
               if (given.commandSpec().findOption(option) != null
-                  && !given.hasMatchedOption(option)
+                  && (ADDED_TO_SETTINGS.contains(option) || !given.hasMatchedOption(option))
                   && !words.contains(option)) {
                 if (values.isEmpty()) {
                   words.add(option);
                 }
-                values.forEach(value -> words.addAll(List.of(option, value)));
+                values.stream()
+                    .filter(
+                        value ->
+                            !ADDED_TO_SETTINGS.contains(option)
+                                || !Flags.all(given, option).contains(value))
+                    .forEach(value -> words.addAll(List.of(option, value)));
               }
             });
   }

@@ -132,9 +132,11 @@ public final class RunInputs {
     }
   }
 
-  /** Returns the warnings about the files that were read since the last call. */
+  /** Returns the warnings about the files and variables that were read since the last call. */
   public List<Diagnostic> takeWarnings() {
-    return files.takeWarnings();
+    List<Diagnostic> warnings = files.takeWarnings();
+    run.takeWarnings(warnings);
+    return warnings;
   }
 
   /** Returns whether an earlier task of a check would change one of the files. */

@@ -2,6 +2,8 @@ package dev.plumb.engine.vars;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.remote.ssh.SshArguments;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -21,17 +23,31 @@ public final class ConnectionRules {
    *
    * @param accepted a regular expression
    * @param instead what to write; a full sentence
+   * @param plugin the connection or become method that reads it
+   * @param always whether another value is an error even in a plumb project and with another plugin
    */
-  record Rule(String name, String accepted, String instead) {
+  record Rule(String name, String accepted, String instead, String plugin, boolean always) {
 
-    Optional<Diagnostic> problem(Value value) {
-      return value.toString().matches(accepted)
+    Rule(String name, String accepted, String instead) {
+      this(name, accepted, instead, name.split("_")[1], true);
+    }
+
+    static Rule of(String plugin, String name, String accepted, String instead) {
+      return new Rule("ansible_" + name, accepted, instead, plugin, false);
+    }
+
+    Optional<Diagnostic> problem(Value value, Language language) {
+      boolean followed =
+          AnsibleRule.PLUGIN_VARIABLES.appliesTo(language)
+              && (name.equals("ansible_sudo_user") || name.equals("ansible_su_user"));
+      String shown = name.endsWith("private_key") ? "" : ": \"" + value + "\"";
+      return followed || value.toString().matches(accepted)
           ? Optional.empty()
           : Optional.of(
               invalid(
                   value,
-                  "plumb does not support this value of \"%s\": \"%s\". %s"
-                      .formatted(name, value, instead)));
+                  "plumb does not support this value of \"%s\"%s. %s"
+                      .formatted(name, shown, instead)));
     }
   }
 
@@ -44,6 +60,7 @@ public final class ConnectionRules {
   private static final String SSH_OPTIONS =
       "plumb does not start ssh. Set ansible_ssh_common_args to options of ssh.";
 
+  private static final String IN_PATH = "plumb runs the program of that name in PATH.";
   private static final String PLUGIN = "(\\w+\\.\\w+\\.)?";
 
   private static final String PROGRAM = "[\\w/.+-]+( [\\w=,/.:@+ -]*)?";
@@ -81,7 +98,35 @@ public final class ConnectionRules {
           new Rule("ansible_su_flags", FLAGS, PLAIN),
           new Rule("ansible_sudo_chdir", NONE, "Set the argument chdir of the task."),
           new Rule("ansible_sudo_user", NONE, "Set ansible_become_user."),
-          new Rule("ansible_su_user", NONE, "Set ansible_become_user."));
+          new Rule("ansible_su_user", NONE, "Set ansible_become_user."),
+          Rule.of(
+              "ssh", "ssh_executable", "((/usr(/local)?|/opt/homebrew)?/bin/)?ssh", SSH_OPTIONS),
+          Rule.of("ssh", "private_key", NONE, "Set ansible_ssh_private_key_file."),
+          Rule.of(
+              "paramiko",
+              "paramiko_host_key_checking",
+              "(?i)false|no|0",
+              "Set ansible_host_key_checking."),
+          Rule.of("doas", "doas_exe", PROGRAM, PLAIN),
+          Rule.of("doas", "doas_flags", FLAGS, PLAIN),
+          Rule.of("run0", "run0_exe", PROGRAM, PLAIN),
+          Rule.of("run0", "run0_flags", FLAGS, PLAIN),
+          Rule.of("chroot", "chroot_exe", "(/usr/s?bin/)?chroot", IN_PATH),
+          Rule.of("chroot", "executable", "/bin/sh", "Set the argument executable of the task."),
+          Rule.of("docker", "docker_extra_args", NONE, "Select the daemon with DOCKER_HOST."),
+          Rule.of("docker", "docker_extra_env", NONE, "Set the keyword environment."),
+          Rule.of(
+              "docker",
+              "docker_privileged",
+              "(?i)false|no|0",
+              "Start the container with these privileges."),
+          Rule.of("docker", "docker_working_dir", NONE, "Set the argument chdir of the task."),
+          Rule.of("podman", "podman_executable", "(/usr/bin/)?podman", IN_PATH),
+          Rule.of("podman", "podman_extra_args", NONE, "Set them in containers.conf."),
+          Rule.of("podman", "podman_extra_env", NONE, "Set the keyword environment."),
+          Rule.of("podman", "podman_privilege_escalation", "auto|none", "Set the keyword become."),
+          Rule.of(
+              "podman", "podman_working_directory", NONE, "Set the argument chdir of the task."));
 
   private ConnectionRules() {}
 
@@ -93,11 +138,18 @@ public final class ConnectionRules {
   public static List<Diagnostic> check(Map<String, Value> vars) {
     return Stream.concat(
             ALL.stream()
+                .filter(Rule::always)
                 .flatMap(
                     rule ->
-                        constant(vars, rule.name()).flatMap(value -> rule.problem(value).stream())),
+                        constant(vars, rule.name())
+                            .flatMap(
+                                value -> rule.problem(value, value.place().language()).stream())),
             SSH_ARGUMENTS.stream()
-                .flatMap(name -> constant(vars, name).flatMap(ConnectionRules::sshProblems)))
+                .flatMap(
+                    name ->
+                        constant(vars, name)
+                            .filter(value -> !(value instanceof Value.Null))
+                            .flatMap(ConnectionRules::sshProblems)))
         .toList();
   }
 

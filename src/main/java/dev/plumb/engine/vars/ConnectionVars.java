@@ -1,6 +1,7 @@
 package dev.plumb.engine.vars;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.playbook.Play;
@@ -33,6 +34,8 @@ public final class ConnectionVars {
       Set.of(
           "ansible_become_exe",
           "ansible_become_flags",
+          "ansible_docker_host",
+          "ansible_podman_host",
           "ansible_become_method",
           "ansible_connection",
           "ansible_host",
@@ -100,45 +103,48 @@ public final class ConnectionVars {
    */
   public Target target(HostVars host, Play play, Optional<Task> task, Map<String, Value> local) {
     Reader vars = new Reader(new HostScope(run, host, play, task, local, _ -> false, true));
-    ConnectionRules.ALL.forEach(vars::check);
-    Target.Kind kind = kind(vars);
+    String connection =
+        PluginVariables.shortName(
+            vars.text("ansible_connection").orElse(options.local() ? "local" : "ssh"));
+    String method = PluginVariables.shortName(vars.text("ansible_become_method").orElse("sudo"));
+    ConnectionRules.ALL.forEach(
+        rule ->
+            vars.check(
+                rule, List.of(connection.replace("_ssh", "").replace("smart", "ssh"), method)));
+    Target.Kind kind = kind(connection);
+    String plugin = variablePrefix(connection);
     return new Target(
         host.host(),
         kind,
         kind == Target.Kind.LOCAL
             ? vars.text("playbook_dir").orElseThrow()
-            : vars.address("ansible_host", "ansible_ssh_host").orElse(host.host().value()),
+            : vars.address(plugin).orElse(host.host().value()),
         new LoginOptions(
-            vars.number(MAX_PORT, "ansible_port", "ansible_ssh_port"),
-            vars.text("ansible_user", "ansible_ssh_user").or(options::user),
-            vars.text("ansible_ssh_private_key_file", "ansible_private_key_file")
-                .map(List::of)
-                .orElse(options.keys()),
-            vars.secret("ansible_ssh_private_key_passphrase", "ansible_private_key_passphrase"),
-            vars.secret("ansible_password", "ansible_ssh_pass", "ansible_ssh_password")
-                .or(options::password),
+            vars.number(MAX_PORT, PluginOption.PORT),
+            vars.text(PluginOption.USER, plugin).or(options::user),
+            vars.text(PluginOption.KEY_FILE, plugin).map(List::of).orElse(options.keys()),
+            vars.secret(PluginOption.PASSPHRASE, plugin, Optional.empty()),
+            vars.secret(PluginOption.PASSWORD, plugin, options.password()),
             vars.text("ansible_ssh_known_hosts_file"),
             hostKeys(vars),
-            vars.number(MAX_TIMEOUT, "ansible_ssh_timeout", "ansible_timeout")
+            vars.number(MAX_TIMEOUT, PluginOption.TIMEOUT)
                 .map(Duration::ofSeconds)
                 .or(options::timeout),
             vars.sshOptions()),
         new BecomeOptions(
-            BecomeOptions.Method.valueOf(
-                lastWord(vars.text("ansible_become_method").orElse("sudo"))),
-            vars.text("ansible_become_exe", "ansible_sudo_exe", "ansible_su_exe"),
-            vars.text("ansible_become_flags", "ansible_sudo_flags", "ansible_su_flags").orElse(""),
-            vars.secret(
-                    "ansible_become_password",
-                    "ansible_become_pass",
-                    "ansible_sudo_pass",
-                    "ansible_su_pass")
-                .or(options::becomePassword)));
+            BecomeOptions.Method.valueOf(method.toUpperCase(Locale.ROOT)),
+            vars.text(PluginOption.BECOME_PROGRAM, method),
+            vars.text(PluginOption.BECOME_FLAGS, method).orElse(""),
+            vars.secret(PluginOption.BECOME_PASSWORD, method, options.becomePassword())));
   }
 
-  private Target.Kind kind(Reader vars) {
-    String otherwise = options.local() ? "local" : "ssh";
-    return switch (lastWord(vars.text("ansible_connection").orElse(otherwise))) {
+  /** Returns the word in the names of a connection's own variables. */
+  static String variablePrefix(String connection) {
+    return kind(connection).name().toLowerCase(Locale.ROOT);
+  }
+
+  private static Target.Kind kind(String connection) {
+    return switch (connection.toUpperCase(Locale.ROOT)) {
       case "LOCAL" -> Target.Kind.LOCAL;
       case "CHROOT" -> Target.Kind.CHROOT;
       case "DOCKER" -> Target.Kind.DOCKER;
@@ -148,18 +154,13 @@ public final class ConnectionVars {
     };
   }
 
-  /** Returns the name of a plugin without its collection, in capital letters. */
-  private static String lastWord(String plugin) {
-    return plugin.substring(plugin.lastIndexOf('.') + 1).toUpperCase(Locale.ROOT);
-  }
-
   private Optional<LoginOptions.HostKeys> hostKeys(Reader vars) {
     // Here the command line overrides the inventory, so that a person can relax the check.
     return options
         .hostKeys()
         .or(
             () ->
-                vars.text("ansible_host_key_checking", "ansible_ssh_host_key_checking")
+                vars.text(PluginOption.HOST_KEY_CHECKING, "ssh")
                     .map(
                         checking ->
                             checking.equals("false")
@@ -175,14 +176,15 @@ public final class ConnectionVars {
       this.scope = scope;
     }
 
-    private Optional<Value> value(String... names) {
-      for (String name : names) {
-        Optional<Value> found = scope.lookup(name);
-        if (found.isPresent()) {
-          return Optional.of(render(name, found.get()));
-        }
-      }
-      return Optional.empty();
+    private Optional<Value> value(String name) {
+      return scope.lookup(name).map(written -> render(name, written));
+    }
+
+    private Optional<Value> value(PluginOption option, String plugin) {
+      return scope
+          .pluginVariables()
+          .variable(option, plugin)
+          .map(written -> render(option.names().getFirst(), written));
     }
 
     private Value render(String name, Value written) {
@@ -196,33 +198,45 @@ public final class ConnectionVars {
       }
     }
 
-    private Optional<String> text(String... names) {
-      return value(names).map(Value::toString);
+    private Optional<String> text(String name) {
+      return value(name).map(Value::toString);
     }
 
-    private Optional<Secret> secret(String... names) {
-      Optional<Secret> found = text(names).map(Secret::of);
+    private Optional<String> text(PluginOption option, String plugin) {
+      return value(option, plugin)
+          .or(() -> scope.pluginVariables().setting(option, plugin))
+          .map(Value::toString);
+    }
+
+    /**
+     * @param typed the value of the command line, which overrides only settings
+     */
+    private Optional<Secret> secret(PluginOption option, String plugin, Optional<Secret> typed) {
+      Optional<Secret> found =
+          typed
+              .filter(_ -> value(option, plugin).isEmpty())
+              .or(() -> text(option, plugin).map(Secret::of));
       found.ifPresent(redaction::register);
       return found;
     }
 
     /** An empty one would be this machine. */
-    private Optional<String> address(String... names) {
-      return value(names)
+    private Optional<String> address(String plugin) {
+      return value(PluginOption.ADDRESS, plugin)
           .map(
               value -> {
                 if (!value.toString().matches("[^-\\s\\p{Cntrl}][^\\s\\p{Cntrl}]*")) {
                   throw invalid(
                       value,
                       "\"%s\" must be a name or an address, but is \"%s\"."
-                          .formatted(names[0], value));
+                          .formatted("ansible_host", value));
                 }
                 return value.toString();
               });
     }
 
-    private Optional<Integer> number(int most, String... names) {
-      return value(names)
+    private Optional<Integer> number(int most, PluginOption option) {
+      return value(option, "ssh")
           .map(
               value -> {
                 String text = value.toString().strip();
@@ -230,7 +244,7 @@ public final class ConnectionVars {
                   throw invalid(
                       value,
                       "\"%s\" must be an integer from 1 to %d, but is \"%s\"."
-                          .formatted(names[0], most, value));
+                          .formatted(option.names().getFirst(), most, value));
                 }
                 return Integer.parseInt(text);
               });
@@ -238,7 +252,10 @@ public final class ConnectionVars {
 
     private List<SshDirective> sshOptions() {
       Stream<Value> arguments =
-          ConnectionRules.SSH_ARGUMENTS.stream().flatMap(name -> value(name).stream());
+          ConnectionRules.SSH_ARGUMENTS.stream()
+              .flatMap(name -> value(name).stream())
+              // A template that prints nothing.
+              .filter(value -> !(value instanceof Value.Null));
       return Stream.concat(
               arguments.flatMap(
                   value -> SshArguments.parse(value.toString(), value.place()).stream()),
@@ -257,13 +274,23 @@ public final class ConnectionVars {
       return SshArguments.parse("-o ConnectionAttempts=" + attempts, retries.place());
     }
 
-    private void check(ConnectionRules.Rule rule) {
-      value(rule.name())
-          .flatMap(rule::problem)
-          .ifPresent(
-              problem -> {
-                throw new BadInputException(problem);
-              });
+    /**
+     * @param plugins the connection and the become method in use
+     */
+    private void check(ConnectionRules.Rule rule, List<String> plugins) {
+      boolean inUse = plugins.contains(rule.plugin());
+      if (!inUse && !rule.always()) {
+        return;
+      }
+      PluginVariables variables = scope.pluginVariables();
+      Optional<Diagnostic> problem =
+          value(rule.name())
+              .or(() -> run.setting(rule.name()).filter(_ -> inUse))
+              .flatMap(value -> rule.problem(value, variables.language()));
+      if (problem.isPresent() && (rule.always() || variables.followsAnsible())) {
+        throw new BadInputException(problem.get());
+      }
+      problem.ifPresent(_ -> variables.warnIgnored(rule.name(), rule.instead()));
     }
 
     private static BadInputException invalid(Value value, String detail) {

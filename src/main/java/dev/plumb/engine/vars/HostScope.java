@@ -440,4 +440,8 @@ public final class HostScope implements Scope {
     names.addAll(host.inventory().keySet());
     return names;
   }
+
+  PluginVariables pluginVariables() {
+    return new PluginVariables(run, this, play.place().language());
+  }
 }

@@ -41,7 +41,7 @@ final class RoleNames {
             .flatMap(task -> task.location().role().stream())
             .flatMap(Role::withParents)
             .filter(filter)
-            .map(Role::name)
+            .map(Role::fullName)
             .distinct()
             .toList());
   }

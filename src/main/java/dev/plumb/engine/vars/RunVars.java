@@ -1,6 +1,8 @@
 package dev.plumb.engine.vars;
 
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.inventory.Inventory;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Play;
@@ -24,7 +26,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
@@ -59,6 +63,8 @@ public final class RunVars {
 
   private final Map<String, Value> extra;
   private final VariableRules rules;
+  private final Set<Diagnostic> warned = ConcurrentHashMap.newKeySet();
+  private final BlockingQueue<Diagnostic> warnings = new LinkedBlockingQueue<>();
   private final boolean checkMode;
   private final Predicate<String> facts;
   private final Map<HostName, HostVars> hosts = new LinkedHashMap<>();
@@ -373,8 +379,13 @@ public final class RunVars {
       case "ansible_parent_role_names" ->
           task.flatMap(each -> each.location().role())
               .flatMap(Role::parent)
-              .map(parent -> Value.texts(parent.withParents().map(Role::name).toList()));
-      case "role_name", "ansible_role_name" ->
+              .map(
+                  parent ->
+                      Value.texts(parent.withParents().map(each -> roleName(each, task)).toList()));
+      case "ansible_role_name" ->
+          task.flatMap(each -> each.location().role())
+              .map(role -> Value.text(roleName(role, task)));
+      case "role_name" ->
           task.flatMap(each -> each.location().role()).map(Role::name).map(Value::text);
       case "role_path" ->
           task.flatMap(each -> each.location().role()).map(Role::folder).map(RunVars::absolute);
@@ -461,5 +472,26 @@ public final class RunVars {
 
   private static Value names(List<HostName> hosts) {
     return Value.texts(hosts.stream().map(HostName::value).toList());
+  }
+
+  Optional<Value> setting(String name) {
+    return Optional.ofNullable(rules.settings().get(name));
+  }
+
+  void warn(Diagnostic warning) {
+    if (warned.add(warning)) {
+      warnings.add(warning);
+    }
+  }
+
+  /** Moves the warnings about variables since the last call into a list. */
+  public void takeWarnings(List<Diagnostic> into) {
+    warnings.drainTo(into);
+  }
+
+  private static String roleName(Role role, Optional<Task> task) {
+    return AnsibleRule.ROLE_NAMES_HAVE_COLLECTION.appliesTo(task.orElseThrow().language())
+        ? role.fullName()
+        : role.name();
   }
 }

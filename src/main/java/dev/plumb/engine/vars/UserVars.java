@@ -24,17 +24,30 @@ public record UserVars(ConnectionOptions connection, Templates templates, HostSc
     if (!become) {
       return Optional.empty();
     }
+    PluginVariables variables = scope.pluginVariables();
+    String method = plugin("ansible_become_method", "sudo");
     return Optional.of(
-        scope
-            .lookup("ansible_become_user")
+        variables
+            .variable(PluginOption.BECOME_USER, method)
             .or(keywords::user)
             .map(value -> userName(value, "become_user"))
             .or(() -> connection.becomeUser().map(UserName::of))
+            .or(
+                () ->
+                    variables
+                        .setting(PluginOption.BECOME_USER, method)
+                        .map(value -> userName(value, "become_user")))
             .orElse(UserName.ROOT));
   }
 
   public Optional<UserName> loginUser() {
-    return scope.lookup("ansible_user").map(value -> userName(value, "remote_user"));
+    PluginVariables variables = scope.pluginVariables();
+    return (variables.followsAnsible()
+            ? variables.variable(
+                PluginOption.USER,
+                ConnectionVars.variablePrefix(plugin("ansible_connection", "ssh")))
+            : scope.lookup("ansible_user"))
+        .map(value -> userName(value, "remote_user"));
   }
 
   private UserName userName(Value written, String keyword) {
@@ -44,5 +57,12 @@ public record UserVars(ConnectionOptions connection, Templates templates, HostSc
       throw new BadInputException(
           "Invalid user name", written.place(), "\"" + keyword + "\" " + e.getMessage() + ".");
     }
+  }
+
+  private String plugin(String variable, String otherwise) {
+    return scope
+        .lookup(variable)
+        .map(value -> PluginVariables.shortName(templates.render(value, scope).toString()))
+        .orElse(otherwise);
   }
 }

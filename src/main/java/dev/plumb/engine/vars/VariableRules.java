@@ -8,10 +8,12 @@ import java.util.Map;
  *
  * @param defaults variables that all others override
  * @param mergesMappings whether a mapping is merged with those of weaker variables of the same name
+ * @param settings Ansible's settings that are no variables, such as those of one become method
  */
-public record VariableRules(Map<String, Value> defaults, boolean mergesMappings) {
+public record VariableRules(
+    Map<String, Value> defaults, boolean mergesMappings, Map<String, Value> settings) {
 
-  public static final VariableRules DEFAULT = new VariableRules(Map.of(), false);
+  public static final VariableRules DEFAULT = new VariableRules(Map.of(), false, Map.of());
 
   public VariableRules {
     defaults = Map.copyOf(defaults);

@@ -93,6 +93,13 @@ final class ImportReader {
     String word = TaskReader.shortName(key);
     DeferredInclude.Kind kind = kind(word).orElseThrow();
     boolean include = loading.modules().names().contains(word);
+    if (kind == DeferredInclude.Kind.ROLE
+        && entries.get(key).orElseThrow() instanceof Value.Entries args
+        && args.get("role").isPresent()) {
+      // An alias, which "name" overrides.
+      Value.Entries named = Value.object("name", args.get("role").get()).overriddenBy(args);
+      return read(IncludeArgs.without("role", entries, key, named), key, around, handlers);
+    }
     if (!include && IncludeArgs.hasTemplate(entries.get(key).orElseThrow())) {
       return readAsInclude(entries, key, around, handlers);
     }

@@ -2,6 +2,7 @@ package dev.plumb.playbook.read;
 
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.playbook.Become;
 import dev.plumb.playbook.Block;
 import dev.plumb.playbook.ExecutionOptions;
@@ -205,9 +206,8 @@ record InheritedKeywords(
             entry.getValue().place(),
             "\"module_defaults\" must be a mapping of modules to arguments, but \"%s\" was %s."
                 .formatted(entry.getKey(), entry.getValue().kind()));
-      } else if (module.startsWith("group/") && inner.isAnsible()) {
-        // Only the modules of the group are affected, which have names like it.
-        all.put("group/" + module.replaceFirst(".*[./]", ""), args);
+      } else if (AnsibleRule.INNER_DEFAULTS_REPLACE.appliesTo(inner.language())) {
+        all.put(module, args);
       } else {
         all.put(
             module,

@@ -111,6 +111,7 @@ final class LoadContext {
               .overriddenBy(Value.map(outer))
               .overriddenBy(role.vars())
               .overriddenBy(role.params())
+              .overriddenBy(role.names())
               .map();
     }
     try {

@@ -65,4 +65,17 @@ public interface ProjectLayout {
   default Optional<String> remedyForModule(String name) {
     return Optional.empty();
   }
+
+  /**
+   * Returns whether a collection, or for {@code ansible.legacy} a directory {@code library}, has a
+   * module that must run.
+   */
+  default boolean hasOwnModule(String fullName) {
+    return false;
+  }
+
+  /** Returns whether {@code module_defaults} for a group apply to a module. */
+  default boolean isInActionGroup(String module, String group) {
+    return List.of(module.split("[._]")).contains(group);
+  }
 }

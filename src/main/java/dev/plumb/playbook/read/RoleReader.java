@@ -215,7 +215,7 @@ final class RoleReader {
                         lists.read(
                             list,
                             main.get().toString(),
-                            around.inRole(role, folder.toString()),
+                            around.inRole(role, String.valueOf(main.get().getParent())),
                             handlers))
                 .orElse(List.of()));
   }

@@ -115,7 +115,7 @@ final class TaskReader {
         fields.has("async") && fields.number("poll", 1).toString().strip().equals("0");
     return moduleKey.map(
         key -> {
-          String module = module(key, own).orElse(key);
+          String module = module(key, own, fields).or(() -> namesake(key, own, fields)).orElse(key);
           Value args = VariablePairs.read(module, args(fields, key, own), loading);
           Set<ModuleTrait> traits = loading.modules().traits(module, args);
           boolean endsRole =
@@ -157,10 +157,15 @@ final class TaskReader {
   }
 
   /**
-   * Returns the name of the module that a key stands for. A module of plumb is always preferred.
+   * Returns the name of the module that a key stands for. plumb's module replaces only the one that
+   * it implements.
    */
-  private Optional<String> module(String key, InheritedKeywords around) {
+  private Optional<String> module(String key, InheritedKeywords around, Fields fields) {
     if (loading.modules().names().contains(shortName(key))) {
+      Optional<String> other = namesake(key, around, fields);
+      if (other.isPresent()) {
+        return other.filter(name -> loading.modules().find(name).isPresent());
+      }
       return Optional.of(shortName(key));
     }
     return Stream.concat(
@@ -181,7 +186,7 @@ final class TaskReader {
       if (PlaybookKeywords.TASK.contains(key)) {
         continue;
       }
-      if (module(key, around).isPresent()) {
+      if (module(key, around, fields).isPresent()) {
         modules.add(key);
       } else if (fields.reportUnsupported(key)) {
         anyUnsupported = true;
@@ -190,7 +195,7 @@ final class TaskReader {
       }
     }
     if (modules.isEmpty() && fields.isAnsible()) {
-      Optional<String> foreign = foreignModule(fields, unknown);
+      Optional<String> foreign = foreignModule(fields, unknown, around);
       if (foreign.isPresent()) {
         return foreign;
       }
@@ -226,9 +231,11 @@ final class TaskReader {
   }
 
   /** Returns and reports the key of a module that Ansible may have. */
-  private Optional<String> foreignModule(Fields fields, List<String> unknown) {
+  private Optional<String> foreignModule(
+      Fields fields, List<String> unknown, InheritedKeywords around) {
     if (unknown.size() == 1) {
-      reportUnknownModule(fields, unknown.getFirst());
+      reportUnknownModule(
+          fields, namesake(unknown.getFirst(), around, fields).orElse(unknown.getFirst()));
       return Optional.of(unknown.getFirst());
     }
     Optional<String> computed = Stream.of("action", "local_action").filter(fields::has).findFirst();
@@ -349,11 +356,18 @@ final class TaskReader {
   /**
    * Returns the default arguments of a module: those of its group, such as docker, then its own.
    */
-  private static Optional<Value.Entries> defaults(String module, Value.Entries all) {
+  private Optional<Value.Entries> defaults(String module, Value.Entries all) {
     return all.map().isEmpty()
         ? Optional.empty()
         : Stream.concat(
-                Stream.of(module.split("[._]")).map(word -> "group/" + word), Stream.of(module))
+                all.map().keySet().stream()
+                    .filter(
+                        name ->
+                            name.startsWith("group/")
+                                && loading
+                                    .layout()
+                                    .isInActionGroup(module, name.substring("group/".length()))),
+                Stream.of(module))
             .flatMap(name -> all.get(name).stream())
             .map(Value.Entries.class::cast)
             .reduce(Value.Entries::overriddenBy);
@@ -462,5 +476,21 @@ final class TaskReader {
     return Optional.of(
         new Retry(
             fields.expressions("until"), fields.number("retries", 3), fields.number("delay", 5)));
+  }
+
+  /** Returns the full name of the project's own module, if Ansible would take that for a key. */
+  private Optional<String> namesake(String key, InheritedKeywords around, Fields fields) {
+    if (!AnsibleRule.OWN_MODULES_FIRST.appliesTo(fields.language())) {
+      return Optional.empty();
+    }
+    Stream<String> collections =
+        around.collections().stream()
+            .takeWhile(each -> !each.equals("ansible.builtin"))
+            .filter(each -> !PREFIXES.contains(each + "."));
+    return (key.contains(".")
+            ? Stream.of(key).filter(name -> name.startsWith("ansible.legacy."))
+            : Stream.concat(collections, Stream.of("ansible.legacy")).map(each -> each + "." + key))
+        .filter(loading.layout()::hasOwnModule)
+        .findFirst();
   }
 }

@@ -22,6 +22,7 @@ marker uname; uname -snrm
 marker bits; getconf LONG_BIT 2>/dev/null
 section os /etc/os-release
 section debian /etc/debian_version
+section centos /etc/centos-release
 marker cpu; grep -hE '^(processor|Processor|vendor_id|Vendor|model name|cpu|physical id|cpu cores|siblings|Mem(Total|Free)|Swap(Total|Free|Cached)|Cached|Buffers)[[:space:]]*:' /proc/cpuinfo /proc/meminfo 2>/dev/null
 marker flags; grep -m 1 '^flags' /proc/cpuinfo 2>/dev/null
 marker nproc; OMP_NUM_THREADS='' OMP_THREAD_LIMIT='' nproc 2>/dev/null

@@ -1,12 +1,14 @@
 # title: create SSH key of
 
 # include remote/enter.sh
+# Unlike su, runuser accepts an expired account.
+su=su; [ "$(id -u)" != 0 ] || ! command -v runuser >/dev/null || su=runuser
 IFS=: read -r _ _ uid gid _ home _ <<E
 $(getent passwd "$1")
 E
 case $KEY in /*) file=$KEY ;; *) file=$home/$KEY ;; esac
 # The home directory can belong to root, as that of www-data does.
-if ! su -s /bin/sh "$1" -c 'umask 077; cd && mkdir -p -- "$(dirname -- "$KEY")"' 2>/dev/null && [ -d "$home" ] && [ ! -e "${file%/*}" ]; then
+if ! $su -s /bin/sh "$1" -c 'umask 077; cd && mkdir -p -- "$(dirname -- "$KEY")"' 2>/dev/null && [ -d "$home" ] && [ ! -e "${file%/*}" ]; then
   (
     enter "${file%/*}"
     umask 077
@@ -15,7 +17,7 @@ if ! su -s /bin/sh "$1" -c 'umask 077; cd && mkdir -p -- "$(dirname -- "$KEY")"'
     chown "$uid:$gid" .
   ) || exit
 fi
-su -s /bin/sh "$1" -c '
+$su -s /bin/sh "$1" -c '
 umask 077
 cd || exit
 new=$KEY.plumb-new

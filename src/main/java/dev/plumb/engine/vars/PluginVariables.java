@@ -1,0 +1,65 @@
+package dev.plumb.engine.vars;
+
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.dialect.AnsibleRule;
+import dev.plumb.value.Value;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the variable or the setting that decides an option. The values are not rendered.
+ *
+ * @param language the play's
+ */
+record PluginVariables(RunVars run, HostScope scope, Language language) {
+
+  boolean followsAnsible() {
+    return AnsibleRule.PLUGIN_VARIABLES.appliesTo(language);
+  }
+
+  /** Returns the name of a plugin without its collection. */
+  static String shortName(String plugin) {
+    return plugin.substring(plugin.lastIndexOf('.') + 1);
+  }
+
+  /**
+   * Returns the variable of an option. In a plumb project, it warns if Ansible would take another.
+   */
+  Optional<Value> variable(PluginOption option, String plugin) {
+    Optional<String> name = firstSet(option.namesInAnsible(plugin));
+    Optional<Value> inAnsible = name.flatMap(scope::lookup);
+    if (followsAnsible()) {
+      // The plugin's own setting overrides the general one, which is also the weakest variable.
+      boolean isSetting =
+          name.map(run.defaults()::get).map(Value::place).equals(inAnsible.map(Value::place));
+      return inAnsible.filter(_ -> !isSetting || setting(option, plugin).isEmpty());
+    }
+    Optional<Value> inPlumb = firstSet(option.names()).flatMap(scope::lookup);
+    if (inAnsible.isPresent()
+        && !inAnsible.map(Value::toString).equals(inPlumb.map(Value::toString))) {
+      warnIgnored(name.orElseThrow(), "Set only " + option.names().getFirst() + ".");
+    }
+    return inPlumb;
+  }
+
+  /** Returns the value in ansible.cfg or the environment, which is weaker than the command line. */
+  Optional<Value> setting(PluginOption option, String plugin) {
+    return run.setting(option.namesInAnsible(plugin).getFirst());
+  }
+
+  /** The warning has no place, because the line may have a password. */
+  void warnIgnored(String name, String instead) {
+    run.warn(
+        Diagnostic.warning(
+            "Connection variable ignored",
+            Place.NONE,
+            "Ansible follows \"%s\" here, but a plumb project does not. %s"
+                .formatted(name, instead)));
+  }
+
+  private Optional<String> firstSet(List<String> names) {
+    return names.stream().filter(name -> scope.lookup(name).isPresent()).findFirst();
+  }
+}

@@ -1,0 +1,155 @@
+package dev.plumb.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The settings, collections and names around the tasks of an Ansible project. */
+class LargeAnsibleProjectsTest {
+
+  private static final String SHOP = "collections/ansible_collections/acme/shop/";
+
+  private final Project project;
+
+  LargeAnsibleProjectsTest(@TempDir Path directory) {
+    project = new Project(directory);
+    project.variables.put("HOME", project.path("home"));
+  }
+
+  private String run(int status, String tasks, String... options) {
+    String[] words =
+        Stream.concat(Stream.of("--ansible"), Stream.of(options)).toArray(String[]::new);
+    assertThat(project.run("apply", tasks, words)).as(project::output).isEqualTo(status);
+    return project.output();
+  }
+
+  @Test
+  void takesActionGroupsFromTheCollectionAndReplacesOuterDefaults() {
+    project.write(
+        SHOP + "meta/runtime.yml",
+        "action_groups: {all: [{metadata: {extend_group: [inner]}}], inner: [ansible.builtin.debug]}");
+
+    assertThat(
+            run(
+                0,
+                """
+    - debug:
+      module_defaults: {group/acme.shop.all: {msg: of the group}}
+    - module_defaults: {debug: {msg: outer}}
+      block: [{debug: {}, module_defaults: {debug: {}}}]
+    """))
+        .contains("of the group", "Hello world!")
+        .doesNotContain("outer");
+  }
+
+  @Test
+  void knowsTheGroupOfACollectionThatIsNotInstalled() {
+    assertThat(
+            run(
+                3,
+                "- {postgresql_db: {name: a}, module_defaults: {group/community.postgresql.all: {login_port: wrong}}}"))
+        .contains("\"wrong\"");
+  }
+
+  @Test
+  void doesNotReplaceTheNamesakeOfAModule() {
+    project.write(SHOP + "plugins/modules/ping.py", "");
+    project.write("library/ping", "#!/bin/sh\necho '{\"ping\": \"own\"}'\n");
+
+    assertThat(run(3, "- {ping: {}, collections: [acme.shop]}")).contains("acme.shop.ping");
+    run(
+        0,
+        """
+    - {ping: {}, register: own}
+    - {ansible.builtin.ping: {}, register: usual}
+    - assert: {that: own.ping == 'own' and usual.ping == 'pong'}
+    """,
+        "--ansible-plugins");
+  }
+
+  @Test
+  void findsTheNamedSettingsAndAddsOptionsToThem() {
+    project.write("home/own.cfg", "[DEFAULT]\nskip = a\n[tags]\n");
+    project.variables.put("ANSIBLE_CONFIG", "~/own.cfg");
+
+    run(0, "- {fail: {}, tags: a}\n- {fail: {}, tags: b}", "--skip-tags", "b");
+  }
+
+  @Test
+  void stopsAtAMistypedPatternIfTheSettingsAskForIt() {
+    project.write("ansible.cfg", "[inventory]\nhost_pattern_mismatch = error\n");
+    project.write("vars_plugins/a.py", "");
+    String site = project.write("site.yml", "- {hosts: 'all:!dbb', tasks: [fail: {}]}");
+
+    assertThat(project.plumb("apply", "--ansible", site, "-i", "db,", "-c", "local")).isEqualTo(5);
+    assertThat(project.output()).contains("dbb", "vars_plugins");
+  }
+
+  @Test
+  void prefersTheVariablesOfThePluginOnlyInAnsibleContent() {
+    String hosts =
+        project.write(
+            "hosts.yml",
+            "all: {hosts: {a: {ansible_connection: ssh, ansible_host: 127.0.0.2, ansible_ssh_host: 127.0.0.3, ansible_ssh_args: '-o \"ProxyCommand=touch %s/%%h\"'}}}"
+                .formatted(project.path("")));
+
+    run(
+        4,
+        "- raw: id",
+        "-i",
+        hosts,
+        "-e",
+        "{\"ansible_ssh_common_args\": \"{% if false %}a{% endif %}\"}");
+    assertThat(project.file("127.0.0.3")).exists();
+    assertThat(project.file("127.0.0.2")).doesNotExist();
+
+    assertThat(project.run("apply", "- debug:\n- raw: id", "-i", hosts)).isEqualTo(4);
+    assertThat(project.file("127.0.0.2")).exists();
+    assertThat(project.output()).contains("Ansible follows \"ansible_ssh_host\" here");
+  }
+
+  @Test
+  void refusesASettingOnlyOfThePluginInUse() {
+    project.write("ansible.cfg", "[docker_connection]\nextra_cli_args = --context other\n");
+
+    run(0, "- ping:");
+    assertThat(run(5, "- debug:", "-e", "ansible_connection=docker"))
+        .contains("ansible_docker_extra_args");
+  }
+
+  @Test
+  void namesRolesWithTheirCollection() {
+    project.write(
+        SHOP + "roles/web/tasks/main.yml", "- include_role: {role: common, tasks_from: sub/first}");
+    project.write(SHOP + "roles/common/tasks/sub/first.yml", "- import_tasks: second.yml");
+    project.write(
+        SHOP + "roles/common/tasks/sub/second.yml",
+        """
+    - debug: {msg: "{{ role_name }} {{ ansible_role_name }} {{ ansible_parent_role_names | first }}"}
+      tags: "{{ ansible_parent_role_names | first }}_setup"
+    """);
+
+    assertThat(run(0, "- import_role: {role: acme.shop.web}"))
+        .contains("common acme.shop.common acme.shop.web");
+  }
+
+  @Test
+  void choosesARandomNumberBeyond64Bits() {
+    assertThat(run(0, "- debug: {msg: \"{{ (10 ** 30) | random(seed='a') }}\"}"))
+        .contains("718388420366808185434938784330");
+  }
+
+  @Test
+  void acceptsTheRemoteThatAnsibleStoresForAPath() {
+    run(
+        0,
+        """
+    - shell: git init -q a && git -C a -c user.name=a -c user.email=a@example.com commit -q --allow-empty -m a && git clone -q "file://$PWD/a" b
+    - {git: {repo: "{{ playbook_dir }}/a", dest: "{{ playbook_dir }}/b"}, register: clone}
+    - assert: {that: clone is not changed}
+    """);
+  }
+}
