@@ -66,6 +66,12 @@ runs:
               [ -z "$begun" ] || words+=("$word")
               word='' begun=''
               ;;
+            \{)
+              # JSON without quotes around it keeps its own.
+              json=${text:i} json=${json%%[$' \t\n']*}
+              [[ $json == \{\"*\} ]] || json=$char
+              word+=$json begun=1 i=$((i + ${#json} - 1))
+              ;;
             \#) if [ -n "$begun" ]; then word+=$char; else until [ "${text:i:1}" = $'\n' ]; do i=$((i + 1)); done; fi ;;
             *) word+=$char begun=1 ;;
           esac

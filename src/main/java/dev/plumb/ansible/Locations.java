@@ -87,12 +87,19 @@ final class Locations {
           default -> kind + "_plugins";
         };
     return Stream.concat(
-            // Ansible does not search the working directory, so it comes last.
+            // Ansible does not search the working directory, so playbooks and roles come first.
             Stream.concat(visited.stream().skip(isPlaybookHere ? 0 : 1), Stream.of(Path.of("")))
                 .map(folder -> folder.resolve(local)),
             config.searchPath("plugins/" + kind).stream())
         .filter(Files::isDirectory)
         .distinct()
         .toList();
+  }
+
+  /** Returns false for a module that plumb finds only because it is below the working directory. */
+  boolean isSearchedByAnsible(Path module) {
+    return isPlaybookHere
+        || !module.startsWith("library")
+        || config.searchPath("plugins/modules").stream().anyMatch(module::startsWith);
   }
 }

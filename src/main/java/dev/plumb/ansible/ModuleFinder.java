@@ -176,7 +176,7 @@ final class ModuleFinder {
   boolean isOwn(String fullName) {
     String name = BUILTIN.matcher(fullName).replaceFirst("");
     if (!name.contains(".")) {
-      return own("modules", name).isPresent();
+      return own("modules", name).filter(locations::isSearchedByAnsible).isPresent();
     }
     Lookup found = find(name, 0);
     return found instanceof Lookup.Program || found instanceof Lookup.ActionPlugin;

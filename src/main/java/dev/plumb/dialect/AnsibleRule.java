@@ -23,6 +23,9 @@ public enum AnsibleRule {
   OWN_MODULES_FIRST(
       "a short name of a module",
       "means the module of that name in `collections` or, with `--ansible-plugins`, in `library/`, before plumb's"),
+  IMPORTS_BESIDE_ENTRY_FILE(
+      "an import in the file of `tasks_from`",
+      "is searched next to that file first, not in `tasks/`"),
   LOOPS_ARE_LOOKUPS("`with_NAME`", "is the lookup of that name, and works for every lookup"),
   FATAL_ERRORS_RUN_RESCUE(
       "`any_errors_fatal`",

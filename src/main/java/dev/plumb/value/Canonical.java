@@ -31,6 +31,14 @@ public final class Canonical {
   public @interface Added {}
 
   /**
+   * Marks an added component that stored digests never contain, such as the language of a released
+   * module's task.
+   */
+  @Retention(RetentionPolicy.RUNTIME)
+  @Target(ElementType.RECORD_COMPONENT)
+  public @interface Omitted {}
+
+  /**
    * Marks a list that was a single value in a released plumb. A list of one item is written as that
    * item, so stored digests stay valid.
    */
@@ -95,7 +103,8 @@ public final class Canonical {
   }
 
   private static boolean isLeftOut(RecordComponent component, Object value) {
-    return component.isAnnotationPresent(Added.class) && isUnset(value);
+    return component.isAnnotationPresent(Added.class)
+        && (isUnset(value) || component.isAnnotationPresent(Omitted.class));
   }
 
   private static boolean isUnset(Object value) {

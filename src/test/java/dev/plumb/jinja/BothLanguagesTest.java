@@ -83,4 +83,10 @@ class BothLanguagesTest {
       return "error";
     }
   }
+
+  @Test
+  void numbersAllFieldsOfAFormatInFreeMarker() {
+    assertThat(result("${str_format('{0} {}', 'a', 'b')}", Language.FREEMARKER, "{}"))
+        .isEqualTo("\"a b\"");
+  }
 }

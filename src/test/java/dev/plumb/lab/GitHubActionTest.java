@@ -127,4 +127,9 @@ class GitHubActionTest {
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     return new LabHosts.Ran(process.waitFor(), output);
   }
+
+  @Test
+  void keepsTheQuotesOfJson() throws Exception {
+    assertThat(action("help -e {\"a\":\"b\"} c").out()).isEqualTo("<help><-e><{\"a\":\"b\"}><c>");
+  }
 }

@@ -25,6 +25,7 @@ public final class BraceFormat {
   private final List<Object> list;
   private final Map<?, ?> named;
   private int next;
+  private boolean countsAllFields;
 
   private BraceFormat(List<Object> list, Map<?, ?> named) {
     this.list = list;
@@ -56,8 +57,9 @@ public final class BraceFormat {
   private Object value(Matcher field) {
     String name = field.group(1);
     Object value;
+    int position = name.isEmpty() || countsAllFields ? next++ : next;
     if (name.matches("\\d{0,9}")) {
-      int index = name.isEmpty() ? next++ : Integer.parseInt(name);
+      int index = name.isEmpty() ? position : Integer.parseInt(name);
       if (index >= list.size()) {
         throw PyError.failure("There are fewer values than places for them.");
       }
@@ -135,5 +137,15 @@ public final class BraceFormat {
       grouped.insert(at, options.group("group"));
     }
     return new NumberLayout(layout.prefix(), grouped.toString());
+  }
+
+  /**
+   * As {@link #apply}, but as in FreeMarker's function, an empty field has the value of its
+   * position among all fields.
+   */
+  public static String applyByPosition(String pattern, List<Object> list, Map<?, ?> named) {
+    BraceFormat format = new BraceFormat(list, named);
+    format.countsAllFields = true;
+    return format.expand(pattern);
   }
 }

@@ -215,7 +215,13 @@ final class RoleReader {
                         lists.read(
                             list,
                             main.get().toString(),
-                            around.inRole(role, String.valueOf(main.get().getParent())),
+                            around.inRole(
+                                role,
+                                String.valueOf(
+                                    AnsibleRule.IMPORTS_BESIDE_ENTRY_FILE.appliesTo(
+                                            list.place().language())
+                                        ? main.get().getParent()
+                                        : folder)),
                             handlers))
                 .orElse(List.of()));
   }

@@ -153,7 +153,7 @@ public final class FormatFunctions {
     List<Object> values = args.stream().skip(1).map(FormatFunctions::formattable).toList();
     Map<?, ?> named =
         !values.isEmpty() && values.getLast() instanceof Map<?, ?> last ? last : Map.of();
-    return Value.text(BraceFormat.apply(args.getFirst().toString(), values, named));
+    return Value.text(BraceFormat.applyByPosition(args.getFirst().toString(), values, named));
   }
 
   /** Numbers keep their decimal digits: a float would round 2.675 down. */

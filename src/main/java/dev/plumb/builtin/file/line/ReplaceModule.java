@@ -66,7 +66,7 @@ public final class ReplaceModule implements TextFileModule<ReplaceModule.Spec> {
       WriteOptions write,
       ValidationCommand.Option validation,
       FileLabels labels,
-      @Canonical.Added Language language)
+      @Canonical.Added @Canonical.Omitted Language language)
       implements LabelledModule.Labelled {}
 
   @Override

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hierynomus.sshj.transport.cipher.ChachaPolyCiphers;
+import java.security.Security;
 import java.util.Arrays;
 import java.util.Random;
 import net.schmizz.sshj.common.SSHRuntimeException;
-import net.schmizz.sshj.common.SecurityUtils;
 import net.schmizz.sshj.transport.cipher.Cipher;
+import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,8 @@ class ChaChaPolyCipherTest {
 
   @BeforeEach
   void setUp() {
-    SecurityUtils.getSecurityProvider();
+    // sshj's cipher needs it, but does not register it once plumb has connected in this JVM.
+    Security.addProvider(new BouncyCastleProvider());
     random.nextBytes(key);
   }
 
