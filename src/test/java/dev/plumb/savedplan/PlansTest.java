@@ -141,7 +141,7 @@ class PlansTest {
         """
         - hosts: a
           tasks:
-            - {name: spoil, command: "cp %1$s/hosts.yml %1$s/a.txt", notify: afterwards}
+            - {name: spoil, command: "cp hosts.yml a.txt", notify: afterwards}
             - {name: in sync, copy: {content: one, dest: "%1$s/a.txt"}}
           handlers:
             - {name: afterwards, copy: {content: "", dest: "%1$s/handled"}}
@@ -375,7 +375,7 @@ class PlansTest {
       strings = {
         "{copy: {dest: %1$s/kept, content: \"${ansible_check_mode?c}\"}}",
         "{command: 'true'}, {file: {path: %1$s/kept, state: absent}, when: '!ansible_check_mode'}",
-        "{shell: 'printf kept >%1$s/kept'}, {copy: {dest: '%1$s/${item}', content: ''}, loop: [kept, new]}"
+        "{shell: 'printf kept >kept'}, {copy: {dest: '%1$s/${item}', content: ''}, loop: [kept, new]}"
       })
   void refusesCallsThatWereNotReviewed(String tasks) throws IOException {
     write("site.yml", "- {hosts: a, tasks: [%s]}".formatted(tasks.formatted(folder)));

@@ -24,8 +24,8 @@ public record UnitJournal(UnitName unit, RemotePath data, String served, String 
   private static final ShellScript WAIT = ShellScript.of(UnitJournal.class, "journal-wait.sh");
 
   /** The verdict, and the last lines without stack traces. */
-  public record Excerpt(boolean showsDamage, String lines) {
-    public static final Excerpt NONE = new Excerpt(false, "");
+  public record LastLines(boolean showsDamage, String lines) {
+    public static final LastLines NONE = new LastLines(false, "");
 
     /** Returns the lines as the end of a message. */
     public String quoted() {
@@ -34,7 +34,7 @@ public record UnitJournal(UnitName unit, RemotePath data, String served, String 
   }
 
   /** A host without a journal has no evidence of damage. */
-  public Probe<Excerpt> probe() {
+  public Probe<LastLines> probe() {
     Command read =
         READ.command(unit.value(), data.value())
             .withEnvironment(Map.of("SERVED", served, "DAMAGED", damaged));
@@ -42,7 +42,7 @@ public record UnitJournal(UnitName unit, RemotePath data, String served, String 
         read,
         ended ->
             ended.succeeded() || ended.status() == 3
-                ? Reading.of(new Excerpt(!ended.succeeded(), ended.out().strip()))
+                ? Reading.of(new LastLines(!ended.succeeded(), ended.out().strip()))
                 : Probe.unreadable(read, ended));
   }
 

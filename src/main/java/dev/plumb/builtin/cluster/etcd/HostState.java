@@ -32,7 +32,7 @@ record HostState(
     boolean binaryReplaced,
     Data data,
     Optional<MemberStatus> status,
-    UnitJournal.Excerpt journal) {
+    UnitJournal.LastLines journal) {
 
   /** A host whose journal shows nothing. */
   HostState(
@@ -57,7 +57,7 @@ record HostState(
         binaryReplaced,
         data,
         status,
-        UnitJournal.Excerpt.NONE);
+        UnitJournal.LastLines.NONE);
   }
 
   HostState {
@@ -301,7 +301,7 @@ record HostState(
   }
 
   /** The journal of a member that works is of no interest, and would make equal states differ. */
-  HostState withJournal(UnitJournal.Excerpt excerpt) {
+  HostState withJournal(UnitJournal.LastLines excerpt) {
     return status.filter(MemberStatus::hasQuorum).isPresent() || !hasData()
         ? this
         : new HostState(
@@ -332,7 +332,7 @@ record HostState(
         false,
         data,
         status,
-        UnitJournal.Excerpt.NONE);
+        UnitJournal.LastLines.NONE);
   }
 
   HostState stopped() {

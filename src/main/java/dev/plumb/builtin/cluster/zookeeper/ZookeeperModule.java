@@ -40,9 +40,10 @@ public final class ZookeeperModule
    *
    * @param hasData whether its data directory has transactions
    */
-  record ServerState(ServiceState daemon, Mode mode, boolean hasData, UnitJournal.Excerpt journal) {
+  record ServerState(
+      ServiceState daemon, Mode mode, boolean hasData, UnitJournal.LastLines journal) {
     ServerState(ServiceState daemon, Mode mode, boolean hasData) {
-      this(daemon, mode, hasData, UnitJournal.Excerpt.NONE);
+      this(daemon, mode, hasData, UnitJournal.LastLines.NONE);
     }
 
     boolean serves() {
@@ -121,7 +122,7 @@ public final class ZookeeperModule
                 daemon,
                 mode,
                 hasData,
-                mode == Mode.NOT_SERVING ? journal : UnitJournal.Excerpt.NONE));
+                mode == Mode.NOT_SERVING ? journal : UnitJournal.LastLines.NONE));
   }
 
   static Reading<Mode> readMode(Exec.Exited srvr) {

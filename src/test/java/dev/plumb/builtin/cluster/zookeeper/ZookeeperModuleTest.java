@@ -267,7 +267,7 @@ class ZookeeperModuleTest {
             good(3, Mode.FOLLOWER).daemon(),
             Mode.NOT_SERVING,
             true,
-            new UnitJournal.Excerpt(true, "no epoch"));
+            new UnitJournal.LastLines(true, "no epoch"));
     return zookeeper
         .scenario()
         .host("a", args(1), good(1, Mode.LEADER))
