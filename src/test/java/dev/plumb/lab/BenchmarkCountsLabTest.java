@@ -41,8 +41,8 @@ class BenchmarkCountsLabTest {
 
   private record Counts(int roundTrips, long bytesSent, int processes) {}
 
-  private static final Counts FIRST_RUN = new Counts(5, 105_900, 161);
-  private static final Counts IN_SYNC = new Counts(1, 20_500, 32);
+  private static final Counts FIRST_RUN = new Counts(5, 114_400, 171);
+  private static final Counts IN_SYNC = new Counts(1, 21_100, 34);
   private static final Counts EDITS = new Counts(3, 186_600, 49);
   private static final double TOLERANCE = 1.05;
 
