@@ -90,11 +90,14 @@ class ImagesLabTest {
       return all;
     }
 
-    /** What a check and an apply must have in common. Only a check reports the origin. */
+    /**
+     * What a check and an apply must have in common. Only a check reports the origin and the last
+     * apply.
+     */
     List<String> outcomes() {
       return list(report, "tasks").stream()
           .map(task -> at(task, "host") + " " + at(task, "status") + " " + at(task, "changes"))
-          .map(outcome -> outcome.replaceAll(", origin: \\w+", ""))
+          .map(outcome -> outcome.replaceAll(", (origin: \\w+|last_applied: \\{[^}]*})", ""))
           .sorted()
           .toList();
     }
