@@ -231,7 +231,7 @@ public final class TestCommand implements Subcommand<TestCommand.Options> {
         throw new BadInputException(
             "Root required",
             "The test creates a container, which only root can do. Use -i for a host of your own, or run:\n    "
-                + ShellQuote.line(words));
+                + ShellQuote.arguments(words));
       }
     }
 
