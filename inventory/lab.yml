@@ -61,7 +61,7 @@ cluster:
     weave_images: [plumb-lab/weave:stand-in]
     weave_archive: /opt/lab/images/weave.tar
     mesos_master_url: file:///opt/lab/stand-ins/mesos-master
-    mesos_master_checksum: sha256:1d2e923f83e9ecdaf06891ea276ba7f23d5fddcd785744971d2cc723d049e7ec
+    mesos_master_checksum: sha256:bb98863bba42398b42d3229ca89790d2d951eb9d20f93a5b9a90d1caca9572cb
     mesos_agent_url: file:///opt/lab/stand-ins/mesos-agent
     mesos_agent_checksum: sha256:1d5d7f7cc39c571bbbb4767e1df6aa06c8266c8d40798d3664593663dcbbfce4
     mesos_agent_on_cgroup_v2: true
