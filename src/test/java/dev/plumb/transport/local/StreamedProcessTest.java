@@ -111,14 +111,13 @@ class StreamedProcessTest {
 
   @Test
   void blocksAWriterWithoutReader() throws Exception {
+    long before = usedMemory();
     StreamedProcess running = stream("head -c 200000000 /dev/zero");
     running.input().close();
     // Long enough to fill whatever is between.
     Thread.sleep(500);
 
-    System.gc(); // other tests leave garbage
-    long used = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-    assertThat(used).isLessThan(150_000_000);
+    assertThat(usedMemory() - before).isLessThan(100_000_000);
     long size = 0;
     byte[] piece = new byte[64 * 1024];
     for (int n = running.output().read(piece); n >= 0; n = running.output().read(piece)) {
@@ -178,5 +177,10 @@ class StreamedProcessTest {
     }
 
     assertThat(read(to)).startsWith(Sha256.of(digest).hex());
+  }
+
+  private static long usedMemory() {
+    System.gc(); // other tests leave garbage
+    return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
   }
 }
