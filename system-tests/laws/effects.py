@@ -10,6 +10,7 @@ class Effects(Flow):
     FAILING = 0.05
     PLAYS = (1,) * 7 + (2,)
     SIZE = 18
+    AGAINST_ANSIBLE = False
 
     def __init__(self, seed: int) -> None:
         super().__init__(seed)

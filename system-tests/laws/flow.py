@@ -21,10 +21,13 @@ class Flow:
     PLAYS: tuple[int, ...] = (1, 1, 2)
     # No more is nested once a project has so many names.
     SIZE = 50
+    AGAINST_ANSIBLE = True
 
     def __init__(self, seed: int) -> None:
         self.seed, self.chance, self.names = seed, random.Random(seed), 0
         self.jinja = seed % 2 == 0
+        # Whether to leave out what follows Ansible only in Ansible content.
+        self.own_rules = self.AGAINST_ANSIBLE and not self.jinja
         self.files: dict[str, Any] = {}
         self.around: list[str] = []
         self.topics: list[str] = []
@@ -34,11 +37,13 @@ class Flow:
         self.files["roles/base/tasks/main.yml"] = [self.show()]
         self.around = []
         self.files["site.yml"] = [self.play() for _ in range(self.pick(*self.PLAYS))]
-        if any("run_once" in task and ("fail" in task or "until" in task) for task in mappings(self.files)):
-            # Ansible counts such a failure even if it is rescued.
-            for play in self.files["site.yml"]:
-                play.pop("max_fail_percentage", None)
-        return Project(self.seed, self.jinja, self.files, self.pick([], [], [], [], [], ["--skip-tags", "red"], ["--tags", "red,untagged"]))
+        options = self.pick([], [], [], [], [], ["--skip-tags", "red"], ["--tags", "red,untagged"])
+        if not self.own_rules:
+            self.files |= {f"roles/base/{part}/main.yml": self.variables(part) for part in ("defaults", "vars")}
+            for task in mappings(self.files):
+                if task.get("meta") in ("end_play", "end_batch"):
+                    task |= self.some(when=(0.6, self.on_some_hosts))
+        return Project(self.seed, self.jinja, self.files, options)
 
     def pick(self, *values: Any) -> Any:
         return self.chance.choice(values)
@@ -73,9 +78,13 @@ class Flow:
 
     def failure(self) -> Task:
         name = self.name()
-        task: Task = {"name": name, "fail": {"msg": f"<{name}>"}} | self.some(when=(0.9, self.on_some_hosts), ignore_errors=(0.1, True), run_once=(0.05, True))
-        if "rescue" in self.around:
-            task.pop("run_once", None)  # Ansible would send the other hosts into this rescue afterwards.
+        return self.failing({"name": name, "fail": {"msg": f"<{name}>"}} | self.some(when=(0.9, self.on_some_hosts), ignore_errors=(0.1, True), run_once=(0.05, True)))
+
+    def failing(self, task: Task) -> Task:
+        if self.AGAINST_ANSIBLE and {"block", "rescue", "always", "handler"} & set(self.around):
+            task.pop("run_once", None)  # Ansible fails the other hosts twice, so that they miss a rescue or an always.
+        if self.own_rules:
+            task.pop("notify", None)  # Each attempt notifies.
         return task
 
     def keywords(self) -> Task:
@@ -85,7 +94,7 @@ class Flow:
         if self.happens(0.2):
             return [{"set_fact": {self.pick(*NAMES): self.name("fact")}} | self.some(when=(0.3, self.condition), run_once=(0.15, True))]
         task = self.show() | {"changed_when": True} | self.keywords() | self.some(vars=(0.3, self.variables("task")), loop=(0.12, ["i", "j"]), delegate_to=(0.1, *HOSTS, "localhost"))
-        return [task | ({"register": "tried", "until": self.on_some_hosts(), "retries": 1, "delay": 0} if self.happens(0.04) else {})]
+        return [self.failing(task | {"register": "tried", "until": self.on_some_hosts(), "retries": 1, "delay": 0}) if self.happens(0.04) else task]
 
     def inside(self, kind: str) -> list[Task]:
         self.around.append(kind)
@@ -114,6 +123,8 @@ class Flow:
         kind = self.pick("include_tasks", "include_tasks", "import_tasks", "include_role", "import_role")
         if kind == "import_role" and any(each.startswith("include") for each in self.around):
             kind = "include_role"  # When the play begins to see the variables of such a role differs on purpose.
+        if kind == "import_role" and self.own_rules and "roles" in self.around:
+            kind = "include_role"  # Its variables do not override those of later entries.
         task: Task = {kind: {"name": self.role(kind)} if kind.endswith("role") else self.file(self.inside(kind))}
         if kind.startswith("include") and self.happens(0.3):
             task |= {"loop": ["p", "q"], "loop_control": {"loop_var": f"outer{len(self.around)}"}}
@@ -131,7 +142,9 @@ class Flow:
         if self.names < self.SIZE and len(self.around) < 3 and self.happens(0.5 - 0.13 * len(self.around)):
             return [self.block() if self.happens(0.45) else self.include()]
         if self.happens(0.08):
-            return [self.pick(*[{"meta": "flush_handlers"}] * 5, {"meta": "end_host", "when": self.condition()}, {"meta": self.pick("end_play", "end_batch")})]
+            # An inherited condition ends the play if it holds on any host.
+            ends = ("noop", "noop") if self.own_rules and self.around else ("end_play", "end_batch")
+            return [self.pick(*[{"meta": "flush_handlers"}] * 5, {"meta": "end_host", "when": self.condition()}, {"meta": self.pick(*ends)})]
         return [self.failure()] if self.happens(self.FAILING * (2 if self.around[-1:] == ["block"] else 0.7)) else self.actions()
 
     def tasks(self) -> list[Task]:

@@ -38,7 +38,13 @@ public enum AnsibleRule {
   REFRESH_ENDS_REMOVED_HOSTS(
       "`meta: refresh_inventory`", "ends the play for hosts that are no longer in the inventory"),
 
+  FIRST_HOST_CONTROLS_PLAY(
+      "`when` of `end_play`, `end_batch`, `clear_facts`, `clear_host_errors`",
+      "is evaluated for the first host, and decides for all"),
+
   // Handlers
+  LAST_ATTEMPT_NOTIFIES(
+      "a task with `until`", "notifies handlers only if its last attempt succeeds with a change"),
   HANDLER_ERRORS_AT_RUN_TIME(
       "an unknown handler",
       "fails the task that notifies it, if the task changes something; with `error_on_missing_handler = false`, it is a warning"),
@@ -55,6 +61,9 @@ public enum AnsibleRule {
   ROLE_VARIABLES_STAY_IN_ROLE(
       "`vars` of a role's entry or of `import_role`",
       "stay in the role. `public` and `private_role_vars` decide whether the play sees the role's own variables"),
+  ROLE_VARIABLES_ORDER(
+      "a variable that several roles define",
+      "comes from the task's role or its dependencies, else from the last imported role, else from the last entry of `roles`"),
   LATE_VARS_FILES(
       "`vars_files`",
       "can use facts and inventory variables in a name; that file and the later ones then have the precedence of `include_vars`. A missing file fails only the hosts that need it"),

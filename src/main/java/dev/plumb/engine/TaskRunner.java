@@ -26,12 +26,14 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PlayAction;
 import dev.plumb.playbook.EarlyRead;
 import dev.plumb.playbook.Include;
+import dev.plumb.playbook.Task;
 import dev.plumb.remote.UnreachableException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -41,6 +43,9 @@ final class TaskRunner {
   record Requests(List<TaskInclusion> inclusions, Map<PlayAction, List<HostRun>> actions) {
     static final Requests NONE = new Requests(List.of(), Map.of());
   }
+
+  private static final Set<String> FOR_ALL_HOSTS =
+      Set.of("end_play", "end_batch", "clear_facts", "clear_host_errors");
 
   private final PlayTargets.PlayTarget target;
   private final List<HostRun> hosts;
@@ -141,14 +146,7 @@ final class TaskRunner {
 
   /** Runs a task on the first host that takes the includes around it, for all such hosts. */
   private List<HostTask> runOnce(TaskInstance instance, List<HostRun> on) {
-    forEach(on, host -> context.expressions().beginIncludes(instance, host.vars()));
-    List<HostRun> inside =
-        on.stream()
-            .filter(
-                host ->
-                    !host.isUnreachable()
-                        && context.expressions().takesIncludes(instance, host.vars()))
-            .toList();
+    List<HostRun> inside = insideIncludes(instance, on);
     HostRun first = (inside.isEmpty() ? on : inside).getFirst();
     List<HostTask> tasks = runEach(instance, List.of(first));
     tasks.forEach(task -> task.outcomes().shareFailure(inside));
@@ -159,12 +157,30 @@ final class TaskRunner {
     return tasks;
   }
 
+  private List<HostRun> insideIncludes(TaskInstance instance, List<HostRun> on) {
+    forEach(on, host -> context.expressions().beginIncludes(instance, host.vars()));
+    return on.stream()
+        .filter(
+            host ->
+                !host.isUnreachable() && context.expressions().takesIncludes(instance, host.vars()))
+        .toList();
+  }
+
+  private boolean firstHostDecides(Task task) {
+    return AnsibleRule.FIRST_HOST_CONTROLS_PLAY.appliesTo(task.language())
+        && !target.play().rollout().free()
+        && FOR_ALL_HOSTS.contains(task.args().toString().strip());
+  }
+
   /** Finds the hosts on which the condition of a task holds that controls the play. */
   private Requests control(TaskInstance instance, List<HostRun> on) {
     Map<PlayAction, List<HostRun>> byAction = new EnumMap<>(PlayAction.class);
     List<HostRun> invalid = new ArrayList<>();
     for (HostRun host : on) {
       host.enterBlocks(instance);
+    }
+    boolean once = firstHostDecides(instance.task());
+    for (HostRun host : once ? insideIncludes(instance, on).stream().limit(1).toList() : on) {
       try {
         catchingUnreachable(
             host,
@@ -172,7 +188,9 @@ final class TaskRunner {
                 action(instance, host)
                     .ifPresent(
                         action ->
-                            byAction.computeIfAbsent(action, _ -> new ArrayList<>()).add(host)));
+                            byAction
+                                .computeIfAbsent(action, _ -> new ArrayList<>())
+                                .addAll(once ? hosts : List.of(host))));
       } catch (BadInputException _) {
         invalid.add(host);
       }

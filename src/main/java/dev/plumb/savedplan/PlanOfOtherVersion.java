@@ -27,7 +27,7 @@ final class PlanOfOtherVersion {
     DIFFERENT
   }
 
-  private record Reported(Status status, List<List<String>> changes) {
+  record Reported(Status status, List<List<String>> changes) {
     static Reported of(TaskResult result) {
       return new Reported(
           result.status(),
@@ -58,19 +58,21 @@ final class PlanOfOtherVersion {
     this.plan = plan;
     this.now = now;
     this.results = now.results();
-    this.reportedThen =
-        byName(
-            RecordedEvents.read(plan.events()).stream()
-                .flatMap(
-                    event ->
-                        event instanceof Event.TaskEnded ended
-                            ? Stream.of(ended.result())
-                            : Stream.empty()));
+    this.reportedThen = byName(rows(plan));
     this.reportedNow =
         byName(
             results.values().stream()
                 .filter(result -> !result.isSumOfLoop())
                 .map(PlanRecorder.Result::reported));
+  }
+
+  static Stream<TaskResult> rows(PlanFile plan) {
+    return RecordedEvents.read(plan.events()).stream()
+        .flatMap(
+            event ->
+                event instanceof Event.TaskEnded ended
+                    ? Stream.of(ended.result())
+                    : Stream.empty());
   }
 
   private static Map<String, List<Reported>> byName(Stream<TaskResult> results) {

@@ -80,6 +80,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
       Optional<String> declaration,
       boolean isSumOfLoop) {}
 
+  private static final String FILE = "the file ";
   private static final String EXTRA_VARS = "the variables of the command line";
 
   private final PlanKey key;
@@ -164,7 +165,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     if (!source.text().isEmpty()) {
       // As for a file that a task copies, which may be the same one.
       digests.computeIfAbsent(
-          "the file " + source.name(), _ -> digest(Bytes.utf8(source.text()).sha256()));
+          FILE + source.name(), _ -> digest(Bytes.utf8(source.text()).sha256()));
     }
   }
 
@@ -174,7 +175,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
 
   @Override
   public synchronized void read(String file, Sha256 content) {
-    digests.put("the file " + file, digest(content));
+    digests.put(FILE + file, digest(content));
   }
 
   @Override
@@ -213,11 +214,39 @@ final class PlanRecorder implements PlanGuard, InputObserver {
 
   /** Returns the name of the digest of a result; a repeated one gets a number as well. */
   static String name(TaskResult result) {
-    return "the task \"%s\" on %s%s"
-        .formatted(
-            result.task(),
-            result.host(),
-            result.item().map(item -> " (item " + item + ")").orElse(""));
+    return taskName(result) + result.item().map(item -> " (item " + item + ")").orElse("");
+  }
+
+  static String taskName(TaskResult result) {
+    return "the task \"%s\" on %s".formatted(result.task(), result.host());
+  }
+
+  /** Lets the task of a result change its host only with these digests of arguments. */
+  synchronized void permitOnly(Result result, Set<String> declarations) {
+    Calls calls = new Calls();
+    calls.planned.addAll(declarations);
+    tasks.put(RecordedTask.of(result.reported().host(), result.task()), calls);
+  }
+
+  /** Sets whether tasks that the check did not reach may change their hosts. */
+  synchronized void permitUnreached(boolean permitted) {
+    hasUnknown = permitted;
+  }
+
+  /**
+   * Adds the files that only a plan has, so that the apply verifies them. Returns the names of
+   * those that the plan lacks.
+   */
+  synchronized List<String> adoptFiles(Map<String, String> planned) {
+    planned.forEach(
+        (name, digest) -> {
+          if (name.startsWith(FILE)) {
+            digests.putIfAbsent(name, digest);
+          }
+        });
+    return digests.keySet().stream()
+        .filter(name -> name.startsWith(FILE) && !planned.containsKey(name))
+        .toList();
   }
 
   /** Returns the results that are not ok, in their order, by the names of their digests. */
@@ -267,7 +296,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     Set<String> moved = new ConcurrentSkipListSet<>();
     InputObserver inputs =
         (file, content) -> {
-          if (!recorded.getOrDefault("the file " + file, digest(content)).equals(digest(content))) {
+          if (!recorded.getOrDefault(FILE + file, digest(content)).equals(digest(content))) {
             moved.add(file);
           }
         };

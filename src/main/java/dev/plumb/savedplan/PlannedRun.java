@@ -120,6 +120,7 @@ public record PlannedRun(
     TreeSet<String> names = new TreeSet<>(plan.digests().keySet());
     names.addAll(now.digests().keySet());
     if (!plan.version().equals(ProcessEnvironment.version())) {
+      names.removeAll(new OtherCertainty(plan, now).reconcile());
       names.removeAll(sameButForCommands(plan, now, use.allowUnknown()));
     }
     compare(planned, now.digests(), names);

@@ -2,6 +2,8 @@ package dev.plumb.value;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Finds a text in any of the spellings that JSON, YAML, XML, URLs, shells, programming languages
@@ -12,6 +14,10 @@ final class EscapedText {
 
   private static final Map<String, Integer> ENTITIES =
       Map.of("amp", 38, "lt", 60, "gt", 62, "quot", 34, "apos", 39);
+
+  /** What YAML and other wrapped text has in place of a space, also within a quoted string. */
+  static final Pattern LINE_BREAK =
+      Pattern.compile("(?:\\\\*+\\r?\\n|\\\\++n)[ \\t]*+(?:(?:#|\\\\++) )?");
 
   private EscapedText() {}
 
@@ -30,6 +36,10 @@ final class EscapedText {
     while (i < wanted.length()) {
       int c = wanted.codePointAt(i);
       int after = isQuote(c) ? afterQuotes(text, at) : afterPlain(text, at, c);
+      if (after < 0 && c == ' ') {
+        Matcher wrap = LINE_BREAK.matcher(text).region(at, text.length());
+        after = wrap.lookingAt() ? wrap.end() : -1;
+      }
       int escaped = isQuote(c) || at == text.length() ? -1 : escaped(text, at, c);
       i += Character.charCount(c);
       while (isQuote(c) && i < wanted.length() && isQuote(wanted.charAt(i))) {

@@ -192,6 +192,27 @@ public final class Redaction {
     return withoutUrlPasswords(lines.isEmpty() ? text : withoutSecrets(text));
   }
 
+  /** Returns a text in which no secret is wrapped, so that its lines can be masked one by one. */
+  public String unwrap(String text) {
+    StringBuilder joined = new StringBuilder();
+    int copied = 0;
+    for (int i = 0; !off && !lines.isEmpty() && i < text.length(); i++) {
+      int end = endOfSecret(text, i);
+      if (end > copied) {
+        int from = Math.max(i, copied);
+        String secret = text.substring(from, end);
+        joined
+            .append(text, copied, from)
+            .append(
+                secret.contains("\n")
+                    ? EscapedText.LINE_BREAK.matcher(secret).replaceAll(" ")
+                    : secret);
+        copied = end;
+      }
+    }
+    return copied == 0 ? text : joined.append(text, copied, text.length()).toString();
+  }
+
   /** Returns the beginning of a text. It is masked first: a cut secret would not be recognized. */
   public String head(String text, int length) {
     String masked = mask(text);

@@ -2,6 +2,7 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -305,5 +306,188 @@ class EngineLawsTest {
         "apply -i a,b,c",
         "tasks: [{block: [{include_tasks: once.yml}], when: inventory_hostname != 'a'}]");
     assertLog("once");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--ansible | roles: [importer, two] | imported",
+        "-v | roles: [importer, two] | two",
+        "--ansible | roles: [two]; pre_tasks: [import_role: {name: imported}] | imported",
+        "--ansible | roles: [imported, two, dependent] | imported"
+      })
+  void ordersTheDefaultsOfRoles(String option, String sections, String winner) {
+    write("roles/importer/tasks/main.yml", "- import_role: {name: imported}");
+    write("roles/dependent/meta/main.yml", "dependencies: [imported]");
+    write("roles/imported/defaults/main.yml", "x: imported");
+    write("roles/two/defaults/main.yml", "x: two");
+
+    run(
+        0,
+        "apply " + option,
+        sections.replace("; ", "\n") + "\ntasks: [assert: {that: x == '" + winner + "'}]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"defaults", "vars"})
+  void prefersTheVariablesOfADependencyToThoseOfOtherRoles(String part) {
+    write("roles/base/" + part + "/main.yml", "x: base");
+    write("roles/other/" + part + "/main.yml", "x: other");
+    write("roles/app/meta/main.yml", "dependencies: [base]");
+    write("roles/app/tasks/main.yml", "- assert: {that: x == 'base'}");
+
+    run(0, "apply --ansible", "roles: [app, other]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--ansible, end_play, a, false",
+    "--ansible, end_play, b, true",
+    "--ansible, end_batch, b, true",
+    "-v, end_play, b, false"
+  })
+  void letsTheFirstHostEndThePlayInAnsibleContent(
+      String option, String action, String host, boolean continues) {
+    run(
+        0,
+        "apply -i a,b " + option,
+        "tasks: [{meta: %s, when: inventory_hostname == '%s'}, command: touch DIR/log]"
+            .formatted(action, host));
+
+    assertThat(Files.exists(project.file("log"))).isEqualTo(continues);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--ansible, 1 == 2, true, false",
+    "--ansible, r.attempts == 2, r.attempts == 1, false",
+    "--ansible, r.attempts == 2, true, true",
+    "-v, 1 == 2, true, true"
+  })
+  void notifiesByTheLastAttemptInAnsibleContent(
+      String option, String until, String changed, boolean notifies) {
+    run(
+        0,
+        "apply " + option,
+        """
+     tasks:
+     - {debug: {}, register: r, until: %s, changed_when: %s, retries: 1, delay: 0, ignore_errors: true, notify: h}
+     handlers: [{name: h, command: touch DIR/log}]
+     """
+            .formatted(until, changed));
+
+    assertThat(Files.exists(project.file("log"))).isEqualTo(notifies);
+  }
+
+  @Test
+  void rescuesAllHostsAfterATaskThatRunsOnce() {
+    run(
+        0,
+        "apply --ansible -i a,b",
+        "tasks: [{block: [{fail: {}, run_once: true}], rescue: [shell: echo rescued >>DIR/log]}]");
+
+    assertLog("rescued", "rescued");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "ls DIR/conf/a | file: {path: '{{ item }}', state: absent} | 2",
+        "ls -d DIR/conf/*.old | command: 'rm {{ item }}' | 2",
+        "echo a | file: {path: 'DIR/conf/{{ item }}', state: absent} | 2",
+        "ls DIR/conf/a | copy: {dest: DIR/list, content: '{{ item }}'} | 1"
+      })
+  void expectsUnknownPathsWhereTheirQueryLooked(String query, String change, int unknown) {
+    write("conf/a", "x");
+    write("elsewhere", "x");
+
+    run(
+        2,
+        "check --ansible",
+        """
+     tasks:
+     - {shell: sleep 0; %s, changed_when: false, register: r}
+     - set_fact: {found: "{{ r.stdout_lines }}"}
+     - {%s, loop: "{{ found }}"}
+     - copy: {dest: DIR/conf/a, content: x}
+     - copy: {dest: DIR/elsewhere, content: x}
+     """
+            .formatted(query, change));
+
+    assertThat(project.output()).contains("changed=0 unknown=" + unknown);
+  }
+
+  @Test
+  void doesNotMissAVariableThatAnUnknownIncludeMayDefine() {
+    write("v.yml", "release: new");
+    String play =
+        """
+     tasks:
+     - {command: echo v, register: r}
+     - include_vars: ${r.stdout}.yml
+     - copy: {dest: DIR/log, content: "${release}"}
+     """;
+
+    run(2, "check", play);
+    run(0, "apply", play);
+
+    assertLog("new");
+  }
+
+  @Test
+  void advisesNoSettingThatAlsoNamesAnotherCommand() {
+    write(
+        "roles/app/tasks/main.yml",
+        """
+     - {name: set up, command: sleep 0, changed_when: false, register: r}
+     - {copy: {dest: DIR/conf, content: x}, when: r.rc == 1}
+     - {name: set up, command: touch DIR/log}
+     """);
+
+    run(2, "check --ansible", "roles: [app]");
+
+    assertThat(project.output()).contains("- 'app/tasks/main.yml:1'");
+  }
+
+  @Test
+  void masksAPassphraseThatYamlHasWrapped() {
+    run(
+        0,
+        "apply --ansible --diff",
+        """
+     vars: {passphrase: Hx93kQpLm27 VzT4wB8nC, text: "{{ {'k': 'word ' * 14 ~ passphrase} | to_nice_yaml }}"}
+     tasks:
+     - debug: {msg: "{{ text }}"}
+     - debug: {msg: ["{{ text }}"]}
+     - copy: {dest: DIR/log, content: "{{ text }}"}
+     """);
+
+    assertThat(project.file("log")).content().contains("Lm27\n");
+    assertThat(project.output()).doesNotContain("Hx93kQ", "4wB8nC");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "set_fact: {'n{{ 1 }}': 1} | n1 is defined",
+        "set_fact: {'n{{ r.rc }}': 1} | n0 is defined",
+        "set_fact: {n: 1}, delegate_to: localhost, delegate_facts: true | hostvars.localhost.n is defined",
+        "group_by: {key: found}, changed_when: false | groups.found is defined",
+        "getent: {database: passwd}, changed_when: false | getent_passwd is defined"
+      })
+  void isNotInSyncIfAnUnknownResultMayDefineSomething(String task, String condition) {
+    run(
+        2,
+        "check --ansible",
+        """
+     tasks:
+     - {command: sleep 0, changed_when: false, register: r}
+     - {%s, when: r.rc == 0}
+     - {copy: {dest: DIR/log, content: x}, when: %s}
+     """
+            .formatted(task, condition));
   }
 }

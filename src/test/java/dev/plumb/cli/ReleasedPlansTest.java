@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Plans that plumb 0.1.0 wrote, for changes that this version makes with other commands. */
+/** Plans of releases, for changes that this version predicts or makes in another way. */
 class ReleasedPlansTest {
 
   private static final String KEY = "the key of the sample plan";
@@ -58,10 +58,12 @@ class ReleasedPlansTest {
   }
 
   private static void removeFilesAndClaims() throws Exception {
-    String id = Files.readString(Path.of(sample("commands"))).split("\"")[5];
-    String script = StateFolder.find("/plans") + "rm -rf \"$0\" \"$d/$1.localhost\"";
-    assertThat(new ProcessBuilder("sh", "-c", script, BASE.toString(), id).start().waitFor())
-        .isZero();
+    for (String plan : List.of("commands", "0.2.0/certain")) {
+      String id = Files.readString(Path.of(sample(plan))).split("\"")[5];
+      String script = StateFolder.find("/plans") + "rm -rf \"$0\" \"$d/$1.localhost\"";
+      assertThat(new ProcessBuilder("sh", "-c", script, BASE.toString(), id).start().waitFor())
+          .isZero();
+    }
   }
 
   private static void chmod(Path file, String mode) throws IOException {
@@ -89,6 +91,27 @@ class ReleasedPlansTest {
     assertThat(BASE.resolve("new")).hasContent("one");
     assertThat(BASE.resolve("copied")).hasContent("one");
     assertThat(BASE.resolve("lines")).hasContent("one\ntwo");
+  }
+
+  @Test
+  void appliesAPlanWhoseTasksAreNowUnknown() {
+    assertThat(project.plumb("apply", "--plan", sample("0.2.0/certain")))
+        .as(project::output)
+        .isZero();
+
+    assertThat(BASE.toFile().list())
+        .containsExactlyInAnyOrder("old", "source", "lines", "one", "two", "new");
+  }
+
+  @Test
+  void permitsNoUnplannedChangeOfATaskThatIsNowUnknown() throws IOException {
+    Files.writeString(BASE.resolve("old"), "edited");
+
+    assertThat(project.plumb("apply", "--plan", sample("0.2.0/certain")))
+        .as(project::output)
+        .isEqualTo(6);
+
+    assertThat(BASE.resolve("old")).hasContent("edited");
   }
 
   @Test

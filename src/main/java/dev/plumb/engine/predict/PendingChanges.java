@@ -10,6 +10,7 @@ import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -59,6 +60,11 @@ public final class PendingChanges {
   /** Adds a task of which only the text of its arguments or command is known. */
   public synchronized void addUnplanned(TaskInstance task, List<String> texts) {
     unplanned.add(task, texts);
+  }
+
+  /** Adds a task whose paths are unknown, but expected at or below those in these texts. */
+  public synchronized void addUnplannedBelow(TaskInstance task, Collection<String> texts) {
+    unplanned.addTrees(task, texts);
   }
 
   /** Returns a task of {@link #addUnplanned} that names what a plan depends on. */

@@ -5,7 +5,9 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -17,6 +19,30 @@ import java.util.stream.Stream;
  */
 final class UnplannedTasks {
   private final NavigableMap<String, TaskInstance> byWord = new TreeMap<>();
+
+  private final Map<String, TaskInstance> byTree = new TreeMap<>();
+
+  /** Adds a task that may change anything at or below the paths in these texts. */
+  void addTrees(TaskInstance task, Collection<String> texts) {
+    // Of a name with a wildcard or a template, only the directory is known.
+    words(texts.stream().map(text -> text.replaceAll("/[^/\\s]*[*?{]\\S*", "")).toList())
+        .filter(word -> word.startsWith("/") && !word.startsWith("/dev/"))
+        .forEach(
+            path -> {
+              byWord.put(path, task);
+              byTree.put(path + "/", task);
+            });
+  }
+
+  private Optional<TaskInstance> changer(String word) {
+    return Optional.ofNullable(byWord.get(word))
+        .or(
+            () ->
+                byTree.entrySet().stream()
+                    .filter(tree -> word.startsWith(tree.getKey()))
+                    .map(Map.Entry::getValue)
+                    .findFirst());
+  }
 
   void add(TaskInstance task, List<String> texts) {
     words(texts).forEach(word -> byWord.put(word, task));
@@ -60,9 +86,7 @@ final class UnplannedTasks {
   Optional<Dependency> find(Stream<String> words) {
     return words
         .flatMap(
-            word ->
-                Stream.ofNullable(byWord.get(word))
-                    .map(task -> new Dependency(task, "may change " + word)))
+            word -> changer(word).stream().map(task -> new Dependency(task, "may change " + word)))
         .findFirst();
   }
 }

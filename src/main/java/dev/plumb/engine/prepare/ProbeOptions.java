@@ -1,10 +1,12 @@
 package dev.plumb.engine.prepare;
 
 import dev.plumb.diagnostic.Place;
+import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Role;
 import dev.plumb.playbook.Task;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * When hosts are probed, and with which commands of the playbook.
@@ -38,11 +40,19 @@ public record ProbeOptions(boolean lookahead, boolean runQueries, List<String> r
         || role.collection().filter(each -> name.equals(each + "." + role.name())).isPresent();
   }
 
-  /** Returns the entry of {@link #readOnlyTasks} that names a task. */
-  public static String entryFor(Task task) {
+  /**
+   * Returns the entry of {@link #readOnlyTasks} that names a task, and no other of these commands.
+   */
+  public static String entryFor(Task task, Stream<Task> others) {
     Optional<Role> role = task.location().role();
-    if (isNamed(task)) {
-      return role.map(each -> each.name() + " : ").orElse("") + task.name();
+    String name = role.map(each -> each.name() + " : ").orElse("") + task.name();
+    if (isNamed(task)
+        && others.noneMatch(
+            other ->
+                other.has(ModuleTrait.TAKES_COMMAND_LINE)
+                    && names(name, other)
+                    && !line(other).equals(line(task)))) {
+      return name;
     }
     String line = line(task);
     return role.filter(each -> line.startsWith(each.folder()))

@@ -6,17 +6,22 @@ import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.session.HostSession;
+import dev.plumb.engine.vars.HostVars;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.HostName;
-import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** A call of a check whose arguments or condition only an apply can determine. */
 record DeferredCall(HostTask task, int index, PreparedTask.Item.Deferred item) {
   private static final int MAX_DEPTH = 4;
+
+  /** The arguments by which modules name what they change. */
+  private static final List<String> TARGETS =
+      List.of("path", "dest", "destfile", "name", "cmd", "argv");
 
   /** Returns its outcome, and notes what it may set, include and change. */
   Outcome outcome() {
@@ -29,13 +34,15 @@ record DeferredCall(HostTask task, int index, PreparedTask.Item.Deferred item) {
     } else if (!task.context().preparer().isReadOnly(task.instance()) && !written.neverChanges()) {
       addPossibleChanges(written);
     }
-    for (String name : written.variablesSet()) {
-      task.host().vars().set(name, new Value.Unknown(item.reason(), Place.NONE));
-    }
-    if (written.location().includes().stream()
-        .anyMatch(task.context().preparer().inputs()::isPending)) {
-      // It stands for whatever its file will contain.
-      task.host().addUnreadInclude();
+    boolean setsOthers =
+        !forgetVariables(written)
+            || written.has(ModuleTrait.ADDS_FACTS)
+            || written.has(ModuleTrait.CHANGES_INVENTORY);
+    if (setsOthers
+        || written.location().includes().stream()
+            .anyMatch(task.context().preparer().inputs()::isPending)) {
+      // It stands for whatever it defines, or its file will contain.
+      task.host().addUnknownNames();
       return Outcome.unknownUntilApply(item.reason());
     }
     if (written.neverChanges()
@@ -67,27 +74,25 @@ record DeferredCall(HostTask task, int index, PreparedTask.Item.Deferred item) {
     } catch (BadInputException _) {
       // The apply reports it, if it reaches the include.
     }
-    task.host().addUnreadInclude();
+    task.host().addUnknownNames();
   }
 
   private void addPossibleChanges(Task written) {
-    List<String> texts = new ArrayList<>();
-    written
-        .args()
-        .forEachScalar(
-            argument -> known(argument).forEachScalar(part -> texts.add(part.toString())));
+    List<String> texts = task.on().knownTexts(written.args(), loopVars());
     HostSession session =
-        written
-            .inherited()
-            .options()
-            .delegateTo()
-            .map(name -> known(name).toString())
-            .filter(HostName::isValid)
-            .map(
-                name ->
-                    task.context().sessions().session(new HostName(name), task.instance().play()))
+        delegate(written)
+            .map(name -> task.context().sessions().session(name, task.instance().play()))
             .orElse(task.host().session());
     session.pendingChanges().addUnplanned(task.instance(), texts);
+    for (Value target : targets(written)) {
+      if (task.on().renderIfKnown(target, loopVars()).isEmpty()) {
+        session
+            .pendingChanges()
+            .addUnplannedBelow(
+                task.instance(),
+                task.host().unknowns().withSources(task.on().knownTexts(target, loopVars())));
+      }
+    }
     if (written.has(ModuleTrait.READS_LOCAL_FILES)) {
       task.context().sessions().pendingOnControlMachine().addUnplanned(task.instance(), texts);
     }
@@ -98,12 +103,40 @@ record DeferredCall(HostTask task, int index, PreparedTask.Item.Deferred item) {
     }
   }
 
-  /** Returns a value rendered, or else as written. */
-  private Value known(Value written) {
-    try {
-      return task.on().render(written, task.instance().loopVars(index, item.item()));
-    } catch (BadInputException | UnknownValueException _) {
-      return written;
+  private Optional<HostName> delegate(Task written) {
+    return written
+        .inherited()
+        .options()
+        .delegateTo()
+        .flatMap(name -> task.on().renderIfKnown(name, loopVars()))
+        .map(Value::toString)
+        .filter(HostName::isValid)
+        .map(HostName::new);
+  }
+
+  /** Makes the variables unknown that the call sets. Returns whether all their names are known. */
+  private boolean forgetVariables(Task written) {
+    Value unknown = new Value.Unknown(item.reason(), Place.NONE);
+    HostVars own = task.host().vars();
+    HostVars receiver =
+        written.inherited().options().delegateFacts()
+            ? delegate(written).map(task.context().sessions()::vars).orElse(own)
+            : own;
+    boolean named = true;
+    for (String name : written.variablesSet()) {
+      (written.register().equals(Optional.of(name)) ? own : receiver).set(name, unknown);
+      named &= !name.contains("{");
     }
+    return named;
+  }
+
+  private static List<Value> targets(Task written) {
+    return written.args() instanceof Value.Entries args
+        ? TARGETS.stream().flatMap(name -> args.get(name).stream()).toList()
+        : List.of(written.args());
+  }
+
+  private Map<String, Value> loopVars() {
+    return task.instance().loopVars(index, item.item());
   }
 }

@@ -255,7 +255,11 @@ public final class EventPublisher {
               && file.before().orElse(Content.utf8("")) instanceof Content.Inline(var before)
               && !isLargeSecret(before)
               && !isLargeSecret(after)
-          ? masked(TextDiff.unified(file.path().value(), before.utf8(), after.utf8()))
+          ? masked(
+              TextDiff.unified(
+                  file.path().value(),
+                  redaction.unwrap(before.utf8()),
+                  redaction.unwrap(after.utf8())))
           : List.of();
     }
 

@@ -51,7 +51,7 @@ public final class HostRun implements HandlerHost {
   private boolean playEnded;
   private boolean hasPendingChange;
   private boolean hasHiddenChange;
-  private boolean hasUnreadInclude;
+  private boolean hasUnknownNames;
 
   /** The role whose remaining tasks are skipped. Each use of a role is another object. */
   private @Nullable Role endedRole;
@@ -285,13 +285,15 @@ public final class HostRun implements HandlerHost {
     return hasHiddenChange;
   }
 
-  void addUnreadInclude() {
-    hasUnreadInclude = true;
+  void addUnknownNames() {
+    hasUnknownNames = true;
   }
 
-  /** Returns whether a check has left out an include, which may define any variable. */
-  boolean hasUnreadInclude() {
-    return hasUnreadInclude;
+  /**
+   * Returns whether a check has left out a task that may define any variable, such as an include.
+   */
+  boolean hasUnknownNames() {
+    return hasUnknownNames;
   }
 
   /** Counts the end of a task for the recap. */

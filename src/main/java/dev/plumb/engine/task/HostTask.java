@@ -168,7 +168,7 @@ public final class HostTask {
       }
       notification.noteOrigin(on.context().applied().areDrift(evaluated.changes()));
     }
-    notification.notifyHandlers(evaluated.status());
+    notification.notifyHandlers(retries.statusForHandlers(call, evaluated));
     if (evaluated.status() == Status.CHANGED && notification.unknownHandler().isPresent()) {
       Diagnostic unknown = notification.unknownHandler().get();
       if (!on.task().has(TaskFlag.IGNORES_UNKNOWN_HANDLERS)) {

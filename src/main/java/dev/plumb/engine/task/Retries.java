@@ -2,6 +2,7 @@ package dev.plumb.engine.task;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.playbook.Loop;
@@ -87,6 +88,18 @@ public final class Retries {
     return until.isEmpty()
         ? outcome.failed()
         : !until.stream().allMatch(condition -> conditions.holds(condition, call, outcome));
+  }
+
+  /** Returns the status by which an attempt notifies handlers. */
+  Status statusForHandlers(ModuleCall<?, ?> call, Outcome outcome) {
+    if (outcome.status() != Status.CHANGED
+        || on.task().notifies().isEmpty()
+        || checks.getAsBoolean()
+        || !AnsibleRule.LAST_ATTEMPT_NOTIFIES.appliesTo(on.task().language())
+        || !needsRetry(call, outcome)) {
+      return outcome.status();
+    }
+    return attempts <= limit(call) ? Status.OK : afterLastTry(call, outcome).status();
   }
 
   /** Returns the outcome after the last attempt. */

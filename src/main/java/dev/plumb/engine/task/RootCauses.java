@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Names the commands that the unknown results of a check go back to. */
 public final class RootCauses {
@@ -28,7 +29,13 @@ public final class RootCauses {
           .forEach(
               (cause, tasks) -> {
                 if (cause.task().changedWhen().isPresent() || !tasks.equals(Set.of(cause))) {
-                  String entry = ProbeOptions.entryFor(cause.task());
+                  String entry =
+                      ProbeOptions.entryFor(
+                          cause.task(),
+                          Stream.concat(
+                              cause.play().tasks().stream(),
+                              host.unknowns().consequences().keySet().stream()
+                                  .map(TaskInstance::task)));
                   commands.putIfAbsent(entry, cause.task());
                   unknown.computeIfAbsent(entry, _ -> new HashSet<>()).addAll(tasks);
                 }

@@ -23,6 +23,10 @@ public final class TaskOutcomes {
   private final EventPublisher.TaskEvents events;
   private final List<Outcome> items = new ArrayList<>();
   private Optional<Outcome> failure = Optional.empty();
+
+  /** The arguments of the calls whose results a check does not know. */
+  private final List<String> unknownCalls = new ArrayList<>();
+
   private boolean hidden;
   private boolean hasUnknownItem;
 
@@ -54,6 +58,10 @@ public final class TaskOutcomes {
             .map(value -> LoopOutcome.ofItem(outcome, on.instance(), items.size(), value))
             .orElse(outcome));
     hasUnknownItem |= outcome.isUnknown();
+    if (outcome.open() && on.task().register().isPresent()) {
+      unknownCalls.addAll(
+          on.knownTexts(on.task().args(), on.instance().loopVars(items.size() - 1, item.item())));
+    }
     events.declared(item);
     if (prepared.looped()) {
       events.itemEnded(
@@ -106,6 +114,7 @@ public final class TaskOutcomes {
           .ended(
               on.instance(),
               end,
+              unknownCalls,
               (end.isUnknown() || hasUnknownItem()) && !on.task().neverFails() && !ignores(end));
     }
     Excuse excuse =

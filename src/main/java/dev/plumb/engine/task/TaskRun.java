@@ -102,7 +102,7 @@ public final class TaskRun {
   /** Returns whether a file or variable may be missing only because a check leaves tasks out. */
   private boolean mayVanishInApply(Diagnostic problem) {
     return (hosts.havePendingChange() && ProblemKind.mayLackFile(problem))
-        || (task.host().hasUnreadInclude() && ProblemKind.UNDEFINED_VARIABLE.matches(problem));
+        || (task.host().hasUnknownNames() && ProblemKind.UNDEFINED_VARIABLE.matches(problem));
   }
 
   private Outcome runWithRetries(ModuleCall<?, ?> call, List<PreparedTask.Item> rest) {

@@ -39,6 +39,7 @@ public final class UnknownResults {
   private final Map<Block, PossibleFailure> possibleFailures = new HashMap<>();
   private final Map<TaskInstance, String> uncertain = new HashMap<>();
   private final Map<String, Set<TaskInstance>> causesOfVariables = new HashMap<>();
+  private final Map<String, Set<String>> sourcesOfVariables = new HashMap<>();
   private final Set<TaskInstance> notRun = new HashSet<>();
   private final Map<TaskInstance, Set<TaskInstance>> consequences = new LinkedHashMap<>();
   private boolean mayHaveEnded;
@@ -94,13 +95,16 @@ public final class UnknownResults {
   /**
    * Follows the end of a task, whose result is registered by now.
    *
+   * @param arguments those of its calls with unknown results
    * @param mayFail whether it may fail in an apply without being ignored
    */
-  void ended(TaskInstance instance, Outcome outcome, boolean mayFail) {
+  void ended(TaskInstance instance, Outcome outcome, List<String> arguments, boolean mayFail) {
+    Set<String> sources = outcome.open() ? withSources(arguments) : Set.of();
     Task task = instance.task();
     Set<TaskInstance> causes = causes(instance);
     boolean isSkipped = outcome.status() == Status.SKIPPED && !outcome.isUnknown();
     for (String name : isSkipped ? Set.<String>of() : task.variablesSet()) {
+      sourcesOfVariables.put(name, sources);
       causesOfVariables.put(name, outcome.open() ? causes : Set.of());
       if (whyUncertain(instance).isPresent()) {
         forget(name, causes);
@@ -119,8 +123,19 @@ public final class UnknownResults {
     }
   }
 
+  /** Adds the arguments of the tasks whose unknown results the current task has used. */
+  Set<String> withSources(List<String> texts) {
+    Set<String> all = new HashSet<>(texts);
+    vars.used().forEach(name -> all.addAll(sourcesOfVariables.getOrDefault(name, Set.of())));
+    return all;
+  }
+
   /** Takes over what another host does not know about a task that it ran for both. */
   public void share(TaskInstance instance, UnknownResults other) {
+    for (String name : instance.task().variablesSet()) {
+      sourcesOfVariables.put(name, other.sourcesOfVariables.getOrDefault(name, Set.of()));
+      causesOfVariables.put(name, other.causesOfVariables.getOrDefault(name, Set.of()));
+    }
     for (Block.Position at : instance.task().location().blocks()) {
       PossibleFailure failure = other.possibleFailures.get(at.block());
       if (failure != null && at.part() == Block.Part.BLOCK) {

@@ -222,6 +222,11 @@ public final class HostVars {
     used.add(name);
   }
 
+  /** Returns what {@link #takeUsed} would. */
+  public Set<String> used() {
+    return Set.copyOf(used);
+  }
+
   /** Returns the variables of tasks that were used since the last call. */
   public Set<String> takeUsed() {
     Set<String> names = Set.copyOf(used);

@@ -93,7 +93,10 @@ final class DeferredInclude implements Include {
     context.problems().throwIfErrors();
     return requestedAt.language() == Language.JINJA2 || args.containsKey("public")
         ? new IncludedTasks(
-            tasks, handlers.all(), lists.roles().sharedDefaults(), lists.roles().sharedVars())
+            tasks,
+            handlers.all(),
+            lists.roles().shared().all().defaults(),
+            lists.roles().shared().all().vars())
         : new IncludedTasks(tasks, handlers.all());
   }
 }

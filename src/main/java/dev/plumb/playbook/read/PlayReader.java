@@ -10,12 +10,14 @@ import dev.plumb.playbook.Prompt;
 import dev.plumb.playbook.Rollout;
 import dev.plumb.playbook.SearchPath;
 import dev.plumb.playbook.Task;
+import dev.plumb.playbook.read.SharedVariables.Section;
 import dev.plumb.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -70,13 +72,14 @@ final class PlayReader {
     // As in Ansible, those of imported roles come after those of the play, and replace them.
     Handlers handlers = new Handlers();
     Handlers allHandlers = new Handlers();
-    List<Task> tasks = new ArrayList<>(list(lists, fields, "pre_tasks", inner, handlers));
+    List<Task> tasks = new ArrayList<>(list(lists, fields, Section.PRE_TASKS, inner, handlers));
     flushHandlers(tasks, fields, "pre_tasks");
+    lists.roles().shared().begin(Section.ENTRIES, fields.language());
     tasks.addAll(roles(lists, fields, inner, allHandlers));
-    tasks.addAll(list(lists, fields, "tasks", inner, handlers));
+    tasks.addAll(list(lists, fields, Section.TASKS, inner, handlers));
     flushHandlers(tasks, fields, "post_tasks");
-    tasks.addAll(list(lists, fields, "post_tasks", inner, handlers));
-    allHandlers.addAll(list(lists, fields, "handlers", inner.forHandlers(), new Handlers()));
+    tasks.addAll(list(lists, fields, Section.POST_TASKS, inner, handlers));
+    allHandlers.addAll(list(lists, fields, Section.HANDLERS, inner.forHandlers(), new Handlers()));
     allHandlers.addAll(handlers.all());
 
     List<Value> late = new ArrayList<>();
@@ -113,8 +116,8 @@ final class PlayReader {
                     .inherited()
                     .connection()
                     .overriddenBy(connection(fields))
-                    .overriddenBy(lists.roles().sharedDefaults()),
-                lists.roles().sharedVars(),
+                    .overriddenBy(lists.roles().shared().all().defaults()),
+                lists.roles().shared().all().vars(),
                 tasks,
                 allHandlers.all(),
                 states.isEmpty()
@@ -178,7 +181,13 @@ final class PlayReader {
   }
 
   private static List<Task> list(
-      TaskListReader lists, Fields fields, String key, InheritedKeywords inner, Handlers handlers) {
+      TaskListReader lists,
+      Fields fields,
+      Section section,
+      InheritedKeywords inner,
+      Handlers handlers) {
+    lists.roles().shared().begin(section, fields.language());
+    String key = section.name().toLowerCase(Locale.ROOT);
     return fields.value(key).map(list -> lists.read(list, key, inner, handlers)).orElse(List.of());
   }
 

@@ -9,12 +9,14 @@ import dev.plumb.playbook.Remedy;
 import dev.plumb.playbook.Role;
 import dev.plumb.playbook.RoleEntry;
 import dev.plumb.playbook.Task;
+import dev.plumb.playbook.read.SharedVariables.Exported;
 import dev.plumb.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,12 +35,18 @@ final class RoleReader {
   private final Deque<Path> openRoles = new ArrayDeque<>();
   private final Set<List<Object>> usedRoles = new HashSet<>();
   private final Object reading = new Object();
-  private Value.Entries sharedDefaults = Value.Entries.EMPTY;
-  private Value.Entries sharedVars = Value.Entries.EMPTY;
+  private final SharedVariables ofPlay;
+
+  /** With the variables of their dependencies. A repeated dependency is not read again. */
+  private final Map<Path, Exported> exported = new HashMap<>();
+
+  /** The dependencies so far of the role that is being read. */
+  private List<Exported> required = new ArrayList<>();
 
   RoleReader(LoadContext loading, TaskListReader lists, Path playbookFolder) {
     this.loading = loading;
     this.lists = lists;
+    this.ofPlay = new SharedVariables(loading);
     this.finder = new RoleFinder(loading, playbookFolder);
     this.argumentSpecs = new ArgumentSpecs(loading);
   }
@@ -47,14 +55,8 @@ final class RoleReader {
     return finder;
   }
 
-  /** Returns the defaults of all roles that were read, which the rest of the play sees. */
-  Value.Entries sharedDefaults() {
-    return sharedDefaults;
-  }
-
-  /** Returns the vars of all roles that were read, which the rest of the play sees. */
-  Value.Entries sharedVars() {
-    return sharedVars;
+  SharedVariables shared() {
+    return ofPlay;
   }
 
   /**
@@ -127,20 +129,28 @@ final class RoleReader {
                   .toList());
       List<Task> tasks = new ArrayList<>();
       InheritedKeywords inner = around.inRole(role, folder.toString());
-      if (variables.shared() || !meta.isAnsible()) {
-        tasks.addAll(dependencies(meta, inner, variables.shared(), handlers));
-      } else {
-        role = withVariablesOf(() -> tasks.addAll(dependencies(meta, inner, true, handlers)), role);
+      boolean inherits =
+          AnsibleRule.ROLE_VARIABLES_ORDER.appliesTo(meta.language())
+              || AnsibleRule.ROLE_VARIABLES_ORDER.appliesTo(asked.language());
+      List<Exported> outer = required;
+      required = new ArrayList<>();
+      tasks.addAll(dependencies(meta, inner, variables.shared() && !inherits, handlers));
+      Exported below = ofPlay.combine(inherits ? required : List.of());
+      required = outer;
+      Role complete = withVariablesOf(below, role);
+      tasks.addAll(
+          loading.inRole(complete, () -> readRole(complete, parts, asked, around, handlers)));
+      // Since Ansible 2.15, the variables next to a role's name stay in that role.
+      Value.Entries vars =
+          AnsibleRule.ROLE_VARIABLES_STAY_IN_ROLE.appliesTo(asked.language())
+              ? own
+              : loading.combine(variables.vars(), own);
+      Exported all = ofPlay.combine(List.of(below, new Exported(role.defaults(), vars)));
+      if (parts.equals(RoleEntryPoints.MAIN)) {
+        exported.put(folder, all);
       }
-      Role complete = role;
-      tasks.addAll(loading.inRole(role, () -> readRole(complete, parts, asked, around, handlers)));
       if (variables.shared()) {
-        sharedDefaults = loading.combine(sharedDefaults, role.defaults());
-        // Since Ansible 2.15, the variables next to a role's name stay in that role.
-        if (!AnsibleRule.ROLE_VARIABLES_STAY_IN_ROLE.appliesTo(asked.language())) {
-          sharedVars = loading.combine(sharedVars, variables.vars());
-        }
-        sharedVars = loading.combine(sharedVars, own);
+        ofPlay.add(all, around.role().isPresent());
       }
       return tasks;
     } finally {
@@ -148,27 +158,24 @@ final class RoleReader {
     }
   }
 
-  /**
-   * Returns a role that also has the variables of its dependencies, which the play does not see.
-   */
-  private Role withVariablesOf(Runnable readDependencies, Role role) {
-    Value.Entries playDefaults = sharedDefaults;
-    Value.Entries playVars = sharedVars;
-    sharedDefaults = Value.Entries.EMPTY;
-    sharedVars = Value.Entries.EMPTY;
-    readDependencies.run();
-    Role complete =
-        new Role(
-            role.name(),
-            role.folder(),
-            loading.combine(sharedDefaults, role.defaults()),
-            loading.combine(sharedVars, role.vars()),
-            role.params(),
-            role.parent(),
-            role.entries());
-    sharedDefaults = playDefaults;
-    sharedVars = playVars;
-    return complete;
+  /** Returns a role that also has the variables of its dependencies. */
+  private Role withVariablesOf(Exported dependencies, Role role) {
+    if (dependencies.defaults().map().isEmpty() && dependencies.vars().map().isEmpty()) {
+      return role;
+    }
+    // The defaults of the roles around it override those of its dependencies.
+    Map<String, Value> defaults = new LinkedHashMap<>(dependencies.defaults().map());
+    defaults.replaceAll(
+        (name, value) ->
+            role.parent().flatMap(outer -> outer.find(Role::defaults, name)).orElse(value));
+    return new Role(
+        role.name(),
+        role.folder(),
+        loading.combine(dependencies.defaults().overriddenBy(Value.map(defaults)), role.defaults()),
+        loading.combine(dependencies.vars(), role.vars()),
+        role.params(),
+        role.parent(),
+        role.entries());
   }
 
   private List<Task> readRole(
@@ -408,17 +415,34 @@ final class RoleReader {
     if (openRoles.size() >= LoadContext.MAX_DEPTH) {
       throw LoadContext.tooDeep(asked);
     }
+    List<Task> tasks =
+        readUnlessUsed(name, folder.get(), variables, entry, asked, around, handlers);
+    Optional.ofNullable(exported.get(folder.get())).ifPresent(required::add);
+    return tasks;
+  }
+
+  private List<Task> readUnlessUsed(
+      String name,
+      Path folder,
+      Variables variables,
+      Value.Entries entry,
+      Place asked,
+      InheritedKeywords around,
+      Handlers handlers) {
+    boolean isAnsible = AnsibleRule.ROLES_RUN_ONCE.appliesTo(asked.language());
     boolean isNew =
         usedRoles.add(
             List.of(
-                folder.get(),
-                variables,
+                folder,
+                variables.vars(),
+                variables.params(),
+                isAnsible || variables.shared(),
                 around.inherited().when().stream().filter(when -> !when.isTrue()).toList(),
                 around.inherited().tags()));
-    if (allowsDuplicates(folder.get(), asked)) {
+    if (allowsDuplicates(folder, asked)) {
       return read(name, RoleEntryPoints.MAIN, variables, asked, around, handlers);
     }
-    boolean isAnsible = AnsibleRule.ROLES_RUN_ONCE.appliesTo(asked.language());
+
     // A host may have skipped the earlier entry. Reading all dependencies again could take
     // exponential time.
     if (!isNew && (!isAnsible || (!openRoles.isEmpty() && entry.get("when").isEmpty()))) {
@@ -428,7 +452,7 @@ final class RoleReader {
     RoleEntry once =
         new RoleEntry(
             List.of(
-                folder.get().toAbsolutePath().normalize(),
+                folder.toAbsolutePath().normalize(),
                 variables.vars(),
                 variables.params(),
                 own.asList("when"),

@@ -24,6 +24,12 @@ send() {
   if [ "$code" = -1 ]; then printf '\n000 0 '; exit "$status"; fi
   respond
   echo "The response has status $code; accepted: $PLUMB_ACCEPTED." >&2
-  { head -c 2000 body; echo; } >&2
+  if [ "$(wc -c <body)" -le 2000 ]; then
+    cat body; echo
+  else
+    # A secret in a line that is cut could not be masked.
+    head -c 2000 body | sed '$d'
+    echo "The rest of the response is too long to show."
+  fi >&2
   exit 22
 }

@@ -255,15 +255,17 @@ class UriModuleTest {
       assertThat(((Exec.Exited) ended).out()).contains("\r\n\r\nGET by=POST");
     }
 
-    @Test
-    void showsTheBodyOfAnUnexpectedResponse() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void showsWholeLinesOfAnUnexpectedResponse(boolean isLong) throws IOException {
       HttpServer server =
           HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
       server.createContext(
           "/",
           exchange -> {
             exchange.sendResponseHeaders(500, 0);
-            exchange.getResponseBody().write("no such target".getBytes(StandardCharsets.UTF_8));
+            String body = "no such target" + (isLong ? "\n" + "secret".repeat(400) : "");
+            exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
             exchange.close();
           });
       server.start();
@@ -276,7 +278,9 @@ class UriModuleTest {
       assertThat(step).hasToString("POST " + url);
       assertThat(((Exec.Exited) ended).status()).isEqualTo(22);
       assertThat(((Exec.Exited) ended).err())
-          .isEqualTo("The response has status 500; accepted: 200.\nno such target\n");
+          .isEqualTo(
+              "The response has status 500; accepted: 200.\nno such target\n"
+                  + (isLong ? "The rest of the response is too long to show.\n" : ""));
     }
   }
 

@@ -1,0 +1,8 @@
+# commit: 5481bc99
+# drift: a2dissite -q 000-sites
+# The checkout nodiscc.xsrv must also be installed as a collection.
+- hosts: all
+  vars:
+    apache_letsencrypt_email: admin@shop.test
+  roles:
+    - apache
