@@ -73,3 +73,7 @@ cluster:
 
     # Each host runs a container to which the notebook can log in: ssh ssh-node0
     ssh_containers: true
+
+    # A drop-in that overrides a unit of the cluster fails an apply, and a drained node of the swarm is activated again.
+    cluster_refuse_drop_ins: true
+    swarm_availability: active

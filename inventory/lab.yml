@@ -71,6 +71,8 @@ cluster:
     mesos_authentication: true
     cluster_allow_public: false
     ssh_containers: true
+    cluster_refuse_drop_ins: true
+    swarm_availability: active
     # For the command that a run prints at its end.
     notebook_run_command: plumb lab ssh node0
     # Known, so that tests can use the API of the proxy.

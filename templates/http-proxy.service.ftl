@@ -7,6 +7,7 @@ StartLimitIntervalSec=0
 
 [Service]
 Type=exec
+${cluster_note_digests} ${http_proxy_unit_file} ${http_proxy_env_file}
 DynamicUser=yes
 <#if int(http_proxy_port) lt 1024>
 AmbientCapabilities=CAP_NET_BIND_SERVICE

@@ -7,6 +7,7 @@ StartLimitIntervalSec=0
 
 [Service]
 Type=exec
+${cluster_note_digests} ${swarm_relay_unit_file}
 ExecStartPre=-/usr/bin/env docker rm --force jupyter-relay
 # socat resolves the name for each connection, so it follows the notebook to another host. The dot keeps search domains out.
 ExecStart=/usr/bin/env docker run --rm --init --pull=never --name=jupyter-relay --cap-drop=ALL --read-only --log-driver=none \

@@ -7,6 +7,7 @@ StartLimitIntervalSec=0
 
 [Service]
 Type=exec
+${cluster_note_digests} ${mesos_agent_unit_file} ${mesos_agent_settings_file}<#list ["accepted.json", "login", "own.json"] as name> ${mesos_agent_secrets_dir}/${name}</#list>
 # All flags are in this file: a flag on the command line would override it.
 EnvironmentFile=${mesos_agent_settings_file}
 <#if bool(mesos_authentication)>

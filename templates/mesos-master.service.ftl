@@ -8,6 +8,7 @@ StartLimitIntervalSec=0
 
 [Service]
 Type=exec
+${cluster_note_digests} ${mesos_master_unit_file} ${mesos_master_settings_file}<#list ["accepted.json", "login"] as name> ${mesos_master_secrets_dir}/${name}</#list>
 # All flags are in this file: a flag on the command line would override it.
 EnvironmentFile=${mesos_master_settings_file}
 <#if bool(mesos_authentication)>

@@ -7,6 +7,7 @@ StartLimitIntervalSec=0
 
 [Service]
 Type=exec
+${cluster_note_digests} ${mesos_scheduler_unit_file} ${mesos_scheduler_program}
 ExecStart=${mesos_scheduler_program} run --config=${mesos_scheduler_config}
 Restart=always
 RestartSec=1s

@@ -10,6 +10,7 @@ StartLimitIntervalSec=0
 
 [Service]
 Type=exec
+${cluster_note_digests} ${notebook_unit_file} ${notebook_config} ${notebook_program}
 User=${notebook_user}
 # Skips the benchmark at each start.
 Environment=STHASHING=standard

@@ -9,6 +9,7 @@ StartLimitIntervalSec=0
 
 [Service]
 Type=exec
+${cluster_note_digests} ${zookeeper_unit_file} ${zookeeper_config} ${zookeeper_data_dir}/myid
 User=zookeeper
 Group=zookeeper
 # Debian's zookeeper.jar names no logging library: without the last two jars, the server logs nothing.

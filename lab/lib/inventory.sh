@@ -60,6 +60,8 @@ $(for host in "${hosts[@]}"; do printf '    %s:\n      ansible_host: %s\n' "$hos
     mesos_authentication: true
     cluster_allow_public: false
     ssh_containers: true
+    cluster_refuse_drop_ins: true
+    swarm_availability: active
     # For the command that a run prints at its end.
     notebook_run_command: $lab_command ssh ${hosts[0]}
     # Known, so that tests can use the API of the proxy.

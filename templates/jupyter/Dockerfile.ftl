@@ -24,9 +24,10 @@ RUN useradd --create-home --shell /bin/bash ${container_user}
 USER ${container_user}
 WORKDIR /home/${container_user}
 EXPOSE ${jupyter_port}
+# No notebook can be saved while the database of signatures is damaged, so it is not among the copied files.
 <#if token>
 # An empty token would turn authentication off, so the notebook does not start without one.
-CMD ["sh", "-c", "export JUPYTER_TOKEN=\"$(cat /run/secrets/jupyter-token)\" && test -n \"$JUPYTER_TOKEN\" && exec jupyter notebook --ip=${notebook_listen_address} --port=${jupyter_port} --no-browser"]
+CMD ["sh", "-c", "export JUPYTER_TOKEN=\"$(cat /run/secrets/jupyter-token)\" && test -n \"$JUPYTER_TOKEN\" && exec jupyter notebook --ip=${notebook_listen_address} --port=${jupyter_port} --no-browser --NotebookNotary.db_file=:memory:"]
 <#else>
-CMD ["jupyter", "notebook", "--NotebookApp.token=", "--ip=${notebook_listen_address}", "--port=${jupyter_port}", "--no-browser"]
+CMD ["jupyter", "notebook", "--NotebookApp.token=", "--ip=${notebook_listen_address}", "--port=${jupyter_port}", "--no-browser", "--NotebookNotary.db_file=:memory:"]
 </#if>

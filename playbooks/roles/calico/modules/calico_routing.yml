@@ -5,6 +5,7 @@ args:
     doc: The addresses of the nodes that must be on the same layer-2 network as the host.
     example: "[192.168.199.109]"
 probes:
+  docker: {stat: /run/docker.pid}
   forwarding: {file: /proc/sys/net/ipv4/ip_forward}
   # The addresses behind a router. An address without any route is no evidence of one.
   routed:
@@ -17,6 +18,10 @@ requires:
       If your routers have routes to the containers' addresses, set "calico_routed: true" instead.
 properties:
   ip_forward:
+    # dockerd turns it on when it starts.
+    when: docker.exists
     now: forwarding
     wanted: '"1"'
     steps: [{run: [sh, -c, 'echo 1 >/proc/sys/net/ipv4/ip_forward']}]
+footprint:
+  - {resource: forwarding, name: IPv4}

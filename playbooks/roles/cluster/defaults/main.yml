@@ -16,6 +16,8 @@ ssh_containers: false
 
 # Drop-ins that may override settings of the cluster's units, by path.
 cluster_accepted_drop_ins: []
+# Whether another such drop-in is a difference that fails an apply on its host. Otherwise each run warns of it.
+cluster_refuse_drop_ins: false
 # Whether etcd, ZooKeeper and the Mesos masters may have an even number of members, which tolerates no more failures than one fewer.
 cluster_allow_even: false
 

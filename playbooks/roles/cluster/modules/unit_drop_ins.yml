@@ -1,13 +1,21 @@
-doc: Requires that no drop-in overrides a setting of a unit's own file. It changes no drop-in.
+doc: Reports a drop-in that overrides a setting of a unit's own file. It changes no drop-in.
 args:
   name:
     doc: The service, whose file is in /etc/systemd/system.
     example: http-proxy
+  host:
+    doc: The name of the host, for the warning.
+    example: node0
   accepted:
     type: list
     default: []
     doc: The paths of drop-ins that may do so.
     example: "[/etc/systemd/system/http-proxy.service.d/override.conf]"
+  refuse:
+    type: bool
+    default: false
+    doc: Whether another one fails the task. Otherwise it causes a warning.
+    example: true
 vars:
   # Prints "PATH sets KEY". Most lists only grow, unless a drop-in empties them. Drop-ins that systemd has not loaded yet count too.
   list: |
@@ -29,9 +37,12 @@ vars:
         systemctl daemon-reload && systemctl restart ${name}
 probes:
   found: {command: [sh, -c, "${list}", sh, "${name}"]}
+expects:
+  - that: refuse || !foreign?has_content
+    message: On ${host}, ${advice}
 properties:
   overrides:
-    when: foreign?has_content
+    when: refuse && foreign?has_content
     now: foreign?join(", ")
     wanted: '"refused until you remove the drop-in, or list it in cluster_accepted_drop_ins"'
     steps: [{run: [sh, -c, "# refuse the drop-in\ncat >&2; exit 1"], input: "${advice}"}]

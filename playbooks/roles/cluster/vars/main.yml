@@ -18,6 +18,9 @@ cluster_remote_etcd: >-
   ${etcd_member_hosts?filter(member -> !etcd_member_hosts?seq_contains(inventory_hostname))
   ?map(member -> (hostvars[member].etcd_address!cluster_addresses[member]) + ":" + (hostvars[member].etcd_client_port!etcd_client_port))}
 
+# A line of a unit, followed by the files that it reads. With their digests, a file that only has a new time restarts nothing.
+cluster_note_digests: ExecStartPre=-+/bin/sh -c 'umask 077; sha256sum -- "$$@" >/run/%n.sha256 2>/dev/null; true' sh
+
 cluster_secrets_dir: /etc/plumb-cluster
 cluster_token_file: ${cluster_secrets_dir}/jupyter-token
 

@@ -1,11 +1,7 @@
 # Before the package: a docker without a cluster store is not even installed.
 - import_tasks: version.yml
 
-- name: create the drop-in directory
-  file:
-    path: /etc/systemd/system/docker.service.d
-    state: directory
-    mode: '0755'
+- import_tasks: digests.yml
 
 - name: start dockerd after etcd
   copy:

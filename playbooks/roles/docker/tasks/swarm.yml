@@ -28,6 +28,9 @@
     state: started
     enabled: true
 
+- import_tasks: digests.yml
+  when: docker_settings?has_content
+
 - name: configure dockerd
   docker_daemon:
     settings: ${docker_settings}

@@ -71,8 +71,8 @@
     dest: ${http_proxy_unit_file}
     mode: '0644'
 
-- name: check the drop-ins of the unit
-  unit_drop_ins: {name: http-proxy, accepted: "${cluster_accepted_drop_ins}"}
+- import_tasks: ../../cluster/tasks/drop_ins.yml
+  vars: {cluster_unit: http-proxy}
 
 - name: run the proxy
   service:
@@ -92,3 +92,4 @@
     default_target: ${http_proxy_default_target}
     routes: ${http_proxy_routes}
     exclusive: ${http_proxy_exclusive}
+    unit: http-proxy

@@ -56,8 +56,8 @@
     mode: '0644'
   register: mesos_unit_written
 
-- name: check the drop-ins of the unit
-  unit_drop_ins: {name: mesos-agent, accepted: "${cluster_accepted_drop_ins}"}
+- import_tasks: ../../cluster/tasks/drop_ins.yml
+  vars: {cluster_unit: mesos-agent}
 
 - import_tasks: ../../mesos_program/tasks/announce_restart.yml
   vars:

@@ -42,8 +42,8 @@
     dest: ${mesos_scheduler_unit_file}
     mode: '0644'
 
-- name: check the drop-ins of the unit
-  unit_drop_ins: {name: mesos-scheduler, accepted: "${cluster_accepted_drop_ins}"}
+- import_tasks: ../../cluster/tasks/drop_ins.yml
+  vars: {cluster_unit: mesos-scheduler}
 
 - name: run the scheduler
   service:

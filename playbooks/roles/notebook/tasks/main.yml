@@ -79,8 +79,8 @@
     dest: ${notebook_unit_file}
     mode: '0644'
 
-- name: check the drop-ins of the unit
-  unit_drop_ins: {name: notebook-sync, accepted: "${cluster_accepted_drop_ins}"}
+- import_tasks: ../../cluster/tasks/drop_ins.yml
+  vars: {cluster_unit: notebook-sync}
 
 - name: run Syncthing
   service:

@@ -12,7 +12,8 @@ swarm_address: ${cluster_own_address}
 # absent takes a host out of the swarm; afterwards remove it from the inventory.
 swarm_state: present
 # drain moves the notebook away from a host, for maintenance; pause gives it no new task. Set it for the host in the inventory.
-swarm_availability: active
+# keep leaves it to "docker node update", and warns of a node that is not active.
+swarm_availability: keep
 # Whether to remove nodes that are down and no longer in the group docker.
 swarm_prune: false
 # After the loss of the quorum, for one run: the manager whose data continues the swarm.

@@ -42,6 +42,7 @@
     availability: ${hostvars[item].swarm_accepts}
   loop: ${nodes}
   when: inventory_hostname == (intersect(nodes, swarm_managers)?first)!""
+  register: swarm_nodes
   vars:
     nodes: ${ansible_play_hosts?filter(host -> hostvars[host].swarm_accepts != "nothing")}
 

@@ -6,8 +6,8 @@
     dest: ${swarm_relay_unit_file}
     mode: '0644'
 
-- name: check the drop-ins of the unit
-  unit_drop_ins: {name: jupyter-relay, accepted: "${cluster_accepted_drop_ins}"}
+- import_tasks: ../../cluster/tasks/drop_ins.yml
+  vars: {cluster_unit: jupyter-relay}
 
 - name: run the relay
   service:

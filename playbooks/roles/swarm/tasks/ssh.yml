@@ -1,7 +1,7 @@
 - name: run ${item.name}
   docker_swarm_service:
     name: ${item.name}
-    state: ${(bool(ssh_containers) && hostvars[item.host].swarm_accepts == "active")?then("present", "absent")}
+    state: ${(bool(ssh_containers) && active?seq_contains(item.host))?then("present", "absent")}
     image: ${(images_rebuilt![])?seq_contains(ssh_image)?then(ssh_image, (images_ssh.image.Id)!ssh_image)}
     replicas: 1
     hostname: ${item.name}
@@ -14,3 +14,7 @@
     update_config: {failure_action: continue}
     init: true
     wait_timeout: ${swarm_timeout}
+  vars:
+    active: >-
+      ${flatten(ansible_play_hosts?map(host -> (hostvars[host].swarm_nodes.results)![]))
+      ?filter(node -> (node.availability!"") == "active")?map(node -> node.item)}

@@ -58,8 +58,8 @@
 - name: give ZooKeeper its data
   tree_owner: {path: "${zookeeper_data_dir}/version-2", owner: zookeeper}
 
-- name: check the drop-ins of the unit
-  unit_drop_ins: {name: zookeeper, accepted: "${cluster_accepted_drop_ins}"}
+- import_tasks: ../../cluster/tasks/drop_ins.yml
+  vars: {cluster_unit: zookeeper}
 
 - import_tasks: ../../cluster/tasks/announce_restart.yml
   vars:

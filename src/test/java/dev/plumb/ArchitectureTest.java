@@ -195,6 +195,7 @@ class ArchitectureTest {
               "Modules that a YAML file declares",
               "template",
               "module",
+              "module.internal",
               "host..",
               "change",
               "state",

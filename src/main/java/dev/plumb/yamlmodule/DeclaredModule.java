@@ -3,12 +3,15 @@ package dev.plumb.yamlmodule;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.module.ArgReader;
 import dev.plumb.module.Argument;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ManagedPart;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.template.Templates;
@@ -24,6 +27,7 @@ import java.util.Optional;
  * A module that a file declares.
  *
  * @param vars templates by name, over the arguments and the answers of the probes
+ * @param expectations conditions that only cause a warning
  */
 record DeclaredModule(
     ModuleInfo<DeclaredSpec> info,
@@ -31,10 +35,13 @@ record DeclaredModule(
     Map<String, Value> vars,
     Map<String, ProbeDeclaration> probes,
     List<Requirement> requirements,
+    List<Requirement> expectations,
     List<PropertyDeclaration> properties,
     Optional<FootprintDeclaration> declaredFootprint,
     Templates templates)
-    implements TaskModule<DeclaredSpec, DeclaredState>, ManagedPart.Definition {
+    implements TaskModule<DeclaredSpec, DeclaredState>,
+        Warns<DeclaredSpec, DeclaredState>,
+        ManagedPart.Definition {
 
   /**
    * Something that must hold before the module changes anything.
@@ -126,6 +133,26 @@ record DeclaredModule(
       return Map.of();
     }
     return result;
+  }
+
+  @Override
+  public List<Diagnostic> warnings(DeclaredSpec spec, DeclaredState state) {
+    if (expectations.isEmpty()
+        || state.answers().values().stream().anyMatch(Answer.NoProgram.class::isInstance)) {
+      return List.of();
+    }
+    Environment environment = environment(spec, state);
+    try {
+      return expectations.stream()
+          .filter(expected -> !environment.holds(expected.that()))
+          .map(
+              expected ->
+                  Diagnostic.warning(
+                      "Unexpected state", Place.NONE, environment.text(expected.message())))
+          .toList();
+    } catch (BadInputException e) {
+      return e.diagnostics();
+    }
   }
 
   private static Value now(

@@ -15,7 +15,7 @@ import java.util.Optional;
 final class ModuleFile {
 
   private static final List<String> KEYS =
-      List.of("doc", "args", "vars", "probes", "requires", "properties", "footprint");
+      List.of("doc", "args", "vars", "probes", "requires", "expects", "properties", "footprint");
 
   private ModuleFile() {}
 
@@ -51,7 +51,8 @@ final class ModuleFile {
     vars.map().keySet().forEach(key -> file.checkName(key, "variable", vars.keyPlace(key)));
     file.checkTemplates(vars);
     Map<String, ProbeDeclaration> probes = ProbeReader.read(file);
-    List<Requirement> requirements = requirements(file);
+    List<Requirement> requirements = conditions(file, "requires", "A requirement");
+    List<Requirement> expectations = conditions(file, "expects", "An expectation");
     List<PropertyDeclaration> properties = PropertyReader.read(file);
     Optional<FootprintDeclaration> footprint = FootprintDeclaration.read(file);
     if (!file.problems().hasErrors()) {
@@ -63,15 +64,16 @@ final class ModuleFile {
         vars.map(),
         probes,
         requirements,
+        expectations,
         properties,
         footprint,
         file.templates());
   }
 
-  private static List<Requirement> requirements(ModuleFields file) {
+  private static List<Requirement> conditions(ModuleFields file, String key, String what) {
     List<Requirement> requirements = new ArrayList<>();
-    for (Value item : file.list("requires")) {
-      file.inner(item, "A requirement", List.of("that", "message"))
+    for (Value item : file.list(key)) {
+      file.inner(item, what, List.of("that", "message"))
           .ifPresent(
               fields -> {
                 Optional<Value> that = fields.requiredExpression("that");

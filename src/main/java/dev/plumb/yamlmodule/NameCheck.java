@@ -51,6 +51,7 @@ final class NameCheck {
       file.mapping("probes").map().values().forEach(value -> check(value, false, true));
       file.list("footprint").forEach(this::checkFootprint);
       file.list("requires").forEach(value -> check(value, false, false));
+      file.list("expects").forEach(value -> check(value, false, false));
       file.mapping("properties").map().values().forEach(value -> check(value, false, false));
     }
   }

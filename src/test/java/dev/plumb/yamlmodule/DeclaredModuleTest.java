@@ -3,6 +3,7 @@ package dev.plumb.yamlmodule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.module.ModuleHarness.Planned;
 import dev.plumb.module.TestValues;
@@ -92,6 +93,25 @@ class DeclaredModuleTest {
         .isBlocked("Requirement not met")
         .withDetail("There is no site /etc/nginx/sites-available/intranet. Copy it there first.")
         .fixableByEarlierTask();
+  }
+
+  @Test
+  void warnsOfAnUnmetExpectationWithoutAChange() {
+    DeclaredModule module =
+        DeclaredModules.read(List.of(Path.of("playbooks/roles/swarm/modules")), Set.of())
+            .getFirst();
+    String args = "{host: node1, availability: keep}";
+    DeclaredState drained =
+        ((Reading.Observed<DeclaredState>) read(module, args, Exec.Exited.of(0, "x Drain\n", "")))
+            .state();
+
+    new Planned<>(module.plan(spec(module, args), drained)).isInSync();
+    assertThat(module.warnings(spec(module, args), drained))
+        .extracting(Diagnostic::detail)
+        .containsExactly(
+            "The node node1 has the availability drain, and gets no tasks. Set swarm_availability for it to active, or to drain to accept that.");
+    assertThat(module.warnings(spec(module, "{host: node1, availability: drain}"), drained))
+        .isEmpty();
   }
 
   @Test

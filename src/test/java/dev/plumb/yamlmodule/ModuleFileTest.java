@@ -156,7 +156,7 @@ class ModuleFileTest {
             "copy.yml:1:1 Module name not available: \"copy\" is a module or keyword of plumb. Give"
                 + " the file another name.",
             "list.yml:1:1 Invalid module: A module file must be a mapping with the keys doc, args,"
-                + " vars, probes, requires, properties, footprint, but is a list.",
+                + " vars, probes, requires, expects, properties, footprint, but is a list.",
             "sub/thing.yml:1:1 Module defined twice: There is a module \"thing\" in this run"
                 + " already, from the file\n"
                 + "    thing.yml\n"

@@ -40,7 +40,7 @@ record ServiceSpec(
             doc =
                 "Files the unit reads when it starts. A running unit is restarted when one of them"
                     + " changed after it was started, no matter by what; no notify is needed."
-                    + " Name no file that the unit itself writes.",
+                    + " Name no file that the unit itself writes. If the unit writes the output of sha256sum to /run/NAME.service.sha256 at each start, a file with the same content restarts nothing.",
             example = "[/etc/etcd/etcd.conf, /etc/systemd/system/etcd.service]")
         List<RemotePath> restartWhenNewer,
     @Arg(

@@ -6,6 +6,7 @@ import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.RemotePath;
 import java.math.BigDecimal;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,22 +26,24 @@ public final class UnitAge {
   /** The last changed of these files, if it changed after the unit was started. */
   public static Probe<Optional<RemotePath>> changedSinceStart(
       UnitName unit, List<RemotePath> files) {
-    Probe<Optional<Changed>> newest =
+    return Probe.combine(
+        started(unit),
         Probe.all(
-                files.stream()
-                    .map(file -> modified(file).map(at -> at.map(time -> new Changed(file, time))))
-                    .toList())
-            .map(
-                all ->
+            files.stream()
+                .map(file -> modified(file).map(at -> at.map(time -> new Changed(file, time))))
+                .toList()),
+        StartDigests.probe(unit),
+        (started, all, digests) ->
+            started.flatMap(
+                at ->
                     all.stream()
                         .flatMap(Optional::stream)
-                        .reduce((a, b) -> b.time().compareTo(a.time()) > 0 ? b : a));
-    return started(unit)
-        .and(
-            newest,
-            (started, last) ->
-                last.filter(file -> started.filter(at -> file.time().compareTo(at) > 0).isPresent())
-                    .map(Changed::path));
+                        .filter(
+                            file ->
+                                file.time().compareTo(at) > 0
+                                    && !digests.isSameAsAt(at, file.path()))
+                        .max(Comparator.comparing(Changed::time))
+                        .map(Changed::path)));
   }
 
   /**

@@ -19,6 +19,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ServiceModuleTest {
@@ -424,6 +425,10 @@ class ServiceModuleTest {
     }
 
     private UnitState compared(String changed, String started) {
+      return compared(changed, started, "");
+    }
+
+    private UnitState compared(String changed, String started, String digests) {
       var probe =
           new ServiceModule()
               .probeWithoutResult(
@@ -437,10 +442,25 @@ class ServiceModuleTest {
                           Exec.Exited.of(0, changed + " /etc/a\0", ""),
                           Exec.Exited.of(
                               1, "", "stat: cannot statx '/etc/b': No such file or directory\n"),
+                          Exec.Exited.of(0, digests, ""),
                           Exec.Exited.of(0, "", "")))
               instanceof Reading.Observed<UnitState>(UnitState state)
           ? state
           : new UnitState.NotFound();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+      "100.1, /etc/a: OK, false",
+      "100.1, /etc/a: FAILED, true",
+      "100.1, /etc/b: OK, true",
+      "99.0, /etc/a: OK, true"
+    })
+    void ignoresANewerFileWithTheDigestOfThisStart(String written, String line, boolean restarts) {
+      assertThat(compared("200.0", "100000000", written + "\n" + line + "\n"))
+          .isInstanceOfSatisfying(
+              UnitState.Found.class,
+              found -> assertThat(found.changedSinceStart().isPresent()).isEqualTo(restarts));
     }
 
     @Test

@@ -34,32 +34,6 @@ record HostState(
     Optional<MemberStatus> status,
     UnitJournal.LastLines journal) {
 
-  /** A host whose journal shows nothing. */
-  HostState(
-      Optional<EtcdVersion> version,
-      boolean active,
-      boolean enabled,
-      boolean needsReload,
-      Optional<String> unitFile,
-      Optional<String> settings,
-      Map<String, String> environment,
-      boolean binaryReplaced,
-      Data data,
-      Optional<MemberStatus> status) {
-    this(
-        version,
-        active,
-        enabled,
-        needsReload,
-        unitFile,
-        settings,
-        environment,
-        binaryReplaced,
-        data,
-        status,
-        UnitJournal.LastLines.NONE);
-  }
-
   HostState {
     environment = Collections.unmodifiableMap(new TreeMap<>(environment));
   }
@@ -76,7 +50,8 @@ record HostState(
         Map.of(),
         false,
         new Data.None(),
-        Optional.empty());
+        Optional.empty(),
+        UnitJournal.LastLines.NONE);
   }
 
   /** The contents of the data directory. Like etcd, treats a log as the evidence of data. */

@@ -2,21 +2,25 @@ package dev.plumb.builtin.cluster.proxy;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.host.systemd.UnitName;
 import dev.plumb.json.JsonReader;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Maintains the routes of a running configurable-http-proxy. The proxy keeps routes only in memory
@@ -50,8 +54,19 @@ public final class HttpProxyModule
 
   @Override
   public Footprint footprint(HttpProxySpec spec) {
-    return Footprint.NONE.with(
-        ResourceUse.of(Resource.of("proxy", spec.api()), true).with("arguments", spec));
+    Footprint routes =
+        Footprint.NONE.with(
+            ResourceUse.of(Resource.of("proxy", spec.api()), true).with("arguments", spec));
+    return spec.unit()
+        .map(UnitName::of)
+        .map(
+            unit ->
+                routes
+                    .with(ResourceUse.of(Resource.of(Resource.RUNNING_SERVICE, unit), true))
+                    .with(
+                        PathUse.Access.READS,
+                        Stream.of(RemotePath.of("/etc/systemd/system/" + unit))))
+        .orElse(routes);
   }
 
   @Override

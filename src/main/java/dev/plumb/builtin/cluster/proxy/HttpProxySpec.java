@@ -1,6 +1,7 @@
 package dev.plumb.builtin.cluster.proxy;
 
 import dev.plumb.module.Arg;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Secret;
 import java.time.Duration;
 import java.util.Map;
@@ -30,6 +31,12 @@ record HttpProxySpec(
                 "Whether to remove other routes. They may belong to another program, such as"
                     + " JupyterHub.")
         boolean exclusive,
+    @Canonical.Added
+        @Arg(
+            doc =
+                "The proxy's unit. A check leaves the routes unknown if an earlier task would start it or change its file.",
+            example = "http-proxy")
+        Optional<String> unit,
     @Arg(
             doc = "How long to wait for an answer of a proxy that just started.",
             example = "30",

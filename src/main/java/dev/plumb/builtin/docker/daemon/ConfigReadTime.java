@@ -1,10 +1,12 @@
 package dev.plumb.builtin.docker.daemon;
 
+import dev.plumb.host.systemd.StartDigests;
 import dev.plumb.host.systemd.UnitAge;
 import dev.plumb.host.systemd.UnitName;
 import dev.plumb.state.Probe;
 import dev.plumb.value.RemotePath;
 import java.math.BigDecimal;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -48,10 +50,14 @@ final class ConfigReadTime {
         UnitAge.modified(file),
         UnitAge.started(DOCKER),
         reloaded.and(UnitAge.modified(STAMP), (known, stamp) -> known.or(() -> stamp)),
-        (changed, start, reload) ->
+        StartDigests.probe(DOCKER),
+        (changed, start, reload, digests) ->
             changed.isEmpty()
                 || Stream.of(start, reload)
                     .flatMap(Optional::stream)
-                    .anyMatch(read -> read.compareTo(changed.get()) > 0));
+                    .max(Comparator.naturalOrder())
+                    .filter(
+                        read -> read.compareTo(changed.get()) > 0 || digests.isSameAsAt(read, file))
+                    .isPresent());
   }
 }

@@ -767,7 +767,8 @@ class DecisionTableTest {
                 Map.of(),
                 false,
                 s.data(),
-                s.status()));
+                s.status(),
+                s.journal()));
 
     assertThat(planOf(states)).containsExactly("blocked: etcd is not installed");
   }

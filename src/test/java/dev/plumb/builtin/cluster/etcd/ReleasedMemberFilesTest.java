@@ -40,7 +40,8 @@ class ReleasedMemberFilesTest {
                     MemberConfig.environment(settings, text),
                     false,
                     plain.data(),
-                    plain.status()),
+                    plain.status(),
+                    plain.journal()),
                 spec);
     Map<String, String> environment = MemberConfig.environment(wanted, MemberConfig.unit(spec));
 

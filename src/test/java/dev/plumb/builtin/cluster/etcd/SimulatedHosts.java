@@ -7,6 +7,7 @@ import dev.plumb.builtin.cluster.etcd.HostState.Ids;
 import dev.plumb.builtin.cluster.etcd.HostState.Member;
 import dev.plumb.builtin.cluster.etcd.HostState.MemberStatus;
 import dev.plumb.change.HostChange;
+import dev.plumb.host.systemd.UnitJournal;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Content;
@@ -223,7 +224,8 @@ final class SimulatedHosts {
             : host.data.<Data>map(Data.Known::new).orElseGet(Data.None::new),
         host.runs() && host.ready && !host.silent
             ? host.data.flatMap(this::answer)
-            : Optional.empty());
+            : Optional.empty(),
+        UnitJournal.LastLines.NONE);
   }
 
   private Optional<MemberStatus> answer(Ids ids) {
