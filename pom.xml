@@ -751,6 +751,11 @@
                       <linkTarget>/usr/lib/plumb/plumb</linkTarget>
                     </data>
                     <data>
+                      <type>link</type>
+                      <linkName>/usr/bin/plumb-playbook</linkName>
+                      <linkTarget>/usr/lib/plumb/plumb-playbook</linkTarget>
+                    </data>
+                    <data>
                       <type>file</type>
                       <src>${project.basedir}/examples/plumb-worker.service</src>
                       <dst>/usr/lib/systemd/system/plumb-worker.service</dst>
@@ -861,6 +866,10 @@
                       </permission>
                       <permission>
                         <file>/usr/lib/plumb/plumb</file>
+                        <mode>755</mode>
+                      </permission>
+                      <permission>
+                        <file>/usr/lib/plumb/plumb-playbook</file>
                         <mode>755</mode>
                       </permission>
                       <permission>

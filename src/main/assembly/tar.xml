@@ -48,5 +48,9 @@
       <source>${project.basedir}/plumb</source>
       <fileMode>0755</fileMode>
     </file>
+    <file>
+      <source>${project.basedir}/plumb-playbook</source>
+      <fileMode>0755</fileMode>
+    </file>
   </files>
 </assembly>

@@ -5,10 +5,12 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
+import dev.plumb.inventory.FactCache;
 import dev.plumb.value.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -259,7 +261,7 @@ public final class AnsibleConfig {
   /**
    * Returns a warning for each setting that would change a result, and that plumb does not follow.
    */
-  public List<Diagnostic> warnings() {
+  public List<Diagnostic> warnings(boolean runsPlugins) {
     List<Diagnostic> warnings = new ArrayList<>();
     values.forEach(
         (setting, given) -> {
@@ -270,13 +272,14 @@ public final class AnsibleConfig {
                     ? !value.text().matches(setting.target())
                     : (key.equals("ansible_managed") && value.text().matches(".*[{%].*"))
                         || (key.equals("gathering") && value.text().equals("smart"));
-            if (ignored) {
+            boolean needsPlugins = key.equals("fact_caching") && hasFactCache();
+            if (ignored && !(needsPlugins && runsPlugins)) {
               warnings.add(
                   Diagnostic.warning(
                       "Setting of Ansible not supported",
                       value.place(),
-                      "plumb does not follow this value of \"%s\", so results may differ from Ansible's."
-                          .formatted(key)));
+                      "plumb does not follow this value of \"%s\", so results may differ from Ansible's.%s"
+                          .formatted(key, needsPlugins ? " It needs --ansible-plugins." : "")));
             } else if (key.equals("inventory") && !Files.exists(Path.of(value.text()))) {
               warnings.add(
                   Diagnostic.warning(
@@ -347,5 +350,31 @@ public final class AnsibleConfig {
             .limit(kind.equals("roles") ? 2 : 1)
             .map(Path::of);
     return Stream.concat(Stream.of(home), system).map(folder -> folder.resolve(kind)).toList();
+  }
+
+  private boolean hasFactCache() {
+    return own("cache_connection").isPresent()
+        && values(ConfigKey.of("ANSIBLE_CACHE_PLUGIN")).stream()
+            .anyMatch(name -> name.matches("(ansible\\.builtin\\.)?jsonfile"));
+  }
+
+  /** Returns the cache of facts, if it is one that plumb has. */
+  public Optional<FactCache> factCache(Instant now, boolean flush) {
+    if (!hasFactCache()) {
+      return Optional.empty();
+    }
+    Value.Text timeout = own("cache_timeout").orElse(new Value.Text("86400", false, Place.NONE));
+    if (!timeout.text().matches("\\d{1,12}")) {
+      throw new BadInputException(
+          "Invalid setting",
+          timeout.place(),
+          "\"fact_caching_timeout\" must be a number of seconds.");
+    }
+    long seconds = Long.parseLong(timeout.text());
+    return Optional.of(
+        new JsonFactCache(
+            Path.of(own("cache_connection").orElseThrow().text()),
+            own("cache_prefix").map(Value.Text::text).orElse(""),
+            flush ? Instant.MAX : seconds == 0 ? Instant.MIN : now.minusSeconds(seconds)));
   }
 }

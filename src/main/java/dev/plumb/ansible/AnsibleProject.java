@@ -21,8 +21,10 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
       "It needs Ansible on the control machine, but there is no ansible-playbook in PATH.";
 
   /** The version whose behaviour plumb follows for Ansible content. */
+  public static final String RELEASE = "2.20.3";
+
   private static final Value VERSION =
-      Value.object("full", "2.20.3", "string", "2.20.3", "major", 2, "minor", 20, "revision", 3);
+      Value.object("full", RELEASE, "string", RELEASE, "major", 2, "minor", 20, "revision", 3);
 
   /**
    * What the options select.
@@ -31,8 +33,10 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
    * @param content otherwise, the directories that are
    * @param roles directories of roles, before those of Ansible's settings
    * @param plugins whether modules and plugins that plumb does not have may run
+   * @param modules directories of modules, before all others
    */
-  public record Choice(boolean whole, List<Path> content, List<Path> roles, boolean plugins) {}
+  public record Choice(
+      boolean whole, List<Path> content, List<Path> roles, boolean plugins, List<Path> modules) {}
 
   private final Choice choice;
   private final AnsibleConfig config;
@@ -46,7 +50,8 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
   public AnsibleProject(Choice choice, AnsibleConfig config, String path) {
     this.choice = choice;
     this.config = config;
-    this.locations = new Locations(config, choice.content(), InstalledAnsible.find(path));
+    this.locations =
+        new Locations(config, choice.content(), choice.modules(), InstalledAnsible.find(path));
     this.modules = new ModuleFinder(locations);
     this.plugins = new PythonPlugins(locations, config, choice.plugins());
   }

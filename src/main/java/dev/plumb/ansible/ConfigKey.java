@@ -146,6 +146,9 @@ record ConfigKey(List<String> keys, List<String> variables, Type type, Use use, 
       defaults.error_on_undefined_vars ERROR_ON_UNDEFINED_VARS boolean fixed true
       defaults.executable EXECUTABLE string fixed /bin/sh
       defaults.fact_caching CACHE_PLUGIN string fixed (.*\\.)?memory
+      defaults.fact_caching_connection CACHE_PLUGIN_CONNECTION path own cache_connection
+      defaults.fact_caching_prefix CACHE_PLUGIN_PREFIX string own cache_prefix
+      defaults.fact_caching_timeout CACHE_PLUGIN_TIMEOUT string own cache_timeout
       defaults.facts_modules FACTS_MODULES string fixed smart|(.*\\.)?setup
       defaults.force_valid_group_names TRANSFORM_INVALID_GROUP_CHARS string fixed never|ignore
       defaults.inject_facts_as_vars INJECT_FACT_VARS boolean fixed true

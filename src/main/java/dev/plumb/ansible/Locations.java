@@ -16,6 +16,7 @@ final class Locations {
   private volatile boolean isPlaybookHere;
   private final AnsibleConfig config;
   private final List<Path> content;
+  private final List<Path> modules;
   private final Optional<InstalledAnsible> installation;
   private final CopyOnWriteArrayList<Path> visited =
       new CopyOnWriteArrayList<>(List.of(Path.of("")));
@@ -23,7 +24,12 @@ final class Locations {
   /**
    * @param content directories of Ansible content in a project of plumb
    */
-  Locations(AnsibleConfig config, List<Path> content, Optional<InstalledAnsible> installation) {
+  Locations(
+      AnsibleConfig config,
+      List<Path> content,
+      List<Path> modules,
+      Optional<InstalledAnsible> installation) {
+    this.modules = modules;
     this.config = config;
     this.content = content;
     this.installation = installation;
@@ -86,11 +92,13 @@ final class Locations {
           case "module_utils" -> kind;
           default -> kind + "_plugins";
         };
-    return Stream.concat(
+    return Stream.of(
+            modules.stream().filter(_ -> kind.equals("modules")),
             // Ansible does not search the working directory, so playbooks and roles come first.
             Stream.concat(visited.stream().skip(isPlaybookHere ? 0 : 1), Stream.of(Path.of("")))
                 .map(folder -> folder.resolve(local)),
             config.searchPath("plugins/" + kind).stream())
+        .flatMap(folders -> folders)
         .filter(Files::isDirectory)
         .distinct()
         .toList();

@@ -12,14 +12,14 @@ import java.time.Duration;
 import java.util.List;
 
 /** A file that contains a password, or a program that prints one. */
-final class PasswordFile {
+public final class PasswordFile {
 
   private PasswordFile() {}
 
   /**
    * @throws BadInputException if there is no password
    */
-  static String read(Value.Text name) {
+  public static String read(Value.Text name) {
     Path file = Path.of(name.text()).toAbsolutePath();
     try {
       if (!InventoryScript.isScript(file)) {

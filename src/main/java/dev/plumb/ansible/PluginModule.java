@@ -217,13 +217,17 @@ record PluginModule(String name, ModuleProgram program, String defaultPython)
     if (!(answer.result().get("ansible_facts").orElse(null) instanceof Value.Entries facts)) {
       return Map.of();
     }
+    return Map.of("ansible_facts", Value.map(safeFacts(facts)));
+  }
+
+  static Map<String, Value> safeFacts(Value.Entries facts) {
     Map<String, Value> safe = new LinkedHashMap<>(facts.map());
     // A host must not decide how plumb connects, or what it runs.
     safe.keySet()
         .removeIf(
             fact ->
                 fact.matches(
-                    "ansible_(host|port|user|connection|timeout|password|(ssh|become|sudo|su|private|host)_.*|become|.*_interpreter)"));
-    return Map.of("ansible_facts", Value.map(safe));
+                    "ansible_(?!ssh_host_key_[a-z0-9]+_public)(host|port|user|connection|timeout|password|(ssh|become|sudo|su|doas|run0|paramiko|podman|private|host)_.*|docker_(host|user)|shell_.*|become|.*_interpreter)"));
+    return safe;
   }
 }

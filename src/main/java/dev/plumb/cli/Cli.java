@@ -2,6 +2,7 @@ package dev.plumb.cli;
 
 import dev.plumb.catalog.Modules;
 import dev.plumb.cli.command.AdHocCommand;
+import dev.plumb.cli.command.AnsiblePlaybookCommand;
 import dev.plumb.cli.command.ConvertCommand;
 import dev.plumb.cli.command.FactsCommand;
 import dev.plumb.cli.command.GraphCommand;
@@ -60,6 +61,7 @@ public final class Cli {
           new LintCommand(),
           new TestCommand(),
           new ConvertCommand(),
+          new AnsiblePlaybookCommand(Cli::parse),
           new VaultCommand(),
           new AdHocCommand(),
           new FactsCommand(),
@@ -82,8 +84,6 @@ public final class Cli {
   private static final Map<String, String> REPLACEMENTS =
       Map.of(
           "playbook",
-          "To run a playbook: plumb apply PLAYBOOK",
-          "ansible-playbook",
           "To run a playbook: plumb apply PLAYBOOK",
           "adhoc",
           "To run one task: plumb run PATTERN -m MODULE -a ARGS",
@@ -273,7 +273,9 @@ public final class Cli {
       }
     }
     err.println("  See: " + problem.getCommandLine().getCommandSpec().qualifiedName() + " --help");
-    return ExitStatus.BAD_INPUT.number();
+    return problem.getCommandLine().getCommandName().equals(AnsiblePlaybookCommand.NAME)
+        ? AnsiblePlaybookCommand.FAILED
+        : ExitStatus.BAD_INPUT.number();
   }
 
   private static String commandHint(String word) {

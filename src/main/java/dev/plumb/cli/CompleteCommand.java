@@ -107,10 +107,10 @@ final class CompleteCommand implements Subcommand<List<String>> {
     OptionSpec option =
         previous.startsWith("-") ? command.getCommandSpec().findOption(previous) : null;
     if (option != null && option.arity().max() > 0) {
-      return values(option.longestName(), words, plumb, environment);
+      return values(Flags.name(option), words, plumb, environment);
     }
     if (last.startsWith("-")) {
-      return command.getCommandSpec().options().stream().map(OptionSpec::longestName);
+      return command.getCommandSpec().options().stream().map(Flags::name);
     }
     List<String> verbs =
         ((Subcommand<?>) command.getCommandSpec().userObject())

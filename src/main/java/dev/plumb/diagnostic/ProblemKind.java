@@ -17,6 +17,7 @@ public enum ProblemKind {
   /** A template cannot read a file, or the output of a command, on the control machine. */
   LOOKUP_FAILED("Lookup failed"),
   FUNCTION_FAILED("Function failed"),
+  CERTAIN_FAILURE("Certain failure"),
   INCLUDE_CYCLE("Include cycle"),
   TOO_MANY_INCLUDES("Too many includes"),
   PLAY_WITHOUT_HOSTS("Play without hosts"),
@@ -78,5 +79,15 @@ public enum ProblemKind {
         .filter(at -> at > 0)
         .min(Integer::compare)
         .map(at -> problem.detail().substring(0, at).stripTrailing());
+  }
+
+  /** Returns whether plumb lacks something that a task names. */
+  public static boolean isUnsupported(Diagnostic problem) {
+    return problem
+            .summary()
+            .matches("(Unknown|Unsupported) (module|argument|keyword|filter|test|lookup)")
+        || problem
+            .detail()
+            .matches("(?s).*(There is no (filter|test|lookup) |does not support ).*");
   }
 }

@@ -93,6 +93,11 @@ public enum AnsibleRule {
       "facts",
       "are gathered as the user that the play becomes, who determines `ansible_env` and `ansible_user_id`"),
   FACT_VALUES("`virtualization_type`, the loopback", "have Ansible's names, and no `macaddress`"),
+  SUBSET_EXCLUDES_LOCAL_FACTS(
+      "`gather_subset` with `!local` or `!min`",
+      "runs no program of local facts; the other facts exist with any subset"),
+  CACHEABLE_IS_FACT(
+      "`set_fact` with `cacheable`", "adds its variables to `ansible_facts` and to the fact cache"),
   MODULE_FACTS_ARE_VARIABLES("the facts of modules such as `getent`", "are variables too"),
   PYTHON_BOOLEANS_IN_ENVIRONMENT("a boolean in `environment`", "becomes `True` or `False`"),
   UNKNOWN_HOME_STAYS("`~USER` in a path", "stays as it is if there is no such user"),
@@ -167,7 +172,13 @@ public enum AnsibleRule {
   CHECK_TRIES_REGISTRY_LOGIN(
       "`docker_login`", "tries a new password in a check, if the host has curl"),
   SWARM_DOES_NOT_WAIT("`docker_swarm` on one host", "does not wait for the node"),
+  SWARM_FOR_EACH_HOST(
+      "`docker_swarm` on several hosts, without `role` and `members`",
+      "founds a swarm on each of them"),
   SWARM_ACTIONS("`docker_swarm`", "returns Ansible's sentence in `actions`"),
+  SERVICE_UPDATE_REPLACES(
+      "an update by `docker_swarm_service` with `image`",
+      "removes the settings that the task does not name"),
   VOLUME_MAY_DIFFER(
       "`docker_volume` with `recreate: never`", "accepts a volume with other options"),
   FIND_SKIPS_UNREADABLE(
@@ -181,12 +192,21 @@ public enum AnsibleRule {
   INI_KEEPS_OTHER_VALUES(
       "`ini_file` with `exclusive: false`",
       "adds a line for `value` instead of replacing the first one, and removes nothing without a value"),
+  MYSQL_ON_LOCALHOST(
+      "the modules of MySQL",
+      "ignore `host` and `port` in option files, unless `mysql_db` has `config_overrides_defaults`"),
   CSR_IN_ANY_ORDER(
       "`openssl_csr`",
       "accepts another order of the names and, without `subject_ordered`, of the subject"),
   PRIVATE_KEY_FORMAT(
       "`openssl_privatekey`",
       "writes PKCS #1 by default, and gives a key the passphrase that it lacks"),
+  NAMED_MANAGER(
+      "`use` of `package` and `service`, `manager` and `strategy` of `package_facts`",
+      "select the package manager. `service` refuses a supervisor such as runit, and warns of another init system than the host's"),
+  RPM_DEPENDENCIES(
+      "`package` with zypper or dnf",
+      "leaves out recommended packages with zypper. With dnf, a removal with `autoremove` takes all unneeded packages"),
   PAM_EMPTY_ARGUMENTS("`pamd` with `state: updated`", "removes all arguments for an empty string"),
   REPLACE_ANCHORS_AT_FILE_ENDS(
       "`^` and `$` in `after` and `before` of `replace`", "match only at the ends of the file"),
@@ -199,7 +219,9 @@ public enum AnsibleRule {
       "`synchronize`",
       "applies `recursive`, `links` and `perms` to files of the control machine too"),
   TIMEZONE_ONLY_LINK("`timezone`", "leaves `/etc/timezone` alone on a host with systemd"),
-  URI_NEGOTIATES_LOGIN("`uri` with `force_basic_auth: false`", "lets the server choose the method"),
+  URI_NEGOTIATES_LOGIN(
+      "`uri` with `force_basic_auth: false`, `get_url` without `force_basic_auth`",
+      "send the password only if the server asks for it, and let it choose the method"),
   REQUEST_IS_NO_CHANGE("`uri` without `dest`", "is never `changed`");
 
   private final String subject;

@@ -29,7 +29,6 @@ import dev.plumb.engine.trace.Tracing;
 import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.engine.vars.RunVars;
-import dev.plumb.engine.vars.VariableRules;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleRegistry;
@@ -164,10 +163,7 @@ public final class Engine implements RunExecutor {
             inventory.current(),
             playbooks,
             options.extraVars(),
-            new VariableRules(
-                defaults(inventory, options),
-                options.variables().mergesMappings(),
-                options.variables().settings()),
+            options.variables().withDefaults(defaults(inventory, options)),
             check,
             factNames);
     LocalFiles files = new LocalFiles(hooks.inputs()::read, decryption);

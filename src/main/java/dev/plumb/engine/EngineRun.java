@@ -3,6 +3,7 @@ package dev.plumb.engine;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.Status;
@@ -70,13 +71,17 @@ final class EngineRun {
    * @throws BadInputException with them and everything else that is wrong, if there is an error
    */
   Event.RunEnded run(List<Diagnostic> found) {
-    List<PlayTargets.PlayTarget> resolved =
-        prepare(found, (host, task, notYetSet) -> host.prepared().ahead(task, notYetSet));
+    List<PlayTargets.PlayTarget> resolved = resolve(found);
+    List<Diagnostic> early =
+        preRender(
+            resolved, found, (host, task, notYetSet) -> host.prepared().ahead(task, notYetSet));
     context
         .events()
         .publish(
             new Event.RunStarted(runId(began), context.mode().check() ? "check" : "apply", began));
-    Stream.concat(found.stream(), targets.warnings().stream())
+    Stream.concat(
+            early.stream().filter(ProblemKind.CERTAIN_FAILURE::matches),
+            Stream.concat(found.stream(), targets.warnings().stream()))
         .forEach(warning -> context.events().publish(new Event.Warned(warning)));
     List<HostName> stopped = new ArrayList<>();
     List<HostName> notAttempted = new ArrayList<>();
@@ -98,6 +103,9 @@ final class EngineRun {
               .set(upcoming, host.equals(play.hosts().getFirst()), play.hosts().size() == 1);
         }
         play.run(i + 1 < plays.size() && plays.get(i + 1).target().equals(play.target()));
+        if (vars.cachesFacts() && !context.interruption().isRequested()) {
+          context.facts().gatherUnused(play.hosts(), play.target().play());
+        }
         while (play.playEnded()
             && i + 1 < plays.size()
             && plays.get(i + 1).target().equals(play.target())) {
@@ -125,6 +133,9 @@ final class EngineRun {
       context.applied().save(context.executor());
       confirmLogins();
       context.sessions().closeAll();
+    }
+    if (vars.cachesFacts()) {
+      vars.saveFacts().map(Event.Warned::new).ifPresent(context.events()::publish);
     }
     RootCauses.warning(shared.hosts().all())
         .map(Event.Warned::new)

@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.dialect.AnsibleRule;
+import dev.plumb.engine.prepare.CertainFailures;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.Preparer;
@@ -77,7 +78,7 @@ final class PreRenderer {
             Stream.concat(known.stream(), problems.values().stream().flatMap(List::stream))
                 .toList()));
     all.throwIfErrors();
-    return all.all();
+    return CertainFailures.first(all.all());
   }
 
   /** The rendering for one host. */
@@ -195,6 +196,16 @@ final class PreRenderer {
 
     /** Reports what is certain to be reached and certain to fail; the rest fails at its turn. */
     private void report(TaskInstance instance, List<Diagnostic> wrong) {
+      if (AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(instance.task().language())
+          && !mayHaveEnded
+          && !instance.task().isGuarded()
+          && (!hasUnknownVariables
+              || (instance.depth() == 0 && CertainFailures.isUnconditional(instance.task())))) {
+        wrong.stream()
+            .filter(ProblemKind::isUnsupported)
+            .forEach(
+                cause -> problems.add(CertainFailures.of(cause.withContext(context(instance)))));
+      }
       if (!hasUnknownVariables && !mayHaveEnded && !instance.task().isGuarded()) {
         wrong.stream()
             .filter(

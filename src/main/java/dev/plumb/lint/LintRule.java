@@ -13,6 +13,7 @@ import java.util.Optional;
  * test lints its examples.
  */
 public enum LintRule {
+  CERTAIN_FAILURE(ProblemKind.CERTAIN_FAILURE.summary()),
   CHANGED_MEANING("Meaning has changed"),
   COMMAND_INSTEAD_OF_MODULE("Command instead of module"),
   CRLF_TEMPLATE("Template with CRLF line endings"),

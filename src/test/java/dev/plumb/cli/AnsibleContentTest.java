@@ -313,7 +313,7 @@ class AnsibleContentTest {
     assertThat(project.file("made")).hasContent("a");
     assertThat(project.output()).contains("There is no module \"win_ping\"", "--ansible-plugins");
     assertThat(project.plumb("lint", "--ansible", project.path("site.yml"))).isZero();
-    assertThat(project.output()).contains("Warning: Unknown module");
+    assertThat(project.output()).contains("Warning: Certain failure", "Unknown module");
   }
 
   @Test

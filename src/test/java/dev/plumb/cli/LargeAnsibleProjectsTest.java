@@ -152,4 +152,52 @@ class LargeAnsibleProjectsTest {
     - assert: {that: clone is not changed}
     """);
   }
+
+  @Test
+  void announcesEachCertainFailureOnceBeforeTheFirstTask() {
+    String output =
+        run(
+            3,
+            """
+    - debug: {msg: first task}
+    - win_ping:
+    - win_ping:
+    - debug: {msg: '{{ 1 | sparkle }}'}
+    - {win_user: {}, when: ansible_os_family | default('') == 'Windows'}
+    - {win_copy: {}, ignore_errors: true}
+    """);
+
+    assertThat(output.substring(0, output.indexOf("Play \"")))
+        .containsOnlyOnce("no module")
+        .contains("Certain failure", "no module \"win_ping\"", "no filter \"sparkle\"");
+  }
+
+  @Test
+  void keepsFactsInAnsiblesCache() {
+    project.write(
+        "ansible.cfg", "[defaults]\nfact_caching = jsonfile\nfact_caching_connection = cache\n");
+    project.write("cache/other", "{\"ansible_system\": \"Old\", \"ansible_host\": \"planted\"}");
+    project.write("cache/localhost", "{\"ansible_system\": \"Old\"}");
+    String gather =
+        project.write(
+            "gather.yml",
+            "- {hosts: all, tasks: [{set_fact: {colour: red, cacheable: true}}, {assert: {that: hostvars.localhost.ansible_system == 'Linux'}}]}");
+    assertThat(project.plumb("ansible-playbook", gather, "-i", "localhost,", "-c", "local"))
+        .as(project::output)
+        .isZero();
+
+    assertThat(
+            run(
+                0,
+                "- debug: {msg: '{{ colour }} {{ ansible_facts.system }} {{ hostvars.other.ansible_system }} {{ hostvars.other.ansible_host | d(0) }}'}",
+                "--ansible-plugins",
+                "-i",
+                "localhost,other",
+                "-l",
+                "localhost"))
+        .contains("red Linux Old 0")
+        .doesNotContain("Warning");
+    run(0, "- assert: {that: colour is undefined}", "--ansible-plugins", "--flush-cache");
+    run(0, "- assert: {that: ansible_system is undefined}", "--ansible-plugins");
+  }
 }

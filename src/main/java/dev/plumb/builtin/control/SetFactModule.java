@@ -4,6 +4,7 @@ import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.internal.CacheableVariables;
 import dev.plumb.remote.Exec;
 import dev.plumb.value.Value;
 import java.util.HashMap;
@@ -18,12 +19,12 @@ public final class SetFactModule implements ControlModule<SetFactModule.Spec> {
   record Spec(
       @Arg(doc = "The variables and their values.", example = "{etcd_state: existing}", rest = true)
           Value.Entries facts,
-      @Arg(doc = "Accepted for Ansible compatibility; ignored: plumb keeps no facts after a run.")
-          boolean cacheable,
+      @Arg(doc = "In Ansible content: whether the variables are facts too.") boolean cacheable,
       @Arg(
               doc = "The files that the variables are from. Set by include_vars, for its result.",
               example = "[vars/debian.yml]")
-          Optional<List<String>> ansibleIncludedVarFiles) {
+          Optional<List<String>> ansibleIncludedVarFiles)
+      implements CacheableVariables {
 
     Spec {
       if (facts.map().isEmpty() && ansibleIncludedVarFiles.isEmpty()) {

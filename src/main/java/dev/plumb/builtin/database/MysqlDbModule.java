@@ -2,6 +2,7 @@ package dev.plumb.builtin.database;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -70,6 +71,15 @@ public final class MysqlDbModule implements TaskModule<MysqlDbModule.Spec, Set<S
       @Canonical.Added MysqlDumpOptions transfer) {
 
     Spec {
+      if (transfer.configOverridesDefaults()
+          && AnsibleRule.MYSQL_ON_LOCALHOST.appliesTo(login.language())) {
+        if (!login.loginHost().orElse("localhost").equals("localhost")
+            || login.loginPort().orElse(3306) != 3306) {
+          throw new IllegalArgumentException(
+              "must name its server either in the task or, with config_overrides_defaults, in the option file");
+        }
+        login = login.withServerOfOptionFiles();
+      }
       name = name.stream().map(String::strip).filter(one -> !one.isEmpty()).distinct().toList();
       encoding = encoding.filter(text -> !text.isEmpty());
       collation = collation.filter(text -> !text.isEmpty());

@@ -42,7 +42,7 @@ record MysqlDumpOptions(
         boolean restrictConfigFile,
     @Arg(
             doc =
-                "Accepted for Ansible compatibility; ignored: config_file applies where the task sets nothing.")
+                "In Ansible content: whether the option file names the server. Otherwise it does if the task names none.")
         boolean configOverridesDefaults) {
 
   /** Returns the options of mysqldump. */

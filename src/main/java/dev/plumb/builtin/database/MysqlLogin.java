@@ -1,5 +1,7 @@
 package dev.plumb.builtin.database;
 
+import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.remote.Cleanup;
 import dev.plumb.remote.Command;
@@ -60,7 +62,8 @@ record MysqlLogin(
             doc =
                 "Whether the server's certificate must have its name. Default: the client's configuration.",
             example = "true")
-        Optional<Boolean> checkHostname) {
+        Optional<Boolean> checkHostname,
+    @Canonical.Added @Canonical.Omitted Language language) {
 
   MysqlLogin {
     loginUser = loginUser.filter(name -> !name.isEmpty());
@@ -123,6 +126,14 @@ record MysqlLogin(
     loginHost
         .filter(_ -> loginUnixSocket.isEmpty())
         .ifPresent(host -> options.add("--host=" + host));
+    if (AnsibleRule.MYSQL_ON_LOCALHOST.appliesTo(language)) {
+      if (loginHost.isEmpty() || loginUnixSocket.isPresent()) {
+        options.add("--host=localhost");
+      } else if (loginPort.isEmpty() && !loginHost.get().equals("localhost")) {
+        // With localhost, a port would make the client leave its socket.
+        options.add("--port=3306");
+      }
+    }
     loginPort.ifPresent(port -> options.add("--port=" + port));
     loginUnixSocket.ifPresent(socket -> options.add("--socket=" + socket));
     caCert.ifPresent(file -> options.add("--ssl-ca=" + file));
@@ -171,5 +182,23 @@ record MysqlLogin(
   /** A text as SQL writes it. */
   static String literal(String text) {
     return "'" + text.replace("\\", "\\\\").replace("'", "''") + "'";
+  }
+
+  /** Returns a login that takes its server from option files. */
+  MysqlLogin withServerOfOptionFiles() {
+    return new MysqlLogin(
+        loginUser,
+        loginPassword,
+        loginHost.filter(host -> !host.equals("localhost")),
+        Optional.empty(),
+        loginUnixSocket,
+        configFile,
+        checkImplicitAdmin,
+        connectTimeout,
+        caCert,
+        clientCert,
+        clientKey,
+        checkHostname,
+        Language.FREEMARKER);
   }
 }

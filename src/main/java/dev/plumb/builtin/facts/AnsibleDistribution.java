@@ -5,14 +5,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The facts of a distribution where Ansible's differ from what /etc/os-release states.
  *
  * @param os the entries of that file
- * @param centos the line of /etc/centos-release
+ * @param host with the other files of releases
  */
-record AnsibleDistribution(Map<String, String> os, String centos) {
+record AnsibleDistribution(Map<String, String> os, FactSections host) {
 
   private static final String MISSING = "NA";
 
@@ -20,7 +21,12 @@ record AnsibleDistribution(Map<String, String> os, String centos) {
   void correct(Map<String, Value> facts) {
     String id = entry("ID").toLowerCase(Locale.ROOT);
     String version =
-        find("release (\\d+(\\.\\d+)?)", id.equals("centos") ? centos : "")
+        find(
+                "release (\\d+(\\.\\d+)?)",
+                id.equals("centos")
+                    ? host.first("centos")
+                    : id.equals("virtuozzo") ? host.first("redhat") : "")
+            .or(() -> lsb("RELEASE").filter(_ -> id.matches("arch|steamos")))
             .orElse(String.valueOf(facts.get("ansible_distribution_version")));
     name(id).ifPresent(name -> facts.put("ansible_distribution", Value.text(name)));
     family(id).ifPresent(family -> facts.put("ansible_os_family", Value.text(family)));
@@ -29,6 +35,15 @@ record AnsibleDistribution(Map<String, String> os, String centos) {
         "ansible_distribution_major_version",
         Value.text(find("^([^.]+)", version).orElse(MISSING)));
     facts.put("ansible_distribution_release", Value.text(release(id, version)));
+    if (id.equals("osmc")) {
+      facts.put("ansible_distribution_version", Value.text(entry("VERSION")));
+    }
+    if (String.valueOf(facts.get("ansible_os_family")).equals("RedHat")) {
+      Stream.of("atomic_container", "dnf5")
+          .filter(host::has)
+          .findFirst()
+          .ifPresent(manager -> facts.put("ansible_pkg_mgr", Value.text(manager)));
+    }
   }
 
   private Optional<String> name(String id) {
@@ -69,6 +84,13 @@ record AnsibleDistribution(Map<String, String> os, String centos) {
     }
     return switch (id) {
       case "clear-linux-os" -> id;
+      case "kali", "parrot" ->
+          lsb(id.equals("kali") ? "RELEASE" : "CODENAME")
+              .orElse(os.getOrDefault("VERSION_CODENAME", MISSING));
+      case "arch" -> lsb("RELEASE").isPresent() ? "n/a" : MISSING;
+      case "devuan" ->
+          find("Linux \\(?([a-z]+)", entry("PRETTY_NAME"))
+              .orElse(os.getOrDefault("VERSION_CODENAME", MISSING));
       case "cumulus-linux" -> entry("VERSION");
       default ->
           Optional.ofNullable(os.get("VERSION_CODENAME"))
@@ -84,5 +106,10 @@ record AnsibleDistribution(Map<String, String> os, String centos) {
 
   private static Optional<String> find(String regex, String text) {
     return Pattern.compile(regex).matcher(text).results().findFirst().map(found -> found.group(1));
+  }
+
+  private Optional<String> lsb(String name) {
+    return find(
+        "(?m)^DISTRIB_" + name + "=\"?([^\"\n]+)", String.join("\n", host.of("lsb-release")));
   }
 }

@@ -105,4 +105,11 @@ record FactSections(
   static long number(String text, long otherwise) {
     return text.matches("\\d{1,18}") ? Long.parseLong(text) : otherwise;
   }
+
+  /** Returns some sections, for a state that must not hold on to the others. */
+  FactSections only(String... sections) {
+    Map<String, List<String>> kept = new HashMap<>(lines);
+    kept.keySet().retainAll(List.of(sections));
+    return new FactSections(kept, new TreeMap<>(), new TreeMap<>());
+  }
 }

@@ -88,7 +88,10 @@ record HostFacts(Map<String, Value> facts, AnsibleDistribution distribution) {
             NetworkFacts.of(host).facts())
         .forEach(
             part -> part.forEach((name, value) -> facts.putIfAbsent("ansible_" + name, value)));
-    return new HostFacts(facts, new AnsibleDistribution(release(host), host.first("centos")));
+    return new HostFacts(
+        facts,
+        new AnsibleDistribution(
+            release(host), host.only("centos", "redhat", "lsb-release", "marks")));
   }
 
   private static void virtualization(FactSections host, Map<String, Value> facts) {

@@ -1,5 +1,7 @@
 package dev.plumb.builtin.facts;
 
+import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -9,11 +11,14 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Reads the installed packages as facts. */
 public final class PackageFactsModule
@@ -21,14 +26,37 @@ public final class PackageFactsModule
 
   record Spec(
       @Arg(
-              doc = "Accepted for Ansible compatibility; ignored: the host's own manager is asked.",
+              doc =
+                  "In Ansible content: the package managers to ask. Otherwise the host's own is asked.",
               example = "auto")
           List<String> manager,
       @Arg(
-              doc = "Accepted for Ansible compatibility; ignored.",
+              doc =
+                  "In Ansible content: first ends with the first manager that has packages, all asks each.",
               example = "first",
               defaultValue = "first")
-          String strategy) {}
+          String strategy,
+      @Canonical.Added @Canonical.Omitted Language language) {
+
+    /** Returns the strategy and the managers, by the script's names. */
+    String[] arguments() {
+      boolean followed = AnsibleRule.NAMED_MANAGER.appliesTo(language);
+      List<String> named =
+          followed && !manager.isEmpty()
+              ? manager.stream()
+                  .map(
+                      name ->
+                          name.toLowerCase(Locale.ROOT).replaceFirst("^(dnf5?|yum|zypper)$", "rpm"))
+                  .toList()
+              : List.of("auto");
+      Stream<String> usual =
+          Stream.of("apt", "rpm", "apk", "pacman").filter(_ -> named.contains("auto"));
+      return Stream.concat(
+              Stream.of(followed ? strategy : "first"),
+              Stream.concat(named.stream().filter(name -> !name.equals("auto")), usual).distinct())
+          .toArray(String[]::new);
+    }
+  }
 
   private static final ShellScript QUERY =
       ShellScript.of(PackageFactsModule.class, "package-facts-query.sh");
@@ -55,7 +83,7 @@ public final class PackageFactsModule
 
   @Override
   public Probe<Map<String, Value>> probe(Spec spec) {
-    return Probe.of(QUERY.command(), PackageFactsModule::parse);
+    return Probe.of(QUERY.command(spec.arguments()), PackageFactsModule::parse);
   }
 
   static Reading<Map<String, Value>> parse(Exec.Exited answer) {
@@ -64,9 +92,12 @@ public final class PackageFactsModule
     }
     List<String> lines = answer.out().lines().toList();
     Map<String, List<Value>> packages = new LinkedHashMap<>();
-    for (String line : lines.subList(1, lines.size())) {
+    String source = "";
+    for (String line : lines) {
       String[] fields = line.split("\t", -1);
-      if (fields[0].equals("installed")) {
+      if (fields.length == 1) {
+        source = line;
+      } else if (fields[0].equals("installed")) {
         packages
             .computeIfAbsent(fields[1], _ -> new ArrayList<>())
             .add(
@@ -76,7 +107,7 @@ public final class PackageFactsModule
                         "version", Value.text(fields[2]),
                         "release", Value.text(fields[3]),
                         "arch", Value.text(fields[4]),
-                        "source", Value.text(lines.getFirst()))));
+                        "source", Value.text(source))));
       }
     }
     Map<String, Value> values = new LinkedHashMap<>();

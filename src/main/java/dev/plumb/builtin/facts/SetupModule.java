@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Gathers facts: variables that describe a host, with Ansible's names and values.
@@ -39,7 +40,8 @@ public final class SetupModule implements ReadOnlyModule<SetupModule.Spec, HostF
               example = "[\"ansible_distribution*\"]")
           List<String> filter,
       @Arg(
-              doc = "Accepted for Ansible compatibility; ignored: one probe gathers all facts.",
+              doc =
+                  "In Ansible content, !local and !min leave out local facts. One probe gathers all others.",
               example = "[network]")
           List<String> gatherSubset,
       @Canonical.Added
@@ -55,7 +57,21 @@ public final class SetupModule implements ReadOnlyModule<SetupModule.Spec, HostF
           Optional<Duration> gatherTimeout,
       @Canonical.Added Language language) {
 
+    boolean excludesLocal() {
+      List<String> subsets =
+          gatherSubset.stream()
+              .flatMap(each -> Stream.of(each.split(",")))
+              .map(String::strip)
+              .toList();
+      return AnsibleRule.SUBSET_EXCLUDES_LOCAL_FACTS.appliesTo(language)
+          && (subsets.contains("!local") || subsets.contains("!min"))
+          && !subsets.contains("local");
+    }
+
     boolean includes(String fact) {
+      if (fact.equals("ansible_local") && excludesLocal()) {
+        return false;
+      }
       return filter.isEmpty()
           || filter.stream()
               .map(
@@ -97,7 +113,7 @@ public final class SetupModule implements ReadOnlyModule<SetupModule.Spec, HostF
   public Probe<HostFacts> probe(Spec spec) {
     return Probe.of(
         FactSections.command(
-            spec.factPath().orElse("/etc/ansible/facts.d"),
+            spec.excludesLocal() ? "/dev/null" : spec.factPath().orElse("/etc/ansible/facts.d"),
             spec.gatherTimeout().orElse(Duration.ofSeconds(10))),
         ended ->
             ended.succeeded()

@@ -1,13 +1,14 @@
 package dev.plumb.builtin.pkg;
 
 import dev.plumb.module.Arg;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The arguments of module package that only dnf, yum or apk have. */
+/** The arguments of module package that only dnf, yum, zypper or apk have. */
 record ManagerOptions(
     @Arg(doc = "With dnf: whether to remove installed packages that conflict.")
         boolean allowerasing,
@@ -58,7 +59,13 @@ record ManagerOptions(
         List<String> repository,
     @Arg(doc = "With apk: whether to keep no lists and downloads.") boolean noCache,
     @Arg(doc = "With apk: whether an upgrade replaces versions that are no longer available.")
-        boolean available) {
+        boolean available,
+    @Canonical.Added
+        @Arg(
+            doc =
+                "With zypper: whether to leave out recommended packages. Default: true in Ansible content.",
+            example = "false")
+        Optional<Boolean> disableRecommends) {
 
   /** Returns the options of dnf and yum for every command. */
   List<String> ofDnf() {

@@ -40,16 +40,23 @@ enum PackageManager {
         spec.state().isAbsent() ? "absent" : spec.state().name().toLowerCase(Locale.ROOT));
     arguments.add(String.valueOf(spec.allowDowngrade()));
     arguments.add(String.join("\n", selection(spec)));
-    arguments.addAll(spec.names());
+    arguments.addAll(spec.probedNames());
     Command question = QUERY.command(arguments.toArray(String[]::new)).withTimeout(LIMIT);
     Map<String, String> more =
         new TreeMap<>(
             Map.of(
-                "ADVISORIES", String.join("\n", spec.options().advisories()),
-                "APK_OPTIONS", String.join("\n", spec.options().ofApk()),
-                "INSTALL_ROOT", spec.options().installroot().map(RemotePath::value).orElse("")));
+                "PLUMB_MANAGER",
+                spec.manager(),
+                "PLUMB_REFRESH",
+                spec.updateCache() && spec.state() == PackageModule.State.LATEST ? "yes" : "",
+                "ADVISORIES",
+                String.join("\n", spec.options().advisories()),
+                "APK_OPTIONS",
+                String.join("\n", spec.options().ofApk()),
+                "INSTALL_ROOT",
+                spec.options().installroot().map(RemotePath::value).orElse("")));
     more.values().removeIf(String::isEmpty);
-    return Probe.of(question.withEnvironment(more), answer -> parse(spec.names(), answer));
+    return Probe.of(question.withEnvironment(more), answer -> parse(spec.probedNames(), answer));
   }
 
   static Reading<Found> parse(List<String> names, Exec.Exited answer) {
@@ -73,7 +80,8 @@ enum PackageManager {
   Step refresh(Spec spec) {
     return run(
         switch (this) {
-          case DNF, YUM -> command("-y", "makecache").add(selection(spec));
+          case DNF, YUM ->
+              command("-y", "makecache").addIf(this == DNF, "--refresh").add(selection(spec));
           case ZYPPER -> command("--non-interactive", "refresh");
           case APK -> apk(spec, "update");
           case PACMAN -> command("-Sy", "--noconfirm");
@@ -87,7 +95,7 @@ enum PackageManager {
           case ZYPPER ->
               zypper(spec, "install", "--auto-agree-with-licenses")
                   .addIf(spec.allowDowngrade(), "--oldpackage")
-                  .addIf(spec.installWeakDeps().equals(no()), "--no-recommends");
+                  .addIf(spec.zypperOmitsRecommended(), "--no-recommends");
           case APK -> apk(spec, "add");
           case PACMAN -> command("-S", "--noconfirm", "--needed");
         },
@@ -99,7 +107,9 @@ enum PackageManager {
     return run(
         switch (this) {
           case DNF, YUM -> options(spec, command("-y", "upgrade")).add(spec.options().advisories());
-          case ZYPPER -> zypper(spec, "update", "--auto-agree-with-licenses");
+          case ZYPPER ->
+              zypper(spec, "update", "--auto-agree-with-licenses")
+                  .addIf(spec.zypperOmitsRecommended(), "--no-recommends");
           case APK ->
               all
                   ? apk(spec, "upgrade").addIf(spec.options().available(), "--available")
@@ -124,6 +134,10 @@ enum PackageManager {
           case PACMAN -> command(spec.autoremove() ? "-Rs" : "-R", "--noconfirm");
         },
         names);
+  }
+
+  Step autoremove(Spec spec) {
+    return run(command("-y", "autoremove").add(selection(spec)), List.of());
   }
 
   private CommandBuilder command(String... words) {

@@ -29,6 +29,9 @@ import java.util.stream.Stream;
 /** Manages packages with the package manager that the host has; on Debian as {@code apt} does. */
 public final class PackageModule implements TaskModule<PackageModule.Spec, PackageModule.Found> {
 
+  /** Stands for the packages that nothing requires, also in the probe's script. */
+  private static final String UNNEEDED = "unneeded packages";
+
   /** The wanted state. */
   enum State {
     PRESENT,
@@ -46,7 +49,7 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
       @Arg(
               doc =
                   "The packages, as the host's package manager names them. With state latest, *"
-                      + " means all installed packages.",
+                      + " means all installed packages. With dnf, @NAME is a group.",
               example = "[chrony, curl]",
               aliases = {"pkg", "package"})
           Optional<List<String>> name,
@@ -69,7 +72,9 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
               defaultValue = "0")
           Duration cacheValidTime,
       @Arg(doc = "On Debian: whether a removal also removes configuration files.") boolean purge,
-      @Arg(doc = "Whether a removal also removes packages that are no longer needed.")
+      @Arg(
+              doc =
+                  "Whether a removal also removes packages that are no longer needed. With apt and dnf, it needs no name.")
           boolean autoremove,
       @Arg(
               doc = "Whether the requested version may be older than the installed one.",
@@ -88,7 +93,7 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
       @Arg(doc = "With dnf, yum and zypper: whether to accept packages without valid signatures.")
           boolean disableGpgCheck,
       @Arg(
-              doc = "Accepted for Ansible compatibility; ignored: the host decides.",
+              doc = "In Ansible content: the package manager to use. Otherwise the host decides.",
               example = "auto",
               aliases = "use_backend")
           Optional<String> use,
@@ -135,9 +140,10 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
         state = State.LATEST;
       }
       for (String one : name.orElse(List.of())) {
-        if (!one.matches("[^-@\\s,][^\\s,]*( (=|[<>]=?) [^\\s,]+)?")) {
+        boolean isGroup = one.matches("@\\w[\\w .+-]*") && state != State.LATEST;
+        if (!isGroup && !one.matches("[^-@\\s,][^\\s,]*( (=|[<>]=?) [^\\s,]+)?")) {
           throw new IllegalArgumentException(
-              "must have names of packages, but was given \"%s\"; groups of packages are not supported"
+              "must have names of packages, but was given \"%s\"; module streams, and groups with state latest, are not supported"
                   .formatted(one));
         }
       }
@@ -145,6 +151,29 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
 
     List<String> names() {
       return name.orElse(List.of()).stream().distinct().toList();
+    }
+
+    /** Returns what the probe asks for. */
+    List<String> probedNames() {
+      boolean sweeps =
+          autoremove
+              && (name.isEmpty()
+                  || (state.isAbsent() && AnsibleRule.RPM_DEPENDENCIES.appliesTo(language)));
+      return Stream.concat(names().stream(), Stream.of(UNNEEDED).filter(_ -> sweeps)).toList();
+    }
+
+    /** Returns the package manager that the task asks for; empty if the host decides. */
+    String manager() {
+      return use.filter(one -> !one.equals("auto") && AnsibleRule.NAMED_MANAGER.appliesTo(language))
+          .map(one -> one.replaceFirst(".*\\.", ""))
+          .orElse("");
+    }
+
+    boolean zypperOmitsRecommended() {
+      return options
+          .disableRecommends()
+          .or(() -> installWeakDeps.map(wanted -> !wanted))
+          .orElse(AnsibleRule.RPM_DEPENDENCIES.appliesTo(language));
     }
 
     /** The same task for module {@code apt}; its names must be names of Debian packages. */
@@ -288,7 +317,8 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
 
   private static Plan<Found> other(
       Spec spec, PackageManager manager, Map<String, Installation> packages) {
-    if (spec.names().isEmpty() && spec.updateCache()) {
+    boolean sweeps = packages.get(UNNEEDED) == Installation.INSTALLED;
+    if (spec.names().isEmpty() && spec.updateCache() && !sweeps) {
       return new Plan.Action<>(
           List.of(Change.of("package lists", "as they are", "current", manager.refresh(spec))),
           Plan.CheckVerdict.CHANGES);
@@ -339,6 +369,10 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
                     : wanted == Installation.ABSENT ? "absent" : "installed"));
       }
     }
+    if (sweeps) {
+      changes.add(Change.of(UNNEEDED, "installed", "absent"));
+      expected.put(UNNEEDED, Installation.ABSENT);
+    }
     if (changes.isEmpty()) {
       return Plan.inSync();
     }
@@ -355,7 +389,11 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
               ? manager.remove(spec, others)
               : manager.upgrade(spec, others));
     }
-    return spec.options().downloadOnly()
+    if (sweeps) {
+      steps.add(manager.autoremove(spec));
+    }
+    // An update of the lists alone is due again after each run.
+    return spec.options().downloadOnly() || (spec.names().isEmpty() && spec.updateCache())
         ? new Plan.Action<>(Change.withSteps(changes, steps), Plan.CheckVerdict.CHANGES)
         : Plan.of(Change.withSteps(changes, steps), new Found.Other(manager, expected));
   }
@@ -385,7 +423,7 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
                 "packages",
                 changes.stream().map(Change::property).filter(spec.names()::contains).toList())
             .map());
-    if (keepsLists(spec, after, ran)) {
+    if (keepsLists(spec, before instanceof Found.Other ? before : after, ran)) {
       result.put("changed", Value.bool(false));
     }
     return result;
@@ -400,8 +438,9 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
     }
     return switch (found) {
       case Found.Debian(AptState.Packages state) -> AptModule.keepsLists(spec.apt(), state, ran);
-      case Found.Other(PackageManager manager, _) ->
-          manager == PackageManager.DNF || manager == PackageManager.YUM;
+      case Found.Other(PackageManager manager, var packages) ->
+          (manager == PackageManager.DNF || manager == PackageManager.YUM)
+              && packages.get(UNNEEDED) != Installation.INSTALLED;
       case Found.Debian _, Found.NoManager _ -> false;
     };
   }

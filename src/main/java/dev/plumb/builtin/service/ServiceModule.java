@@ -2,6 +2,8 @@ package dev.plumb.builtin.service;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.systemd.ActiveState;
 import dev.plumb.host.systemd.LoadState;
@@ -16,6 +18,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -31,7 +34,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Keeps a service running or stopped, enabled or not, masked or not, and up to date. */
-public final class ServiceModule implements TaskModule<ServiceSpec, ServiceFound> {
+public final class ServiceModule
+    implements TaskModule<ServiceSpec, ServiceFound>, Warns<ServiceSpec, ServiceFound> {
 
   private static final String RELOAD = "daemon_reload";
 
@@ -293,5 +297,19 @@ public final class ServiceModule implements TaskModule<ServiceSpec, ServiceFound
 
   static String word(Enum<?> constant) {
     return constant.name().replace('_', '-').toLowerCase(Locale.ROOT);
+  }
+
+  @Override
+  public List<Diagnostic> warnings(ServiceSpec spec, ServiceFound found) {
+    String other = found.unit() instanceof UnitState.InitScript ? "systemd" : "sysvinit";
+    return AnsibleRule.NAMED_MANAGER.appliesTo(spec.language())
+            && spec.use().orElse("").contains(other)
+        ? List.of(
+            Diagnostic.warning(
+                "Other init system",
+                Place.NONE,
+                "The task has \"use: %s\", but plumb uses the init system that runs the host. Remove the argument."
+                    .formatted(other)))
+        : List.of();
   }
 }

@@ -49,7 +49,8 @@ record ServiceSpec(
             defaultValue = "0")
         Duration sleep,
     @Arg(
-            doc = "Accepted for Ansible compatibility; ignored: the host decides.",
+            doc =
+                "The init system that the task expects. The host's own is used; Ansible content reports another.",
             example = "systemd")
         Optional<String> use,
     @Arg(
@@ -120,6 +121,12 @@ record ServiceSpec(
     }
     if (scope != ManagerScope.SYSTEM && !restartWhenNewer.isEmpty()) {
       throw new IllegalArgumentException("must have \"scope: system\" for \"restart_when_newer\"");
+    }
+    if (AnsibleRule.NAMED_MANAGER.appliesTo(language)
+        && use.orElse("")
+            .matches("(.*\\.)?(runit|svc|nosh|monit|launchd|openwrt_init|supervisorctl)")) {
+      throw new IllegalArgumentException(
+          "does not support \"use: %s\"; use that module instead".formatted(use.orElseThrow()));
     }
     // Roles compute daemon_reload, so it can be false.
     if (name.isEmpty()

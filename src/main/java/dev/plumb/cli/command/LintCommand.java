@@ -18,6 +18,7 @@ import dev.plumb.diagnostic.Severity;
 import dev.plumb.engine.Engine;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.RunOptions.Mode;
+import dev.plumb.engine.prepare.CertainFailures;
 import dev.plumb.engine.vars.ConnectionRules;
 import dev.plumb.engine.vars.VariableRules;
 import dev.plumb.function.ControllerAccess;
@@ -165,6 +166,10 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
               () -> checkHosts(playbooks, known, engine, lint, options, environment),
               List.<Diagnostic>of(),
               found));
+    } else if (options.project().ansible().isPresent()) {
+      found.addAll(
+          CertainFailures.onAnyHost(
+              playbooks, modules, Wiring.templates(ControllerAccess.NONE, options.project())));
     }
     found.removeIf(options.skipped()::contain);
     List<Diagnostic> sorted = new ArrayList<>(JinjaProblems.condensed(List.copyOf(found)));
@@ -177,11 +182,18 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
     }
     if (options.format().equals("text")) {
       // The printer itself removes control characters.
-      environment.screen().print(text(sorted, environment.style()));
+      environment
+          .screen()
+          .print(text(CertainFailures.withoutRepetitions(sorted), environment.style()));
       environment.screen().flush();
     } else {
       (options.format().equals("github") ? environment.annotations() : environment.out())
-          .print(annotations(sorted, options.format()));
+          .print(
+              annotations(
+                  options.format().equals("json")
+                      ? CertainFailures.first(sorted)
+                      : CertainFailures.withoutRepetitions(sorted),
+                  options.format()));
     }
     boolean failed =
         sorted.stream().anyMatch(d -> d.severity() == Severity.ERROR || failsFor(d, options));

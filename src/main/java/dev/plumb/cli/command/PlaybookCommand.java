@@ -17,8 +17,10 @@ import dev.plumb.cli.run.VarsPrompts;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.RunOptions.Mode;
+import dev.plumb.engine.event.EventSink;
 import dev.plumb.history.RunHistory;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.module.ModuleRegistry;
@@ -31,6 +33,7 @@ import dev.plumb.savedplan.PlanUse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
@@ -260,6 +263,16 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
 
   @Override
   public int run(Options options, ProcessEnvironment environment) {
+    return run(options, environment, _ -> List.of());
+  }
+
+  /**
+   * @param recorders returns further receivers of the events of the playbooks
+   */
+  int run(
+      Options options,
+      ProcessEnvironment environment,
+      Function<List<Playbook>, List<EventSink>> recorders) {
     HostOptions hosts = options.hosts();
     if (options.lab().isPresent()) {
       int status = LabScript.run(List.of("--name", options.lab().get(), "up"), environment);
@@ -314,7 +327,8 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
     return options
         .plan()
         .map(use -> new SavedPlans(runner).run(use, playbooks, inventory))
-        .orElseGet(() -> runner.run(playbooks, read.second()));
+        .orElseGet(
+            () -> runner.run(playbooks, read.second(), RunHooks.NONE, recorders.apply(playbooks)));
   }
 
   private static void list(

@@ -116,4 +116,9 @@ public final class Flags {
   public static List<String> positionals(ParseResult given) {
     return given.matchedPositionalValue(0, List.of());
   }
+
+  /** Returns the name under which an option is recorded and completed. */
+  public static String name(OptionSpec option) {
+    return option.longestName().equals("--inventory-file") ? "--inventory" : option.longestName();
+  }
 }

@@ -46,6 +46,9 @@ public record HostOptions(
    */
   public record Fleet(String url, Optional<String> lostRun) {}
 
+  public static final String LOGIN_PROMPT = "Login password: ";
+  public static final String BECOME_PROMPT = "Sudo password: ";
+
   private static final int KEPT_RUNS = 1000;
 
   public static void declare(CommandSpec spec) {
@@ -60,7 +63,11 @@ public record HostOptions(
     Flags.number(
         spec, "N", "Number of hosts to work on in parallel (default: 10).", "-f", "--forks");
     Flags.value(
-        spec, "KIND", "ssh (default), or local for the control machine.", "-c", "--connection");
+        spec,
+        "KIND",
+        "ssh (default), local for the control machine, chroot, docker, nspawn or podman.",
+        "-c",
+        "--connection");
     Flags.number(spec, "SECONDS", "Time limit for connecting.", "-T", "--timeout");
     Flags.value(spec, "USER", "User to log in as.", "-u", "--user");
     Flags.flag(spec, "Ask for the login password.", "-k", "--ask-pass");
@@ -68,6 +75,8 @@ public record HostOptions(
     Flags.flag(spec, "Run as another user, using sudo.", "-b", "--become");
     Flags.value(spec, "USER", "User to become (default: root).", "--become-user");
     Flags.flag(spec, "Ask for the sudo password.", "-K", "--ask-become-pass");
+    ConnectionDefaults.declare(spec);
+    Flags.flag(spec, "Ignore and replace the facts in Ansible's cache.", "--flush-cache");
     Flags.number(
         spec,
         "SECONDS",
@@ -103,7 +112,8 @@ public record HostOptions(
         "FILE",
         "Inventory: a file, a directory, or hosts separated by commas.",
         "-i",
-        "--inventory");
+        "--inventory",
+        "--inventory-file");
     ProjectOptions.declare(spec);
   }
 
@@ -142,13 +152,21 @@ public record HostOptions(
                     .map(Duration::ofSeconds),
                 Flags.text(given, "--user"),
                 Flags.all(given, "--private-key"),
-                password(given, "--ask-pass", "Login password: ", environment),
+                password(given, "--ask-pass", LOGIN_PROMPT, environment)
+                    .or(
+                        () ->
+                            ConnectionDefaults.password(
+                                given, "--connection-password-file", environment)),
                 Flags.has(given, "--become"),
                 Flags.text(given, "--become-user"),
-                password(given, "--ask-become-pass", "Sudo password: ", environment),
+                password(given, "--ask-become-pass", BECOME_PROMPT, environment)
+                    .or(
+                        () ->
+                            ConnectionDefaults.password(
+                                given, "--become-password-file", environment)),
                 Flags.text(given, "--host-keys").map(HostOptions::hostKeys),
                 Optional.of(new LockOptions(lockTimeout(given), ProcessEnvironment::description))),
-            project.variableRules(given, true),
+            ConnectionDefaults.addTo(project.variableRules(given, true), given),
             new ProbeOptions(
                 // A task that the user declines must not have run ahead.
                 !Flags.has(given, "--no-lookahead") && !Flags.has(given, "--step"),
@@ -216,10 +234,13 @@ public record HostOptions(
 
   private static boolean isLocal(ParseResult given) {
     String kind = Flags.text(given, "--connection").orElse("ssh");
-    if (!List.of("ssh", "smart", "paramiko", "local").contains(kind)) {
-      throw Flags.invalid("--connection", "must be ssh or local, but is \"" + kind + "\"");
+    if (!kind.matches(
+        "(\\w+\\.\\w+\\.)?(ssh|smart|paramiko(_ssh)?|local|chroot|docker|nspawn|podman)")) {
+      throw Flags.invalid(
+          "--connection",
+          "must be ssh, local, chroot, docker, nspawn or podman, but is \"" + kind + "\"");
     }
-    return kind.equals("local");
+    return kind.endsWith("local");
   }
 
   private static int positive(String option, int number) {

@@ -11,11 +11,13 @@ import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -37,6 +39,12 @@ public record ProjectOptions(ProjectLayout layout, Optional<AnsibleProject> ansi
     Flags.values(spec, "DIR", "Read only this directory as Ansible content.", CONTENT);
     Flags.flag(spec, "Run Ansible's modules and plugins where plumb has none.", PLUGINS);
     Flags.values(spec, "DIR", "Search this directory for roles as well.", ROLES);
+    Flags.values(
+        spec,
+        "DIRS",
+        "With --ansible-plugins: search these directories for modules first.",
+        "-M",
+        "--module-path");
   }
 
   public static ProjectOptions read(ParseResult given, ProcessEnvironment environment) {
@@ -65,7 +73,15 @@ public record ProjectOptions(ProjectLayout layout, Optional<AnsibleProject> ansi
     }
     AnsibleProject project =
         new AnsibleProject(
-            new AnsibleProject.Choice(whole, content, roles, plugins),
+            new AnsibleProject.Choice(
+                whole,
+                content,
+                roles,
+                plugins,
+                Flags.all(given, "--module-path").stream()
+                    .flatMap(list -> Stream.of(list.split(":")))
+                    .map(environment.workingDirectory()::resolve)
+                    .toList()),
             whole
                 ? settings.get()
                 : AnsibleConfig.defaults(environment.workingDirectory(), environment.variables()),
@@ -137,6 +153,11 @@ public record ProjectOptions(ProjectLayout layout, Optional<AnsibleProject> ansi
         .ifPresent(limit -> variables.put("ansible_limit", Value.text(limit)));
     Flags.text(given, "--user").ifPresent(user -> variables.put("ansible_user", Value.text(user)));
     return new VariableRules(
-        variables, layout.mergesMappings(), ansible.get().config().engineSettings());
+        variables,
+        layout.mergesMappings(),
+        ansible.get().config().engineSettings(),
+        ansible.get().choice().plugins()
+            ? ansible.get().config().factCache(Instant.now(), Flags.has(given, "--flush-cache"))
+            : Optional.empty());
   }
 }

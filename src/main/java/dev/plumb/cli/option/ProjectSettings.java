@@ -239,7 +239,9 @@ public final class ProjectSettings {
   private static void addSettingsOfAnsible(
       ParseResult given, ProcessEnvironment environment, List<String> words) {
     AnsibleConfig config = ProjectOptions.config(environment);
-    environment.printProblems(config.warnings());
+    environment.printProblems(
+        config.warnings(
+            Flags.has(given, ProjectOptions.PLUGINS) || words.contains(ProjectOptions.PLUGINS)));
     config
         .options()
         .forEach(

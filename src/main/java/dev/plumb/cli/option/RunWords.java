@@ -48,7 +48,7 @@ public final class RunWords {
     words.add(given.commandSpec().name());
     words.addAll(Flags.positionals(given));
     for (OptionSpec option : given.matchedOptions()) {
-      String name = option.longestName();
+      String name = Flags.name(option);
       if (LEFT_OUT.contains(name)) {
         continue;
       }

@@ -27,6 +27,7 @@ import dev.plumb.report.MarkdownReport;
 import dev.plumb.report.PrometheusReport;
 import dev.plumb.report.TextStyle;
 import dev.plumb.report.terminal.AdHocReport;
+import dev.plumb.report.terminal.AnsibleRecap;
 import dev.plumb.report.terminal.CommandLog;
 import dev.plumb.report.terminal.LiveScreen;
 import dev.plumb.report.terminal.PlainScreen;
@@ -237,6 +238,10 @@ final class RunReports implements EventSink, AutoCloseable {
   }
 
   void add(EventSink report) {
+    if (report instanceof AnsibleRecap recap
+        && sinks.getFirst() instanceof TerminalReport terminal) {
+      terminal.endWith(recap);
+    }
     sinks.add(report);
   }
 

@@ -17,7 +17,8 @@ import java.util.Set;
 public final class Preloading {
 
   /** With "train", so that the start-up cache has this class. */
-  private static final Set<String> COMMANDS = Set.of("apply", "check", "plan", "up", "train");
+  private static final Set<String> COMMANDS =
+      Set.of("ansible-playbook", "apply", "check", "plan", "up", "train");
 
   record Sample(@Arg(doc = "") @Canonical.Added boolean argument) {}
 

@@ -145,4 +145,11 @@ public final class FactsGatherer implements RunVars.FactsSource {
   private static <S extends Record> S spec(TaskModule<S, ?> gatherer, Place place) {
     return gatherer.argReader().read(Value.map(Map.of()), place, UnrenderedArgs.INSTANCE);
   }
+
+  /** Gathers the facts of a play that no task has used, for the cache. */
+  public void gatherUnused(List<HostRun> hosts, Play play) {
+    executor.runConcurrently(
+        hosts.stream().filter(host -> !host.isFailed()).toList(),
+        host -> gatherIfReachable(host.vars(), play));
+  }
 }

@@ -14,6 +14,7 @@ import dev.plumb.engine.vars.HostVars;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.CacheableVariables;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Reading;
@@ -76,6 +77,11 @@ record HostCall<S extends Record, T>(
       }
     } else {
       found.forEach(target::set);
+      if (call.spec() instanceof CacheableVariables spec
+          && spec.cacheable()
+          && AnsibleRule.CACHEABLE_IS_FACT.appliesTo(call.instance().task().language())) {
+        target.addAsFacts(found);
+      }
       context.preparer().inputs().addVariableNames(found.keySet());
       if (ConnectionVars.leadElsewhere(found.keySet())) {
         task.host()

@@ -341,6 +341,17 @@ public final class HostScope implements Scope {
   /** Completes the variables of hosts in {@code hostvars} by facts when they are used. */
   @Override
   public Value.Entries complete(Value.Entries known, String path, Optional<String> member) {
+    if (path.equals(HostVars.FACTS)
+        && host.awaitsFacts()
+        && known.get("system").isEmpty()
+        && member.map(name -> run.isFact("ansible_" + name)).orElse(true)) {
+      // A task such as package_facts has added its own before the play's were gathered.
+      if (ahead) {
+        throw new UnknownValueException(notGathered(path, host));
+      }
+      run.gatherFacts(host, play);
+      return host.facts().get(path) instanceof Value.Entries all ? all.overriddenBy(known) : known;
+    }
     if (path.equals("hostvars") && member.equals(Optional.of(LOCALHOST))) {
       // As in Ansible, it has variables even if no inventory lists it.
       HostVars local = run.host(new HostName(LOCALHOST));

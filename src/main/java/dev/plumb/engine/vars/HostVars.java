@@ -32,6 +32,7 @@ public final class HostVars {
   private final Predicate<String> isFact;
   private volatile Map<String, Value> inventory;
   private volatile Map<String, Value> facts = Map.of();
+  private volatile Map<String, Value> cachedFacts = Map.of();
   private volatile boolean factsGathered;
   private volatile Optional<String> loginUser = Optional.empty();
   private volatile boolean factsDue;
@@ -122,6 +123,15 @@ public final class HostVars {
                         : other));
     facts = all;
     changed();
+  }
+
+  /** Adds facts under their own names, and without their prefix to {@code ansible_facts}. */
+  public void addAsFacts(Map<String, Value> variables) {
+    Map<String, Value> plain = new LinkedHashMap<>();
+    variables.forEach(
+        (name, value) -> plain.put(name.replaceFirst("^ansible_(?!local$)", ""), value));
+    addFacts(variables);
+    addFacts(Map.of(FACTS, Value.map(plain)));
   }
 
   /** Gathers all facts unless they are gathered. */
@@ -232,5 +242,19 @@ public final class HostVars {
     Set<String> names = Set.copyOf(used);
     used.clear();
     return names;
+  }
+
+  /** Begins with the facts of an earlier run, which a play that gathers facts replaces. */
+  void restoreFacts(Map<String, Value> cached) {
+    if (!cached.isEmpty()) {
+      addAsFacts(cached);
+      cachedFacts = facts;
+      factsExpired = true;
+    }
+  }
+
+  /** Returns whether its facts are still those of an earlier run, if any. */
+  boolean hasOnlyCachedFacts() {
+    return facts.equals(cachedFacts);
   }
 }

@@ -3,6 +3,7 @@ package dev.plumb.engine.vars;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.dialect.AnsibleRule;
+import dev.plumb.inventory.FactCache;
 import dev.plumb.inventory.Inventory;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Play;
@@ -14,6 +15,7 @@ import dev.plumb.playbook.Task;
 import dev.plumb.remote.RunAs;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -275,7 +277,11 @@ public final class RunVars {
     if (task.has(ModuleTrait.CHANGES_INVENTORY)) {
       names.addAll(InventoryChanges.CHANGED_VARIABLES);
     }
-    if (task.has(ModuleTrait.ADDS_FACTS)) {
+    if (task.has(ModuleTrait.ADDS_FACTS)
+        || (task.has(ModuleTrait.SETS_VARIABLES)
+            && AnsibleRule.CACHEABLE_IS_FACT.appliesTo(task.language())
+            && task.args() instanceof Value.Entries args
+            && args.get("cacheable").isPresent())) {
       names.add(HostVars.FACTS);
     }
     if (task.has(ModuleTrait.ADDS_HOST) && task.args() instanceof Value.Entries entries) {
@@ -314,11 +320,12 @@ public final class RunVars {
     return hosts.computeIfAbsent(
         name,
         host ->
-            new HostVars(
-                host,
-                inventory.vars().getOrDefault(host, implicitVars(host)),
-                this::isFact,
-                hostVarsVersion));
+            withCachedFacts(
+                new HostVars(
+                    host,
+                    inventory.vars().getOrDefault(host, implicitVars(host)),
+                    this::isFact,
+                    hostVarsVersion)));
   }
 
   /** The variables of a host that is not in the inventory, for delegation. */
@@ -459,6 +466,9 @@ public final class RunVars {
       all.keySet().removeIf(this::isFact);
     }
     all.putAll(host.facts());
+    if (cachesFacts() && host.awaitsFacts() && host.factsExpired()) {
+      all.keySet().removeIf(this::isFact);
+    }
     for (String name : unset) {
       all.put(
           name,
@@ -493,5 +503,44 @@ public final class RunVars {
     return AnsibleRule.ROLE_NAMES_HAVE_COLLECTION.appliesTo(task.orElseThrow().language())
         ? role.fullName()
         : role.name();
+  }
+
+  public boolean cachesFacts() {
+    return rules.factCache().isPresent();
+  }
+
+  private HostVars withCachedFacts(HostVars host) {
+    if (cachesFacts()) {
+      Map<String, Value> cached = rules.factCache().orElseThrow().read(host.host());
+      host.restoreFacts(cached);
+      cached.keySet().stream().filter(name -> !isFact(name)).forEach(setByTasks::add);
+    }
+    return host;
+  }
+
+  /** Writes the facts that have changed to the cache; returns a warning if that fails. */
+  public synchronized Optional<Diagnostic> saveFacts() {
+    FactCache cache = rules.factCache().orElseThrow();
+    if (cache.isFlushed()) {
+      inventory.hosts().forEach(this::host);
+    }
+    try {
+      for (HostVars host : hosts.values()) {
+        if (cache.isFlushed() || !host.hasOnlyCachedFacts()) {
+          Map<String, Value> all = new LinkedHashMap<>(host.facts());
+          all.remove(HostVars.FACTS);
+          cache.write(host.host(), all);
+        }
+      }
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(
+          Diagnostic.warning(
+              "Facts not cached",
+              Place.NONE,
+              "The cache cannot be written: "
+                  + e.getMessage()
+                  + ". Check fact_caching_connection."));
+    }
   }
 }

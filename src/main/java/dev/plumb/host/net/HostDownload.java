@@ -78,10 +78,17 @@ public record HostDownload(
    * secret.
    */
   public Command applyTo(Command script) {
+    return applyTo(script, false);
+  }
+
+  /** As {@link #applyTo(Command)}; the login can wait until the server asks for it. */
+  public Command applyTo(Command script, boolean awaitsChallenge) {
     String settings =
         Stream.of(
                 curl().lines().map(line -> "curl " + line),
                 wget().stream().map(line -> "wget " + line),
+                Stream.of("curl anyauth", "wget auth_no_challenge=off")
+                    .filter(_ -> awaitsChallenge && user.isPresent()),
                 Stream.of("url " + url))
             .flatMap(lines -> lines)
             .collect(Collectors.joining("\n", "", "\n"));

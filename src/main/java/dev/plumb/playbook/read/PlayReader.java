@@ -32,6 +32,7 @@ final class PlayReader {
       Set.of("name", "prompt", "default", "private", "confirm", "unsafe");
 
   private static final String FACT_PATH = "fact_path";
+  private static final String SUBSET = "gather_subset";
 
   private final LoadContext loading;
   private final Path file;
@@ -109,7 +110,7 @@ final class PlayReader {
                 pattern,
                 vars,
                 prompts,
-                gatherFacts,
+                gatherFacts && !hasSubset(fields),
                 inner.inherited().become(),
                 rollout,
                 around
@@ -166,18 +167,37 @@ final class PlayReader {
     }
     Set<String> all = new TreeSet<>(PlaybookKeywords.PLAY);
     all.addAll(List.of(FACT_PATH, ArgumentSpecs.PLAY_KEYWORD));
+    if (hasSubset(play)) {
+      all.add(SUBSET);
+    }
     return all;
   }
 
-  /** Returns the tasks that gather facts with the play's own directory of local facts, if any. */
+  /** Returns whether the play may exclude local facts, which gathering on first use would run. */
+  private static boolean hasSubset(Fields play) {
+    return AnsibleRule.SUBSET_EXCLUDES_LOCAL_FACTS.appliesTo(play.language())
+        && play.entries()
+            .get(SUBSET)
+            .filter(subset -> subset.toString().matches("(?s).*(!local|!min|[{]{2}).*"))
+            .isPresent();
+  }
+
+  /** Returns the task that gathers facts with the play's own choice of local facts, if any. */
   private Value localFacts(Fields play) {
+    Map<String, Value> args = new HashMap<>();
+    play.text(FACT_PATH).ifPresent(path -> args.put(FACT_PATH, path));
+    play.value(SUBSET).filter(_ -> hasSubset(play)).ifPresent(subset -> args.put(SUBSET, subset));
+    if (args.isEmpty()) {
+      return Value.list(List.of());
+    }
     String gatherer = loading.modules().require(ModuleTrait.GATHERS_FACTS).name();
     return Value.list(
-        play.text(FACT_PATH).stream()
-            .map(path -> Value.object("tags", "always", gatherer, Value.object(FACT_PATH, path)))
-            .<Value>map(
-                task -> new Value.Entries(task.map(), Map.of(), false, play.keyPlace(FACT_PATH)))
-            .toList());
+        List.of(
+            new Value.Entries(
+                Value.object("tags", "always", gatherer, args).map(),
+                Map.of(),
+                false,
+                play.keyPlace(play.has(FACT_PATH) ? FACT_PATH : SUBSET))));
   }
 
   private static List<Task> list(

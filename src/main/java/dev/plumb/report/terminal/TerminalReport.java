@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -51,6 +52,7 @@ public final class TerminalReport implements EventSink {
   private String heading = "";
 
   private int hostWidth;
+  private Optional<AnsibleRecap> otherRecap = Optional.empty();
 
   /**
    * Creates a report.
@@ -190,7 +192,8 @@ public final class TerminalReport implements EventSink {
     }
     Recap recap = new Recap(ended.hosts(), excused);
     lines.add(style.bold(summary(ended)));
-    lines.addAll(recap.lines(style));
+    lines.addAll(
+        otherRecap.isPresent() ? otherRecap.get().lines(ended.hosts()) : recap.lines(style));
     addNames(lines, "Stopped because other hosts failed: ", ended.stopped());
     addNames(lines, "Not attempted because other hosts failed: ", ended.notAttempted());
     print(lines);
@@ -221,5 +224,10 @@ public final class TerminalReport implements EventSink {
     lastLineHasText = !lines.isEmpty() && !lines.getLast().isEmpty();
     failures.countLines(lines.size());
     screen.print(lines);
+  }
+
+  /** Replaces plumb's own recap. */
+  public void endWith(AnsibleRecap recap) {
+    otherRecap = Optional.of(recap);
   }
 }

@@ -20,7 +20,9 @@ copy_lines() { while IFS= read -r line || [ "$line" ]; do printf '%s\n' "$line";
 section() { if [ -r "$2" ]; then marker "$1"; copy_lines 2>/dev/null <"$2"; fi; }
 marker uname; uname -snrm
 marker bits; getconf LONG_BIT 2>/dev/null
-section os /etc/os-release
+if [ -e /etc/os-release ]; then section os /etc/os-release; else section os /usr/lib/os-release; fi
+section lsb-release /etc/lsb-release
+section redhat /etc/redhat-release
 section debian /etc/debian_version
 section centos /etc/centos-release
 marker cpu; grep -hE '^(processor|Processor|vendor_id|Vendor|model name|cpu|physical id|cpu cores|siblings|Mem(Total|Free)|Swap(Total|Free|Cached)|Cached|Buffers)[[:space:]]*:' /proc/cpuinfo /proc/meminfo 2>/dev/null
@@ -85,6 +87,8 @@ marker hypervisors
 [ ! -d /sys/module/vboxdrv ] || echo virtualbox
 marker capabilities; has capsh && capsh --print 2>/dev/null
 marker marks
+[ ! -e /run/ostree-booted ] || echo atomic_container
+[ ! /usr/bin/dnf -ef /usr/bin/dnf5 ] || echo dnf5
 [ ! -d /sys/kernel/security/apparmor ] || echo apparmor
 if [ -e /proc/1/root/. ] && [ ! / -ef /proc/1/root/. ]; then echo chroot; fi
 if [ -e /.dockerenv ] || [ -e /run/.containerenv ] || [ -e /run/systemd/container ]; then echo container; fi

@@ -1,20 +1,27 @@
 # title: installed packages
+# Arguments: "first" or "all", and the package managers to ask. Prints the name of each before its packages.
 
-if [ -e /etc/debian_version ]; then
-  echo apt
-  exec dpkg-query --show --showformat='${db:Status-Status}\t${Package}\t${Version}\t\t${Architecture}\n'
-elif command -v rpm >/dev/null 2>&1; then
-  echo rpm
-  exec rpm -qa --queryformat 'installed\t%{NAME}\t%{VERSION}\t%{RELEASE}\t%{ARCH}\n'
-elif command -v apk >/dev/null 2>&1; then
-  echo apk
-  packages=$(apk list --installed) || exit
-  printf '%s\n' "$packages" | sed -n 's/^\(.*\)-\([^-]*\)-\(r[0-9]*\) \([^ ]*\) .*/installed\t\1\t\2\t\3\t\4/p'
-elif command -v pacman >/dev/null 2>&1; then
-  echo pacman
-  packages=$(pacman -Q) || exit
-  printf '%s\n' "$packages" | sed 's/^\([^ ]*\) \(.*\)-\([^-]*\)$/installed\t\1\t\2\t\3\t/'
-else
-  echo 'the host has none of dpkg, rpm, apk and pacman' >&2
-  exit 1
-fi
+list() {
+  case $1 in
+    apt) [ ! -e /etc/debian_version ] || dpkg-query --show --showformat='${db:Status-Status}\t${Package}\t${Version}\t\t${Architecture}\n' ;;
+    rpm) ! command -v rpm >/dev/null || rpm -qa --queryformat 'installed\t%{NAME}\t%{VERSION}\t%{RELEASE}\t%{ARCH}\n' ;;
+    apk)
+      command -v apk >/dev/null || return 0
+      packages=$(apk list --installed) || exit
+      printf '%s\n' "$packages" | sed -n 's/^\(.*\)-\([^-]*\)-\(r[0-9]*\) \([^ ]*\) .*/installed\t\1\t\2\t\3\t\4/p' ;;
+    pacman)
+      command -v pacman >/dev/null || return 0
+      packages=$(pacman -Q) || exit
+      printf '%s\n' "$packages" | sed 's/^\([^ ]*\) \(.*\)-\([^-]*\)$/installed\t\1\t\2\t\3\t/' ;;
+  esac
+}
+strategy=$1 found=
+shift
+for manager; do
+  listed=$(list "$manager") || exit
+  [ "$listed" ] || continue
+  printf '%s\n' "$manager" "$listed"
+  found=yes
+  [ "$strategy" = all ] || break
+done
+[ "$found" ] || { echo "none of these package managers lists any: $*" >&2; exit 1; }

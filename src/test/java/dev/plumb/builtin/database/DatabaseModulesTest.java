@@ -202,4 +202,15 @@ class DatabaseModulesTest {
                 ModuleHarness.of(module).read("{mode: startreplica, fail_on_error: false}"), alone))
         .isInstanceOf(Plan.InSync.class);
   }
+
+  @Test
+  void takesNoServerFromAnOptionFileInAnsibleContent() {
+    var ansible = ModuleHarness.of(new MysqlDbModule()).inAnsibleContent();
+
+    assertThat(ansible.read("name: a").login().options()).contains("--host=localhost");
+    assertThat(ansible.read("{name: a, login_host: db}").login().options())
+        .contains("--host=db", "--port=3306");
+    assertThat(ansible.read("{name: a, config_overrides_defaults: true}").login().options())
+        .noneMatch(word -> word.startsWith("--host"));
+  }
 }

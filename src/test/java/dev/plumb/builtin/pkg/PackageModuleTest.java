@@ -73,7 +73,7 @@ class PackageModuleTest {
         .needs(
             """
             curl: absent -> installed
-              run dnf -y makecache --enablerepo=epel
+              run dnf -y makecache --refresh --enablerepo=epel
               run dnf -y install --enablerepo=epel --nogpgcheck curl vim
             vim: absent -> installed
             """);
@@ -133,9 +133,9 @@ class PackageModuleTest {
   @Test
   void rejectsGroupsAndOptions() {
     packages.rejects(
-        "name: '@Development tools'",
+        "name: '@nodejs:20'",
         "Invalid arguments: The module package must have names of packages, but was given"
-            + " \"@Development tools\"; groups of packages are not supported.");
+            + " \"@nodejs:20\"; module streams, and groups with state latest, are not supported.");
   }
 
   /** Runs the script of the probe with programs that answer as the real ones do. */
@@ -226,5 +226,15 @@ class PackageModuleTest {
         .acts(
             Plan.CheckVerdict.CHANGES,
             "packages: as they are -> latest\n  run apk update\n  run apk add --upgrade -- curl\n");
+  }
+
+  @Test
+  void removesUnneededPackagesWithoutAName() {
+    packages
+        .plan(
+            "autoremove: true",
+            new Found.Other(
+                PackageManager.DNF, Map.of("unneeded packages", Installation.INSTALLED)))
+        .needs("unneeded packages: installed -> absent\n  run dnf -y autoremove\n");
   }
 }

@@ -8,6 +8,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.Presence;
 import dev.plumb.remote.Step;
 import dev.plumb.value.HostName;
@@ -95,6 +96,9 @@ final class SwarmServicePlanner {
   private ClusterPlan<SwarmServiceState> planExisting(Service service) {
     List<Change> changes = new ArrayList<>();
     fields.forEach(field -> field.difference(service.spec()).ifPresent(changes::add));
+    if (!changes.isEmpty() && replaces()) {
+      changes.add(Change.of("settings that the task does not name", "as they are", "defaults"));
+    }
     Mode mode = service.isGlobal() ? Mode.GLOBAL : Mode.REPLICATED;
     if (spec.mode().isEmpty() && service.isGlobal() && spec.replicas() >= 0) {
       return new ClusterPlan.Blocked<>(
@@ -105,7 +109,7 @@ final class SwarmServicePlanner {
           false);
     }
     if (spec.mode().orElse(mode) != mode) {
-      Map<String, Value> kept = new LinkedHashMap<>(service.spec().map());
+      Map<String, Value> kept = new LinkedHashMap<>(kept(service).map());
       kept.put("Mode", newMode());
       Value.Entries wanted = declaredIn(Value.map(kept));
       changes.addFirst(
@@ -119,7 +123,7 @@ final class SwarmServicePlanner {
           false);
     }
     if (!changes.isEmpty()) {
-      Value.Entries wanted = declaredIn(service.spec());
+      Value.Entries wanted = declaredIn(kept(service));
       return changes(changes, List.of(ServiceSteps.update(spec, service, wanted)), wanted, true);
     }
     if (spec.waitTimeout().isZero()) {
@@ -158,6 +162,19 @@ final class SwarmServicePlanner {
                 spec.name(),
                 reports,
                 remedy.formatted(manager, spec.name())));
+  }
+
+  private boolean replaces() {
+    return AnsibleRule.SERVICE_UPDATE_REPLACES.appliesTo(spec.language())
+        && spec.image().isPresent();
+  }
+
+  /** Returns what remains of a service in an update. */
+  private Value.Entries kept(Service service) {
+    return replaces()
+        ? Value.object(
+            "Name", spec.name(), "Mode", service.spec().get("Mode").orElseGet(this::newMode))
+        : service.spec();
   }
 
   private Value newMode() {

@@ -15,9 +15,11 @@ import dev.plumb.builtin.docker.service.ServiceOptions.Time;
 import dev.plumb.builtin.docker.service.ServiceOptions.Update;
 import dev.plumb.builtin.docker.service.StoredFile.ConfigUse;
 import dev.plumb.builtin.docker.service.StoredFile.SecretUse;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ManagedPart;
 import dev.plumb.module.Presence;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.List;
@@ -144,6 +146,7 @@ record SwarmServiceSpec(
                 "Accepted for Ansible compatibility if false: the name of the image is stored as it is.",
             example = "false")
         Optional<Boolean> resolveImage,
+    @Canonical.Added @Canonical.Omitted Language language,
     EngineApi api,
     DockerClient client)
     implements DockerClient.Owner, ManagedPart.Source {

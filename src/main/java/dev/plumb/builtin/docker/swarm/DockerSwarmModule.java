@@ -54,6 +54,13 @@ public final class DockerSwarmModule implements ClusterModule<SwarmSpec, SwarmSt
   @Override
   public ClusterPlan<SwarmState> plan(
       Map<HostName, SwarmSpec> specs, Map<HostName, SwarmState> states) {
+    return new SeparateSwarms(specs, states)
+        .plan(DockerSwarmModule::planOne)
+        .orElseGet(() -> planOne(specs, states));
+  }
+
+  private static ClusterPlan<SwarmState> planOne(
+      Map<HostName, SwarmSpec> specs, Map<HostName, SwarmState> states) {
     SwarmView view = new SwarmView(new TreeMap<>(specs), new TreeMap<>(states));
     return obstacle(view)
         .orElseGet(
@@ -65,6 +72,13 @@ public final class DockerSwarmModule implements ClusterModule<SwarmSpec, SwarmSt
 
   @Override
   public ClusterPlan<SwarmState> planActions(
+      Map<HostName, SwarmSpec> specs, Map<HostName, SwarmState> states) {
+    return new SeparateSwarms(specs, states)
+        .plan(DockerSwarmModule::planActionsOfOne)
+        .orElseGet(() -> planActionsOfOne(specs, states));
+  }
+
+  private static ClusterPlan<SwarmState> planActionsOfOne(
       Map<HostName, SwarmSpec> specs, Map<HostName, SwarmState> states) {
     boolean renews =
         specs.values().stream()

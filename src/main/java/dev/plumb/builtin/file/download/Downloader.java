@@ -35,16 +35,14 @@ enum Downloader {
   /** Downloads the file to compare its digest; nothing if there is no file or no response. */
   static Probe<Optional<String>> probeDigest(GetUrlSpec spec) {
     return Probe.output(
-            spec.download()
-                .applyTo(DIGEST.command(spec.dest().path().value()))
+            spec.request(DIGEST.command(spec.dest().path().value()))
                 .withTimeout(Duration.ofMinutes(30)))
         .map(digits -> Optional.of(digits).filter(found -> !found.isBlank()));
   }
 
   Command download(
       GetUrlSpec spec, Optional<Checksum> checksum, RemotePath path, Optional<FileMode> mode) {
-    return spec.download()
-        .applyTo(
+    return spec.request(
             PlacementScript.withHooks("download", HOOKS.text(), "to", spec.options(path), mode))
         .withEnvironment(
             Map.of(

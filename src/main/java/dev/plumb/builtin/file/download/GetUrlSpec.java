@@ -12,6 +12,7 @@ import dev.plumb.host.files.WriteOptions;
 import dev.plumb.host.net.HostDownload;
 import dev.plumb.host.net.HttpOptions;
 import dev.plumb.module.Arg;
+import dev.plumb.remote.Command;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
@@ -70,8 +71,7 @@ record GetUrlSpec(
         Optional<Secret> urlPassword,
     @Arg(
             doc =
-                "Accepted for Ansible compatibility; ignored: the first request always contains"
-                    + " the user.")
+                "Whether the first request contains the login. Outside Ansible content it always does.")
         boolean forceBasicAuth,
     @Canonical.Added
         @Arg(
@@ -150,5 +150,16 @@ record GetUrlSpec(
   /** Returns whether only a download shows if the file is the right one. */
   boolean comparesContent() {
     return force && checksum.isEmpty();
+  }
+
+  /** Returns a script that requests the task's URL. */
+  Command request(Command script) {
+    return request(url.text(), script);
+  }
+
+  Command request(String address, Command script) {
+    return download()
+        .of(address)
+        .applyTo(script, AnsibleRule.URI_NEGOTIATES_LOGIN.appliesTo(language) && !forceBasicAuth);
   }
 }

@@ -47,7 +47,7 @@ record ServerAnswers(
             .map(
                 list ->
                     Probe.of(
-                        spec.download().of(list.digits()).applyTo(CHECKSUMS.command()),
+                        spec.request(list.digits(), CHECKSUMS.command()),
                         answer -> Reading.of(Optional.of(answer))))
             .orElse(Probe.constant(Optional.empty())),
         // Labels are set by a name that is known before the probe.
@@ -66,7 +66,7 @@ record ServerAnswers(
             spec.digestAlgorithm().map(DigestAlgorithm::program).orElse(""),
             FileEntry.STAT_FORMAT);
     return Probe.of(
-        spec.download().applyTo(question),
+        spec.request(question),
         answer -> {
           if (!answer.succeeded()) {
             return Probe.unreadable(question, answer);

@@ -1,7 +1,7 @@
 returns:
   ansible_facts: The variables.
 differences:
-  - "`cacheable` has no effect."
+  - "`cacheable` has an effect only in Ansible content."
 examples: |
   - name: use a variable in later tasks
     set_fact:

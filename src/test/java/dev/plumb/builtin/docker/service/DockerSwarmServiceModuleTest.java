@@ -185,4 +185,18 @@ class DockerSwarmServiceModuleTest {
                 .waitTimeout())
         .isZero();
   }
+
+  @Test
+  void removesWhatTheTaskDoesNotNameInAnsibleContent() {
+    var planned =
+        ClusterHarness.of(service.module())
+            .inAnsibleContent()
+            .scenario()
+            .host("node0", "{name: web, image: other}", recorded())
+            .plan();
+
+    assertThat(body(planned))
+        .contains("other:latest", "Replicas")
+        .doesNotContain("Mounts", "Env", "nobody");
+  }
 }

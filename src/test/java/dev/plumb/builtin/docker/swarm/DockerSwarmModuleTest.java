@@ -476,4 +476,20 @@ class DockerSwarmModuleTest {
     all(MANAGER, stale, OUTSIDE, OUTSIDE).plan().isRefused("Swarm has no quorum");
     all("{wiped: [node1, node2]}", stale).plan().isRefused("Swarm has no quorum");
   }
+
+  @Test
+  void foundsASwarmOnEachHostInAnsibleContent() {
+    var ansible = ClusterHarness.of(swarm.module()).inAnsibleContent();
+
+    assertThat(
+            changes(ansible.scenario().host("node0", "{}", OUTSIDE).host("node1", "{}", OUTSIDE)))
+        .contains("node0: swarm: none -> founded", "node1: swarm: none -> founded");
+    ansible
+        .scenario()
+        .host("node0", "{}", on(0, manager(0), manager(1)))
+        .host("node1", "{}", on(1, manager(0), manager(1)))
+        .host("node2", "{}", OUTSIDE)
+        .plan()
+        .isRefused("Swarm is ambiguous");
+  }
 }

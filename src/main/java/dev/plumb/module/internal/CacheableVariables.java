@@ -1,0 +1,6 @@
+package dev.plumb.module.internal;
+
+/** The spec of a task whose variables can be facts as well. */
+public interface CacheableVariables {
+  boolean cacheable();
+}
