@@ -1,5 +1,6 @@
 # commit: 987c2c4
 # drift: echo >>/etc/logrotate.d/nginx
+# skipped by ansible_check_mode: (Handler) Start/reload NGINX
 - hosts: all
   become: true
   vars:

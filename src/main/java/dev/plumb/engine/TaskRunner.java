@@ -19,6 +19,7 @@ import dev.plumb.engine.task.TaskInclusion;
 import dev.plumb.engine.task.TaskOnHost;
 import dev.plumb.engine.task.TaskOutcomes;
 import dev.plumb.engine.task.TaskRun;
+import dev.plumb.engine.task.UnknownResults;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.Effect;
@@ -95,6 +96,12 @@ final class TaskRunner {
       if (AnsibleRule.FATAL_ERRORS_RUN_RESCUE.appliesTo(instance.task().language())
           && instance.task().inherited().options().anyErrorsFatal()) {
         failTogether(tasks);
+        on.stream()
+            .map(HostRun::unknowns)
+            .filter(UnknownResults::lastMayFail)
+            .findFirst()
+            .ifPresent(
+                first -> on.forEach(host -> host.unknowns().sharePossibleFailure(instance, first)));
       }
     }
     context.sessions().endTask();

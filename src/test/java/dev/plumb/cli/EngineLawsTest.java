@@ -490,4 +490,19 @@ class EngineLawsTest {
      """
             .formatted(task, condition));
   }
+
+  @Test
+  void expectsTheRescueOnAllHostsIfAnUnknownErrorIsFatal() {
+    run(
+        2,
+        "check --ansible -i a,b",
+        """
+     any_errors_fatal: true
+     tasks:
+     - block: [{command: sleep 0, changed_when: false, when: inventory_hostname == 'a'}]
+       rescue: [copy: {dest: DIR/log, content: x}]
+     """);
+
+    assertThat(project.output()).contains("2 hosts unknown");
+  }
 }

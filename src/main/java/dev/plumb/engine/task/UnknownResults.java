@@ -42,6 +42,7 @@ public final class UnknownResults {
   private final Map<String, Set<String>> sourcesOfVariables = new HashMap<>();
   private final Set<TaskInstance> notRun = new HashSet<>();
   private final Map<TaskInstance, Set<TaskInstance>> consequences = new LinkedHashMap<>();
+  private Optional<Set<TaskInstance>> lastPossibleFailure = Optional.empty();
   private boolean mayHaveEnded;
 
   UnknownResults(HostVars vars, HostHandlers handlers, Supplier<BlockState> blocks) {
@@ -118,6 +119,7 @@ public final class UnknownResults {
       causes.forEach(
           cause -> consequences.computeIfAbsent(cause, _ -> new HashSet<>()).add(instance));
     }
+    lastPossibleFailure = mayFail ? Optional.of(causes) : Optional.empty();
     if (mayFail) {
       addPossibleFailure(instance, causes);
     }
@@ -136,12 +138,17 @@ public final class UnknownResults {
       sourcesOfVariables.put(name, other.sourcesOfVariables.getOrDefault(name, Set.of()));
       causesOfVariables.put(name, other.causesOfVariables.getOrDefault(name, Set.of()));
     }
-    for (Block.Position at : instance.task().location().blocks()) {
-      PossibleFailure failure = other.possibleFailures.get(at.block());
-      if (failure != null && at.part() == Block.Part.BLOCK) {
-        addPossibleFailure(instance, Set.copyOf(failure.causes));
-      }
-    }
+    sharePossibleFailure(instance, other);
+  }
+
+  /** Returns whether the task that ended last may fail in an apply. */
+  public boolean lastMayFail() {
+    return lastPossibleFailure.isPresent();
+  }
+
+  /** Notes that this host fails too if the task that another one has just ended does. */
+  public void sharePossibleFailure(TaskInstance instance, UnknownResults other) {
+    other.lastPossibleFailure.ifPresent(causes -> addPossibleFailure(instance, causes));
   }
 
   private void addPossibleFailure(TaskInstance instance, Set<TaskInstance> causes) {
