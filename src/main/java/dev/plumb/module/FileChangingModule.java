@@ -4,6 +4,7 @@ import dev.plumb.change.Plan;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.FoundFile;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -19,7 +20,13 @@ final class FileChangingModule<S extends Record, T>
         DecoratedModule<S, FileChangingModule.Found<T>, T> {
 
   /** What the module finds, and what would keep it from changing its files. */
-  record Found<T>(T state, List<FileObstacles> obstacles) {}
+  record Found<T>(T state, List<FileObstacles> obstacles) implements FoundFile {
+
+    @Override
+    public Optional<Object> fileIdentity() {
+      return state instanceof FoundFile inner ? inner.fileIdentity() : Optional.empty();
+    }
+  }
 
   private final TaskModule<S, T> module;
   private final ChangesFiles<S> files;

@@ -2,6 +2,7 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -504,5 +505,27 @@ class EngineLawsTest {
      """);
 
     assertThat(project.output()).contains("2 hosts unknown");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"old, changed=2", "other, changed=2", "'old\\nnew', changed=1"})
+  void recognizesAFileBehindALink(String content, String changes) throws IOException {
+    write("log", "old\n");
+    Files.createSymbolicLink(project.file("link"), project.file("log"));
+    String play =
+        """
+     tasks:
+     - lineinfile: {path: DIR/link, line: new}
+     - copy: {dest: DIR/log, content: "%s\\n"}
+     """
+            .formatted(content);
+
+    run(2, "check", play);
+    String checked = project.output();
+    run(0, "apply", play);
+
+    assertThat(project.output()).contains(changes);
+    assertLog(content.translateEscapes());
+    assertThat(checked).contains("changed=1 unknown=1");
   }
 }

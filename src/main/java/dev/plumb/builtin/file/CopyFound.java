@@ -5,6 +5,7 @@ import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.TargetFile;
 import dev.plumb.state.Probe;
 import dev.plumb.value.FileSource;
+import dev.plumb.value.FoundFile;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -30,7 +31,13 @@ record CopyFound(
     Optional<TargetFile> source,
     List<TargetFile> below,
     Map<String, Value> digests,
-    Optional<String> difference) {
+    Optional<String> difference)
+    implements FoundFile {
+
+  @Override
+  public Optional<Object> fileIdentity() {
+    return at.entry().identity();
+  }
 
   CopyFound(
       TargetFile at, boolean isFolder, Optional<TargetFile> inside, Optional<TargetFile> source) {

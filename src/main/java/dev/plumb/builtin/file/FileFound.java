@@ -4,6 +4,7 @@ import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.TreeEntry;
 import dev.plumb.remote.Command;
 import dev.plumb.state.Probe;
+import dev.plumb.value.FoundFile;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,13 @@ record FileFound(
     List<TreeEntry> below,
     boolean isOccupied,
     List<FileTime.Fixed> unsetTimes,
-    Optional<FileEntry> inside) {
+    Optional<FileEntry> inside)
+    implements FoundFile {
+
+  @Override
+  public Optional<Object> fileIdentity() {
+    return entry.identity();
+  }
 
   private static final String IS_OCCUPIED =
       "# has files\n[ -d \"$1\" ] && [ ! -L \"$1\" ] && files=$(ls -A -- \"$1\") && [ \"$files\" ]";

@@ -2,6 +2,7 @@ package dev.plumb.builtin.file;
 
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileEntry;
+import dev.plumb.value.FoundFile;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,7 +15,13 @@ import java.util.Optional;
  * @param details what {@link StatDetails} found
  */
 record StatFound(
-    FileEntry entry, Optional<String> digest, String access, Map<String, Value> details) {
+    FileEntry entry, Optional<String> digest, String access, Map<String, Value> details)
+    implements FoundFile {
+
+  @Override
+  public Optional<Object> fileIdentity() {
+    return entry.identity();
+  }
 
   /** As Ansible's stat reports it. */
   Value toValue(String path) {

@@ -11,6 +11,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.value.FoundFile;
 import dev.plumb.value.RemotePath;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -36,6 +37,7 @@ public final class Impact {
   private final BooleanSupplier guessedEmpty;
   private final List<Change> changes;
   private final boolean isGuessed;
+  private final Optional<Object> file;
 
   private <S extends Record, T> Impact(
       ModuleCall<S, T> call, TaskModule<S, T> module, Optional<T> state, Plan<T> plan) {
@@ -47,6 +49,7 @@ public final class Impact {
           default -> List.of();
         };
     task = call.instance();
+    file = state.orElse(null) instanceof FoundFile at ? at.fileIdentity() : Optional.empty();
     texts = changes.stream().flatMap(change -> change.file().stream()).toList();
     before = state.map(found -> module.findings(spec, found)).orElse(Findings.NONE);
     after =
@@ -261,5 +264,14 @@ public final class Impact {
             found ->
                 found.getValue().type() == Findings.Type.FILE
                     && use.path().value().startsWith(found.getKey().value() + "/"));
+  }
+
+  /** Returns the identity of the file that the probe found. */
+  Optional<Object> file() {
+    return file;
+  }
+
+  Set<RemotePath> probedPaths() {
+    return before.paths().keySet();
   }
 }

@@ -11,11 +11,13 @@ import dev.plumb.value.Content;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -50,6 +52,9 @@ public final class PendingChanges {
   private final NavigableMap<String, Provided> provided = new TreeMap<>();
 
   private record Provided(TaskInstance task, boolean isDirectory, int order) {}
+
+  /** The paths by which earlier tasks use a file, by its identity. */
+  private final Map<Object, Map<Set<RemotePath>, TaskInstance>> byFile = new HashMap<>();
 
   private int providedCount;
 
@@ -111,6 +116,9 @@ public final class PendingChanges {
    */
   public synchronized void add(Impact impact, boolean onPendingContent) {
     resources.add(impact);
+    if (impact.hasChanges()) {
+      addFile(impact);
+    }
     Set<RemotePath> outdated = new HashSet<>();
     for (PathUse use : impact.footprint().paths()) {
       if (use.access() == PathUse.Access.EDITS && !onPendingContent && changesText(use.path())) {
@@ -148,6 +156,7 @@ public final class PendingChanges {
     add(possible, false);
     likely.ifPresent(
         impact -> {
+          addFile(impact);
           addProvided(impact);
           for (FileText text : impact.texts()) {
             if (impact.writesWhole(text.path())) {
@@ -155,6 +164,26 @@ public final class PendingChanges {
             }
           }
         });
+  }
+
+  private void addFile(Impact impact) {
+    impact
+        .file()
+        .ifPresent(
+            file ->
+                byFile
+                    .computeIfAbsent(file, _ -> new LinkedHashMap<>())
+                    .put(impact.probedPaths(), impact.task()));
+  }
+
+  /** Returns an earlier task that reaches the same file by another path. */
+  private Optional<Dependency> findByOtherPath(Impact impact) {
+    for (var earlier : impact.file().map(byFile::get).orElse(Map.of()).entrySet()) {
+      if (Collections.disjoint(earlier.getKey(), impact.probedPaths())) {
+        return Optional.of(new Dependency(earlier.getValue(), "changes this file by another path"));
+      }
+    }
+    return Optional.empty();
   }
 
   private void addProvided(Impact impact) {
@@ -211,6 +240,7 @@ public final class PendingChanges {
 
   /** Adds the other paths that a task uses: a later change of them would affect it. */
   public synchronized void addRead(Impact impact) {
+    addFile(impact);
     for (PathUse use : impact.footprint().paths()) {
       if (!paths.containsKey(use.path().value())) {
         add(use.path(), EnumSet.allOf(Aspect.class), impact);
@@ -301,12 +331,15 @@ public final class PendingChanges {
         return found;
       }
     }
-    return Optional.empty();
+    return findByOtherPath(impact);
   }
 
   /** Returns the pending change that may make the changes of a task unnecessary. */
   public synchronized Optional<Dependency> findForChanges(Impact impact, boolean onPendingContent) {
-    return resources.findForChanges(impact).or(() -> findForChangedPaths(impact, onPendingContent));
+    return resources
+        .findForChanges(impact)
+        .or(() -> findForChangedPaths(impact, onPendingContent))
+        .or(() -> findByOtherPath(impact));
   }
 
   private Optional<Dependency> findForChangedPaths(Impact impact, boolean onPendingContent) {
@@ -454,6 +487,6 @@ public final class PendingChanges {
         }
       }
     }
-    return false;
+    return findByOtherPath(impact).isPresent();
   }
 }

@@ -5,6 +5,7 @@ import dev.plumb.change.Plan;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
+import dev.plumb.value.FoundFile;
 import dev.plumb.value.RemotePath;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,12 @@ import java.util.function.UnaryOperator;
  *
  * @param at without its digest, which follows from the text
  */
-public record EditedFile(TextFile text, TargetFile at) {
+public record EditedFile(TextFile text, TargetFile at) implements FoundFile {
+
+  @Override
+  public Optional<Object> fileIdentity() {
+    return at.entry().identity();
+  }
 
   public static Probe<EditedFile> probe(RemotePath path) {
     return Probe.combine(

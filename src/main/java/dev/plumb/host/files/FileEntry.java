@@ -12,6 +12,7 @@ import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The state of a path. */
 public sealed interface FileEntry {
@@ -103,6 +104,13 @@ public sealed interface FileEntry {
     return this instanceof Missing && earlier.provideDirectory(path)
         ? new Directory(FileAttributes.ofNewFile(Permissions.NEW_FOLDER))
         : this;
+  }
+
+  /** Returns the device and inode of a regular file that exists already. */
+  default Optional<Object> identity() {
+    return this instanceof Regular(FileAttributes found) && found.inode() != 0
+        ? Optional.of(List.of(found.device(), found.inode()))
+        : Optional.empty();
   }
 
   /** The entry in words, for messages. */

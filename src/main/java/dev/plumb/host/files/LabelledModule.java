@@ -18,6 +18,7 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
+import dev.plumb.value.FoundFile;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -57,8 +58,13 @@ public final class LabelledModule<S extends Record & LabelledModule.Labelled, T>
    * @param attributes one text with the settable letters of {@code lsattr}; none of a missing file,
    *     and absent if the task asks for none
    */
-  public record Found<T>(
-      T file, Optional<List<String>> contexts, Optional<List<String>> attributes) {
+  public record Found<T>(T file, Optional<List<String>> contexts, Optional<List<String>> attributes)
+      implements FoundFile {
+
+    @Override
+    public Optional<Object> fileIdentity() {
+      return file instanceof FoundFile found ? found.fileIdentity() : Optional.empty();
+    }
 
     private boolean isMissing() {
       return contexts.equals(Optional.of(List.of())) || attributes.equals(Optional.of(List.of()));
