@@ -27,7 +27,7 @@ has_work() {
 }
 
 eventually() {
-  local deadline=$((SECONDS + 300))
+  local deadline=$((SECONDS + ${patience:-300}))
   until "$@"; do
     ((SECONDS < deadline)) || return 1
     sleep 4

@@ -6,6 +6,7 @@ args:
   restored: {type: list, default: [], doc: "In a check, the sources that earlier tasks would copy from other hosts.", example: "[/etc/token]"}
 vars:
   # Prints "ID STATE", and "ID old SOURCE" for each difference. A container keeps what it mounted at its start.
+  # An overlay marks a deleted file with a device. "docker diff" would read the whole image, which can take a minute.
   list: |
     systemctl is-active --quiet docker.service || exit 0
     found=$(timeout 60 docker ps --filter "volume=$1" --filter 'name=^(mesos-|jupyter[.])' --quiet) || exit
@@ -14,7 +15,8 @@ vars:
       shown=$(docker inspect --format '{{.State.Pid}} {{.State.Status}}' "$id") || continue
       echo "$shown" | { read -r pid state
         echo "$id $state"
-        docker diff "$id" | sed -nE "s,^D (/(usr|opt)/.*),$id old image without \1,p" | head -n 1
+        upper=$(sed -n 's|^[^/]*/ / .*upperdir=\([^,]*\).*|\1|p' "/proc/$pid/mountinfo")
+        [ ! -d "$upper" ] || (cd "$upper" && find usr opt -type c -printf "$id old image without /%p\n" -quit 2>/dev/null)
         printf '%s\n' "$@" | while read -r source && read -r target; do
           ! grep -qsF " $target " "/proc/$pid/mountinfo" || [ "$source" -ef "/proc/$pid/root$target" ] ||
             cmp -s -- "$source" "/proc/$pid/root$target" || echo "$id old $source"
