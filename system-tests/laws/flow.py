@@ -37,6 +37,9 @@ class Flow:
         self.files["roles/base/tasks/main.yml"] = [self.show()]
         self.around = []
         self.files["site.yml"] = [self.play() for _ in range(self.pick(*self.PLAYS))]
+        for play in self.files["site.yml"]:
+            if self.AGAINST_ANSIBLE and "any_errors_fatal" in play:
+                play.pop("max_fail_percentage", None)  # Ansible counts a fatal error even if it is rescued.
         options = self.pick([], [], [], [], [], ["--skip-tags", "red"], ["--tags", "red,untagged"])
         if not self.own_rules:
             self.files |= {f"roles/base/{part}/main.yml": self.variables(part) for part in ("defaults", "vars")}
