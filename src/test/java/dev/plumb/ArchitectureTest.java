@@ -117,8 +117,19 @@ class ArchitectureTest {
               "diagnostic"),
           // That no module knows another is a separate rule.
           row(
+              "reversal",
+              "Things that undo and prune restore; not published",
+              "module",
+              "host.*",
+              "change",
+              "state",
+              "remote",
+              "value",
+              "diagnostic"),
+          row(
               "builtin..",
               "The built-in modules, one package for each kind of thing managed",
+              "reversal",
               "dialect",
               "module.internal",
               "function.python",
@@ -281,6 +292,7 @@ class ArchitectureTest {
           row(
               "engine.trace",
               "Measures round trips; describes commands without secrets",
+              "reversal",
               "state",
               "engine.prepare",
               "engine.vars",
@@ -310,6 +322,7 @@ class ArchitectureTest {
           row(
               "engine.drift",
               "What was last applied on each host",
+              "reversal",
               "engine.hook",
               "engine.session",
               "engine.prepare",
@@ -358,6 +371,38 @@ class ArchitectureTest {
               "value",
               "diagnostic"),
           row(
+              "engine.undo",
+              "What a run saves on its hosts for an undo",
+              "engine.handler",
+              "reversal",
+              "engine.drift",
+              "engine.session",
+              "engine.prepare",
+              "engine.event",
+              "playbook",
+              "module",
+              "change",
+              "state",
+              "remote",
+              "value",
+              "diagnostic"),
+          row(
+              "engine.leftover",
+              "What a playbook made and no longer declares",
+              "engine.hook",
+              "reversal",
+              "engine.drift",
+              "engine.session",
+              "engine.prepare",
+              "engine.event",
+              "playbook",
+              "module",
+              "change",
+              "state",
+              "remote",
+              "value",
+              "diagnostic"),
+          row(
               "engine.lookahead",
               "Adds probes and changes of upcoming tasks to a request",
               "engine.trace",
@@ -376,6 +421,9 @@ class ArchitectureTest {
           row(
               "engine.task",
               "One task on its hosts: probe, plan, apply, result",
+              "engine.undo",
+              "engine.leftover",
+              "reversal",
               "dialect",
               "module.internal",
               "engine.trace",
@@ -413,6 +461,9 @@ class ArchitectureTest {
           row(
               "engine",
               "Runs plays: their hosts, batches, handlers",
+              "change",
+              "state",
+              "reversal",
               "dialect",
               "engine.*",
               "inventory",
@@ -615,7 +666,7 @@ class ArchitectureTest {
                 .flatMap(method -> method.getRawParameterTypes().stream())
                 .filter(JavaClass::isInterface)
                 .map(JavaClass::getSimpleName))
-        .containsOnly("List", "Step");
+        .containsOnly("List");
   }
 
   @ArchTest

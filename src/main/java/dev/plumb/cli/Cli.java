@@ -13,10 +13,13 @@ import dev.plumb.cli.command.LabCommand;
 import dev.plumb.cli.command.LintCommand;
 import dev.plumb.cli.command.PlanCommand;
 import dev.plumb.cli.command.PlaybookCommand;
+import dev.plumb.cli.command.PruneCommand;
 import dev.plumb.cli.command.RunsCommand;
 import dev.plumb.cli.command.Subcommand;
 import dev.plumb.cli.command.TestCommand;
+import dev.plumb.cli.command.UndoCommand;
 import dev.plumb.cli.command.UnlockCommand;
+import dev.plumb.cli.command.VarsCommand;
 import dev.plumb.cli.command.VaultCommand;
 import dev.plumb.cli.command.Verb;
 import dev.plumb.cli.command.WarmCommand;
@@ -56,8 +59,11 @@ public final class Cli {
           new WatchCommand(Cli::parse),
           new InitCommand(() -> SchemaCommand.schema(Modules.all())),
           new PlanCommand(),
+          new UndoCommand(),
+          new PruneCommand(),
           new LabCommand(),
           new InventoryCommand(),
+          new VarsCommand(),
           new LintCommand(),
           new TestCommand(),
           new ConvertCommand(),
@@ -95,8 +101,8 @@ public final class Cli {
           "To manage the control machine: plumb apply PLAYBOOK -c local",
           "role",
           "To add a role: plumb init --role NAME",
-          "undo",
-          "plumb cannot undo a run. Apply the earlier playbook. To see what a run changed: plumb runs show last",
+          "rollback",
+          "To take a run back: plumb undo last",
           "config",
           "Defaults for options are in plumb.yml: see docs/commands.md");
 

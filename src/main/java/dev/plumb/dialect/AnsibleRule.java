@@ -209,7 +209,8 @@ public enum AnsibleRule {
       "leaves out recommended packages with zypper. With dnf, a removal with `autoremove` takes all unneeded packages"),
   PAM_EMPTY_ARGUMENTS("`pamd` with `state: updated`", "removes all arguments for an empty string"),
   REPLACE_ANCHORS_AT_FILE_ENDS(
-      "`^` and `$` in `after` and `before` of `replace`", "match only at the ends of the file"),
+      "`^` and `$` in `after` and `before` of `replace`",
+      "match only at the ends of the file, and `.` matches line endings there"),
   CREATES_SKIPS("`script`, `unarchive` with `creates`", "are skipped if the path exists"),
   DAEMON_RELOAD_IS_NO_CHANGE(
       "`daemon_reload`, `daemon_reexec` of `service`",

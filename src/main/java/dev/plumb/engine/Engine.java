@@ -26,14 +26,19 @@ import dev.plumb.engine.task.RunHosts;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.TaskMode;
 import dev.plumb.engine.trace.Tracing;
+import dev.plumb.engine.undo.HostLogs;
+import dev.plumb.engine.undo.SavedRun;
+import dev.plumb.engine.undo.UndoRecorder;
 import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.engine.vars.RunVars;
+import dev.plumb.engine.vars.VariableOrigins;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.TaskModule;
+import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.template.Templates;
 import dev.plumb.value.HostName;
@@ -41,9 +46,12 @@ import dev.plumb.value.Redaction;
 import dev.plumb.value.Value;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -100,6 +108,78 @@ public final class Engine implements RunExecutor {
         .run(new StaticChecks(modules, templates, false).check(playbooks));
   }
 
+  /** Returns what runs an undo or a prune for playbooks, in place of their tasks. */
+  public RunExecutor reversing(Reversal reversal) {
+    return new RunExecutor() {
+      @Override
+      public Event.RunEnded run(
+          List<Playbook> playbooks, LiveInventory inventory, RunOptions options, RunHooks hooks) {
+        ReversalRun run =
+            new ReversalRun(
+                newRun(playbooks, inventory, options, hooks),
+                sink ->
+                    newRun(playbooks, inventory, options.in(RunOptions.Mode.CHECK), hooks, sink));
+        return switch (reversal) {
+          case Reversal.Undo undo -> run.undo(undo);
+          case Reversal.Prune prune ->
+              run.prune(prune, new StaticChecks(modules, templates, false).check(playbooks));
+        };
+      }
+
+      @Override
+      public void interrupt() {
+        Engine.this.interrupt();
+      }
+    };
+  }
+
+  /** Passes on what the hosts of the playbooks and of one more play have saved for an undo. */
+  public Event.RunEnded savedRuns(
+      List<Playbook> playbooks,
+      Play others,
+      LiveInventory inventory,
+      RunOptions options,
+      Consumer<HostLogs> found) {
+    EngineRun run = newRun(playbooks, inventory, options, RunHooks.NONE);
+    List<Restorations.Work> hosts = run.work(Optional.of(others));
+    return run.report(
+        () ->
+            run.restorations()
+                .forEach(hosts, each -> found.accept(new HostLogs(each.host().session()))),
+        _ -> Optional.empty());
+  }
+
+  /**
+   * Returns the variables of a host in each of its plays, and those that differ in a role. Asks no
+   * host.
+   */
+  public Map<String, List<VariableOrigins.Variable>> variables(
+      HostName host, List<Playbook> playbooks, LiveInventory inventory, RunOptions options) {
+    EngineRun run = newRun(playbooks, inventory, options, RunHooks.NONE);
+    VariableOrigins origins =
+        new VariableOrigins(run.vars(), templates, run.vars().host(host), inventory.layers(host));
+    Map<String, List<VariableOrigins.Variable>> all = new LinkedHashMap<>();
+    for (PlayRun batch : run.resolvePlays()) {
+      if (EngineRun.names(batch.hosts()).contains(host)) {
+        Play play = batch.target().play();
+        String title = "Play \"" + play.name() + "\" at " + play.place();
+        List<VariableOrigins.Variable> common = origins.in(play, Optional.empty());
+        all.put(title, common);
+        VariableOrigins.roles(play)
+            .forEach(
+                role ->
+                    origins.in(play, Optional.of(role)).stream()
+                        .filter(each -> !common.contains(each))
+                        .forEach(
+                            each ->
+                                all.computeIfAbsent(
+                                        title + ", role " + role.name(), _ -> new ArrayList<>())
+                                    .add(each)));
+      }
+    }
+    return all;
+  }
+
   /** Everything that can be found wrong in playbooks without a host. */
   public List<Diagnostic> staticProblems(List<Playbook> playbooks) {
     return new StaticChecks(modules, templates, true).check(playbooks);
@@ -154,6 +234,15 @@ public final class Engine implements RunExecutor {
 
   private EngineRun newRun(
       List<Playbook> playbooks, LiveInventory inventory, RunOptions options, RunHooks hooks) {
+    return newRun(playbooks, inventory, options, hooks, events);
+  }
+
+  private EngineRun newRun(
+      List<Playbook> playbooks,
+      LiveInventory inventory,
+      RunOptions options,
+      RunHooks hooks,
+      EventSink events) {
     ConnectionOptions connection = options.connection();
     connection.password().ifPresent(redaction::register);
     connection.becomePassword().ifPresent(redaction::register);
@@ -187,7 +276,19 @@ public final class Engine implements RunExecutor {
             hooks.checkout(),
             new Event.RunStarted(EngineRun.runId(began), check ? "check" : "apply", began),
             hooks.repair().isPresent(),
+            options.records().findsLeftovers(),
             redaction);
+    UndoRecorder undo = new UndoRecorder(applied, redaction, options.records().keepUndo(), began);
+    if (!check
+        && hooks.repair().isEmpty()
+        && (options.records().keepUndo() > 0 || options.records().undoOnFailure())) {
+      hooks
+          .checkout()
+          .ifPresent(
+              project ->
+                  undo.start(
+                      () -> new SavedRun(applied.author(), project.identities().getFirst(), "")));
+    }
     EventPublisher publisher =
         new EventPublisher(
             events, clock, redaction, options.diff(), hooks.guard(), hooks.calls(), applied);
@@ -218,7 +319,8 @@ public final class Engine implements RunExecutor {
             interruption,
             publisher,
             new ChangeGate(hooks.guard(), hooks.journal()),
-            applied);
+            applied,
+            undo);
     return new EngineRun(
         playbooks,
         inventory,
@@ -231,7 +333,9 @@ public final class Engine implements RunExecutor {
             hosts,
             new InventoryUpdater(inventory, preparer.inputs(), publisher),
             options.forceHandlers(),
-            hooks.accepts()));
+            hooks.accepts()),
+        modules,
+        options);
   }
 
   /** Returns variables of Ansible that the inventory and playbooks may override. */

@@ -7,6 +7,7 @@ import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.leftover.Candidate;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.Outcome;
@@ -14,8 +15,10 @@ import dev.plumb.engine.task.RootCauses;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.TaskOnHost;
 import dev.plumb.engine.task.TaskOutcomes;
+import dev.plumb.engine.undo.UndoRecorder;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.inventory.LiveInventory;
+import dev.plumb.module.ModuleRegistry;
 import dev.plumb.playbook.Become;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Playbook;
@@ -28,12 +31,15 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** One run of the engine: resolves hosts, renders ahead, runs the plays, and summarizes. */
@@ -47,6 +53,11 @@ final class EngineRun {
   private final Instant began;
   private final PlayContext shared;
   private final TaskContext context;
+  private final RunOptions options;
+  private final Restorations restorations;
+  private final List<PlayRun> plays = new ArrayList<>();
+  private final List<HostName> stopped = new ArrayList<>();
+  private final List<HostName> notAttempted = new ArrayList<>();
 
   EngineRun(
       List<Playbook> playbooks,
@@ -55,7 +66,11 @@ final class EngineRun {
       PlayTargets targets,
       Clock clock,
       Instant began,
-      PlayContext shared) {
+      PlayContext shared,
+      ModuleRegistry modules,
+      RunOptions options) {
+    this.options = options;
+    this.restorations = new Restorations(shared, vars, modules);
     this.playbooks = playbooks;
     this.inventory = inventory;
     this.vars = vars;
@@ -71,66 +86,108 @@ final class EngineRun {
    * @throws BadInputException with them and everything else that is wrong, if there is an error
    */
   Event.RunEnded run(List<Diagnostic> found) {
+    return run(
+        found,
+        search -> {
+          if (context.mode().check()) {
+            LeftoverSearch.publish(search.find(Optional.empty()), context.events());
+          } else {
+            search.release();
+          }
+        });
+  }
+
+  /** Runs a check, and returns what a prune can remove or must leave. */
+  SortedMap<HostName, List<Candidate>> leftovers(List<Diagnostic> found, List<String> named) {
+    SortedMap<HostName, List<Candidate>> leftovers = new TreeMap<>();
+    Event.RunEnded _ = run(found, search -> leftovers.putAll(search.find(Optional.of(named))));
+    return leftovers;
+  }
+
+  private Event.RunEnded run(List<Diagnostic> found, Consumer<LeftoverSearch> atEnd) {
     List<PlayTargets.PlayTarget> resolved = resolve(found);
     List<Diagnostic> early =
         preRender(
             resolved, found, (host, task, notYetSet) -> host.prepared().ahead(task, notYetSet));
+    plays.addAll(plays(resolved));
+    FailureUndo failures = new FailureUndo(restorations, options.records());
+    return report(
+        () -> {
+          early.stream()
+              .filter(ProblemKind.CERTAIN_FAILURE::matches)
+              .forEach(context.events()::warn);
+          Stream.concat(found.stream(), targets.warnings().stream())
+              .forEach(context.events()::warn);
+          if (runPlays(failures)
+              && context.applied().findsLeftovers()
+              && !context.interruption().isRequested()) {
+            atEnd.accept(
+                new LeftoverSearch(
+                    playbooks, plays, shared, restorations.modules(), options.limit().isPresent()));
+          }
+        },
+        failures::end);
+  }
+
+  /** Returns whether the run has reached its end. */
+  private boolean runPlays(FailureUndo failures) {
+    if (context.preparer().looksAhead()) {
+      plays.forEach(PlayRun::probeMarkers);
+    }
+    for (int i = 0; i < plays.size(); i++) {
+      PlayRun play = plays.get(i);
+      int inventoryChanges = shared.inventory().changeCount();
+      vars.playHosts(
+          names(play.target().hosts()),
+          names(play.hosts()),
+          name -> shared.hosts().find(name).filter(HostRun::isFailed).isPresent());
+      List<TaskInstance> upcoming = upcoming(plays.subList(i, plays.size()));
+      for (HostRun host : play.hosts()) {
+        host.upcoming()
+            .set(upcoming, host.equals(play.hosts().getFirst()), play.hosts().size() == 1);
+      }
+      boolean moreBatches = i + 1 < plays.size() && plays.get(i + 1).target().equals(play.target());
+      play.run(moreBatches);
+      if (vars.cachesFacts() && !context.interruption().isRequested()) {
+        context.facts().gatherUnused(play.hosts(), play.target().play());
+      }
+      boolean isUndone = failures.afterBatch(plays.subList(0, i + 1));
+      while (play.playEnded()
+          && i + 1 < plays.size()
+          && plays.get(i + 1).target().equals(play.target())) {
+        i++;
+      }
+      if (shared.inventory().changeCount() > inventoryChanges) {
+        resolveRemaining(plays, i + 1, play.target());
+      }
+      if (play.isStopped() || (isUndone && moreBatches)) {
+        stopped.addAll(
+            names(
+                play.hosts().stream()
+                    .filter(host -> !host.isFailed() || host.isStoppedByOther())
+                    .toList()));
+        plays.subList(i + 1, plays.size()).stream()
+            .flatMap(later -> later.hosts().stream())
+            .filter(host -> !host.isFailed())
+            .map(HostRun::name)
+            .filter(host -> !stopped.contains(host) && !notAttempted.contains(host))
+            .forEach(notAttempted::add);
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Does work between the first and the last event of the run. */
+  Event.RunEnded report(Runnable work, Function<Set<HostName>, Optional<UndoRecorder.End>> logs) {
     context
         .events()
         .publish(
             new Event.RunStarted(runId(began), context.mode().check() ? "check" : "apply", began));
-    Stream.concat(
-            early.stream().filter(ProblemKind.CERTAIN_FAILURE::matches),
-            Stream.concat(found.stream(), targets.warnings().stream()))
-        .forEach(warning -> context.events().publish(new Event.Warned(warning)));
-    List<HostName> stopped = new ArrayList<>();
-    List<HostName> notAttempted = new ArrayList<>();
     try {
-      List<PlayRun> plays = plays(resolved);
-      if (context.preparer().looksAhead()) {
-        plays.forEach(PlayRun::probeMarkers);
-      }
-      for (int i = 0; i < plays.size(); i++) {
-        PlayRun play = plays.get(i);
-        int inventoryChanges = shared.inventory().changeCount();
-        vars.playHosts(
-            names(play.target().hosts()),
-            names(play.hosts()),
-            name -> shared.hosts().find(name).filter(HostRun::isFailed).isPresent());
-        List<TaskInstance> upcoming = upcoming(plays.subList(i, plays.size()));
-        for (HostRun host : play.hosts()) {
-          host.upcoming()
-              .set(upcoming, host.equals(play.hosts().getFirst()), play.hosts().size() == 1);
-        }
-        play.run(i + 1 < plays.size() && plays.get(i + 1).target().equals(play.target()));
-        if (vars.cachesFacts() && !context.interruption().isRequested()) {
-          context.facts().gatherUnused(play.hosts(), play.target().play());
-        }
-        while (play.playEnded()
-            && i + 1 < plays.size()
-            && plays.get(i + 1).target().equals(play.target())) {
-          i++;
-        }
-        if (shared.inventory().changeCount() > inventoryChanges) {
-          resolveRemaining(plays, i + 1, play.target());
-        }
-        if (play.isStopped()) {
-          stopped.addAll(
-              names(
-                  play.hosts().stream()
-                      .filter(host -> !host.isFailed() || host.isStoppedByOther())
-                      .toList()));
-          plays.subList(i + 1, plays.size()).stream()
-              .flatMap(later -> later.hosts().stream())
-              .filter(host -> !host.isFailed())
-              .map(HostRun::name)
-              .filter(host -> !stopped.contains(host) && !notAttempted.contains(host))
-              .forEach(notAttempted::add);
-          break;
-        }
-      }
+      work.run();
     } finally {
-      context.applied().save(context.executor());
+      context.applied().save(context.executor(), context.undo().end(logs));
       confirmLogins();
       context.sessions().closeAll();
     }
@@ -218,6 +275,37 @@ final class EngineRun {
     return found;
   }
 
+  Restorations restorations() {
+    return restorations;
+  }
+
+  /**
+   * Returns nothing to do yet for each host of the playbooks, with the connection of its last play.
+   */
+  List<Restorations.Work> work(Optional<Play> others) {
+    Map<HostRun, Play> last = new LinkedHashMap<>();
+    targets
+        .resolveAll(
+            Stream.concat(
+                    others.map(play -> new Playbook("", List.of(play))).stream(),
+                    playbooks.stream())
+                .toList())
+        .forEach(target -> target.hosts().forEach(host -> last.put(host, target.play())));
+    last.forEach((host, play) -> host.begin(play, context.sessions()));
+    return last.entrySet().stream()
+        .map(each -> new Restorations.Work(each.getKey(), each.getValue()))
+        .toList();
+  }
+
+  List<PlayRun> resolvePlays() {
+    return plays(resolve(List.of()));
+  }
+
+  /** Returns the plays that it has run, or would have. */
+  List<PlayRun> plays() {
+    return plays;
+  }
+
   /** Returns a run of each play on each of its batches. */
   private List<PlayRun> plays(List<PlayTargets.PlayTarget> targets) {
     List<PlayRun> plays = new ArrayList<>();
@@ -241,7 +329,7 @@ final class EngineRun {
     plays.addAll(plays(targets.resolveAgain(remaining)));
   }
 
-  private static List<HostName> names(List<HostRun> hosts) {
+  static List<HostName> names(List<HostRun> hosts) {
     return hosts.stream().map(HostRun::name).toList();
   }
 
@@ -289,5 +377,9 @@ final class EngineRun {
   /** Returns the UTC time to the millisecond. */
   static String runId(Instant began) {
     return String.join("-", Digits.ofTime(began, "", ""));
+  }
+
+  RunVars vars() {
+    return vars;
   }
 }

@@ -277,4 +277,8 @@ final class PlayRun {
   void probeMarkers() {
     hosts.forEach(handlers::probeMarkers);
   }
+
+  PlayHandlers handlers() {
+    return handlers;
+  }
 }

@@ -28,7 +28,8 @@ public record RunOptions(
     boolean forceHandlers,
     ConnectionOptions connection,
     VariableRules variables,
-    ProbeOptions probes) {
+    ProbeOptions probes,
+    RecordOptions records) {
 
   /** Options for a project without settings for variables. */
   public RunOptions(
@@ -50,7 +51,8 @@ public record RunOptions(
         forceHandlers,
         connection,
         VariableRules.DEFAULT,
-        ProbeOptions.DEFAULT);
+        ProbeOptions.DEFAULT,
+        RecordOptions.NONE);
   }
 
   /** The variable that holds the number of {@code -v} options. */
@@ -79,12 +81,23 @@ public record RunOptions(
         forceHandlers,
         connection,
         variables,
-        probes);
+        probes,
+        records);
   }
 
   public RunOptions in(Mode other) {
     return new RunOptions(
-        other, limit, tags, extraVars, forks, diff, forceHandlers, connection, variables, probes);
+        other,
+        limit,
+        tags,
+        extraVars,
+        forks,
+        diff,
+        forceHandlers,
+        connection,
+        variables,
+        probes,
+        records);
   }
 
   /** Returns the options of a run that takes no locks. */
@@ -99,7 +112,8 @@ public record RunOptions(
         forceHandlers,
         connection.withoutLock(),
         variables,
-        probes);
+        probes,
+        records);
   }
 
   /** Returns the options of a run that locks hosts in another way. */
@@ -114,17 +128,38 @@ public record RunOptions(
         forceHandlers,
         connection.withLock(lock),
         variables,
-        probes);
+        probes,
+        records);
   }
 
   public RunOptions withExtraVars(Map<String, Value> vars) {
     return new RunOptions(
-        mode, limit, tags, vars, forks, diff, forceHandlers, connection, variables, probes);
+        mode,
+        limit,
+        tags,
+        vars,
+        forks,
+        diff,
+        forceHandlers,
+        connection,
+        variables,
+        probes,
+        records);
   }
 
   public RunOptions with(VariableRules rules) {
     return new RunOptions(
-        mode, limit, tags, extraVars, forks, diff, forceHandlers, connection, rules, probes);
+        mode,
+        limit,
+        tags,
+        extraVars,
+        forks,
+        diff,
+        forceHandlers,
+        connection,
+        rules,
+        probes,
+        records);
   }
 
   /** Returns the options of a run with a bare command line. */
@@ -138,5 +173,20 @@ public record RunOptions(
         false,
         false,
         ConnectionOptions.NONE);
+  }
+
+  public RunOptions with(RecordOptions others) {
+    return new RunOptions(
+        mode,
+        limit,
+        tags,
+        extraVars,
+        forks,
+        diff,
+        forceHandlers,
+        connection,
+        variables,
+        probes,
+        others);
   }
 }

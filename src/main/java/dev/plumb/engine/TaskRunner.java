@@ -139,7 +139,7 @@ final class TaskRunner {
   void forEach(List<HostRun> on, Consumer<HostRun> work) {
     context
         .executor()
-        .runUntilBlocked(on, host -> catchingUnreachable(host, () -> work.accept(host)));
+        .runUntilBlocked(on, host -> catchingUnreachable(context, host, () -> work.accept(host)));
   }
 
   private HostTask task(TaskInstance instance, HostRun host) {
@@ -190,6 +190,7 @@ final class TaskRunner {
     for (HostRun host : once ? insideIncludes(instance, on).stream().limit(1).toList() : on) {
       try {
         catchingUnreachable(
+            context,
             host,
             () ->
                 action(instance, host)
@@ -312,7 +313,7 @@ final class TaskRunner {
   }
 
   /** Counts a host as unreachable that is lost between tasks. */
-  private void catchingUnreachable(HostRun host, Runnable work) {
+  static void catchingUnreachable(TaskContext context, HostRun host, Runnable work) {
     try {
       work.run();
     } catch (UnreachableException e) {

@@ -5,6 +5,7 @@ import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.hook.ProjectCheckout;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.value.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** The directory of a run's first playbook. git runs only once a commit is needed. */
 public final class GitCheckout implements ProjectCheckout {
@@ -23,6 +25,8 @@ public final class GitCheckout implements ProjectCheckout {
 
   private final List<Path> files;
   private final Path directory;
+  private final Path root;
+  private volatile List<String> identities = List.of();
   private final Map<String, String> variables;
   private final Map<List<String>, Optional<String>> answers = new ConcurrentHashMap<>();
 
@@ -33,18 +37,23 @@ public final class GitCheckout implements ProjectCheckout {
         files.isEmpty()
             ? working
             : Objects.requireNonNullElse(files.getFirst().getParent(), working);
+    this.root =
+        repository()
+            .orElse(
+                directory.startsWith(working) && Files.exists(working.resolve("plumb.yml"))
+                    ? working
+                    : directory);
     this.variables = environment.variables();
   }
 
   @Override
   public LastApplied describe(Event.RunStarted run) {
-    Path root = repository().orElse(directory);
     return new LastApplied(
         run.id(),
         run.startedAt().truncatedTo(ChronoUnit.SECONDS).toString(),
         ProcessEnvironment.description().split(",", 2)[0],
         Objects.toString(root.getFileName(), "/"),
-        String.join(",", files.stream().map(file -> root.relativize(file).toString()).toList()),
+        playbook(),
         head().orElse(""));
   }
 
@@ -91,5 +100,62 @@ public final class GitCheckout implements ProjectCheckout {
       Thread.currentThread().interrupt();
       return Optional.empty();
     }
+  }
+
+  /** Returns the checkout of a fleet's worker, which has a new directory for each run. */
+  public GitCheckout inFleet() {
+    identities = List.of("fleet");
+    return this;
+  }
+
+  /** Returns the directory to which the names of playbooks are relative. */
+  public Path root() {
+    return root;
+  }
+
+  @Override
+  public String playbook() {
+    return String.join(",", files.stream().map(file -> root.relativize(file).toString()).toList());
+  }
+
+  /** Clones share their origin. Without one, a project is a directory on this machine. */
+  @Override
+  public List<String> identities() {
+    if (identities.isEmpty()) {
+      String machine = ProcessEnvironment.description().replaceAll("^[^@]*@|,.*", "");
+      identities =
+          Stream.concat(origin().stream(), Stream.of(root.toString()))
+              .map(where -> where.startsWith("/") ? machine + Path.of(where).normalize() : where)
+              .map(where -> Bytes.utf8(where).sha256().hex().substring(0, 12))
+              .distinct()
+              .toList();
+    }
+    return identities;
+  }
+
+  /**
+   * Returns the address without protocol, user and suffix. Each check needs it, so git runs only in
+   * a worktree.
+   */
+  private Optional<String> origin() {
+    Optional<String> url;
+    try {
+      url =
+          Files.readAllLines(root.resolve(".git/config")).stream()
+              .map(String::strip)
+              .dropWhile(line -> !line.equals("[remote \"origin\"]"))
+              .skip(1)
+              .takeWhile(line -> !line.startsWith("["))
+              .filter(line -> line.startsWith("url") && line.contains("="))
+              .map(line -> line.split("=", 2)[1].strip())
+              .findFirst();
+    } catch (IOException _) {
+      url = repository().flatMap(_ -> git("config", "remote.origin.url"));
+    }
+    return url.map(
+        text ->
+            text.replaceFirst("^(\\w+://)?([^/]*@)?", "")
+                .replaceFirst(":(\\d+/|/)?", "/")
+                .replaceFirst("/?(\\.git)?/?$", ""));
   }
 }

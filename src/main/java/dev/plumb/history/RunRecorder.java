@@ -68,7 +68,12 @@ public final class RunRecorder implements EventSink {
       case Event.TaskEnded ended ->
           ended.result().status() != Status.OK && ended.result().status() != Status.SKIPPED;
       case Event.TaskStarted _, Event.HostBusy _ -> false;
-      case Event.RunStarted _, Event.PlayStarted _, Event.Warned _, Event.RunEnded _ -> true;
+      case Event.RunStarted _,
+          Event.PlayStarted _,
+          Event.Warned _,
+          Event.LeftoversFound _,
+          Event.RunEnded _ ->
+          true;
     };
   }
 

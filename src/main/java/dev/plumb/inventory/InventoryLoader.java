@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 
 /**
  * Reads inventories, with the {@code group_vars} and {@code host_vars} beside them and beside the
@@ -96,10 +97,20 @@ public final class InventoryLoader {
    * @throws BadInputException with the problems of sources and variables files
    */
   Inventory assemble(Sources read, List<Path> playbookFolders) {
+    return assemble(read, playbookFolders, (_, _) -> {});
+  }
+
+  /**
+   * @param layers gets the variables of each host by their source, the weakest first
+   */
+  Inventory assemble(
+      Sources read,
+      List<Path> playbookFolders,
+      BiConsumer<HostName, List<Map<String, Value>>> layers) {
     Diagnostics problems = new Diagnostics();
     problems.addAll(read.problems());
     Inventory inventory =
-        assemble(read.tree(), read.folders(), normalized(playbookFolders), problems);
+        assemble(read.tree(), read.folders(), normalized(playbookFolders), problems, layers);
     problems.throwIfErrors();
     return inventory;
   }
@@ -108,7 +119,8 @@ public final class InventoryLoader {
       GroupTree tree,
       List<Path> inventoryFolders,
       List<Path> playbookFolders,
-      Diagnostics problems) {
+      Diagnostics problems,
+      BiConsumer<HostName, List<Map<String, Value>>> layers) {
     List<Path> playbooksOnly = new ArrayList<>(playbookFolders);
     playbooksOnly.removeAll(inventoryFolders);
     List<VarsFolder> inventoryGroups = folders(inventoryFolders, "group_vars", problems);
@@ -125,15 +137,27 @@ public final class InventoryLoader {
     tree.hosts().forEach(host -> vars.put(host, new LinkedHashMap<>()));
     List<GroupTree.Group> all = weakestFirst.subList(0, 1);
     List<GroupTree.Group> others = weakestFirst.subList(1, weakestFirst.size());
-    setVars(vars, groups, weakestFirst, group -> group.vars);
+    setVars(
+        vars,
+        groups,
+        weakestFirst,
+        (group, files) -> {
+          files.add(group.vars);
+          return group.vars;
+        },
+        layers);
     for (List<GroupTree.Group> some : List.of(all, others)) {
-      setVars(vars, groups, some, group -> read(inventoryGroups, group.name));
-      setVars(vars, groups, some, group -> read(playbookGroups, group.name));
+      setVars(
+          vars, groups, some, (group, files) -> read(inventoryGroups, group.name, files), layers);
+      setVars(
+          vars, groups, some, (group, files) -> read(playbookGroups, group.name, files), layers);
     }
     vars.forEach(
         (host, set) -> {
           rules.override(set, tree.host(host));
-          rules.override(set, read(hostFiles, host.value()));
+          List<Map<String, Value>> files = new ArrayList<>(List.of(tree.host(host)));
+          rules.override(set, read(hostFiles, host.value(), files));
+          layers.accept(host, files);
         });
     vars.computeIfAbsent(HostPattern.LOCALHOST, InventoryLoader::implicitLocalhost);
     return new Inventory(tree.hosts(), groups, vars);
@@ -150,20 +174,24 @@ public final class InventoryLoader {
       Map<HostName, Map<String, Value>> vars,
       SortedMap<String, List<HostName>> members,
       List<GroupTree.Group> groups,
-      Function<GroupTree.Group, Map<String, Value>> of) {
+      BiFunction<GroupTree.Group, List<Map<String, Value>>, Map<String, Value>> of,
+      BiConsumer<HostName, List<Map<String, Value>>> layers) {
     for (GroupTree.Group group : groups) {
-      Map<String, Value> own = of.apply(group);
+      List<Map<String, Value>> files = new ArrayList<>();
+      Map<String, Value> own = of.apply(group, files);
       if (!own.isEmpty()) {
         for (HostName host : members.getOrDefault(group.name, List.of())) {
           rules.override(vars.computeIfAbsent(host, _ -> new LinkedHashMap<>()), own);
+          layers.accept(host, files);
         }
       }
     }
   }
 
-  private Map<String, Value> read(List<VarsFolder> folders, String name) {
+  private Map<String, Value> read(
+      List<VarsFolder> folders, String name, List<Map<String, Value>> files) {
     Map<String, Value> vars = new LinkedHashMap<>();
-    folders.forEach(folder -> rules.override(vars, folder.vars(name)));
+    folders.forEach(folder -> rules.override(vars, folder.vars(name, files)));
     return vars;
   }
 

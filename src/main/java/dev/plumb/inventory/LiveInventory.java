@@ -98,4 +98,15 @@ public final class LiveInventory {
   private void apply(AddedHost added) {
     read.tree().addHost(added.host(), added.groups(), added.vars());
   }
+
+  /** Returns the variables of a host by their source, the weakest first. */
+  public List<Map<String, Value>> layers(HostName host) {
+    List<Map<String, Value>> all = new ArrayList<>();
+    Inventory _ =
+        loader.assemble(
+            read,
+            playbookFolders,
+            (each, layers) -> all.addAll(each.equals(host) ? layers : List.of()));
+    return all;
+  }
 }

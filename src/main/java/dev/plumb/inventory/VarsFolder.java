@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * A {@code group_vars} or {@code host_vars} folder. For each name, it contains {@code NAME}, {@code
@@ -37,18 +38,23 @@ final class VarsFolder {
   }
 
   /** Returns the variables of a name; empty if there is no file. */
-  Map<String, Value> vars(String name) {
+  Map<String, Value> vars(String name, List<Map<String, Value>> files) {
     Map<String, Value> vars = new LinkedHashMap<>();
     for (String ending : ENDINGS) {
       Path path = entries.get(name + ending);
       if (path != null) {
-        read(path, vars);
+        read(
+            path,
+            file -> {
+              files.add(file);
+              rules.override(vars, file);
+            });
       }
     }
     return vars;
   }
 
-  private void read(Path path, Map<String, Value> vars) {
+  private void read(Path path, Consumer<Map<String, Value>> vars) {
     if (Files.isDirectory(path)) {
       list(path)
           .forEach(
@@ -62,7 +68,7 @@ final class VarsFolder {
     switch (YamlReader.readFile(
             path, path.toString(), Place.NONE, problems, decryption, rules.language(path))
         .orElse(null)) {
-      case Value.Entries entries -> rules.override(vars, entries.map());
+      case Value.Entries entries -> vars.accept(entries.map());
       case Value.Null _ -> {}
       case null -> {}
       case Value other ->

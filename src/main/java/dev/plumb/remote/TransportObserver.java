@@ -1,5 +1,6 @@
 package dev.plumb.remote;
 
+import dev.plumb.value.Bytes;
 import java.time.Duration;
 import java.util.List;
 
@@ -17,4 +18,14 @@ public interface TransportObserver {
    * its time equally. What did not run has the time zero.
    */
   default void timed(Request request, List<Duration> steps, List<Duration> questions) {}
+
+  /** Returns whether {@link #printed} is to get the output of a step while it runs. */
+  default boolean follows(Step step) {
+    return false;
+  }
+
+  /**
+   * Reports the next piece of a running step's output. The last pieces may only be in its result.
+   */
+  default void printed(Step step, boolean isError, Bytes piece) {}
 }

@@ -105,6 +105,7 @@ public final class HtmlReport extends FileReport {
     }
     json.writeEndArray();
     writeTasks(json, run, tasks);
+    ReportJson.leftovers(json, run.leftovers());
     json.writeArrayFieldStart("results");
     for (EqualResults.Group group : groups.take()) {
       List<String> lines = lines(group);

@@ -142,6 +142,10 @@ public final class JsonLinesReport implements EventSink {
         ReportJson.taskFields(json, ended.result());
         ReportJson.detailFields(json, ended.result());
       }
+      case Event.LeftoversFound found -> {
+        json.writeStringField("event", "leftovers_found");
+        ReportJson.leftovers(json, found.leftovers());
+      }
       case Event.Warned warned -> {
         json.writeStringField("event", "warned");
         json.writeStringField("message", ReportJson.text(warned.warning()));

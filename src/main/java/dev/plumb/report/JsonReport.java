@@ -43,6 +43,7 @@ public final class JsonReport extends FileReport {
       ReportJson.unfinishedHosts(json, ended);
       json.writeEndObject();
       ReportJson.hosts(json, ended);
+      ReportJson.leftovers(json, run.leftovers());
       json.writeArrayFieldStart("tasks");
       for (TaskResult result : run.results()) {
         json.writeStartObject();

@@ -8,6 +8,7 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.LastApplied;
+import dev.plumb.engine.event.Leftover;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
@@ -80,6 +81,11 @@ public final class RecordedEvents {
           case "task_started" -> new Event.TaskStarted(text("task"), text("module"), place("at"));
           case "host_busy" -> new Event.HostBusy(new HostName(text("host")), text("doing"));
           case "task_ended" -> new Event.TaskEnded(result(), is("is_item"));
+          case "leftovers_found" ->
+              new Event.LeftoversFound(
+                  list("leftovers").stream()
+                      .map(each -> new RecordedEvents(((Value.Entries) each).map()).leftover())
+                      .toList());
           case "warned" ->
               new Event.Warned(
                   problem(Severity.WARNING)
@@ -230,5 +236,10 @@ public final class RecordedEvents {
             Integer.parseInt(place.group(2)),
             Integer.parseInt(place.group(3)))
         : Place.NONE;
+  }
+
+  private Leftover leftover() {
+    return new Leftover(
+        new HostName(text("host")), text("kind"), text("name"), text("task"), optional("stays"));
   }
 }

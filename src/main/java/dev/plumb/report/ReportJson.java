@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.LastApplied;
+import dev.plumb.engine.event.Leftover;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.value.Digits;
@@ -165,5 +166,22 @@ final class ReportJson {
     json.writeStringField("run", by.run());
     optional(json, "commit", Optional.of(by.commit()).filter(commit -> !commit.isEmpty()));
     json.writeEndObject();
+  }
+
+  static void leftovers(JsonGenerator json, List<Leftover> leftovers) throws IOException {
+    if (leftovers.isEmpty()) {
+      return;
+    }
+    json.writeArrayFieldStart("leftovers");
+    for (Leftover each : leftovers) {
+      json.writeStartObject();
+      json.writeStringField("host", each.host().value());
+      json.writeStringField("kind", each.kind());
+      json.writeStringField("name", each.name());
+      json.writeStringField("task", each.task());
+      optional(json, "stays", each.stays());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
   }
 }

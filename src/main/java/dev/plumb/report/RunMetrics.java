@@ -81,7 +81,13 @@ public final class RunMetrics {
             1);
       }
     }
+    Map<Labels, Integer> leftovers = new HashMap<>();
+    run.leftovers().forEach(each -> leftovers.merge(labels(each.host()), 1, Integer::sum));
     return List.of(
+        gauge(
+            "plumb_host_leftovers",
+            "Things that the playbook made and no longer declares.",
+            leftovers),
         gauge(
             "plumb_run_timestamp_seconds",
             "When the run ended.",

@@ -1,6 +1,7 @@
 package dev.plumb.report;
 
 import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.Leftover;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.value.HostName;
 import java.time.Instant;
@@ -14,6 +15,7 @@ import java.util.Set;
 final class RunRecord {
 
   private final List<TaskResult> results = new ArrayList<>();
+  private final List<Leftover> leftovers = new ArrayList<>();
   private final Set<HostName> withItems = new HashSet<>();
   private final Set<String> playbooks = new LinkedHashSet<>();
   private Event.RunStarted started = new Event.RunStarted("", "", Instant.EPOCH);
@@ -27,6 +29,7 @@ final class RunRecord {
         }
       }
       case Event.PlayStarted play -> playbooks.add(play.place().source().name());
+      case Event.LeftoversFound found -> leftovers.addAll(found.leftovers());
       case Event.TaskStarted _, Event.HostBusy _, Event.Warned _, Event.RunEnded _ -> {}
     }
   }
@@ -55,5 +58,9 @@ final class RunRecord {
 
   List<TaskResult> results() {
     return results;
+  }
+
+  List<Leftover> leftovers() {
+    return leftovers;
   }
 }

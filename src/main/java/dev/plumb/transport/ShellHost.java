@@ -384,7 +384,7 @@ public class ShellHost implements RemoteHost {
           shell.expectLock();
         }
         Shell.Exchange exchange =
-            exchange(user, shell, () -> Script.of(request, starter.nonce(), limits));
+            exchange(user, shell, () -> Script.of(request, starter.nonce(), limits, timing));
         replies[place] = exchange.reply();
         timing.timed(request, exchange.stepTimes(), exchange.questionTimes());
         if (!exchange.unanswered().isEmpty()) {

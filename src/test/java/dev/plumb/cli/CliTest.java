@@ -59,7 +59,7 @@ class CliTest {
 
   @ParameterizedTest
   @CsvSource({
-    "undo, plumb cannot undo a run.",
+    "rollback, plumb undo last",
     "role init web, plumb init --role NAME",
     "site.yml, plumb apply site.yml",
     "help aply, Did you mean \"apply\"?"

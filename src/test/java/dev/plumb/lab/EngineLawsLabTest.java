@@ -39,7 +39,7 @@ class EngineLawsLabTest {
 
   @Test
   void holdForGeneratedPlaybooks() {
-    LabHosts.shows("laws/laws", "--hosts", "0-19");
+    LabHosts.shows("laws/laws", "--hosts", "0-19", "--undo", "0-7", "--prune", "0-3");
   }
 
   @Test

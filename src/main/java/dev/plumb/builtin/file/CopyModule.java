@@ -4,6 +4,7 @@ import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.host.files.FileEntry;
+import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FilePlacement;
 import dev.plumb.host.files.FileProblems;
 import dev.plumb.host.files.Permissions;
@@ -18,6 +19,9 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
+import dev.plumb.reversal.Reversible;
+import dev.plumb.reversal.Thing;
+import dev.plumb.reversal.UndoScope;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
@@ -30,7 +34,10 @@ import java.util.Optional;
 
 /** Keeps a file on the host the same as one beside the playbook, as a text, or as another there. */
 public final class CopyModule
-    implements TaskModule<CopySpec, CopyFound>, ChangesFiles<CopySpec>, Warns<CopySpec, CopyFound> {
+    implements TaskModule<CopySpec, CopyFound>,
+        ChangesFiles<CopySpec>,
+        Warns<CopySpec, CopyFound>,
+        Reversible<CopySpec, CopyFound> {
 
   @Override
   public ModuleInfo<CopySpec> info() {
@@ -237,5 +244,20 @@ public final class CopyModule
                 Place.NONE,
                 "The directory \"dest\" exists with another owner, group or mode than the task names. A copy of DIRECTORY/ leaves it so, because it could be /etc; plumb 0.1.0 changed it. Set its permissions with the module \"file\"."))
         : List.of();
+  }
+
+  @Override
+  public List<Thing> things(CopySpec spec, CopyFound found) {
+    return spec.src().orElse(null) instanceof FileSource.Folder folder
+        ? new CopyTree(spec, folder).things(found)
+        : List.of();
+  }
+
+  @Override
+  public Optional<UndoScope> undoScope(CopySpec spec, CopyFound before, CopyFound after) {
+    return spec.src().orElse(null) instanceof FileSource.Folder folder
+            && spec.labels().equals(FileLabels.NONE)
+        ? Optional.of(new CopyTree(spec, folder).undoScope(before))
+        : Optional.empty();
   }
 }

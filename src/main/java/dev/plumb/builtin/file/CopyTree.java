@@ -10,6 +10,9 @@ import dev.plumb.host.files.FilePlacement;
 import dev.plumb.host.files.Permissions;
 import dev.plumb.host.files.TargetFile;
 import dev.plumb.remote.Step;
+import dev.plumb.reversal.PathThings;
+import dev.plumb.reversal.Thing;
+import dev.plumb.reversal.UndoScope;
 import dev.plumb.state.Probe;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.FileSource;
@@ -19,6 +22,7 @@ import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -204,5 +208,21 @@ record CopyTree(CopySpec spec, FileSource.Folder source, boolean existingOnly, b
                 Optional.empty(),
                 dest)
             instanceof Plan.Needed;
+  }
+
+  List<Thing> things(CopyFound found) {
+    List<FileTree.Entry> entries = entries();
+    return IntStream.range(0, found.below().size())
+        .mapToObj(i -> PathThings.of(path(entries.get(i)), found.below().get(i).finding()))
+        .toList();
+  }
+
+  /** Returns the paths that differ, so that an undo need not save the whole destination. */
+  UndoScope undoScope(CopyFound found) {
+    List<FileTree.Entry> entries = entries();
+    return UndoScope.ofFiles(
+        IntStream.range(0, entries.size())
+            .filter(i -> !(plan(entries.get(i), found.below().get(i)) instanceof Plan.InSync))
+            .mapToObj(i -> path(entries.get(i))));
   }
 }

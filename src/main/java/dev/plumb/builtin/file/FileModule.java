@@ -20,7 +20,11 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
+import dev.plumb.reversal.PathThings;
+import dev.plumb.reversal.Reversible;
+import dev.plumb.reversal.Thing;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
@@ -34,7 +38,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Manages a file, directory or link, with its mode and owner. */
-public final class FileModule implements TaskModule<FileSpec, FileFound>, ChangesFiles<FileSpec> {
+public final class FileModule
+    implements TaskModule<FileSpec, FileFound>,
+        ChangesFiles<FileSpec>,
+        Reversible<FileSpec, FileFound> {
 
   @Override
   public ModuleInfo<FileSpec> info() {
@@ -331,5 +338,22 @@ public final class FileModule implements TaskModule<FileSpec, FileFound>, Change
             force: true\
         """
             .formatted(spec.linkTarget(), spec.path()));
+  }
+
+  @Override
+  public List<Thing> things(FileSpec spec, FileFound found) {
+    List<Thing> things = new ArrayList<>();
+    if (spec.state().equals(Optional.of(FileSpec.State.DIRECTORY))) {
+      List<RemotePath> parents = FileFound.ancestors(spec.path());
+      for (int i = 0; i < Math.min(parents.size(), found.above().size()); i++) {
+        things.add(PathThings.of(parents.get(i), found.above().get(i).finding("")));
+      }
+    }
+    if (found.entry() instanceof FileEntry.Regular file
+        && file.attributes().size() == 0
+        && spec.state().equals(Optional.of(FileSpec.State.TOUCH))) {
+      things.add(PathThings.of(spec.path(), file.finding(Optional.of(Bytes.EMPTY.sha256()))));
+    }
+    return things;
   }
 }

@@ -415,19 +415,4 @@ public final class SynchronizeModule
         ? copy.result(spec.copy(), files.copy(), ran)
         : new Rsync(spec).result(ran);
   }
-
-  @Override
-  public Value.Entries delegatedArgs() {
-    return Value.object("remote_src", true);
-  }
-
-  @Override
-  public Value.Entries argsToReach(String address, Optional<Value> user, Optional<Value> port) {
-    String peer =
-        user.map(name -> name + "@").orElse("")
-            + (address.contains(":") ? "[" + address + "]" : address);
-    return port.isPresent()
-        ? Value.object("peer", peer, "dest_port", port.get())
-        : Value.object("peer", peer);
-  }
 }

@@ -18,6 +18,7 @@ import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The files and the unit that restore a chain at boot.
@@ -178,5 +179,12 @@ record ChainPersistence(TextFile rules, TextFile unit, Enabled enabled) {
     return file instanceof TextFile.Present(Bytes bytes)
         ? Optional.of(new Content.Inline(bytes))
         : Optional.empty();
+  }
+
+  /** Returns all that its changes write. */
+  static Stream<RemotePath> files(IptablesChainSpec spec) {
+    return spec.persist()
+        ? Stream.of(file(spec), UNIT, UNIT.parent().child("multi-user.target.wants/" + NAME))
+        : Stream.empty();
   }
 }

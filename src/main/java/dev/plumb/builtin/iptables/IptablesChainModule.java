@@ -13,10 +13,17 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Step;
+import dev.plumb.reversal.ProbedCall;
+import dev.plumb.reversal.Restorer;
+import dev.plumb.reversal.Reversible;
+import dev.plumb.reversal.Thing;
+import dev.plumb.reversal.UndoScope;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -27,7 +34,9 @@ import java.util.Optional;
  * chain.
  */
 public final class IptablesChainModule
-    implements TaskModule<IptablesChainSpec, IptablesChainModule.ObservedChain> {
+    implements TaskModule<IptablesChainSpec, IptablesChainModule.ObservedChain>,
+        Reversible<IptablesChainSpec, IptablesChainModule.ObservedChain>,
+        Restorer {
 
   /** The table, and its persistence if the task manages it. */
   record ObservedChain(
@@ -49,7 +58,13 @@ public final class IptablesChainModule
     return Footprint.NONE
         .with(
             ResourceUse.of(
-                    Resource.of("iptables chain", List.of(spec.table(), spec.chain(), spec.name())),
+                    Resource.of(
+                        "iptables chain",
+                        List.of(
+                            spec.table().table(),
+                            spec.table().ipVersion(),
+                            spec.chain(),
+                            spec.name())),
                     spec.state())
                 .with("arguments", spec))
         .with(Footprint.Reach.OTHER_FILES);
@@ -257,5 +272,50 @@ public final class IptablesChainModule
 
   private static String ruleCount(List<FirewallRule> rules) {
     return rules.size() == 1 ? "1 rule" : rules.size() + " rules";
+  }
+
+  @Override
+  public List<Thing> things(IptablesChainSpec spec, ObservedChain found) {
+    Thing chain =
+        new FilterThings(spec.table())
+            .thing(
+                name(),
+                "packet filter chain",
+                spec.ownChain(),
+                found.table(),
+                List.of(spec.chain(), spec.name().orElse("")));
+    return List.of(
+        found.table() instanceof TableState.Table table
+            ? chain.with(FilterThings.value(table.chain(spec.ownChain())))
+            : chain);
+  }
+
+  @Override
+  public Optional<UndoScope> undoScope(
+      IptablesChainSpec spec, ObservedChain before, ObservedChain after) {
+    return Optional.of(
+        new FilterThings(spec.table())
+            .undoScope(
+                UndoScope.ofFiles(ChainPersistence.files(spec)), before.table(), after.table()));
+  }
+
+  @Override
+  public Probe<Restorer.Found> restore(Thing left, Thing desired) {
+    TableRef table = FilterThings.tableOf(left);
+    String name = left.address().get(4);
+    Value.Entries args =
+        Value.object(
+            "table",
+            table.table().toString(),
+            "ip_version",
+            table.ipVersion().name().toLowerCase(Locale.ROOT),
+            "backend",
+            table.backend().name().toLowerCase(Locale.ROOT),
+            "chain",
+            left.address().get(3),
+            "state",
+            "absent");
+    return ProbedCall.restoring(
+        left, this, name.isEmpty() ? args : args.overriddenBy(Value.object("name", name)));
   }
 }

@@ -15,6 +15,10 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.module.SharesState;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Step;
+import dev.plumb.reversal.Restorer;
+import dev.plumb.reversal.Reversible;
+import dev.plumb.reversal.Thing;
+import dev.plumb.reversal.UndoScope;
 import dev.plumb.state.Probe;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,7 +33,10 @@ import java.util.Optional;
  * manages a whole chain, also across reboots.
  */
 public final class IptablesModule
-    implements TaskModule<IptablesSpec, ObservedTable>, SharesState<IptablesSpec, ObservedTable> {
+    implements TaskModule<IptablesSpec, ObservedTable>,
+        SharesState<IptablesSpec, ObservedTable>,
+        Reversible<IptablesSpec, ObservedTable>,
+        Restorer {
 
   @Override
   public ModuleInfo<IptablesSpec> info() {
@@ -46,7 +53,12 @@ public final class IptablesModule
             ResourceUse.of(
                     Resource.of(
                         "iptables rule",
-                        List.of(spec.table(), spec.chain(), spec.rule(), spec.flush())),
+                        List.of(
+                            spec.table().table(),
+                            spec.table().ipVersion(),
+                            spec.chain(),
+                            spec.rule(),
+                            spec.flush())),
                     spec.state())
                 .with("policy", spec.policy()))
         .with(Footprint.Reach.OTHER_FILES);
@@ -257,5 +269,31 @@ public final class IptablesModule
                     ? new TableEdit.Append(chain, rule)
                     : new TableEdit.Insert(chain, place, rule))));
     return Optional.empty();
+  }
+
+  @Override
+  public List<Thing> things(IptablesSpec spec, ObservedTable found) {
+    return spec.rule().isEmpty()
+        ? List.of()
+        : List.of(
+            new FilterThings(spec.table())
+                .rule(
+                    spec.chain().orElseThrow(),
+                    spec.rule().toRule(spec.table().ipVersion()),
+                    found.table()));
+  }
+
+  @Override
+  public Optional<UndoScope> undoScope(
+      IptablesSpec spec, ObservedTable before, ObservedTable after) {
+    UndoScope scope =
+        new FilterThings(spec.table()).undoScope(UndoScope.NOTHING, before.table(), after.table());
+    // The removal of a rule that iptables spells differently does not show in the expected table.
+    return Optional.of(scope.completeIf(!scope.isEmpty()));
+  }
+
+  @Override
+  public Probe<Restorer.Found> restore(Thing left, Thing desired) {
+    return FilterThings.restore(left, desired);
   }
 }

@@ -11,6 +11,8 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
+import dev.plumb.reversal.Reversible;
+import dev.plumb.reversal.Thing;
 import dev.plumb.state.Probe;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
@@ -30,7 +32,8 @@ import java.util.stream.Stream;
  * <p>Package lists are updated only before an installation, or when they are older than the task
  * allows.
  */
-public final class AptModule implements TaskModule<AptSpec, AptState> {
+public final class AptModule
+    implements TaskModule<AptSpec, AptState>, Reversible<AptSpec, AptState> {
 
   @Override
   public ModuleInfo<AptSpec> info() {
@@ -400,5 +403,10 @@ public final class AptModule implements TaskModule<AptSpec, AptState> {
 
   private static String inWords(Duration age) {
     return age.toHours() > 0 ? age.toHours() + " h old" : age.toMinutes() + " min old";
+  }
+
+  @Override
+  public List<Thing> things(AptSpec spec, AptState found) {
+    return PackageModule.things(footprint(spec), findings(spec, found));
   }
 }

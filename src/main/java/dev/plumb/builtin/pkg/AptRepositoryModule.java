@@ -11,6 +11,11 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
+import dev.plumb.reversal.ProbedCall;
+import dev.plumb.reversal.Restorer;
+import dev.plumb.reversal.Reversible;
+import dev.plumb.reversal.Thing;
+import dev.plumb.reversal.UndoScope;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
@@ -22,15 +27,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Manages a repository in apt's sources. */
 public final class AptRepositoryModule
-    implements TaskModule<AptRepositoryModule.Spec, Map<RemotePath, String>> {
+    implements TaskModule<AptRepositoryModule.Spec, Map<RemotePath, String>>,
+        Reversible<AptRepositoryModule.Spec, Map<RemotePath, String>>,
+        Restorer {
 
   record Spec(
       @Arg(
@@ -268,5 +277,41 @@ public final class AptRepositoryModule
         .filter(file -> !others.containsKey(file) && !file.equals(spec.marker()))
         .sorted()
         .toList();
+  }
+
+  /** The value names the files, because a removal takes the line out of all. */
+  @Override
+  public List<Thing> things(Spec spec, Map<RemotePath, String> files) {
+    String value =
+        files.entrySet().stream()
+            .filter(
+                file ->
+                    file.getValue()
+                        .lines()
+                        .anyMatch(line -> is(spec, line) || isDisabled(spec, line)))
+            .map(file -> file.getKey().value())
+            .sorted()
+            .collect(Collectors.joining("\n"));
+    return List.of(
+        Thing.named(
+                name(), "repository", normal(spec.repo()).replaceFirst("(://\\S+)/ ", "$1 "), true)
+            .with(value));
+  }
+
+  @Override
+  public Optional<UndoScope> undoScope(
+      Spec spec, Map<RemotePath, String> before, Map<RemotePath, String> after) {
+    return Optional.of(
+        UndoScope.ofFiles(
+            Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .distinct()
+                .sorted()
+                .filter(file -> !Objects.equals(before.get(file), after.get(file)))));
+  }
+
+  @Override
+  public Probe<Restorer.Found> restore(Thing left, Thing desired) {
+    return ProbedCall.restoring(
+        left, this, Value.object("repo", left.name(), "state", "absent", "update_cache", false));
   }
 }

@@ -17,6 +17,9 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
+import dev.plumb.reversal.PathThings;
+import dev.plumb.reversal.Reversible;
+import dev.plumb.reversal.Thing;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
@@ -32,7 +35,8 @@ import java.util.Optional;
 
 /** Manages a repository in apt's sources, in the format deb822. */
 public final class Deb822RepositoryModule
-    implements TaskModule<Deb822RepositoryModule.Spec, Deb822RepositoryModule.State> {
+    implements TaskModule<Deb822RepositoryModule.Spec, Deb822RepositoryModule.State>,
+        Reversible<Deb822RepositoryModule.Spec, Deb822RepositoryModule.State> {
 
   record Spec(
       @Arg(doc = "The name of the repository and of its file.", example = "docker") String name,
@@ -273,5 +277,16 @@ public final class Deb822RepositoryModule
         Value.text(now.keyExists() ? spec.keyring().value() : ""),
         "repo",
         Value.text(now.sources()));
+  }
+
+  @Override
+  public List<Thing> things(Spec spec, State found) {
+    Thing sources = PathThings.of(spec.sources(), Content.utf8(found.sources()));
+    Thing key = PathThings.of(spec.keyring(), Content.utf8(found.key()));
+    return List.of(
+        found.sources().isEmpty() ? sources.with(Thing.ABSENT) : sources,
+        !found.keyExists()
+            ? key.with(Thing.ABSENT)
+            : spec.hasKeyText() ? key : key.with(Thing.UNKNOWN));
   }
 }

@@ -13,6 +13,10 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
+import dev.plumb.reversal.ProbedCall;
+import dev.plumb.reversal.Restorer;
+import dev.plumb.reversal.Reversible;
+import dev.plumb.reversal.Thing;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
@@ -27,7 +31,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Manages packages with the package manager that the host has; on Debian as {@code apt} does. */
-public final class PackageModule implements TaskModule<PackageModule.Spec, PackageModule.Found> {
+public final class PackageModule
+    implements TaskModule<PackageModule.Spec, PackageModule.Found>,
+        Reversible<PackageModule.Spec, PackageModule.Found>,
+        Restorer {
 
   /** Stands for the packages that nothing requires, also in the probe's script. */
   private static final String UNNEEDED = "unneeded packages";
@@ -443,5 +450,35 @@ public final class PackageModule implements TaskModule<PackageModule.Spec, Packa
               && packages.get(UNNEEDED) != Installation.INSTALLED;
       case Found.Debian _, Found.NoManager _ -> false;
     };
+  }
+
+  @Override
+  public List<Thing> things(Spec spec, Found found) {
+    return things(footprint(spec), findings(spec, found));
+  }
+
+  static List<Thing> things(Footprint footprint, Findings findings) {
+    return footprint.resources().stream()
+        .map(ResourceUse::resource)
+        .filter(resource -> resource.kind().equals(Resource.PACKAGE))
+        .map(
+            resource ->
+                Thing.named("package", Resource.PACKAGE, resource.name(), true)
+                    .with(
+                        switch (findings.resources().get(resource)) {
+                          case PackageState.Installed _ -> Thing.PRESENT;
+                          case PackageState.NotInstalled _,
+                              PackageState.Unlisted _,
+                              PackageState.ConfigFilesLeft _ ->
+                              Thing.ABSENT;
+                          case Installation other -> Thing.presence(other != Installation.ABSENT);
+                          case null, default -> Thing.UNKNOWN;
+                        }))
+        .toList();
+  }
+
+  @Override
+  public Probe<Restorer.Found> restore(Thing left, Thing desired) {
+    return ProbedCall.restoring(left, this, Value.object("name", left.name(), "state", "absent"));
   }
 }

@@ -21,6 +21,10 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
+import dev.plumb.reversal.Restorer;
+import dev.plumb.reversal.Reversible;
+import dev.plumb.reversal.Thing;
+import dev.plumb.reversal.UndoScope;
 import dev.plumb.state.Probe;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
@@ -35,7 +39,10 @@ import java.util.stream.Stream;
 
 /** Keeps a service running or stopped, enabled or not, masked or not, and up to date. */
 public final class ServiceModule
-    implements TaskModule<ServiceSpec, ServiceFound>, Warns<ServiceSpec, ServiceFound> {
+    implements TaskModule<ServiceSpec, ServiceFound>,
+        Warns<ServiceSpec, ServiceFound>,
+        Reversible<ServiceSpec, ServiceFound>,
+        Restorer {
 
   private static final String RELOAD = "daemon_reload";
 
@@ -81,7 +88,7 @@ public final class ServiceModule
                         ResourceUse.of(Resource.of(Resource.ENABLED_SERVICE, unit), enabled)))
         .with(
             spec.masked().stream()
-                .map(masked -> ResourceUse.of(Resource.of("service mask", unit), masked)));
+                .map(masked -> ResourceUse.of(Resource.of(UnitThings.MASK, unit), masked)));
   }
 
   @Override
@@ -95,7 +102,7 @@ public final class ServiceModule
     return Findings.NONE
         .with(Resource.of(Resource.RUNNING_SERVICE, unit), state.active())
         .with(Resource.of(Resource.ENABLED_SERVICE, unit), state.file())
-        .with(Resource.of("service mask", unit), state.masked());
+        .with(Resource.of(UnitThings.MASK, unit), state.masked());
   }
 
   @Override
@@ -311,5 +318,20 @@ public final class ServiceModule
                 "The task has \"use: %s\", but plumb uses the init system that runs the host. Remove the argument."
                     .formatted(other)))
         : List.of();
+  }
+
+  @Override
+  public List<Thing> things(ServiceSpec spec, ServiceFound found) {
+    return UnitThings.of(spec, found.unit());
+  }
+
+  @Override
+  public Optional<UndoScope> undoScope(ServiceSpec spec, ServiceFound before, ServiceFound after) {
+    return Optional.of(UnitThings.undoScope(spec, before.unit()));
+  }
+
+  @Override
+  public Probe<Restorer.Found> restore(Thing left, Thing desired) {
+    return UnitThings.restore(left, desired);
   }
 }

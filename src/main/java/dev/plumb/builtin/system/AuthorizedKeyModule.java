@@ -25,6 +25,12 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
+import dev.plumb.reversal.ProbedCall;
+import dev.plumb.reversal.Restorer;
+import dev.plumb.reversal.Reversible;
+import dev.plumb.reversal.Thing;
+import dev.plumb.reversal.UndoScope;
+import dev.plumb.reversal.Words;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
@@ -36,6 +42,7 @@ import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -46,7 +53,9 @@ import java.util.regex.Pattern;
 
 /** Manages the SSH keys that a user can log in with. */
 public final class AuthorizedKeyModule
-    implements TaskModule<AuthorizedKeyModule.Spec, AuthorizedKeyModule.Found> {
+    implements TaskModule<AuthorizedKeyModule.Spec, AuthorizedKeyModule.Found>,
+        Reversible<AuthorizedKeyModule.Spec, AuthorizedKeyModule.Found>,
+        Restorer {
 
   private static final FileMode MODE = FileMode.of("0600");
 
@@ -387,5 +396,59 @@ public final class AuthorizedKeyModule
             "state",
             spec.state().name().toLowerCase(Locale.ROOT))
         .map();
+  }
+
+  @Override
+  public List<Thing> things(Spec spec, Found found) {
+    Map<String, String> present = new HashMap<>();
+    found
+        .keys()
+        .lines()
+        .forEach(line -> present.merge(data(line), line, (one, other) -> one + "\n" + other));
+    List<Thing> things = new ArrayList<>();
+    for (String line : spec.lines(found.fetched().orElse(spec.key()))) {
+      Matcher key = KEY.matcher(line);
+      if (key.matches() && found.path().isPresent()) {
+        String data = key.group(2);
+        String shown =
+            key.group(3) == null
+                ? "..." + data.substring(Math.max(0, data.length() - 12))
+                : key.group(3);
+        things.add(
+            new Thing(
+                name(),
+                "authorized key",
+                shown,
+                found.path().get().value(),
+                List.of(key.group(1) + " " + data),
+                present.getOrDefault(data, Thing.ABSENT),
+                Words.join(spec.user().value(), Boolean.toString(spec.follow()))));
+      }
+    }
+    return things;
+  }
+
+  @Override
+  public Optional<UndoScope> undoScope(Spec spec, Found before, Found after) {
+    return Optional.of(UndoScope.ofFiles(before.path().stream()));
+  }
+
+  @Override
+  public Probe<Restorer.Found> restore(Thing left, Thing desired) {
+    List<String> detail = Words.split(left.detail());
+    return ProbedCall.restoring(
+        left,
+        this,
+        Value.object(
+            "user",
+            detail.get(0),
+            "follow",
+            detail.get(1),
+            "path",
+            left.file(),
+            "key",
+            left.address().getFirst(),
+            "state",
+            "absent"));
   }
 }

@@ -11,9 +11,12 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
+import dev.plumb.reversal.Reversible;
+import dev.plumb.reversal.UndoScope;
 import dev.plumb.state.Probe;
 import dev.plumb.value.RemotePath;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -22,7 +25,8 @@ import java.util.stream.Collectors;
 
 /** Sets the Linux capabilities that a program gets when it starts. */
 public final class CapabilitiesModule
-    implements TaskModule<CapabilitiesModule.Spec, SortedMap<String, String>> {
+    implements TaskModule<CapabilitiesModule.Spec, SortedMap<String, String>>,
+        Reversible<CapabilitiesModule.Spec, SortedMap<String, String>> {
 
   private static final Pattern CAPABILITY =
       Pattern.compile("(cap_\\w+(?:,cap_\\w+)*)[=+]+([eip]+)");
@@ -121,5 +125,11 @@ public final class CapabilitiesModule
     return flags.entrySet().stream()
         .map(entry -> entry.getKey() + "=" + entry.getValue())
         .collect(Collectors.joining(" "));
+  }
+
+  @Override
+  public Optional<UndoScope> undoScope(
+      Spec spec, SortedMap<String, String> before, SortedMap<String, String> after) {
+    return Optional.of(UndoScope.of(footprint(spec)));
   }
 }

@@ -17,6 +17,10 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
+import dev.plumb.reversal.ProbedCall;
+import dev.plumb.reversal.Restorer;
+import dev.plumb.reversal.Thing;
+import dev.plumb.reversal.UndoScope;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
@@ -24,6 +28,7 @@ import dev.plumb.value.Content;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +41,9 @@ import java.util.function.Function;
  * @param cronFile a name in /etc/cron.d, or a path
  */
 record CronLocation(Optional<UserName> user, Optional<String> cronFile) {
+
+  private static final String TABLE = "crontab";
+  private static final String VARIABLE = "cron variable";
 
   /** Prints the path of the copy, which only its owner can read. */
   private static final String BACKUP =
@@ -181,5 +189,80 @@ record CronLocation(Optional<UserName> user, Optional<String> cronFile) {
       result.put("backup_file", Value.text(copy.out()));
     }
     return result;
+  }
+
+  /** Returns a job or a variable. */
+  List<Thing> things(State state, boolean isVariable, String name) {
+    String value =
+        !(state instanceof State.Table(Crontab table))
+            ? Thing.ABSENT
+            : (isVariable ? table.variable(name) : table.job(name)).orElse(Thing.ABSENT);
+    // Whether a task names the user that it runs as does not change the table.
+    String owner =
+        user.filter(each -> cronFile.isEmpty() && !each.equals(UserName.ROOT))
+            .map(UserName::value)
+            .orElse("");
+    return List.of(
+        new Thing(
+            "cron",
+            isVariable ? VARIABLE : "cron job",
+            name + (owner.isEmpty() ? "" : " of " + owner),
+            file().map(RemotePath::value).orElse(""),
+            List.of(owner, name),
+            value,
+            ""));
+  }
+
+  UndoScope undoScope(State before, State after) {
+    return file().isPresent()
+        ? UndoScope.ofFiles(file().stream())
+        : UndoScope.of(table(before), table(after));
+  }
+
+  private Thing table(State state) {
+    String owner = user.filter(each -> !each.equals(UserName.ROOT)).map(UserName::value).orElse("");
+    return new Thing(
+        "cron",
+        TABLE,
+        "of " + user.map(UserName::value).orElse("the user"),
+        "",
+        List.of(owner),
+        state instanceof State.Table(Crontab table) ? table.text().text() : Thing.ABSENT,
+        "");
+  }
+
+  static Probe<Restorer.Found> restore(Thing left, Thing desired) {
+    CronLocation at =
+        new CronLocation(
+            Optional.of(left.address().getFirst())
+                .filter(name -> !name.isEmpty())
+                .map(UserName::of),
+            Optional.of(left.file()).filter(name -> !name.isEmpty()));
+    if (left.kind().equals(TABLE)) {
+      Step step =
+          desired.isAbsent()
+              ? new Step.Run(at.crontab("-r"))
+              : at.write(Crontab.of(Bytes.utf8(desired.value())));
+      return at.probe()
+          .map(
+              state ->
+                  Restorer.Found.of(
+                      at.table(state),
+                      desired,
+                      Change.of("content", "of the run", "as before", step)));
+    }
+    Map<String, Value> args =
+        new HashMap<>(
+            Value.object(
+                    "name",
+                    left.address().get(1),
+                    "env",
+                    left.kind().equals(VARIABLE),
+                    "state",
+                    "absent")
+                .map());
+    at.user.ifPresent(name -> args.put("user", Value.text(name.value())));
+    at.cronFile.ifPresent(name -> args.put("cron_file", Value.text(name)));
+    return ProbedCall.restoring(left, new CronModule(), Value.map(args));
   }
 }

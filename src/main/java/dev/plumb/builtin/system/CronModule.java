@@ -12,7 +12,12 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
+import dev.plumb.reversal.Restorer;
+import dev.plumb.reversal.Reversible;
+import dev.plumb.reversal.Thing;
+import dev.plumb.reversal.UndoScope;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
@@ -23,7 +28,10 @@ import java.util.Optional;
 
 /** Manages a job or a variable of a crontab. */
 public final class CronModule
-    implements TaskModule<CronModule.Spec, CronModule.State>, ChangesFiles<CronModule.Spec> {
+    implements TaskModule<CronModule.Spec, CronModule.State>,
+        ChangesFiles<CronModule.Spec>,
+        Reversible<CronModule.Spec, CronModule.State>,
+        Restorer {
 
   /** The times that cron knows by name. */
   enum SpecialTime {
@@ -234,5 +242,33 @@ public final class CronModule
                 .formatted(most, argument, field));
       }
     }
+  }
+
+  @Override
+  public List<Thing> things(Spec spec, State found) {
+    return spec.location().things(found, spec.env(), spec.name());
+  }
+
+  /** A line without a marker is adopted, not made. */
+  @Override
+  public Optional<Thing> replaced(Spec spec, State found) {
+    return spec.line()
+        .filter(
+            line ->
+                found instanceof State.Table(Crontab table)
+                    && table.lines().contains(Bytes.line(line))
+                    && table.jobNames().stream()
+                        .noneMatch(name -> table.job(name).equals(Optional.of(Bytes.line(line)))))
+        .map(line -> Thing.named("", Thing.LINE, line, true));
+  }
+
+  @Override
+  public Optional<UndoScope> undoScope(Spec spec, State before, State after) {
+    return Optional.of(spec.location().undoScope(before, after));
+  }
+
+  @Override
+  public Probe<Restorer.Found> restore(Thing left, Thing desired) {
+    return CronLocation.restore(left, desired);
   }
 }

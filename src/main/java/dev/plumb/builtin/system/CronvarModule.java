@@ -10,6 +10,9 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Exec;
+import dev.plumb.reversal.Reversible;
+import dev.plumb.reversal.Thing;
+import dev.plumb.reversal.UndoScope;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.UserName;
@@ -19,7 +22,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Manages a variable of a crontab. Unlike cron with env, it writes the value without quotes. */
-public final class CronvarModule implements TaskModule<CronvarModule.Spec, CronModule.State> {
+public final class CronvarModule
+    implements TaskModule<CronvarModule.Spec, CronModule.State>,
+        Reversible<CronvarModule.Spec, CronModule.State> {
 
   record Spec(
       @Arg(doc = "The variable.", example = "MAILTO") String name,
@@ -94,5 +99,15 @@ public final class CronvarModule implements TaskModule<CronvarModule.Spec, CronM
   @Override
   public Map<String, Value> result(Spec spec, CronModule.State state, List<Exec> ran) {
     return CronLocation.result(state, spec.options().backup(), ran);
+  }
+
+  @Override
+  public List<Thing> things(Spec spec, CronModule.State found) {
+    return spec.location().things(found, true, spec.name());
+  }
+
+  @Override
+  public Optional<UndoScope> undoScope(Spec spec, CronModule.State before, CronModule.State after) {
+    return Optional.of(spec.location().undoScope(before, after));
   }
 }

@@ -12,6 +12,10 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
+import dev.plumb.reversal.ProbedCall;
+import dev.plumb.reversal.Restorer;
+import dev.plumb.reversal.Reversible;
+import dev.plumb.reversal.Thing;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Canonical;
@@ -23,7 +27,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Manages groups. */
-public final class GroupModule implements TaskModule<GroupModule.Spec, GroupModule.State> {
+public final class GroupModule
+    implements TaskModule<GroupModule.Spec, GroupModule.State>,
+        Reversible<GroupModule.Spec, GroupModule.State>,
+        Restorer {
 
   record Spec(
       @Arg(doc = "The name of the group.", example = "etcd") UserName name,
@@ -205,5 +212,16 @@ public final class GroupModule implements TaskModule<GroupModule.Spec, GroupModu
       gid.ifPresent(number -> result.put("gid", Value.number(number)));
     }
     return result;
+  }
+
+  @Override
+  public List<Thing> things(Spec spec, State found) {
+    return List.of(
+        Thing.named(name(), Resource.GROUP, spec.name(), !(found instanceof State.Absent)));
+  }
+
+  @Override
+  public Probe<Restorer.Found> restore(Thing left, Thing desired) {
+    return ProbedCall.restoring(left, this, Value.object("name", left.name(), "state", "absent"));
   }
 }

@@ -18,6 +18,11 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
+import dev.plumb.reversal.PathThings;
+import dev.plumb.reversal.Restorer;
+import dev.plumb.reversal.Reversible;
+import dev.plumb.reversal.Thing;
+import dev.plumb.reversal.UndoScope;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
@@ -26,11 +31,16 @@ import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Manages kernel parameters: in the running kernel, and in a file for later boots. */
 public final class SysctlModule
-    implements TaskModule<SysctlModule.Spec, SysctlModule.State>, ChangesFiles<SysctlModule.Spec> {
+    implements TaskModule<SysctlModule.Spec, SysctlModule.State>,
+        ChangesFiles<SysctlModule.Spec>,
+        Reversible<SysctlModule.Spec, SysctlModule.State>,
+        Restorer {
 
   record Spec(
       @Arg(doc = "The kernel parameter.", example = "net.ipv4.ip_forward", aliases = "key")
@@ -134,9 +144,7 @@ public final class SysctlModule
   public Probe<State> probe(Spec spec) {
     return Probe.combine(
         spec.setsRunningValue()
-            ? Probe.of(
-                Command.of("cat", "--", "/proc/sys/" + spec.name().path()).inEnglish(),
-                SysctlModule::parse)
+            ? probeRunning(spec.name())
             : Probe.<RunningValue>constant(new RunningValue.NotRequested()),
         TextFile.probe(spec.sysctlFile()),
         spec.decidesBootValue()
@@ -280,5 +288,70 @@ public final class SysctlModule
       lines.add(line.get());
     }
     return Bytes.ofLines(lines);
+  }
+
+  @Override
+  public List<Thing> things(Spec spec, State found) {
+    List<Thing> things = new ArrayList<>();
+    Map<RemotePath, TextFile> files = new TreeMap<>(Map.of(spec.sysctlFile(), found.file()));
+    if (found.boot().applies()) {
+      files.computeIfAbsent(SysctlAtBoot.dropIn(spec.sysctlFile()), found.boot()::text);
+    }
+    files.forEach(
+        (path, text) -> {
+          things.add(PathThings.of(path, text));
+          things.add(
+              Thing.line(
+                  path,
+                  setting(spec, text)
+                      .filter(_ -> values(spec, text).equals(wanted(spec)))
+                      .orElse(spec.name() + "=" + spec.value().orElse("")),
+                  text.text()));
+        });
+    return things;
+  }
+
+  private static Optional<String> setting(Spec spec, TextFile file) {
+    return file.text().lines().filter(line -> spec.name().valueIn(line).isPresent()).findFirst();
+  }
+
+  @Override
+  public Optional<Thing> replaced(Spec spec, State found) {
+    return setting(spec, found.file())
+        .map(line -> Thing.line(spec.sysctlFile(), line, found.file().text()));
+  }
+
+  @Override
+  public Optional<UndoScope> undoScope(Spec spec, State before, State after) {
+    return Optional.of(
+        UndoScope.of(footprint(spec))
+            .and(thing(spec.name(), before.running()), thing(spec.name(), after.running())));
+  }
+
+  private Thing thing(SysctlKey key, RunningValue running) {
+    return Thing.named(name(), "kernel parameter", key, true)
+        .with(running instanceof RunningValue.Present(String text) ? text : Thing.UNKNOWN);
+  }
+
+  @Override
+  public Probe<Restorer.Found> restore(Thing left, Thing desired) {
+    SysctlKey key = SysctlKey.of(left.name());
+    return probeRunning(key)
+        .map(running -> thing(key, running))
+        .map(
+            now ->
+                Restorer.Found.of(
+                    now,
+                    desired,
+                    Change.of(
+                        "value",
+                        now.value(),
+                        desired.value(),
+                        Step.run("sysctl", "-w", key + "=" + desired.value()))));
+  }
+
+  private static Probe<RunningValue> probeRunning(SysctlKey key) {
+    return Probe.of(
+        Command.of("cat", "--", "/proc/sys/" + key.path()).inEnglish(), SysctlModule::parse);
   }
 }

@@ -15,6 +15,8 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
+import dev.plumb.reversal.Reversible;
+import dev.plumb.reversal.UndoScope;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
@@ -25,7 +27,8 @@ import java.util.Optional;
 /** Sets the time zone of the host. */
 public final class TimezoneModule
     implements TaskModule<TimezoneModule.Spec, TimezoneModule.State>,
-        ChangesFiles<TimezoneModule.Spec> {
+        ChangesFiles<TimezoneModule.Spec>,
+        Reversible<TimezoneModule.Spec, TimezoneModule.State> {
 
   private static final RemotePath LINK = RemotePath.of("/etc/localtime");
   private static final RemotePath FILE = RemotePath.of("/etc/timezone");
@@ -160,5 +163,10 @@ public final class TimezoneModule
     return hasTimedated
         ? Command.of("timedatectl", "set-local-rtc", local ? "yes" : "no")
         : Command.of("hwclock", "--systohc", local ? "--localtime" : "--utc");
+  }
+
+  @Override
+  public Optional<UndoScope> undoScope(Spec spec, State before, State after) {
+    return Optional.of(UndoScope.of(footprint(spec)).completeIf(spec.hwclock().isEmpty()));
   }
 }

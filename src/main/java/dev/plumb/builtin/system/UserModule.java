@@ -19,6 +19,11 @@ import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
+import dev.plumb.reversal.ProbedCall;
+import dev.plumb.reversal.Restorer;
+import dev.plumb.reversal.Reversible;
+import dev.plumb.reversal.Thing;
+import dev.plumb.reversal.UndoScope;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
@@ -38,7 +43,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Manages users. A property that the task does not mention is left unchanged. */
-public final class UserModule implements TaskModule<UserSpec, UserState> {
+public final class UserModule
+    implements TaskModule<UserSpec, UserState>, Reversible<UserSpec, UserState>, Restorer {
+
+  private static final String GROUPS = "groups";
 
   private static final Password NO_PASSWORD = new Password.Hash(Secret.of(""), true);
   private static final Optional<SshKeyOptions.Key> NEW_KEY =
@@ -257,7 +265,7 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
                     .add("--", spec.name().value())
                     .uninterruptedStep()),
             Property.of("group", Present::primaryGroup, modify(spec, "-g", group)),
-            Property.of("groups", Present::groups, modify(spec, "-G", String.join(",", groups))),
+            Property.of(GROUPS, Present::groups, modify(spec, "-G", String.join(",", groups))),
             Property.of("comment", Present::comment, modify(spec, "-c", wanted.comment())),
             Property.of("home", Present::home, home(spec, home)),
             Property.of("shell", Present::shell, modify(spec, "-s", wanted.shell())),
@@ -427,5 +435,41 @@ public final class UserModule implements TaskModule<UserSpec, UserState> {
         .map(Exec.Exited.class::cast)
         .map(stream)
         .collect(Collectors.joining());
+  }
+
+  @Override
+  public List<Thing> things(UserSpec spec, UserState found) {
+    Thing account =
+        Thing.named(name(), Resource.USER, spec.name(), !(found instanceof UserState.Absent));
+    String home = found instanceof Present user ? user.home() : "";
+    Thing itsHome = new Thing("", Thing.HOME, home, "", account.address(), account.value(), "");
+    return spec.createHome() || spec.state() == Presence.ABSENT
+        ? List.of(account, itsHome)
+        : List.of(account);
+  }
+
+  @Override
+  public Optional<UndoScope> undoScope(UserSpec spec, UserState before, UserState after) {
+    if (!(after instanceof Present user)) {
+      return Optional.of(UndoScope.IMPOSSIBLE);
+    }
+    boolean onlyGroups =
+        plan(spec, before) instanceof Plan.Needed<UserState>(var changes, _)
+            && changes.stream().allMatch(change -> change.property().equals(GROUPS));
+    Set<String> former =
+        switch (before) {
+          case Present found -> found.groups();
+          case UserState.Absent _ -> Set.of();
+          default -> user.groups();
+        };
+    return Optional.of(
+        Memberships.undoScope(spec.name(), former, user.groups()).completeIf(onlyGroups));
+  }
+
+  @Override
+  public Probe<Restorer.Found> restore(Thing left, Thing desired) {
+    return left.kind().equals(Memberships.KIND)
+        ? Memberships.restore(left, desired)
+        : ProbedCall.restoring(left, this, Value.object("name", left.name(), "state", "absent"));
   }
 }

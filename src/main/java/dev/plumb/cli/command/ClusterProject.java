@@ -34,7 +34,8 @@ final class ClusterProject {
     } catch (IOException e) {
       throw incomplete(e.getMessage() + " cannot be read");
     }
-    project.add("plumb.yml", "# Defaults for options.\ninventory: inventory/hosts.yml\n");
+    project.add(
+        "plumb.yml", "# Defaults for options.\ninventory: inventory/hosts.yml\nkeep_undo: 10\n");
     return project;
   }
 

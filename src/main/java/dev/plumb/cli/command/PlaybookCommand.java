@@ -96,6 +96,8 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
       Flags.value(spec, "FILE", "Make exactly the changes of a saved plan.", "--plan");
       Flags.flag(spec, "Also run the plan's tasks whose changes are unknown.", "--allow-unknown");
       Flags.value(spec, "DIGEST", "Apply the plan only if its file has this digest.", "--approve");
+      Flags.flag(
+          spec, "Return a host that fails to its state before the run.", "--undo-on-failure");
       HostOptions.declareFleet(spec);
       declareRun(spec);
       Flags.value(

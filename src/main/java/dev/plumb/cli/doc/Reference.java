@@ -91,7 +91,7 @@ public final class Reference {
           new Item(".plumb/used-plans", "Plans that were applied."),
           new Item(
               "/var/lib/plumb/",
-              "On hosts: digests of what was last applied, pending handlers and used plans."),
+              "On hosts: what was last applied, the former state for undo, pending handlers and used plans."),
           new Item("/run/plumb/lock", "On hosts: lock of the run that changes the host as root."),
           new Item("~/.local/state/plumb/", "On hosts: state and lock for users other than root."));
 

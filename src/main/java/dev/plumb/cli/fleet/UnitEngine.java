@@ -8,6 +8,7 @@ import dev.plumb.cli.run.RunModules;
 import dev.plumb.cli.run.VarsPrompts;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.engine.Engine;
+import dev.plumb.engine.RecordOptions;
 import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.event.Event;
@@ -87,11 +88,11 @@ record UnitEngine(ProcessEnvironment worker) implements Worker.UnitRunner {
     return engine.run(
         plays(playbooks, unit),
         inventory,
-        locking(hosts.run(), attempt),
+        locking(hosts.run(), attempt).with(RecordOptions.NONE),
         RunHooks.NONE
             .withInputs((file, _) -> projectFiles.require(file))
             .withJournal(attempt.actions())
-            .recording(new GitCheckout(playbooks, environment)));
+            .recording(new GitCheckout(playbooks, environment).inFleet()));
   }
 
   /** The submitter has answered all questions, and only the project's settings count. */

@@ -1,5 +1,6 @@
 package dev.plumb.cli.option;
 
+import dev.plumb.engine.RecordOptions;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.engine.prepare.ProbeOptions;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -87,6 +89,11 @@ public record HostOptions(
         "N",
         "Number of recorded runs to keep (default: " + KEPT_RUNS + "; 0 records none).",
         "--keep-runs");
+    Flags.number(
+        spec,
+        "N",
+        "Number of runs whose former state hosts keep for undo (default: 0).",
+        "--keep-undo");
     Flags.flag(spec, "Probe, read and change nothing before its task's turn.", "--no-lookahead");
     Flags.flag(spec, "In a check, run all commands with changed_when: false.", "--run-queries");
     Flags.values(
@@ -171,7 +178,8 @@ public record HostOptions(
                 // A task that the user declines must not have run ahead.
                 !Flags.has(given, "--no-lookahead") && !Flags.has(given, "--step"),
                 Flags.has(given, "--run-queries"),
-                Flags.all(given, "--read-only-task")));
+                Flags.all(given, "--read-only-task")),
+            records(given));
     return new HostOptions(
         inventory(given),
         vault,
@@ -259,5 +267,22 @@ public record HostOptions(
           throw Flags.invalid(
               "--host-keys", "must be strict, accept-new or off, but is \"" + name + "\"");
     };
+  }
+
+  private static RecordOptions records(ParseResult given) {
+    int keep = given.matchedOptionValue("--keep-undo", 0);
+    if (keep < 0) {
+      throw Flags.invalid("--keep-undo", "must not be negative, but is " + keep);
+    }
+    boolean undoes = Flags.has(given, "--undo-on-failure");
+    if (undoes && Flags.has(given, "--fleet") && !Flags.has(given, "--relay")) {
+      throw Flags.invalid("--undo-on-failure", "requires --relay in a fleet");
+    }
+    // Tasks that are left out may also set the variables of the others.
+    boolean hasAllTasks =
+        given.commandSpec().findOption("--tags") != null
+            && Stream.of("--tags", "--skip-tags", "--start-at-task", "--step")
+                .noneMatch(option -> Flags.has(given, option));
+    return new RecordOptions(keep, undoes, hasAllTasks);
   }
 }

@@ -42,6 +42,7 @@ public final class ProjectSettings {
     OPTIONS.put("vault_password_file", "--vault-password-file");
     OPTIONS.put("diff", "--diff");
     OPTIONS.put("keep_runs", "--keep-runs");
+    OPTIONS.put("keep_undo", "--keep-undo");
     OPTIONS.put("skip_rules", "--skip-rule");
     OPTIONS.put("warm", "--warm");
     OPTIONS.put("read_only_tasks", "--read-only-task");

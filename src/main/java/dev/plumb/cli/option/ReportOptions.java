@@ -19,6 +19,7 @@ public record ReportOptions(
     List<ReportFile> files,
     int verbosity,
     boolean profile,
+    boolean live,
     Differences differences,
     Optional<AdHocReport.Format> adHoc) {
 
@@ -50,6 +51,8 @@ public record ReportOptions(
         "-v",
         "--verbose");
     Flags.flag(spec, "Show where the time went, and the cause of each round trip.", "--profile");
+    Flags.flag(
+        spec, "Print each line of a command's output while it runs, with its host.", "--live");
     Flags.value(spec, "WHEN", "Use colours: auto (default), always or never.", "--color");
     Flags.flag(spec, "The same as --color never.", "--no-color");
     Flags.values(
@@ -76,6 +79,7 @@ public record ReportOptions(
             .toList(),
         Flags.count(given, "--verbose"),
         Flags.has(given, "--profile"),
+        Flags.has(given, "--live"),
         new Differences(Flags.has(given, "--drift-only"), Flags.all(given, "--ignore")),
         Optional.empty());
   }
@@ -86,11 +90,12 @@ public record ReportOptions(
         files.stream().map(text -> ReportFile.parse(text, environment)).toList(),
         0,
         false,
+        false,
         new Differences(false, List.of()),
         Optional.empty());
   }
 
   public ReportOptions withAdHoc(AdHocReport.Format format) {
-    return new ReportOptions(files, verbosity, profile, differences, Optional.of(format));
+    return new ReportOptions(files, verbosity, profile, live, differences, Optional.of(format));
   }
 }

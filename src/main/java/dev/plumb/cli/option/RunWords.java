@@ -20,6 +20,7 @@ public final class RunWords {
           "--color",
           "--no-color",
           "--diff",
+          "--live",
           "--keep-runs");
 
   private RunWords() {}

@@ -66,7 +66,8 @@ final class DifferenceFilter implements EventSink {
               Event.PlayStarted _,
               Event.TaskStarted _,
               Event.HostBusy _,
-              Event.Warned _ ->
+              Event.Warned _,
+              Event.LeftoversFound _ ->
               event;
         });
   }

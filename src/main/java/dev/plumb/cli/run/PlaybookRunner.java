@@ -5,6 +5,7 @@ import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.HostOptions.Fleet;
 import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.cli.option.RetryFile;
+import dev.plumb.engine.Reversal;
 import dev.plumb.engine.RunExecutor;
 import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.event.Event;
@@ -18,10 +19,12 @@ import dev.plumb.playbook.Playbook;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.InterruptHandler;
 import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.process.Prompter;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -61,7 +64,18 @@ public record PlaybookRunner(
       LiveInventory inventory,
       RunHooks hooks,
       List<EventSink> recorders) {
-    return run(playbooks, inventory, hooks, recorders, Optional.empty());
+    return run(playbooks, inventory, hooks, recorders, Optional.empty(), Optional.empty());
+  }
+
+  /**
+   * Runs an undo or a prune, and returns the exit status.
+   *
+   * @param reversal gets what asks the user
+   */
+  public int reverse(
+      List<Playbook> playbooks, LiveInventory inventory, Function<Prompter, Reversal> reversal) {
+    return run(
+        playbooks, inventory, RunHooks.NONE, List.of(), Optional.empty(), Optional.of(reversal));
   }
 
   /**
@@ -76,7 +90,8 @@ public record PlaybookRunner(
       RunHooks hooks,
       EventSink recorder,
       Runnable onSignal) {
-    return run(playbooks, inventory, hooks, List.of(recorder), Optional.of(onSignal));
+    return run(
+        playbooks, inventory, hooks, List.of(recorder), Optional.of(onSignal), Optional.empty());
   }
 
   private int run(
@@ -84,7 +99,8 @@ public record PlaybookRunner(
       LiveInventory inventory,
       RunHooks hooks,
       List<EventSink> recorders,
-      Optional<Runnable> round) {
+      Optional<Runnable> round,
+      Optional<Function<Prompter, Reversal>> reversal) {
     try (RunReports reports =
         RunReports.open(
             reporting,
@@ -109,14 +125,24 @@ public record PlaybookRunner(
 
       DifferenceFilter filter = new DifferenceFilter(reporting.differences(), reports);
       EventSink sink = reporting.differences().all() ? reports : filter;
-      RunExecutor executor = executor(sink, reports::note, reports.forQuestions(environment));
+      ProcessEnvironment asking = reports.forQuestions(environment);
+      RunExecutor executor =
+          reversal
+              .map(
+                  what ->
+                      Wiring.engine(modules, sink, asking, hosts.vault(), hosts.project())
+                          .reversing(what.apply(asking.prompter())))
+              .orElseGet(() -> executor(sink, reports::note, asking));
       Runnable interrupt =
           () -> {
             round.ifPresent(Runnable::run);
             executor.interrupt();
           };
       Optional<LateQuestions> late =
-          hosts.keptRuns() > 0 && hosts.fleet().isEmpty() && reporting.adHoc().isEmpty()
+          hosts.keptRuns() > 0
+                  && reversal.isEmpty()
+                  && hosts.fleet().isEmpty()
+                  && reporting.adHoc().isEmpty()
               ? LateQuestions.open(playbooks, hosts.run(), Modules::hasInertProbe, environment)
               : Optional.empty();
       RunHooks all =

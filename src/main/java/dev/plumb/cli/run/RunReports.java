@@ -29,6 +29,7 @@ import dev.plumb.report.TextStyle;
 import dev.plumb.report.terminal.AdHocReport;
 import dev.plumb.report.terminal.AnsibleRecap;
 import dev.plumb.report.terminal.CommandLog;
+import dev.plumb.report.terminal.LiveOutput;
 import dev.plumb.report.terminal.LiveScreen;
 import dev.plumb.report.terminal.PlainScreen;
 import dev.plumb.report.terminal.Profile;
@@ -72,6 +73,9 @@ final class RunReports implements EventSink, AutoCloseable {
     }
     if (options.verbosity() > 1) {
       traces.add(new CommandLog(screen::print, options.verbosity() > 2));
+    }
+    if (options.live() || screen instanceof LiveScreen) {
+      traces.add(new LiveOutput(screen, options.live()));
     }
     if (options.profile()) {
       Profile profile = new Profile();

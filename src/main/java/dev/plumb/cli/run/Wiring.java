@@ -95,6 +95,22 @@ public final class Wiring {
         connector(environment, project));
   }
 
+  /** Returns an engine that only renders: its templates run no command and request no URL. */
+  public static Engine offlineEngine(
+      ModuleRegistry modules,
+      ProcessEnvironment environment,
+      Decryption decryption,
+      ProjectOptions project) {
+    return engine(
+        modules,
+        _ -> {},
+        environment,
+        decryption,
+        project,
+        LocalControllerAccess.withoutCommandsAndUrls(environment, decryption),
+        connector(environment, project));
+  }
+
   private static Engine engine(
       ModuleRegistry modules,
       EventSink events,

@@ -281,7 +281,16 @@ final class ClusterModuleRun<S extends Record, T> {
     StepResults done;
     Optional<ProbeResult<T>> after = Optional.empty();
     try {
-      done = context.applied().send(records.call(member), batch, context.events()::warn);
+      done =
+          context
+              .undo()
+              .send(
+                  host,
+                  records.call(member),
+                  Optional.empty(),
+                  member.notification().markers(),
+                  batch,
+                  context.events()::warn);
       if (reprobe && done.succeeded()) {
         after = Optional.of(new ProbeResult.Read<>(member.lookahead().reprobe(call)));
       }

@@ -10,7 +10,9 @@ record Applied(LastApplied by, Applied.State state, Declaration declaration) {
     KEPT,
     /** The steps were sent, and it is not known that they succeeded. */
     BEGUN,
-    CHANGED
+    CHANGED,
+    /** An undo or a prune has taken the change back. The findings are from before it. */
+    UNDONE
   }
 
   String digest() {

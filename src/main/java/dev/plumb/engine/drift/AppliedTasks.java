@@ -19,8 +19,11 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.playbook.Task;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
+import dev.plumb.reversal.ProbedCall;
+import dev.plumb.reversal.RestoreModule;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
 import java.util.ArrayList;
@@ -34,6 +37,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +47,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AppliedTasks {
 
-  private record Owner(HostSession session, RunAs as) {}
+  /** A user on a host, who has a record there. */
+  public record Owner(HostSession session, RunAs as) {}
 
   private record Label(Origin origin, Optional<LastApplied> by) {}
 
@@ -53,6 +59,9 @@ public final class AppliedTasks {
 
   private final Optional<ProjectCheckout> checkout;
   private final boolean writes;
+  private final boolean findsLeftovers;
+  private final Optional<Ownership> ownership;
+  private final Map<List<Object>, Ledger> ledgers = new ConcurrentHashMap<>();
   private final Declarations declarations;
   private final Event.RunStarted run;
   private final Map<Owner, RecordWriter> records = new ConcurrentHashMap<>();
@@ -82,7 +91,7 @@ public final class AppliedTasks {
               : Findings.NONE);
     }
 
-    private static <S extends Record, T> Call of(HostSession session, EarlyChange<S, T> change) {
+    public static <S extends Record, T> Call of(HostSession session, EarlyChange<S, T> change) {
       return of(session, change.call(), change.state());
     }
 
@@ -99,22 +108,29 @@ public final class AppliedTasks {
       Optional<ProjectCheckout> checkout,
       Event.RunStarted run,
       boolean repairs,
+      boolean findsLeftovers,
       Redaction redaction) {
     this.checkout = checkout;
     this.run = run;
     this.writes = checkout.isPresent() && !run.isCheck() && !repairs;
+    this.findsLeftovers = findsLeftovers && checkout.isPresent() && !repairs;
+    this.ownership = checkout.map(project -> new Ownership(project, this::author, redaction));
     this.declarations = new Declarations(redaction);
   }
 
-  /** Lets an apply read the records together with its first probes. */
+  /** Lets the run read the records together with its first probes. */
   public void expect(HostSession session) {
-    if (writes) {
+    if (writes || findsLeftovers) {
       session.readWithFirstProbes(StoredRecord.PROBE);
     }
   }
 
   private boolean isRecorded(ModuleCall<?, ?> call) {
-    return writes && call.hasQuestions() && !call.hasReadOnlyModule() && call.query() == Query.NONE;
+    return writes
+        && !(call.module() instanceof RestoreModule)
+        && call.hasQuestions()
+        && !call.hasReadOnlyModule()
+        && call.query() == Query.NONE;
   }
 
   /** A task that only waits or reads has nothing to record. */
@@ -125,12 +141,15 @@ public final class AppliedTasks {
   }
 
   private RecordWriter writer(Call call) {
-    return records.computeIfAbsent(
-        new Owner(call.session(), call.call().runAs()),
-        owner -> new RecordWriter(owner.session(), owner.as()));
+    return writer(new Owner(call.session(), call.call().runAs()));
   }
 
-  private synchronized LastApplied author() {
+  private RecordWriter writer(Owner owner) {
+    return records.computeIfAbsent(
+        owner, _ -> new RecordWriter(owner.session(), owner.as(), ledgers));
+  }
+
+  public synchronized LastApplied author() {
     if (author == null) {
       author = checkout.orElseThrow().describe(run);
     }
@@ -138,10 +157,10 @@ public final class AppliedTasks {
   }
 
   /** Sends the steps of a batch, and records its calls in the same request. */
-  public StepResults send(Call first, Batch batch, Consumer<Diagnostic> warn) {
+  public StepResults send(Call first, Batch batch, Batch.Frame inner, Consumer<Diagnostic> warn) {
     List<Step> steps = batch.steps().own();
     if (!isRecorded(first.call()) || steps.stream().allMatch(Step::leavesHostUnchanged)) {
-      return first.session().send(batch);
+      return first.session().send(batch, inner);
     }
     List<Declaration> begun = new ArrayList<>(List.of(declarations.of(first.subject())));
     batch
@@ -152,11 +171,26 @@ public final class AppliedTasks {
     begun.forEach(each -> warnOfNewerWork(writer.stored().record(), each, warn));
     // A cluster module has further rounds, and a step after a reconnection would cost a request.
     boolean completes = first.others().isEmpty() && !(steps.getLast() instanceof Step.Reconnect);
-    return writer.send(batch, begun, author(), completes);
+    return writer.send(batch, inner, begun, author(), completes);
   }
 
   /** Records that a call succeeded, with the state that it left and the changes that it made. */
   public void succeeded(Call call, List<Change> changes) {
+    succeeded(call, changes, _ -> {});
+  }
+
+  /** Also records which things the call declares and has made. */
+  public void succeeded(Call call, Ownership.Result result) {
+    if (writes && call.call().module() instanceof RestoreModule) {
+      ownership().edited(result.changes(), writer(call).ledger());
+    }
+    succeeded(
+        call,
+        result.changes(),
+        declaration -> ownership().record(result, declaration, writer(call).ledger()));
+  }
+
+  private void succeeded(Call call, List<Change> changes, Consumer<Declaration> recorded) {
     if (!isRecorded(call.call()) || (changes.isEmpty() && !mayManage(call.call().footprint()))) {
       return;
     }
@@ -176,6 +210,7 @@ public final class AppliedTasks {
       declaration = declaration.withFound(made);
     }
     writer(call).add(changes.isEmpty() ? Applied.State.KEPT : Applied.State.CHANGED, declaration);
+    recorded.accept(declaration);
   }
 
   /**
@@ -185,7 +220,7 @@ public final class AppliedTasks {
    */
   public void determineOrigins(
       Call call, List<Change> changes, boolean found, Consumer<Diagnostic> warn) {
-    if (checkout.isEmpty()) {
+    if (checkout.isEmpty() || call.call().module() instanceof RestoreModule) {
       return;
     }
     if (!found) {
@@ -261,8 +296,95 @@ public final class AppliedTasks {
     changes.forEach(labels::remove);
   }
 
-  /** Writes the entries that no change has taken along, at the end of a run. */
-  public void save(HostExecutor executor) {
-    executor.runUntilBlocked(List.copyOf(records.values()), writer -> writer.save(this::author));
+  /**
+   * Writes the entries that no change has taken along.
+   *
+   * @param more other bookkeeping for the same requests
+   */
+  public void save(HostExecutor executor, Map<Owner, List<Step>> more) {
+    if (writes) {
+      executor.runUntilBlocked(
+          Stream.concat(records.keySet().stream(), more.keySet().stream()).distinct().toList(),
+          owner -> save(owner, more.getOrDefault(owner, List.of())));
+    }
+  }
+
+  public void save(Owner owner, List<Step> more) {
+    writer(owner).save(this::author, more);
+  }
+
+  public Ownership ownership() {
+    return ownership.orElseThrow();
+  }
+
+  public Ledger ledger(Owner owner) {
+    return writer(owner).ledger();
+  }
+
+  /** Returns why a record may lack entries. */
+  public Optional<Diagnostic> problem(Owner owner) {
+    return writer(owner).stored().problem();
+  }
+
+  public boolean hasSecret(Call call) {
+    return declarations.hasSecret(call.subject());
+  }
+
+  /**
+   * Returns the lines that an undo of a call adds to the record. They make its declaration pending.
+   *
+   * @param restored the call before its change, if an undo restores all its things
+   */
+  public String linesOfUndo(Call call, HostName host, Optional<ProbedCall<?, ?>> restored) {
+    if (!isRecorded(call.call())) {
+      return "";
+    }
+    Ledger ledger = writer(call).ledger();
+    return RecordFile.call(Applied.State.UNDONE, RecordFile.NOW, declarations.of(call.subject()))
+        + restored
+            .map(before -> ledger.linesOf(ownership().keys(host, call.call(), before, ledger)))
+            .orElse("");
+  }
+
+  /** Returns the lines that keep an older checkout from repairing what a prune removes. */
+  public String linesOfPrune(Owner owner, LedgerEntry entry) {
+    return entry.uses().stream()
+        .flatMap(use -> writer(owner).stored().record().latest(use.declaration()).stream())
+        .map(
+            old ->
+                RecordFile.call(
+                    Applied.State.UNDONE, RecordFile.NOW, old.declaration().withFound(Map.of())))
+        .collect(Collectors.joining());
+  }
+
+  /** Adds such lines to the next write, and returns those that take them back. */
+  public String amend(Owner owner, String lines) {
+    return writer(owner).amend(lines, author());
+  }
+
+  public boolean findsLeftovers() {
+    return findsLeftovers;
+  }
+
+  public ProjectCheckout checkout() {
+    return checkout.orElseThrow();
+  }
+
+  /** Records the handlers that a call would notify, as they are written. */
+  public void declareHandlers(Call call, List<Task> handlers) {
+    if (isRecorded(call.call())) {
+      handlers.forEach(handler -> writer(call).addOnce(Declarations.ofHandler(handler)));
+    }
+  }
+
+  /** Returns a handler that no apply has had in this form. Older records do not show that. */
+  public Optional<Task> pendingHandler(Call call, List<Task> handlers) {
+    HostRecord record = writer(call).stored().record();
+    return handlers.stream()
+        .filter(
+            handler ->
+                !record.contains(Declarations.ofHandler(handler))
+                    && record.contains(declarations.asIn(record, call.subject())))
+        .findFirst();
   }
 }

@@ -8,6 +8,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
+import dev.plumb.playbook.Task;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Redaction;
 import java.util.ArrayList;
@@ -59,8 +60,11 @@ final class Declarations {
   }
 
   Declaration of(Subject call) {
-    return of(
-        call, call.hidden() || Digests.hasSecret(List.of(call.spec(), call.context()), redaction));
+    return of(call, hasSecret(call));
+  }
+
+  boolean hasSecret(Subject call) {
+    return call.hidden() || Digests.hasSecret(List.of(call.spec(), call.context()), redaction);
   }
 
   /** Returns the declaration as a record has it: another run may have known other secrets. */
@@ -218,5 +222,13 @@ final class Declarations {
       }
     }
     return part.toString();
+  }
+
+  /** The digest is short, so that a password among the arguments cannot be found by it. */
+  static Declaration ofHandler(Task handler) {
+    String digest =
+        "h" + Digests.fast(handler.module() + Canonical.text(handler.args())).substring(0, 5);
+    return new Declaration(
+        digest, List.of(new Claim("handler:" + digest, "", "", Claim.Extent.EXACT)), Map.of());
   }
 }

@@ -100,6 +100,9 @@ final class HostRecord {
     if (own.state() == Applied.State.BEGUN) {
       return Standing.UNFINISHED;
     }
+    if (own.state() == Applied.State.UNDONE) {
+      return Standing.REPLACED;
+    }
     Standing standing = Standing.CURRENT;
     BitSet near = near(own.declaration());
     for (int i = near.nextSetBit(index + 1); i >= 0; i = near.nextSetBit(i + 1)) {
@@ -240,7 +243,7 @@ final class HostRecord {
       Applied entry = withFindings(i);
       if (entry.state() != Applied.State.BEGUN && now.any(entry.declaration(), Claim::isSamePart)) {
         entry.declaration().found().forEach(left::putIfAbsent);
-        if ((entry.state() == Applied.State.CHANGED && entry.declaration().found().isEmpty())
+        if ((entry.state() != Applied.State.KEPT && entry.declaration().found().isEmpty())
             || left.keySet().containsAll(now.found().keySet())) {
           break;
         }
@@ -278,5 +281,9 @@ final class HostRecord {
     return made == null || made.equals(Digests.fast(change.after()))
         ? moved
         : Optional.of(!made.equals(Digests.fast(change.before())));
+  }
+
+  Optional<Applied> latest(String digest) {
+    return Optional.ofNullable(latest.get(digest)).map(entries::get);
   }
 }

@@ -22,6 +22,7 @@ import java.util.zip.CRC32;
  * run BATCH RUN TIME USER PROJECT PLAYBOOK COMMIT   the author of the following calls
  * call STATE AFTER DIGEST CLAIMS FINDINGS           AFTER: the last batch that its probe saw
  * done BATCH                                        its begun calls have succeeded
+ * thing KEY ENTRY                                   an entry of the {@link Ledger}
  * older                                             an older plumb has applied something
  * </pre>
  *
@@ -78,6 +79,7 @@ record RecordFile(List<Applied> entries, int trusted, boolean damaged, String la
                         declaration(words[4], words[5], words[6]))));
           }
           case "done" -> done.add(words[2]);
+          case "thing" -> {}
           case "older" -> gap = position;
           default -> throw new IllegalArgumentException("must be a line of the record");
         }
@@ -164,6 +166,10 @@ record RecordFile(List<Applied> entries, int trusted, boolean damaged, String la
 
   static String done(String batch) {
     return checked("done " + batch);
+  }
+
+  static String thing(String key, String entry) {
+    return checked("thing " + key + " " + entry) + "\n";
   }
 
   static String older() {

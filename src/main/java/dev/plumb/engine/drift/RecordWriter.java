@@ -10,11 +10,14 @@ import dev.plumb.remote.RunAs;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
+import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,24 +33,76 @@ final class RecordWriter {
   private final HostSession session;
   private final RunAs as;
   private final List<String> unwritten = new ArrayList<>();
+  private final Map<List<Object>, Ledger> ledgers;
+  private @Nullable Reading<?> reading;
+  private @Nullable Ledger ledger;
   private @Nullable StoredRecord stored;
   private @Nullable String ownBatch;
+  private final Set<String> added = new HashSet<>();
   private boolean isOutdated;
 
-  RecordWriter(HostSession session, RunAs as) {
+  /**
+   * @param ledgers by session and directory: the login user may be the one that tasks become
+   */
+  RecordWriter(HostSession session, RunAs as, Map<List<Object>, Ledger> ledgers) {
+    this.ledgers = ledgers;
     this.session = session;
     this.as = as;
   }
 
   synchronized StoredRecord stored() {
     if (stored == null) {
-      stored = StoredRecord.of(session.firstReading(Cause.LAST_APPLIED, as, StoredRecord.PROBE));
+      stored = StoredRecord.of(reading());
     }
     return stored;
   }
 
+  private Reading<?> reading() {
+    if (reading == null) {
+      reading = session.firstReading(Cause.LAST_APPLIED, as, StoredRecord.PROBE);
+    }
+    return reading;
+  }
+
+  synchronized Ledger ledger() {
+    if (ledger == null) {
+      String text = reading() instanceof Reading.Observed<?>(String files) ? files : "";
+      ledger =
+          ledgers.computeIfAbsent(
+              List.of(session, text.lines().findFirst().orElse(as.toString())),
+              _ -> new Ledger(text));
+    }
+    return ledger;
+  }
+
+  /** Adds lines that an earlier run has prepared, and returns those that take them back. */
+  synchronized String amend(String lines, LastApplied by) {
+    StringBuilder former = new StringBuilder(ledger().amend(lines));
+    for (Applied entry :
+        RecordFile.read(RecordFile.HEADER + RecordFile.run(RecordFile.START, by) + lines)
+            .entries()) {
+      stored()
+          .record()
+          .latest(entry.digest())
+          .ifPresent(
+              old ->
+                  former.insert(
+                      0, RecordFile.call(old.state(), RecordFile.NOW, old.declaration())));
+      unwritten.add(RecordFile.call(entry.state(), RecordFile.NOW, entry.declaration()));
+      isOutdated = true;
+    }
+    return former.toString();
+  }
+
   synchronized void readAgain() {
-    stored = StoredRecord.of(session.queryNow(Cause.LAST_APPLIED, as, StoredRecord.PROBE));
+    reading = session.queryNow(Cause.LAST_APPLIED, as, StoredRecord.PROBE);
+    stored = null;
+  }
+
+  synchronized void addOnce(Declaration declaration) {
+    if (!stored().record().contains(declaration) && added.add(declaration.digest())) {
+      add(Applied.State.KEPT, declaration);
+    }
   }
 
   /** Adds an entry to the next write. */
@@ -64,7 +119,7 @@ final class RecordWriter {
 
   /** Sends a batch between a step that records its calls as begun and one that confirms them. */
   synchronized StepResults send(
-      Batch batch, List<Declaration> begun, LastApplied by, boolean completes) {
+      Batch batch, Batch.Frame inner, List<Declaration> begun, LastApplied by, boolean completes) {
     String id = newBatch();
     StringBuilder lines = new StringBuilder();
     begun.forEach(
@@ -73,7 +128,9 @@ final class RecordWriter {
                 RecordFile.call(Applied.State.BEGUN, RecordFile.NOW, each.withFound(Map.of()))));
     List<Step> before = new ArrayList<>();
     if (ownBatch == null && stored().size() > COMPACT_ABOVE) {
-      String compacted = stored().file().compacted();
+      String compacted =
+          stored().file().compacted()
+              + (stored().problem().isEmpty() ? ledger().linesOf(ledger().keys()) : "");
       if (compacted.length() * 3L < stored().size() * 2L) {
         before.add(
             new Step.Run(
@@ -85,25 +142,30 @@ final class RecordWriter {
     before.add(append(id, by, lines.toString()));
     List<Step> after =
         completes ? List.of(new Step.Run(WRITE.command("line", RecordFile.done(id)))) : List.of();
-    StepResults results = session.send(batch, new Batch.Frame(before, after));
+    StepResults results = session.send(batch, new Batch.Frame(before, after).around(inner));
     ownBatch = id;
     isOutdated = true;
     if (!results.isLost()) {
       unwritten.clear();
+      ledger().markWritten();
     }
     return results;
   }
 
   /** Writes the remaining entries, unless the record has them all. */
-  synchronized void save(Supplier<LastApplied> by) {
-    if (!isOutdated || unwritten.isEmpty()) {
-      return;
+  synchronized void save(Supplier<LastApplied> by, List<Step> more) {
+    List<Step> steps = new ArrayList<>();
+    if ((isOutdated && !unwritten.isEmpty()) || (ledger != null && !ledger.unwritten().isEmpty())) {
+      steps.add(append(newBatch(), by.get(), ""));
+      unwritten.clear();
+      ledger().markWritten();
     }
-    Step step = append(newBatch(), by.get(), "");
+    steps.addAll(more);
     try {
-      if (session.executeWithoutLock(Cause.LAST_APPLIED, as, step) instanceof Exec.Lost) {
+      if (!steps.isEmpty()
+          && session.executeWithoutLock(Cause.LAST_APPLIED, as, steps) instanceof Exec.Lost) {
         // The connection may have ended since the last task. A repeated line does no harm.
-        Exec _ = session.executeWithoutLock(Cause.LAST_APPLIED, as, step);
+        Exec _ = session.executeWithoutLock(Cause.LAST_APPLIED, as, steps);
       }
     } catch (UnreachableException _) {
       // The changes are recorded. The next apply records what was in sync.
@@ -114,7 +176,12 @@ final class RecordWriter {
     return new Step.Run(
         WRITE
             .command("append", RecordFile.older())
-            .withInput(Bytes.utf8(RecordFile.run(id, by) + String.join("", unwritten) + more)));
+            .withInput(
+                Bytes.utf8(
+                    RecordFile.run(id, by)
+                        + String.join("", unwritten)
+                        + ledger().unwritten()
+                        + more)));
   }
 
   private static String newBatch() {

@@ -43,6 +43,9 @@ public sealed interface Event {
   /** A task, or an item of its loop, ended on a host. */
   record TaskEnded(TaskResult result, boolean isItem) implements Event {}
 
+  /** A check has found leftovers. They are no differences. */
+  record LeftoversFound(List<Leftover> leftovers) implements Event {}
+
   /** A warning that does not stop the run. */
   record Warned(Diagnostic warning) implements Event {}
 

@@ -12,4 +12,12 @@ public interface RunTrace {
 
   /** Describes a step towards a shell on a host. */
   default void connecting(HostName host, String step) {}
+
+  /** Returns whether it needs {@link #printed}, which costs the host some processes. */
+  default boolean followsOutput() {
+    return false;
+  }
+
+  /** Reports a masked line that a command of a task has printed. */
+  default void printed(HostName host, String line) {}
 }

@@ -2,6 +2,7 @@ package dev.plumb.engine.handler;
 
 import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.session.CallSteps;
 import dev.plumb.playbook.Task;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.RunAs;
@@ -12,6 +13,7 @@ import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -44,7 +46,7 @@ public final class HandlerMarkers {
   }
 
   /** Returns the marker's name: readable, and distinct for handlers of different roles. */
-  static String name(Task handler) {
+  public static String name(Task handler) {
     String name = handler.name().toString();
     String role = handler.location().role().map(r -> r.name()).orElse("");
     String slug = name.replaceAll("[^A-Za-z0-9]+", "-");
@@ -85,5 +87,13 @@ public final class HandlerMarkers {
 
   private static Step step(String line, Collection<String> notes) {
     return new Step.Run(Command.shell(line, new ArrayList<>(notes).toArray(String[]::new)));
+  }
+
+  /** Returns the names of the markers that the steps of a call write. */
+  public static List<String> names(CallSteps steps) {
+    int first = Command.shell("").words().size();
+    return steps.markers().stream()
+        .flatMap(step -> ((Step.Run) step).command().words().stream().skip(first))
+        .toList();
   }
 }

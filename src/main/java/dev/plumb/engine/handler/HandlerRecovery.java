@@ -6,6 +6,7 @@ import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.remote.RunAs;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -104,6 +105,22 @@ final class HandlerRecovery {
     } else {
       // They stay on the host, and must not notify the handlers again at the next flush.
       done.values().forEach(host.handlers()::addOwnMarkers);
+    }
+  }
+
+  /** Notifies the handlers of these markers, and removes those that it finds from the map. */
+  void notifyMarked(HandlerHost host, Map<String, RunAs> markers) {
+    Map<String, RunAs> due = Map.copyOf(markers);
+    for (TaskInstance handler : handlers) {
+      String marker = HandlerMarkers.name(handler.task());
+      RunAs owner = due.get(marker);
+      // A template gives each use of a role a handler of another name.
+      if (owner != null
+          && ((handler.task().name() instanceof Value.Text name && name.template())
+              || !isShadowed(handler, host))) {
+        host.handlers().restore(handler, owner);
+        markers.remove(marker);
+      }
     }
   }
 }

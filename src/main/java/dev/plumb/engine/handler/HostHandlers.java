@@ -25,6 +25,7 @@ public final class HostHandlers {
   /** The handlers among the notified and handled ones that an apply is certain to run. */
   private final Set<TaskInstance> certain = new HashSet<>();
 
+  private final Set<TaskInstance> started = new HashSet<>();
   private final Set<String> ownMarkers = new HashSet<>();
   private final Map<TaskInstance, Boolean> onlyDrift = new HashMap<>();
 
@@ -69,6 +70,7 @@ public final class HostHandlers {
   public boolean start(TaskInstance handler) {
     Set<RunAs> owners = notified.remove(handler);
     if (owners != null) {
+      started.add(handler);
       handled.computeIfAbsent(handler, _ -> new LinkedHashSet<>()).addAll(owners);
     }
     return owners != null;
@@ -98,7 +100,7 @@ public final class HostHandlers {
   }
 
   /** Returns whether this run, not an earlier one, left a marker. */
-  boolean isOwnMarker(String name) {
+  public boolean isOwnMarker(String name) {
     return ownMarkers.contains(name);
   }
 
@@ -109,5 +111,10 @@ public final class HostHandlers {
   /** Returns whether a task is a handler that only drift has notified in a check. */
   public boolean followsOnlyDrift(TaskInstance task) {
     return onlyDrift.getOrDefault(task, false);
+  }
+
+  /** Returns whether the handler of a marker has run in this run. */
+  public boolean hasStarted(String marker) {
+    return started.stream().anyMatch(handler -> HandlerMarkers.name(handler.task()).equals(marker));
   }
 }

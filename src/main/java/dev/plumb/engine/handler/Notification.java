@@ -5,6 +5,7 @@ import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.playbook.Task;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
@@ -61,12 +62,7 @@ public final class Notification {
     }
     return handlers.isEmpty() || written || markerOwner.isEmpty()
         ? List.of()
-        : List.of(
-            HandlerMarkers.write(
-                handlers.stream()
-                    .map(handler -> HandlerMarkers.name(handler.task()))
-                    .distinct()
-                    .toList()));
+        : List.of(HandlerMarkers.write(markers()));
   }
 
   /** Records how {@link #markerSteps} ended; existing markers belong to an earlier change. */
@@ -112,5 +108,13 @@ public final class Notification {
   /** Records whether the change that notifies the handlers is drift. */
   public void noteOrigin(boolean isDrift) {
     handlers.forEach(handler -> host.handlers().noteOrigin(handler, isDrift));
+  }
+
+  public List<Task> handlers() {
+    return handlers.stream().map(TaskInstance::task).toList();
+  }
+
+  public List<String> markers() {
+    return handlers().stream().map(HandlerMarkers::name).distinct().toList();
   }
 }

@@ -9,6 +9,7 @@ import dev.plumb.engine.prepare.TaskExpressions;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.playbook.Play;
+import dev.plumb.remote.RunAs;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -114,5 +115,10 @@ public final class PlayHandlers {
   /** Removes the markers of the handlers that have run. */
   public void removeMarkers(HandlerHost host) {
     recovery.removeMarkers(host);
+  }
+
+  /** Notifies the handlers of these markers, and removes those that it has from the map. */
+  public void notifyMarked(HandlerHost host, Map<String, RunAs> markers) {
+    recovery.notifyMarked(host, markers);
   }
 }

@@ -2,6 +2,7 @@ package dev.plumb.engine.hook;
 
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.LastApplied;
+import java.util.List;
 
 /** The copy of a project that a run comes from. Thread-safe. */
 public interface ProjectCheckout {
@@ -11,4 +12,10 @@ public interface ProjectCheckout {
 
   /** Returns whether the checkout has a history, and a commit is not in it. */
   boolean lacks(String commit);
+
+  /** Returns the playbooks of the run, relative to the project. */
+  String playbook();
+
+  /** Returns digests that identify the project, the most lasting one first. */
+  List<String> identities();
 }

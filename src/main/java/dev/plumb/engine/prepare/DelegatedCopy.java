@@ -1,12 +1,15 @@
 package dev.plumb.engine.prepare;
 
 import dev.plumb.diagnostic.BadInputException;
-import dev.plumb.module.DecoratedModule;
+import dev.plumb.module.Argument;
+import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.module.internal.CopiesFromDelegate;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -22,27 +25,33 @@ record DelegatedCopy(Value.Entries args, boolean betweenHosts) {
   /** Returns the arguments that do not depend on the host. */
   static DelegatedCopy of(Task task, PlumbModule<?, ?> module) {
     return task.inherited().options().delegateTo().isPresent()
-            && DecoratedModule.innermost(module) instanceof CopiesFromDelegate copies
-        ? new DelegatedCopy(copies.delegatedArgs(), false)
+            && task.has(ModuleTrait.USES_OWN_HOST)
+        ? new DelegatedCopy(declared(module, CopiesFromDelegate.of(module).delegatedArgs()), false)
         : NONE;
   }
 
   /** Returns the arguments with which another host reaches the task's host. */
   static DelegatedCopy toHost(
       PlumbModule<?, ?> module, HostName host, Function<String, Optional<Value>> variables) {
-    if (!(DecoratedModule.innermost(module) instanceof CopiesFromDelegate copies)) {
+    CopiesFromDelegate copies = CopiesFromDelegate.of(module);
+    String address = variables.apply("ansible_host").map(Value::toString).orElse(host.value());
+    Value.Entries reach =
+        declared(
+            module,
+            copies.argsToReach(
+                address, variables.apply("ansible_user"), variables.apply("ansible_port")));
+    if (reach.map().isEmpty()) {
       throw new BadInputException(
           "Task cannot be delegated",
           "The module %s copies to the task's own host. Remove \"delegate_to\"."
               .formatted(module.name()));
     }
-    String address = variables.apply("ansible_host").map(Value::toString).orElse(host.value());
-    return new DelegatedCopy(
-        copies
-            .delegatedArgs()
-            .overriddenBy(
-                copies.argsToReach(
-                    address, variables.apply("ansible_user"), variables.apply("ansible_port"))),
-        true);
+    return new DelegatedCopy(declared(module, copies.delegatedArgs()).overriddenBy(reach), true);
+  }
+
+  private static Value.Entries declared(PlumbModule<?, ?> module, Value.Entries args) {
+    Map<String, Value> known = new LinkedHashMap<>(args.map());
+    known.keySet().retainAll(module.argReader().args().stream().map(Argument::name).toList());
+    return Value.map(known);
   }
 }

@@ -205,4 +205,23 @@ public record ModuleCall<S extends Record, T>(
         || instance.task().has(ModuleTrait.TAKES_COMMAND_LINE)
         || instance.task().has(ModuleTrait.USES_OWN_HOST);
   }
+
+  /** Returns a call that plumb makes itself, as an item of a task without arguments. */
+  public static <S extends Record, T> ModuleCall<S, T> of(
+      TaskInstance instance, int index, String label, TaskModule<S, T> module, S spec, RunAs as) {
+    return new ModuleCall<>(
+        instance,
+        index,
+        Optional.of(Value.text(label)),
+        Map.of(),
+        module,
+        spec,
+        new WeakProbe<>(() -> module.probe(spec), true),
+        Query.NONE,
+        as,
+        Optional.empty(),
+        Map.of(),
+        Optional.empty(),
+        false);
+  }
 }

@@ -1,7 +1,9 @@
 package dev.plumb.engine.prepare;
 
+import dev.plumb.engine.vars.HostDependence;
 import dev.plumb.engine.vars.HostVars;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -13,6 +15,7 @@ public final class PreparedTasks {
   private final Preparer preparer;
   private final HostVars host;
   private final Map<TaskInstance, Cached> cache = new HashMap<>();
+  private final Map<TaskInstance, PreparedTask> provided = new HashMap<>();
   private int inputsVersion;
 
   private record Cached(PreparedTask task, int hostVarsVersion) {}
@@ -41,6 +44,9 @@ public final class PreparedTasks {
   }
 
   private PreparedTask prepare(TaskInstance instance, Set<String> notYetSet, boolean ahead) {
+    if (provided.containsKey(instance)) {
+      return provided.get(instance);
+    }
     if (inputsVersion != preparer.inputs().version()) {
       inputsVersion = preparer.inputs().version();
       cache.clear();
@@ -57,5 +63,10 @@ public final class PreparedTasks {
       cache.put(instance, new Cached(prepared, hostVarsVersion));
     }
     return prepared;
+  }
+
+  /** Gives a task of plumb itself its calls, which nothing renders. */
+  public void provide(TaskInstance instance, List<PreparedTask.Item> calls) {
+    provided.put(instance, new PreparedTask(true, calls, true, false, new HostDependence()));
   }
 }

@@ -108,6 +108,7 @@ public final class Preparer {
     PreparedTask.Item early = loop.items().get(index);
     // The names that a task sets may be templates, so that no item could be deferred for them.
     if (index == 0
+        || instance.task().loop().isEmpty()
         || !(early instanceof PreparedTask.Item.Deferred
             || (instance.task().include().isEmpty() && (inputsChanged || !looksAhead()))
             || instance.task().has(ModuleTrait.SETS_VARIABLES))) {

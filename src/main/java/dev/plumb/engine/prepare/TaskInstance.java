@@ -19,10 +19,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A task at its position in a run: a role that is used twice has two instances of each task.
@@ -40,6 +44,7 @@ public final class TaskInstance {
   private final Set<String> variablesSet;
   private final int depth;
   private final boolean isHandler;
+  private final @Nullable TaskInstance parent;
 
   /** Counts the includes within includes below the same task of the play. */
   private final AtomicInteger nested;
@@ -53,11 +58,13 @@ public final class TaskInstance {
   /** The files that have passed the static checks for an item of its loop. */
   private final Set<Map<String, String>> checked = ConcurrentHashMap.newKeySet();
 
+  private final Queue<Task> unselected = new ConcurrentLinkedQueue<>();
+
   /** Included tasks, and the handlers of their roles. */
   public record Included(List<TaskInstance> instances, List<TaskInstance> handlers) {}
 
   TaskInstance(Play play, Task task) {
-    this(play, task, 0, new AtomicInteger(), Map.of(), false);
+    this(play, task, 0, new AtomicInteger(), Map.of(), false, null);
   }
 
   private TaskInstance(
@@ -66,7 +73,9 @@ public final class TaskInstance {
       int depth,
       AtomicInteger nested,
       Map<String, Value> outerVars,
-      boolean isHandler) {
+      boolean isHandler,
+      @Nullable TaskInstance parent) {
+    this.parent = parent;
     this.isHandler = isHandler;
     this.nested = nested;
     this.outerVars = outerVars;
@@ -82,7 +91,7 @@ public final class TaskInstance {
 
   public static List<TaskInstance> ofHandlers(Play play, List<Task> handlers) {
     return handlers.stream()
-        .map(task -> new TaskInstance(play, task, 0, new AtomicInteger(), Map.of(), true))
+        .map(task -> new TaskInstance(play, task, 0, new AtomicInteger(), Map.of(), true, null))
         .toList();
   }
 
@@ -183,13 +192,20 @@ public final class TaskInstance {
   private Included instances(
       Include.IncludedTasks found, Map<String, Value> loopVars, int level, Preparer preparer) {
     preparer.inputs().addRoleVariables(play, found.roleDefaults(), found.roleVars());
+    found.tasks().stream().filter(each -> !preparer.isSelected(each)).forEach(unselected::add);
     return new Included(
         found.tasks().stream()
             .filter(each -> isHandler || preparer.isSelected(each))
             .map(
                 each ->
                     new TaskInstance(
-                        play, each.withOuterVars(loopVars), level, nested, loopVars, isHandler))
+                        play,
+                        each.withOuterVars(loopVars),
+                        level,
+                        nested,
+                        loopVars,
+                        isHandler,
+                        level > depth ? this : parent))
             .toList(),
         TaskInstance.ofHandlers(
             play, found.handlers().stream().map(each -> withItem(each, loopVars)).toList()));
@@ -299,5 +315,41 @@ public final class TaskInstance {
   /** Returns the number of includes around it that were read during the run. */
   public int depth() {
     return depth;
+  }
+
+  /** Returns the includes around it that were read during the run. */
+  public Stream<TaskInstance> includes() {
+    return parent == null ? Stream.empty() : Stream.concat(Stream.of(parent), parent.includes());
+  }
+
+  /** Returns the items of their loops. */
+  public Stream<Value> outerItems() {
+    return includes()
+        .flatMap(each -> each.task.loop().stream())
+        .flatMap(loop -> Stream.ofNullable(outerVars.get(loop.itemVar())));
+  }
+
+  /**
+   * Returns its task and those that it has included, also if the tags leave them out.
+   *
+   * @param hasRun selects what one host has included: others may have taken other files and items
+   */
+  public Stream<Task> tasks(Predicate<TaskInstance> hasRun) {
+    return Stream.of(
+            Stream.of(task),
+            unselected.stream(),
+            included.values().stream()
+                .map(Included::instances)
+                .filter(
+                    all ->
+                        all.stream()
+                            .anyMatch(
+                                each ->
+                                    hasRun.test(each)
+                                        || each.runsOnce()
+                                        || each.task.has(ModuleTrait.CONTROLS_PLAY)))
+                .flatMap(List::stream)
+                .flatMap(each -> each.tasks(hasRun)))
+        .flatMap(each -> each);
   }
 }

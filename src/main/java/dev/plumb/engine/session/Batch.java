@@ -26,7 +26,13 @@ public record Batch(
 
   /** Steps of plumb's own bookkeeping around those of a batch. They never exit with an error. */
   public record Frame(List<Step> before, List<Step> after) {
-    static final Frame NONE = new Frame(List.of(), List.of());
+    public static final Frame NONE = new Frame(List.of(), List.of());
+
+    public Frame around(Frame inner) {
+      return new Frame(
+          Stream.concat(before.stream(), inner.before.stream()).toList(),
+          Stream.concat(inner.after.stream(), after.stream()).toList());
+    }
 
     List<Step> around(List<Step> steps) {
       return Stream.of(before, steps, after).flatMap(List::stream).toList();

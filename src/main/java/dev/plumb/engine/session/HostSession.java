@@ -53,6 +53,7 @@ public final class HostSession {
   private final OutsideChanges.View outside;
   private final Map<RunAs, Reading<?>> firstReadings = new HashMap<>();
   private final Set<RunAs> firstAsked = new HashSet<>();
+  private boolean hasCompletedFrame;
   private Optional<Probe<?>> firstProbe = Optional.empty();
 
   /**
@@ -383,10 +384,12 @@ public final class HostSession {
     // meanwhile do not.
     int asOf = globalStepCount.get() + 1;
     Purpose purpose = purpose(batch, group, steps, probes);
+    remote.follow(call, batch.steps().own());
     Reply reply =
         remote.within(
             purpose,
             () -> run(call, new Request(call.runAs(), frame.around(steps.steps()), questions)));
+    hasCompletedFrame = reply.steps().size() == whole.around(steps.steps()).size();
     List<Exec> answers =
         QuestionSender.isLost(List.of(reply))
             ? sender.ask(purpose, call.runAs(), questions)
@@ -402,6 +405,11 @@ public final class HostSession {
             steps.unfold(frame.within(reply.steps(), steps.steps().size())),
             batch.steps().all().size());
     return new StepResults(batch.steps(), own, !group.isEmpty(), remote.redaction());
+  }
+
+  /** Returns whether the last batch has reached the end of its frame. */
+  public synchronized boolean hasCompletedFrame() {
+    return hasCompletedFrame;
   }
 
   private static Purpose purpose(
@@ -450,10 +458,10 @@ public final class HostSession {
     }
   }
 
-  /** Runs a bookkeeping step that other runs may run at the same time, so it needs no lock. */
-  public synchronized Exec executeWithoutLock(Cause cause, RunAs as, Step step) {
-    Request request = new Request(as, List.of(step), List.of());
-    return remote.within(Purpose.of(cause), () -> runner.run(remote, request)).steps().getFirst();
+  /** Runs bookkeeping that other runs may run at the same time; returns how the last step ended. */
+  public synchronized Exec executeWithoutLock(Cause cause, RunAs as, List<Step> steps) {
+    Request request = new Request(as, steps, List.of());
+    return remote.within(Purpose.of(cause), () -> runner.run(remote, request)).steps().getLast();
   }
 
   /**

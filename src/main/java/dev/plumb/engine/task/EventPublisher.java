@@ -90,6 +90,8 @@ public final class EventPublisher {
                   warning.place(),
                   redaction.apply(warning.context()),
                   redaction.apply(warning.detail())));
+      case Event.LeftoversFound(var all) ->
+          new Event.LeftoversFound(all.stream().map(each -> each.map(redaction::apply)).toList());
       case Event.RunStarted _, Event.HostBusy _, Event.TaskEnded _, Event.RunEnded _ -> event;
     };
   }

@@ -3,6 +3,7 @@ package dev.plumb.engine.task;
 import dev.plumb.change.Change;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.dialect.AnsibleRule;
+import dev.plumb.engine.drift.AppliedTasks;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.lookahead.Lookahead;
 import dev.plumb.engine.prepare.ModuleCall;
@@ -17,6 +18,7 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.CacheableVariables;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
+import dev.plumb.reversal.ProbedCall;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -43,6 +45,16 @@ record HostCall<S extends Record, T>(
     Reading<T> reading = lookahead.probe(call);
     List<Diagnostic> warnings = task.context().preparer().inputs().takeWarnings();
     if (reading instanceof Reading.Observed<T>(T state)) {
+      AppliedTasks applied = task.context().applied();
+      if (applied.findsLeftovers()) {
+        task.host()
+            .coverage()
+            .probed(
+                new AppliedTasks.Owner(session(), call.runAs()),
+                call,
+                probed(state),
+                applied.ownership());
+      }
       for (Diagnostic warning : Warns.of(module, call.spec(), state)) {
         warnings.add(
             Diagnostic.warning(
@@ -112,5 +124,9 @@ record HostCall<S extends Record, T>(
     return task.context().mode().diffs(call.instance())
         ? FileTextLoader.load(changes, call, session())
         : changes;
+  }
+
+  ProbedCall<S, T> probed(T state) {
+    return new ProbedCall<>(module, call.spec(), state);
   }
 }

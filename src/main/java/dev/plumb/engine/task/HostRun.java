@@ -5,8 +5,10 @@ import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.HandlerHost;
 import dev.plumb.engine.handler.HostHandlers;
+import dev.plumb.engine.leftover.Coverage;
 import dev.plumb.engine.login.LoginGuard;
 import dev.plumb.engine.lookahead.UpcomingTasks;
+import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTasks;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -15,6 +17,7 @@ import dev.plumb.engine.session.HostSessions;
 import dev.plumb.engine.session.Interruption;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.RunVars;
+import dev.plumb.module.Resource;
 import dev.plumb.playbook.Block;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Role;
@@ -24,6 +27,7 @@ import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +42,8 @@ public final class HostRun implements HandlerHost {
   private final UpcomingTasks upcoming;
   private final HostHandlers handlers = new HostHandlers();
   private final LoginGuard login = new LoginGuard();
+  private final Coverage coverage = new Coverage();
+  private Set<Resource> withdrawn = Set.of();
   private final StatusCounts counts = new StatusCounts();
   private final Runnable onPendingChange;
   private final Predicate<Task> selected;
@@ -305,5 +311,29 @@ public final class HostRun implements HandlerHost {
 
   public HostSummary summary() {
     return counts.summary(session.roundTrips());
+  }
+
+  public Coverage coverage() {
+    return coverage;
+  }
+
+  /** Lets tasks run although the host has failed; returns what makes it a failed host again. */
+  public Runnable suspendFailure() {
+    BlockState failed = blockState;
+    blockState = new BlockState(selected);
+    return () -> blockState = failed;
+  }
+
+  /** Sets the services that an undo or a prune has stopped. */
+  public void withdraw(Set<Resource> services) {
+    withdrawn = services;
+  }
+
+  /** Returns whether a handler would start one of them again. */
+  boolean isWithdrawn(ModuleCall<?, ?> call) {
+    return !withdrawn.isEmpty()
+        && call.instance().isHandler()
+        && call.footprint().resources().stream()
+            .anyMatch(use -> withdrawn.contains(use.resource()));
   }
 }

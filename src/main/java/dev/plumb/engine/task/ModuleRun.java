@@ -5,6 +5,7 @@ import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.drift.AppliedTasks;
+import dev.plumb.engine.drift.Ownership;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
@@ -113,7 +114,7 @@ final class ModuleRun<S extends Record, T> {
   }
 
   private Outcome inSync(T state, List<Exec> waited) {
-    recordApplied(state, List.of());
+    recordApplied(state, state, List.of());
     return onHost.inSync(state, waited);
   }
 
@@ -138,7 +139,11 @@ final class ModuleRun<S extends Record, T> {
       return stepsFailed(results, changes, before);
     }
     if (after.get() instanceof Reading.Observed<T>(T state)) {
-      recordApplied(state, changes);
+      recordApplied(before, state, changes);
+      context
+          .undo()
+          .verified(
+              new AppliedTasks.Owner(session, call.runAs()), onHost.probed(before), changes, state);
     }
     Outcome changed = changed(results, changes, before);
     return changed.failed() || isJob(results)
@@ -168,9 +173,9 @@ final class ModuleRun<S extends Record, T> {
       return stepsFailed(results, changes, before);
     }
     context.gate().endAction(host.name(), call);
-    context
-        .applied()
-        .succeeded(new AppliedTasks.Call(session, call, Map.of(), Findings.NONE), changes);
+    AppliedTasks.Call done = new AppliedTasks.Call(session, call, Map.of(), Findings.NONE);
+    context.applied().succeeded(done, changes);
+    context.applied().declareHandlers(done, notification.handlers());
     Outcome changed = changed(results, changes, before);
     if (changed.failed() || isJob(results)) {
       return changed;
@@ -206,8 +211,14 @@ final class ModuleRun<S extends Record, T> {
 
   private StepResults send(T before, Batch batch) {
     return context
-        .applied()
-        .send(AppliedTasks.Call.of(session, call, before), batch, context.events()::warn);
+        .undo()
+        .send(
+            host.name(),
+            AppliedTasks.Call.of(session, call, before),
+            Optional.of(onHost.probed(before)),
+            notification.markers(),
+            batch,
+            context.events()::warn);
   }
 
   /** Another run may have applied the thing since a repair checked it. */
@@ -218,7 +229,19 @@ final class ModuleRun<S extends Record, T> {
     applied.determineOrigins(found, changes, true, context.events()::warn);
     boolean isDrift = applied.areDrift(changes);
     applied.forget(changes);
-    return isDrift;
+    Optional<Task> pending =
+        applied.pendingHandler(found, notification.handlers()).filter(_ -> isDrift);
+    pending.ifPresent(
+        handler ->
+            context
+                .events()
+                .warn(
+                    Diagnostic.warning(
+                        "Drift not repaired",
+                        handler.location().place(),
+                        "The repair of \"%s\" would run this handler, which is new or edited. Apply the playbook."
+                            .formatted(task.name()))));
+    return isDrift && pending.isEmpty();
   }
 
   private Optional<Outcome> rejection(List<Change> changes, T state) {
@@ -277,8 +300,20 @@ final class ModuleRun<S extends Record, T> {
     return Outcome.failed(results).with(onHost.result(before, results.own())).with(changes);
   }
 
-  private void recordApplied(T state, List<Change> changes) {
-    context.applied().succeeded(AppliedTasks.Call.of(session, call, state), changes);
+  private void recordApplied(T before, T after, List<Change> changes) {
+    AppliedTasks.Call found = AppliedTasks.Call.of(session, call, after);
+    context
+        .applied()
+        .succeeded(
+            found,
+            new Ownership.Result(
+                host.name(),
+                call,
+                onHost.probed(before),
+                onHost.probed(after),
+                changes,
+                notification.markers()));
+    context.applied().declareHandlers(found, notification.handlers());
   }
 
   private boolean isJob(StepResults results) {

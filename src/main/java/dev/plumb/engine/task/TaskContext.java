@@ -7,6 +7,7 @@ import dev.plumb.engine.prepare.TaskExpressions;
 import dev.plumb.engine.session.HostExecutor;
 import dev.plumb.engine.session.HostSessions;
 import dev.plumb.engine.session.Interruption;
+import dev.plumb.engine.undo.UndoRecorder;
 
 /** The services of a run that its tasks use. */
 public record TaskContext(
@@ -20,4 +21,5 @@ public record TaskContext(
     Interruption interruption,
     EventPublisher events,
     ChangeGate gate,
-    AppliedTasks applied) {}
+    AppliedTasks applied,
+    UndoRecorder undo) {}

@@ -62,6 +62,11 @@ public final class TaskOutcomes {
       unknownCalls.addAll(
           on.knownTexts(on.task().args(), on.instance().loopVars(items.size() - 1, item.item())));
     }
+    if (on.context().applied().findsLeftovers()) {
+      on.host()
+          .coverage()
+          .itemEnded(on.instance(), item.item(), outcome.status(), outcome.isUnknown());
+    }
     events.declared(item);
     if (prepared.looped()) {
       events.itemEnded(
@@ -76,6 +81,9 @@ public final class TaskOutcomes {
 
   /** Returns the combined outcome of the items. */
   public Outcome combined(PreparedTask prepared) {
+    if (on.context().applied().findsLeftovers()) {
+      on.host().coverage().taskEnded(on.instance(), prepared, items.size());
+    }
     return prepared.looped()
         ? LoopOutcome.combine(items)
         : items.isEmpty() ? Outcome.skipped(Outcome.INTERRUPTED) : items.getFirst();

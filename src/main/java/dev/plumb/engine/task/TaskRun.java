@@ -126,6 +126,9 @@ public final class TaskRun {
               "Host is the control machine",
               "The task has a local connection, so it would shut down the control machine. Remove \"connection: local\" or \"delegate_to\", or use a command."));
     }
+    if (task.host().isWithdrawn(call)) {
+      return Outcome.skipped("its service was stopped");
+    }
     return switch (call.module()) {
       case TaskModule<S, T> module -> {
         Notification notification = task.start(call);

@@ -11,6 +11,7 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
+import dev.plumb.reversal.RestoreModule;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
@@ -72,6 +73,7 @@ record CommandText(Redaction redaction) {
   private static boolean handlesSecrets(ModuleCall<?, ?> call) {
     // Cluster modules read their secrets from the hosts.
     return call.module() instanceof ClusterModule<?, ?>
+        || call.module() instanceof RestoreModule
         || call.module().argReader().args().stream().anyMatch(Argument::hasSecret);
   }
 

@@ -5,6 +5,8 @@ import dev.plumb.engine.event.RunTrace;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.vars.ConnectionVars;
+import dev.plumb.module.Footprint;
+import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Task;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -15,6 +17,7 @@ import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.StreamedProcess;
 import dev.plumb.remote.TransportObserver;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
 import java.io.InputStream;
@@ -29,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -59,6 +63,10 @@ public final class MeteredHost implements RemoteHost {
   private volatile Optional<Purpose> purpose = Optional.empty();
 
   private volatile Optional<TaskInstance> current = Optional.empty();
+
+  /** Standard output and standard error of the steps that are shown while they run. */
+  private final IdentityHashMap<Step, List<OutputLines>> followed = new IdentityHashMap<>();
+
   private volatile boolean hasSent;
   private volatile boolean ranSteps;
 
@@ -69,6 +77,16 @@ public final class MeteredHost implements RemoteHost {
     this.texts = new CommandText(tracing.redaction());
     remote.observe(
         new TransportObserver() {
+          @Override
+          public boolean follows(Step step) {
+            return followed.containsKey(step);
+          }
+
+          @Override
+          public void printed(Step step, boolean isError, Bytes piece) {
+            Objects.requireNonNull(followed.get(step)).get(isError ? 1 : 0).add(piece);
+          }
+
           @Override
           public void connecting(String step) {
             for (RunTrace trace : tracing.traces()) {
@@ -190,6 +208,11 @@ public final class MeteredHost implements RemoteHost {
     for (int i = 0; i < reply.steps().size(); i++) {
       Step step = request.steps().get(i);
       Exec result = reply.steps().get(i);
+      List<OutputLines> outputs = followed.remove(step);
+      if (outputs != null && result instanceof Exec.Exited(_, Bytes out, Bytes err)) {
+        outputs.getFirst().end(out);
+        outputs.getLast().end(err);
+      }
       Optional<ModuleCall<?, ?>> call = why.ownerOf(step);
       ran.add(new Ran(true, call, at(took.steps(), i), () -> texts.ofStep(as, step, result, call)));
     }
@@ -338,5 +361,24 @@ public final class MeteredHost implements RemoteHost {
   @Override
   public void renewShells() {
     remote.renewShells();
+  }
+
+  /**
+   * Shows the output of the next steps while they run, if they run a user's command or install
+   * packages.
+   */
+  public void follow(ModuleCall<?, ?> call, List<Step> steps) {
+    followed.clear();
+    Task task = call.instance().task();
+    if (tracing.traces().stream().anyMatch(RunTrace::followsOutput)
+        && !call.noLog()
+        && task.register().filter(Redaction::isSecretName).isEmpty()
+        && (task.has(ModuleTrait.TAKES_COMMAND_LINE)
+            || call.footprint().reach() == Footprint.Reach.INSTALLS_PACKAGES)) {
+      Consumer<String> show =
+          line -> tracing.traces().forEach(trace -> trace.printed(name, redaction().apply(line)));
+      steps.forEach(
+          step -> followed.put(step, List.of(new OutputLines(show), new OutputLines(show))));
+    }
   }
 }

@@ -257,4 +257,12 @@ public final class HostVars {
   boolean hasOnlyCachedFacts() {
     return facts.equals(cachedFacts);
   }
+
+  /** Takes over what tasks have set in another run, and returns the names. */
+  public Set<String> adopt(HostVars other) {
+    set.putAll(other.set);
+    decisions.putAll(other.decisions);
+    addFacts(other.facts);
+    return other.set.keySet();
+  }
 }

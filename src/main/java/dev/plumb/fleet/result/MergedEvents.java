@@ -75,7 +75,7 @@ public final class MergedEvents {
           out.accept(end);
         }
       }
-      case Event.Warned _, Event.HostBusy _ -> out.accept(event);
+      case Event.Warned _, Event.LeftoversFound _, Event.HostBusy _ -> out.accept(event);
       case Event.RunStarted _ -> {}
       case Event.RunEnded end -> {
         running.remove(unit);

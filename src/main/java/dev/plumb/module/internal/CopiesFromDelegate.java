@@ -1,5 +1,7 @@
 package dev.plumb.module.internal;
 
+import dev.plumb.module.DecoratedModule;
+import dev.plumb.module.PlumbModule;
 import dev.plumb.value.Value;
 import java.util.Optional;
 
@@ -7,8 +9,26 @@ import java.util.Optional;
 public interface CopiesFromDelegate {
 
   /** Returns the arguments that every delegation to a host implies. */
-  Value.Entries delegatedArgs();
+  default Value.Entries delegatedArgs() {
+    return Value.object("remote_src", true);
+  }
 
   /** Returns the further arguments with which the delegate reaches the task's host. */
-  Value.Entries argsToReach(String address, Optional<Value> user, Optional<Value> port);
+  default Value.Entries argsToReach(String address, Optional<Value> user, Optional<Value> port) {
+    String peer =
+        user.map(name -> name + "@").orElse("")
+            + (address.contains(":") ? "[" + address + "]" : address);
+    return port.isPresent()
+        ? Value.object("peer", peer, "dest_port", port.get())
+        : Value.object("peer", peer);
+  }
+
+  /**
+   * Modules of other jars have only the trait, and get those of these arguments that they declare.
+   */
+  static CopiesFromDelegate of(PlumbModule<?, ?> module) {
+    return DecoratedModule.innermost(module) instanceof CopiesFromDelegate own
+        ? own
+        : new CopiesFromDelegate() {};
+  }
 }

@@ -49,7 +49,7 @@ public final class LiveScreen implements Screen {
   private boolean closed;
 
   /** The current work of a host, and since when, in nanoseconds. */
-  private record Activity(String doing, long since) {}
+  private record Activity(String doing, long since, String output) {}
 
   LiveScreen(PrintStream out, LongSupplier nanoClock, Map<Place, Integer> tasksOfPlay) {
     this.out = out;
@@ -105,7 +105,7 @@ public final class LiveScreen implements Screen {
         busy.clear();
       }
       case Event.HostBusy host ->
-          busy.put(host.host(), new Activity(host.doing(), nanoClock.getAsLong()));
+          busy.put(host.host(), new Activity(host.doing(), nanoClock.getAsLong(), ""));
       case Event.TaskEnded ended -> {
         busy.remove(ended.result().host());
         if (!ended.isItem()) {
@@ -113,7 +113,7 @@ public final class LiveScreen implements Screen {
         }
       }
       case Event.RunEnded _ -> busy.clear();
-      case Event.RunStarted _, Event.TaskStarted _, Event.Warned _ -> {}
+      case Event.RunStarted _, Event.TaskStarted _, Event.Warned _, Event.LeftoversFound _ -> {}
     }
   }
 
@@ -217,13 +217,25 @@ public final class LiveScreen implements Screen {
         + "  "
         + now.doing()
         + "  "
-        + elapsed(now.since());
+        + elapsed(now.since())
+        + now.output();
   }
 
   private void write(StringBuilder text) {
     if (!text.isEmpty()) {
       out.append(text);
       out.flush();
+    }
+  }
+
+  /** Wide characters and tabs would wrap the line, which could then not be erased. */
+  synchronized void showLastLine(HostName host, String line) {
+    if (!line.isBlank()) {
+      busy.computeIfPresent(
+          host,
+          (_, now) ->
+              new Activity(
+                  now.doing(), now.since(), "  " + line.strip().replaceAll("[^ -\\u02ff]", " ")));
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.Excuse;
+import dev.plumb.engine.event.Leftover;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.report.DiagnosticPrinter;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,6 +84,7 @@ public final class TerminalReport implements EventSink {
         }
       }
       case Event.TaskEnded ended -> endTask(ended.result(), ended.isItem());
+      case Event.LeftoversFound found -> printLeftovers(found.leftovers());
       case Event.Warned warned -> {
         // Several hosts may cause the same one.
         if (warnings.add(warned.warning())) {
@@ -229,5 +232,17 @@ public final class TerminalReport implements EventSink {
   /** Replaces plumb's own recap. */
   public void endWith(AnsibleRecap recap) {
     otherRecap = Optional.of(recap);
+  }
+
+  private void printLeftovers(List<Leftover> leftovers) {
+    flush();
+    Map<String, List<HostName>> hosts = new LinkedHashMap<>();
+    leftovers.forEach(
+        each -> hosts.computeIfAbsent(each.describe(), _ -> new ArrayList<>()).add(each.host()));
+    heading =
+        style.bold("Leftovers, which the playbook made and no longer declares (see plumb prune)");
+    hosts.forEach(
+        (text, names) ->
+            print(List.of(columns(Status.SKIPPED, "leftover", HostLabel.of(names)) + text)));
   }
 }

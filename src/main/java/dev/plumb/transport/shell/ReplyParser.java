@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * stand for output and error output, and f for a full disk. Outputs follow as they are, each with
  * the nonce and a newline at its end: those of a step at once, those of questions behind the line
  * {@code NONCE data}. The last line is {@code NONCE done stay} or {@code bye}, or {@code NONCE
- * lost} if the outputs of the questions are gone.
+ * lost} if the outputs of the questions are gone. A step that is followed also sends {@code NONCE
+ * live o|e HEX} while it runs.
  */
 public final class ReplyParser {
 
@@ -156,7 +158,14 @@ public final class ReplyParser {
     if (!words[0].equals(script.nonce())) {
       throw protocolError(line);
     }
-    if (inData && words.length == 2 && words[1].equals("lost")) {
+    if (!inData
+        && words.length == 4
+        && words[1].equals("live")
+        && words[3].length() % 2 == 0
+        && words[3].chars().allMatch(HexFormat::isHexDigit)) {
+      script.printed(
+          endings.size(), words[2].equals("e"), Bytes.of(HexFormat.of().parseHex(words[3])));
+    } else if (inData && words.length == 2 && words[1].equals("lost")) {
       isComplete = true;
       outputsAreLost = true;
     } else if (!inData && words.length == 2 && words[1].equals("data")) {

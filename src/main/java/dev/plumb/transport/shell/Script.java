@@ -4,15 +4,20 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.PlacementFunctions;
 import dev.plumb.remote.Request;
 import dev.plumb.remote.RunAs;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
+import dev.plumb.remote.TransportObserver;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -35,6 +40,8 @@ public final class Script {
   /** The loop's directory may be in memory. */
   private static final int MAX_SHARED = 1 << 20;
 
+  private static final ShellScript FOLLOW = ShellScript.of(Script.class, "follow.sh");
+
   private final String nonce;
   private final StringBuilder text = new StringBuilder();
   private final ScriptTexts texts = new ScriptTexts();
@@ -44,6 +51,8 @@ public final class Script {
   private final Set<Sha256> stored = new HashSet<>();
   private final Timeouts limits;
   private final int questions;
+  private final Map<Integer, Step> followed = new HashMap<>();
+  private TransportObserver observer = TransportObserver.NONE;
   private boolean alone;
 
   private Script(Request request, String nonce, Timeouts limits) {
@@ -67,7 +76,14 @@ public final class Script {
    * @param nonce unguessable hexadecimal digits that mark plumb's own output
    */
   public static Script of(Request request, String nonce, Timeouts limits) {
+    return of(request, nonce, limits, TransportObserver.NONE);
+  }
+
+  /** Compiles a request whose observer may follow the output of steps. */
+  public static Script of(
+      Request request, String nonce, Timeouts limits, TransportObserver observer) {
     Script script = new Script(request, nonce, limits);
+    script.observer = observer;
     if (request.steps().stream().anyMatch(Step.Lock.class::isInstance)) {
       script.text.append(LockScript.FUNCTION.text());
     }
@@ -202,6 +218,10 @@ public final class Script {
     int job = jobs.size();
     switch (step) {
       case Step.Run(Command command) -> {
+        if (observer.follows(step)) {
+          text.append(followed.isEmpty() ? FOLLOW.text() : "");
+          followed.put(job, step);
+        }
         text.append(process(job, command, command.words(), true));
         Duration limit = command.timeout().orElse(limits.step());
         jobs.add(new Job.StepJob(limit, limit));
@@ -280,7 +300,9 @@ public final class Script {
   private String process(int job, Command command, List<String> words, boolean atOnce) {
     return storeInput(job, command)
         + (atOnce ? "begin " + job + "; " : "")
+        + (followed.containsKey(job) ? "follow " + job + "; " : "")
         + body(job, command, words, atOnce)
+        + (followed.containsKey(job) ? "; unfollow" : "")
         + (atOnce ? "; sent " : "; ended ")
         + job
         + " $?";
@@ -326,5 +348,11 @@ public final class Script {
   private static String decimal(Duration every) {
     long millis = Math.max(50, every.toMillis());
     return millis / 1000 + "." + String.valueOf(1000 + millis % 1000).substring(1);
+  }
+
+  /** Passes on a piece of a running job's output. */
+  void printed(int job, boolean isError, Bytes piece) {
+    Optional.ofNullable(followed.get(job))
+        .ifPresent(step -> observer.printed(step, isError, piece));
   }
 }

@@ -6,7 +6,7 @@ show() {
   [ -O "$d/$1" ] && [ ! -h "$d/$1" ] || exit 1
   printf '\n== %s\n' "$1" && cat "$d/$1" && printf . || exit 1
 }
-printf files
+printf 'files %s' "$d"
 show managed
 show applied.1
 if has_older_notes; then show applied; fi

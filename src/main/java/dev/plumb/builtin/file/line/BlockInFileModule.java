@@ -1,5 +1,6 @@
 package dev.plumb.builtin.file.line;
 
+import dev.plumb.host.files.EditedFile;
 import dev.plumb.host.files.FileLabels;
 import dev.plumb.host.files.FileOptions;
 import dev.plumb.host.files.LabelledModule;
@@ -13,8 +14,15 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.ManagedPart;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
+import dev.plumb.reversal.ProbedCall;
+import dev.plumb.reversal.Restorer;
+import dev.plumb.reversal.Reversible;
+import dev.plumb.reversal.Thing;
+import dev.plumb.reversal.Words;
+import dev.plumb.state.Probe;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
+import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +30,10 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 
 /** Manages a block of lines between two markers in a text file. */
-public final class BlockInFileModule implements TextFileModule<BlockInFileModule.Spec> {
+public final class BlockInFileModule
+    implements TextFileModule<BlockInFileModule.Spec>,
+        Reversible<BlockInFileModule.Spec, EditedFile>,
+        Restorer {
 
   record Spec(
       @Arg(
@@ -209,5 +220,50 @@ public final class BlockInFileModule implements TextFileModule<BlockInFileModule
       }
     }
     return -1;
+  }
+
+  @Override
+  public List<Thing> things(Spec spec, EditedFile found) {
+    String begin = spec.marker().replace("{mark}", spec.markerBegin());
+    String close = spec.marker().replace("{mark}", spec.markerEnd());
+    List<String> lines = text(spec, found.text()).lines().toList();
+    int first = lines.lastIndexOf(begin);
+    int last = lines.lastIndexOf(close);
+    String value =
+        first < 0 && last < 0
+            ? Thing.ABSENT
+            : first < 0 || last <= first
+                ? Thing.UNKNOWN
+                : String.join("\n", lines.subList(first, last + 1));
+    return List.of(
+        new Thing(
+            name(),
+            "block",
+            begin,
+            spec.path().value(),
+            List.of(begin),
+            value,
+            Words.join(close, spec.encoding().orElse(TextEncoding.UTF_8).name())));
+  }
+
+  @Override
+  public Probe<Restorer.Found> restore(Thing left, Thing desired) {
+    List<String> detail = Words.split(left.detail());
+    return ProbedCall.restoring(
+        left,
+        this,
+        Value.object(
+            "path",
+            left.file(),
+            "state",
+            "absent",
+            "marker",
+            "{mark}",
+            "marker_begin",
+            left.address().getFirst(),
+            "marker_end",
+            detail.get(0),
+            "encoding",
+            detail.get(1)));
   }
 }

@@ -7,13 +7,19 @@ import dev.plumb.host.text.TextEncoding;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.remote.Exec;
+import dev.plumb.reversal.ProbedCall;
+import dev.plumb.reversal.Restorer;
+import dev.plumb.reversal.Reversible;
+import dev.plumb.reversal.Thing;
+import dev.plumb.state.Probe;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Manages a line in a text file. */
-public final class LineInFileModule implements TextFileModule<LineInFileSpec> {
+public final class LineInFileModule
+    implements TextFileModule<LineInFileSpec>, Reversible<LineInFileSpec, EditedFile>, Restorer {
 
   @Override
   public ModuleInfo<LineInFileSpec> info() {
@@ -71,5 +77,47 @@ public final class LineInFileModule implements TextFileModule<LineInFileSpec> {
       result.put("msg", Value.text(added > 0 ? "line added" : "line replaced"));
     }
     return result;
+  }
+
+  @Override
+  public List<Thing> things(LineInFileSpec spec, EditedFile found) {
+    return spec
+        .line()
+        .filter(_ -> !spec.backrefs())
+        .map(line -> thing(spec, line, text(spec, found.text())))
+        .stream()
+        .toList();
+  }
+
+  private static Thing thing(LineInFileSpec spec, String line, String text) {
+    Thing thing = Thing.line(spec.path(), line, text);
+    return thing.with(thing.value(), spec.encoding().orElse(TextEncoding.UTF_8).name());
+  }
+
+  @Override
+  public Optional<Thing> replaced(LineInFileSpec spec, EditedFile found) {
+    if (spec.regexp().isEmpty() && spec.searchString().isEmpty()) {
+      return Optional.empty();
+    }
+    String text = text(spec, found.text());
+    List<String> matching = text.lines().filter(spec::matches).toList();
+    return (spec.firstmatch() ? matching : matching.reversed())
+        .stream().findFirst().map(line -> thing(spec, line, text));
+  }
+
+  @Override
+  public Probe<Restorer.Found> restore(Thing left, Thing desired) {
+    return ProbedCall.restoring(
+        left,
+        this,
+        Value.object(
+            "path",
+            left.file(),
+            "line",
+            left.address().getFirst(),
+            "state",
+            "absent",
+            "encoding",
+            left.detail().isEmpty() ? TextEncoding.UTF_8.name() : left.detail()));
   }
 }

@@ -1,0 +1,63 @@
+package dev.plumb.builtin.system;
+
+import dev.plumb.change.Change;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.CommandBuilder;
+import dev.plumb.reversal.Restorer;
+import dev.plumb.reversal.Thing;
+import dev.plumb.reversal.UndoScope;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.UserName;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The supplementary groups of a user, as an undo restores them: each one by itself. */
+final class Memberships {
+  static final String KIND = "membership of";
+
+  private Memberships() {}
+
+  static UndoScope undoScope(UserName user, Set<String> before, Set<String> after) {
+    Set<String> all = new TreeSet<>(before);
+    all.addAll(after);
+    UndoScope scope = UndoScope.NOTHING;
+    for (String group : all) {
+      Thing thing =
+          new Thing(
+              "user",
+              KIND,
+              user + " in " + group,
+              "",
+              List.of(user.value(), group),
+              Thing.presence(before.contains(group)),
+              "");
+      scope = scope.and(thing, thing.with(Thing.presence(after.contains(group))));
+    }
+    return scope;
+  }
+
+  static Probe<Restorer.Found> restore(Thing left, Thing desired) {
+    String user = left.address().get(0);
+    String group = left.address().get(1);
+    boolean joins = !desired.isAbsent();
+    Change change =
+        Change.of(
+            "member",
+            joins ? "no" : "yes",
+            joins ? "yes" : "no",
+            new CommandBuilder("gpasswd")
+                .add(joins ? "-a" : "-d", user, "--", group)
+                .uninterruptedStep());
+    return Probe.<Boolean>of(
+            Command.of("getent", "group", group),
+            getent ->
+                getent.succeeded() || UserProbe.isNotFound(getent)
+                    ? Reading.of(
+                        List.of(getent.out().strip().replaceFirst(".*:", "").split(","))
+                            .contains(user))
+                    : UserProbe.unreadable("the group", getent))
+        .map(isMember -> Restorer.Found.of(left.with(Thing.presence(isMember)), desired, change));
+  }
+}

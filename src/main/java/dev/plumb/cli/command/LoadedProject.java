@@ -1,0 +1,54 @@
+package dev.plumb.cli.command;
+
+import dev.plumb.cli.option.HostOptions;
+import dev.plumb.cli.run.Inventories;
+import dev.plumb.cli.run.LocalControllerAccess;
+import dev.plumb.cli.run.PlaybookRunner;
+import dev.plumb.cli.run.RunModules;
+import dev.plumb.cli.run.VarsPrompts;
+import dev.plumb.cli.run.Wiring;
+import dev.plumb.engine.Reversal;
+import dev.plumb.inventory.LiveInventory;
+import dev.plumb.module.ModuleRegistry;
+import dev.plumb.playbook.Playbook;
+import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.process.Prompter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+
+/** The playbooks and the inventory of a command that does not run their tasks. */
+record LoadedProject(PlaybookRunner runner, List<Playbook> playbooks, LiveInventory inventory) {
+  static LoadedProject of(
+      PlaybookCommand.Options options, List<Path> files, ProcessEnvironment environment) {
+    HostOptions hosts = options.hosts();
+    ModuleRegistry modules = RunModules.registry(files, hosts.project(), environment);
+    List<Playbook> playbooks =
+        Wiring.playbooks(
+            files,
+            modules,
+            hosts.vault(),
+            hosts.project(),
+            hosts.run().extraVars(),
+            new LocalControllerAccess(environment, hosts.vault()));
+    LiveInventory inventory =
+        Inventories.load(
+            hosts.inventory(),
+            Inventories.DEFAULT,
+            files,
+            hosts.vault(),
+            hosts.project(),
+            environment);
+    Inventories.requireSources(inventory, playbooks);
+    Inventories.refuseJumpHosts(inventory, hosts, environment);
+    return new LoadedProject(
+        new PlaybookRunner(hosts, options.reporting(), false, modules, environment),
+        new VarsPrompts(environment.prompter(), environment.redaction())
+            .resolve(playbooks, hosts.run().extraVars().keySet()),
+        inventory);
+  }
+
+  int reverse(Function<Prompter, Reversal> reversal) {
+    return runner.reverse(playbooks, inventory, reversal);
+  }
+}

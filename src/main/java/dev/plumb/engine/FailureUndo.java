@@ -1,0 +1,108 @@
+package dev.plumb.engine;
+
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.task.HostRun;
+import dev.plumb.engine.task.TaskContext;
+import dev.plumb.engine.undo.SavedRun;
+import dev.plumb.engine.undo.UndoRecorder;
+import dev.plumb.value.HostName;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Ends the logs of an apply. With {@code --undo-on-failure} it first takes a failed host's changes
+ * back.
+ */
+final class FailureUndo {
+  private final Restorations restorations;
+  private final TaskContext context;
+  private final RecordOptions options;
+  private final Set<HostName> attempted = new HashSet<>();
+  private final Set<HostName> restored = new HashSet<>();
+
+  FailureUndo(Restorations restorations, RecordOptions options) {
+    this.restorations = restorations;
+    this.context = restorations.shared().tasks();
+    this.options = options;
+  }
+
+  /**
+   * Returns whether a host of the last batch has failed, so that no further batch may start.
+   *
+   * @param plays all that have run
+   */
+  boolean afterBatch(List<PlayRun> plays) {
+    if (!options.undoOnFailure()
+        || context.mode().check()
+        || context.interruption().isRequested()) {
+      return false;
+    }
+    List<HostRun> failed =
+        plays.getLast().hosts().stream()
+            .filter(host -> host.isFailed() && attempted.add(host.name()))
+            .toList();
+    List<HostRun> changed =
+        failed.stream().filter(host -> !context.undo().references(host.name()).isEmpty()).toList();
+    if (!changed.isEmpty()) {
+      undo(changed, plays);
+    }
+    return !changed.isEmpty() || !failed.stream().allMatch(HostRun::isUnreachable);
+  }
+
+  private void undo(List<HostRun> hosts, List<PlayRun> plays) {
+    SavedRun run = context.undo().run();
+    List<HostName> names =
+        EngineRun.names(hosts.stream().filter(host -> !host.isUnreachable()).toList());
+    context
+        .undo()
+        .end(of -> Optional.of(UndoRecorder.End.OPEN).filter(_ -> !Collections.disjoint(of, names)))
+        .forEach(context.applied()::save);
+    List<Runnable> resume = hosts.stream().map(HostRun::suspendFailure).toList();
+    context
+        .undo()
+        .without(
+            () -> {
+              UndoPlan plan =
+                  new UndoPlan(
+                      restorations,
+                      run,
+                      hosts.stream()
+                          .map(host -> new Restorations.Work(host, plays.getLast().target().play()))
+                          .toList(),
+                      true);
+              plan.dropUnreachedHandlers();
+              plan.run(plays, "");
+              plan.reportRefusals();
+            });
+    for (HostRun host : hosts) {
+      if (host.isFailed()) {
+        context
+            .events()
+            .warn(
+                Diagnostic.warning(
+                    "Undo unfinished",
+                    Place.NONE,
+                    "%s is not as before the run. To try again:\n    plumb undo %s --limit %s"
+                        .formatted(host.name(), run.id(), host.name())));
+      } else {
+        restored.add(host.name());
+      }
+    }
+    resume.forEach(Runnable::run);
+  }
+
+  /** Returns how to leave a log. One that only this run needed is removed. */
+  Optional<UndoRecorder.End> end(Set<HostName> hosts) {
+    boolean isNeeded =
+        options.keepUndo() > 0
+            || !options.undoOnFailure()
+            || context.interruption().isRequested()
+            || hosts.stream()
+                .anyMatch(host -> attempted.contains(host) && !restored.contains(host));
+    return Optional.of(isNeeded ? UndoRecorder.End.FINISHED : UndoRecorder.End.DISCARDED);
+  }
+}

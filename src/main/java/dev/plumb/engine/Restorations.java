@@ -1,0 +1,212 @@
+package dev.plumb.engine;
+
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.drift.AppliedTasks;
+import dev.plumb.engine.event.RoundTrip;
+import dev.plumb.engine.handler.HandlerMarkers;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.PreparedTask;
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.session.HostLockedException;
+import dev.plumb.engine.session.HostSession;
+import dev.plumb.engine.task.HostRun;
+import dev.plumb.engine.task.TaskContext;
+import dev.plumb.engine.undo.RestoreCall;
+import dev.plumb.engine.vars.RunVars;
+import dev.plumb.module.ModuleRegistry;
+import dev.plumb.playbook.Play;
+import dev.plumb.playbook.Task;
+import dev.plumb.remote.RunAs;
+import dev.plumb.reversal.RestoreModule;
+import dev.plumb.value.HostName;
+import dev.plumb.value.Value;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Runs the items of an undo or a prune as tasks of the engine, and then their handlers. */
+record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules) {
+  /**
+   * What one host is to do.
+   *
+   * @param play decides its connection
+   * @param handlers the users who write the markers, by marker
+   * @param recordLines what each user's record gets before the first change
+   */
+  record Work(
+      HostRun host,
+      Play play,
+      List<RestoreCall> calls,
+      Map<String, RunAs> handlers,
+      Map<RunAs, String> recordLines) {
+    Work(HostRun host, Play play) {
+      this(host, play, new ArrayList<>(), new TreeMap<>(), new HashMap<>());
+    }
+  }
+
+  /**
+   * @param plays those that may have the handlers, of this or another run
+   */
+  void run(String name, List<Work> all, List<PlayRun> plays) {
+    Set<String> existing =
+        plays.stream()
+            .flatMap(play -> play.handlers().all().stream())
+            .map(handler -> HandlerMarkers.name(handler.task()))
+            .collect(Collectors.toSet());
+    for (Work work : all) {
+      work.handlers().keySet().stream()
+          .filter(marker -> !existing.contains(marker))
+          .forEach(
+              marker ->
+                  shared
+                      .tasks()
+                      .events()
+                      .warn(
+                          Diagnostic.warning(
+                              "Handler not run",
+                              Place.NONE,
+                              "The playbook no longer has the handler \"%s\". Run it by hand if a service must read the change."
+                                  .formatted(marker.replaceFirst("\\.\\w+$", "")))));
+      work.handlers().keySet().retainAll(existing);
+      work.host()
+          .withdraw(
+              work.calls().stream()
+                  .flatMap(call -> call.stopped().stream())
+                  .collect(Collectors.toSet()));
+    }
+    if (!shared.tasks().mode().check()) {
+      forEach(all, this::announce);
+    }
+    runCalls(name, all);
+    Map<HostName, Work> byHost =
+        all.stream().collect(Collectors.toMap(work -> work.host().name(), work -> work));
+    for (PlayRun play : plays) {
+      runHandlers(
+          play,
+          play.hosts().stream()
+              .flatMap(host -> Stream.ofNullable(byHost.get(host.name())))
+              .filter(work -> !work.host().isFailed())
+              .toList());
+    }
+  }
+
+  /** Does something on each host that has not failed; one that is lost or locked drops out. */
+  void forEach(List<Work> all, Consumer<Work> action) {
+    shared
+        .tasks()
+        .executor()
+        .runUntilBlocked(
+            all.stream().filter(work -> !work.host().isFailed()).toList(),
+            work ->
+                TaskRunner.catchingUnreachable(
+                    shared.tasks(), work.host(), () -> action.accept(work)));
+  }
+
+  /**
+   * Writes markers and records first, so that neither a watcher nor an interruption leaves half of
+   * it.
+   */
+  private void announce(Work work) {
+    TaskContext context = shared.tasks();
+    HostSession session = work.host().session();
+    work.handlers()
+        .forEach(
+            (marker, as) ->
+                session.executeBookkeeping(
+                    RoundTrip.Cause.HANDLER_MARKERS,
+                    as,
+                    List.of(HandlerMarkers.write(List.of(marker)))));
+    work.recordLines()
+        .forEach(
+            (as, lines) -> {
+              lock(session, as);
+              AppliedTasks.Owner owner = new AppliedTasks.Owner(session, as);
+              context
+                  .undo()
+                  .note(
+                      owner,
+                      context.applied().amend(owner, lines),
+                      work.host().name(),
+                      work.handlers().keySet());
+              context.applied().save(owner, List.of());
+            });
+  }
+
+  static void lock(HostSession session, RunAs as) {
+    try {
+      session.lock(as);
+    } catch (HostLockedException.OutdatedProbesException _) {
+      // The run has the lock, and each item is probed again.
+    }
+  }
+
+  void runCalls(String name, List<Work> all) {
+    RestoreModule module = new RestoreModule(modules);
+    Task task =
+        Task.plain(name, Value.nothing(), Place.NONE, new ModuleRegistry(List.of()), Set.of(), ".");
+    Map<Place, List<Work>> byPlay =
+        all.stream()
+            .filter(work -> !work.calls().isEmpty())
+            .collect(
+                Collectors.groupingBy(
+                    work -> work.play().place(), LinkedHashMap::new, Collectors.toList()));
+    for (List<Work> together : byPlay.values()) {
+      Play play = together.getFirst().play();
+      TaskInstance instance = TaskInstance.of(play, List.of(task)).getFirst();
+      for (Work work : together) {
+        List<PreparedTask.Item> items = new ArrayList<>();
+        work.calls()
+            .forEach(
+                call ->
+                    items.add(
+                        new PreparedTask.Item.Ready(
+                            ModuleCall.of(
+                                instance,
+                                items.size(),
+                                call.item().describe(),
+                                module,
+                                new RestoreModule.Spec(call.item(), call.secret()),
+                                call.as()))));
+        work.host().prepared().provide(instance, items);
+      }
+      newRun(play, together, List.of(instance)).run(false);
+    }
+  }
+
+  private void runHandlers(PlayRun play, List<Work> all) {
+    List<Task> handlers = play.handlers().all().stream().map(TaskInstance::task).toList();
+    List<String> markers = handlers.stream().map(HandlerMarkers::name).toList();
+    List<Work> due =
+        all.stream()
+            .filter(work -> !Collections.disjoint(work.handlers().keySet(), markers))
+            .toList();
+    if (!due.isEmpty()) {
+      PlayRun run = newRun(play.target().play(), due, List.of());
+      run.handlers().addIncluded(TaskInstance.ofHandlers(play.target().play(), handlers));
+      due.forEach(work -> run.handlers().notifyMarked(work.host(), work.handlers()));
+      vars.playHosts(
+          EngineRun.names(play.target().hosts()), EngineRun.names(play.hosts()), _ -> false);
+      run.run(false);
+    }
+  }
+
+  private PlayRun newRun(Play play, List<Work> all, List<TaskInstance> tasks) {
+    List<HostRun> hosts = all.stream().map(Work::host).toList();
+    hosts.forEach(host -> host.upcoming().set(tasks, true, hosts.size() == 1));
+    return new PlayRun(
+        new PlayTargets.PlayTarget(
+            play, hosts, List::of, List.of(hosts), Optional.empty(), tasks, List.of()),
+        hosts,
+        shared);
+  }
+}

@@ -1,0 +1,25 @@
+package dev.plumb.engine;
+
+import dev.plumb.engine.undo.SavedRun;
+import dev.plumb.playbook.Play;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+
+/** What a run does in place of the tasks of its playbooks. */
+public sealed interface Reversal {
+  /**
+   * @param named what is to go although it goes only by name
+   * @param forgotten what is to stay, and is no longer to be listed
+   * @param confirms whether to remove so many things
+   */
+  record Prune(List<String> named, List<String> forgotten, IntPredicate confirms)
+      implements Reversal {}
+
+  /**
+   * @param hosts a play for all hosts that may have a log
+   * @param resumed the unfinished undo of the same run
+   */
+  record Undo(SavedRun run, Play hosts, Optional<SavedRun> resumed, boolean partial)
+      implements Reversal {}
+}

@@ -1,0 +1,309 @@
+package dev.plumb.engine.drift;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.FileText;
+import dev.plumb.engine.event.LastApplied;
+import dev.plumb.engine.hook.ProjectCheckout;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.module.PathUse;
+import dev.plumb.reversal.PathThings;
+import dev.plumb.reversal.ProbedCall;
+import dev.plumb.reversal.Thing;
+import dev.plumb.value.HostName;
+import dev.plumb.value.Redaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the ledgers of a run true: which things its calls declare, and which they have made.
+ * Thread-safe.
+ */
+public final class Ownership {
+  /** Renamed and edited tasks leave their former uses behind. */
+  private static final int MAX_USES = 8;
+
+  private final ProjectCheckout checkout;
+  private final Supplier<LastApplied> author;
+  private final Redaction redaction;
+  private final Digests digests = new Digests();
+  private final Map<HostName, List<String>> owners = new ConcurrentHashMap<>();
+  private final Map<TaskInstance, List<String>> taskKeys = new ConcurrentHashMap<>();
+
+  /** The uses of this run, by key. They stay, so that the next run finds nothing to write. */
+  private final Map<String, List<TaskUse>> current = new ConcurrentHashMap<>();
+
+  /** A successful call. Without changes both states are the same. */
+  public record Result(
+      HostName host,
+      ModuleCall<?, ?> call,
+      ProbedCall<?, ?> before,
+      ProbedCall<?, ?> after,
+      List<Change> changes,
+      List<String> handlers) {}
+
+  Ownership(ProjectCheckout checkout, Supplier<LastApplied> author, Redaction redaction) {
+    this.checkout = checkout;
+    this.author = author;
+    this.redaction = redaction;
+  }
+
+  /** Returns the owners that stand for this playbook on a host; new entries get the first. */
+  public List<String> owners(HostName host) {
+    return owners.computeIfAbsent(
+        host,
+        _ ->
+            checkout.identities().stream()
+                .map(
+                    project ->
+                        Digests.fast(project + "\n" + checkout.playbook() + "\n" + host)
+                            .substring(0, 12))
+                .toList());
+  }
+
+  /** Returns the identity under which a thing is stored. */
+  public String id(Thing thing, ModuleCall<?, ?> call) {
+    return isSecret(thing, call)
+        ? digests.slow(thing.id(), thing.kind() + thing.file())
+        : thing.id();
+  }
+
+  private boolean isSecret(Thing thing, ModuleCall<?, ?> call) {
+    return (call.noLog() && thing.kind().equals(Thing.LINE))
+        || redaction.hasSecret(thing.describe())
+        || thing.address().stream().anyMatch(redaction::hasSecret);
+  }
+
+  /** Returns whether a thing has the value whose digest the ledger has. */
+  public boolean isUnchanged(Thing made, Thing now) {
+    return !now.value().equals(Thing.UNKNOWN)
+        && made.value().equals(digest(now, made.value().startsWith(Digests.SLOW)));
+  }
+
+  private String digest(Thing thing, boolean slow) {
+    return List.of(Thing.UNKNOWN, Thing.PRESENT, PathThings.DIRECTORY).contains(thing.value())
+        ? thing.value()
+        : slow
+            ? digests.slow(thing.value(), thing.kind() + thing.file())
+            : Digests.fast(thing.value());
+  }
+
+  /** Returns the keys whose entries a call may change. */
+  List<String> keys(HostName host, ModuleCall<?, ?> call, ProbedCall<?, ?> found, Ledger ledger) {
+    return Stream.concat(found.things().values().stream(), found.replaced().stream())
+        .map(thing -> id(thing, call))
+        .flatMap(
+            id ->
+                Stream.concat(
+                    Stream.of(id + "." + owners(host).getFirst()), ledger.of(id).keySet().stream()))
+        .distinct()
+        .toList();
+  }
+
+  void record(Result result, Declaration declaration, Ledger ledger) {
+    ModuleCall<?, ?> call = result.call();
+    Map<String, Thing> after = result.after().things();
+    Map<String, Thing> before = result.changes().isEmpty() ? after : result.before().things();
+    Optional<String> replaced =
+        result.changes().isEmpty()
+            ? Optional.empty()
+            : result
+                .before()
+                .replaced()
+                .map(thing -> id(thing, call))
+                .filter(id -> !after.containsKey(id));
+    boolean replacesForeign = replaced.filter(id -> made(ledger.of(id)).isEmpty()).isPresent();
+    replaced.ifPresent(id -> ledger.of(id).keySet().forEach(ledger::remove));
+    after.forEach(
+        (plainId, now) -> {
+          String id = id(now, call);
+          Map<String, LedgerEntry> known = ledger.of(id);
+          Thing was = before.getOrDefault(plainId, now);
+          if (now.isAbsent()) {
+            // What existed before plumb stays foreign if a later task or run brings it back.
+            known.forEach((key, entry) -> entry.made().ifPresent(_ -> ledger.remove(key)));
+            if (was.isAbsent() || !known.isEmpty()) {
+              return;
+            }
+          }
+          boolean slow = declaration.digest().startsWith(Digests.SLOW);
+          Optional<Thing> made =
+              known.isEmpty()
+                  ? Optional.of(now)
+                      .filter(
+                          _ ->
+                              !now.isAbsent()
+                                  && isMade(was, result)
+                                  && (now.isPath() || !replacesForeign))
+                      .map(thing -> stored(thing, call, slow))
+                  : made(known)
+                      .map(
+                          old ->
+                              result.changes().isEmpty()
+                                  ? old
+                                  : updated(old, was, now, result, slow));
+          put(result, declaration, ledger, id, now, made);
+        });
+  }
+
+  private static Optional<Thing> made(Map<String, LedgerEntry> entries) {
+    return entries.values().stream().flatMap(entry -> entry.made().stream()).findFirst();
+  }
+
+  /**
+   * Of a thing whose state no module states, only the report shows that it is new. It is never
+   * removed.
+   */
+  private static boolean isMade(Thing was, Result result) {
+    return was.isAbsent()
+        || (was.value().equals(Thing.UNKNOWN)
+            && !result.after().statesThings()
+            && !result.changes().isEmpty()
+            && result.changes().getFirst().before().equals("absent")
+            && !has(result, PathUse.Access.EDITS, was));
+  }
+
+  private static boolean has(Result result, PathUse.Access access, Thing thing) {
+    return result.call().footprint().paths().stream()
+        .anyMatch(
+            use ->
+                use.access() == access
+                    && (use.path().value().equals(thing.file())
+                        || (use.tree() && use.path().contains(thing.file()))));
+  }
+
+  private Thing stored(Thing thing, ModuleCall<?, ?> call, boolean slow) {
+    Thing kept =
+        isSecret(thing, call)
+            ? thing.anonymous(redaction.hasSecret(thing.file()) ? "" : thing.file())
+            : thing;
+    return kept.with(digest(thing, slow));
+  }
+
+  /** An edit does not make a file ours again that somebody else has changed. */
+  private Thing updated(Thing old, Thing was, Thing now, Result result, boolean slow) {
+    if (now.value().equals(was.value()) || now.value().equals(Thing.UNKNOWN)) {
+      return now.isPath() && !now.detail().equals(was.detail())
+          ? old.with(old.value(), now.detail())
+          : old;
+    }
+    boolean isWhole =
+        !now.isPath()
+            || was.isAbsent()
+            || has(result, PathUse.Access.WRITES, now)
+            || has(result, PathUse.Access.LINK, now);
+    return isWhole
+        ? stored(now, result.call(), slow)
+        : isUnchanged(old, was)
+            ? stored(now, result.call(), slow || old.value().startsWith(Digests.SLOW))
+            : old;
+  }
+
+  private void put(
+      Result result,
+      Declaration declaration,
+      Ledger ledger,
+      String id,
+      Thing thing,
+      Optional<Thing> made) {
+    // A delegated task of any host keeps the thing, and none removes it.
+    List<String> own =
+        result.call().delegate().isPresent() ? List.of("delegated") : owners(result.host());
+    String key = id + "." + own.getFirst();
+    Map<String, LedgerEntry> known = ledger.of(id);
+    List<TaskUse> uses = new ArrayList<>();
+    known.forEach(
+        (other, entry) -> {
+          if (!own.contains(Ledger.ownerOf(other))) {
+            ledger.put(other, entry.with(made));
+          } else {
+            uses.addAll(entry.uses());
+            if (!other.equals(key)) {
+              ledger.remove(other);
+            }
+          }
+        });
+    TaskUse use = use(result, declaration, made);
+    List<TaskUse> ofRun = current.computeIfAbsent(key, _ -> new CopyOnWriteArrayList<>());
+    if (ofRun.size() < MAX_USES
+        && (uses.isEmpty() || ofRun.stream().noneMatch(each -> each.keys().equals(use.keys())))) {
+      ofRun.add(use);
+      if (!uses.contains(use)) {
+        uses.removeIf(old -> !ofRun.contains(old) && old.isSameTask(use));
+        uses.add(use);
+        uses.stream()
+            .filter(old -> uses.size() > MAX_USES && !ofRun.contains(old))
+            .findFirst()
+            .ifPresent(uses::remove);
+      }
+    }
+    LedgerEntry old = known.get(key);
+    if (old == null || !old.made().equals(made) || !old.uses().equals(uses)) {
+      ledger.put(
+          key,
+          new LedgerEntry(
+              made,
+              redaction.applyKnown(thing.file()),
+              checkout.playbook(),
+              made.isPresent() ? author.get().commit() : "",
+              uses));
+    }
+  }
+
+  private TaskUse use(Result result, Declaration declaration, Optional<Thing> made) {
+    TaskInstance instance = result.call().instance();
+    List<String> includes =
+        instance.includes().flatMap(include -> keysOf(include).stream()).toList();
+    return made.map(
+            thing ->
+                new TaskUse(
+                    redaction.apply(instance.task().name().toString()),
+                    instance.task().module(),
+                    keysOf(instance),
+                    includes,
+                    TaskUse.itemValues(instance, result.call().item()).stream()
+                        .filter((thing.name() + "\n" + thing.file())::contains)
+                        .toList(),
+                    result.handlers(),
+                    declaration.digest()))
+        .orElseGet(() -> new TaskUse("", "", keysOf(instance), includes, List.of(), List.of(), ""));
+  }
+
+  private List<String> keysOf(TaskInstance instance) {
+    return taskKeys.computeIfAbsent(instance, _ -> TaskUse.keys(instance.task()));
+  }
+
+  /** Follows the files from which a prune has removed parts. */
+  void edited(List<Change> changes, Ledger ledger) {
+    for (FileText text :
+        changes.stream()
+            .flatMap(change -> change.file().stream())
+            .filter(text -> text.before().isPresent())
+            .toList()) {
+      Thing was = PathThings.of(text.path(), text.before().orElseThrow());
+      ledger
+          .of(was.id())
+          .forEach(
+              (key, entry) ->
+                  ledger.put(
+                      key,
+                      entry.with(
+                          entry
+                              .made()
+                              .map(
+                                  old ->
+                                      isUnchanged(old, was)
+                                          ? old.with(
+                                              digest(
+                                                  PathThings.of(text.path(), text.after()),
+                                                  old.value().startsWith(Digests.SLOW)))
+                                          : old))));
+    }
+  }
+}

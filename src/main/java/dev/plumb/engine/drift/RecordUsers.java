@@ -1,0 +1,54 @@
+package dev.plumb.engine.drift;
+
+import dev.plumb.engine.event.RoundTrip;
+import dev.plumb.engine.session.HostSession;
+import dev.plumb.remote.RunAs;
+import dev.plumb.remote.ShellScript;
+import dev.plumb.remote.UnreachableException;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.UserName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Finds the users of a host that have records, whether or not a task still runs as them. */
+public final class RecordUsers {
+  private static final ShellScript USERS = ShellScript.of(RecordUsers.class, "record-users.sh");
+
+  /** Fails if another user could have written the record. */
+  public static final Probe<String> TRUSTED =
+      Probe.output(ShellScript.of(RecordUsers.class, "trust-record.sh").command());
+
+  private RecordUsers() {}
+
+  /**
+   * Returns the login user, and the others that have a file or directory of plumb.
+   *
+   * @param denied gets those that plumb cannot become
+   */
+  public static List<RunAs> with(String name, HostSession session, Consumer<RunAs> denied) {
+    List<RunAs> found = new ArrayList<>(List.of(RunAs.LOGIN));
+    List<RunAs> usable = new ArrayList<>();
+    for (int i = 0; i < found.size(); i++) {
+      try {
+        if (session.queryNow(
+                RoundTrip.Cause.LAST_APPLIED,
+                found.get(i),
+                Probe.output(USERS.command(name))
+                    .map(
+                        names -> names.lines().map(user -> RunAs.user(UserName.of(user))).toList()))
+            instanceof Reading.Observed<List<RunAs>>(var others)) {
+          others.stream().filter(other -> !found.contains(other)).forEach(found::add);
+        }
+        usable.add(found.get(i));
+      } catch (UnreachableException e) {
+        if (i == 0) {
+          throw e;
+        }
+        denied.accept(found.get(i));
+      }
+    }
+    return usable;
+  }
+}

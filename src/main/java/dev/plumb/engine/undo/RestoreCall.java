@@ -1,0 +1,28 @@
+package dev.plumb.engine.undo;
+
+import dev.plumb.module.Resource;
+import dev.plumb.remote.RunAs;
+import dev.plumb.reversal.Restoration;
+import dev.plumb.reversal.Thing;
+import dev.plumb.reversal.UndoScope;
+import java.util.Optional;
+
+/** An item of an undo or a prune, with the user who runs it. */
+public record RestoreCall(RunAs as, Restoration item, boolean secret) {
+  /** Returns the service that it stops, which no handler may start again. */
+  public Optional<Resource> stopped() {
+    return item instanceof Restoration.OfThing(_, Thing desired)
+            && desired.isAbsent()
+            && desired.kind().equals(Resource.RUNNING_SERVICE)
+        ? Optional.of(Resource.of(desired.kind(), desired.name()))
+        : Optional.empty();
+  }
+
+  /** Returns the service that it restarts or reloads. */
+  public Optional<Resource> repeated() {
+    return item instanceof Restoration.OfThing(_, Thing desired)
+            && desired.kind().equals(UndoScope.REPEATED)
+        ? Optional.of(Resource.of(Resource.RUNNING_SERVICE, desired.name()))
+        : Optional.empty();
+  }
+}

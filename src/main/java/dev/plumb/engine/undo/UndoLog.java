@@ -1,0 +1,162 @@
+package dev.plumb.engine.undo;
+
+import dev.plumb.reversal.Restoration;
+import dev.plumb.reversal.Thing;
+import dev.plumb.reversal.Words;
+import dev.plumb.value.UserName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * What a run has saved as one user on one host: format 1 of the file "log".
+ *
+ * <pre>
+ * J WORDS      written by plumb; the first word is a constant of this class
+ * P PATH       the following lines describe it: M missing, S mode and owner, L target, X extended
+ *              attributes, C name of the copy, T all below it follows, H secret, ! why not saved
+ * DIGEST NAME  of a copy or a path
+ * A            the new states follow
+ * E            ends the former or the new states of a batch
+ * </pre>
+ *
+ * @param stays describes what cannot be taken back
+ * @param handlers markers by host
+ * @param stillDue the markers of handlers that such changes have notified
+ * @param recordLines what an undo adds to the host's record
+ */
+public record UndoLog(
+    List<Item> items,
+    Set<String> stays,
+    Map<String, Set<String>> handlers,
+    Set<String> stillDue,
+    String recordLines,
+    Set<String> ids,
+    Set<Pointer> others) {
+  static final String BATCH = "batch";
+  static final String SELF = "log";
+  static final String OTHER = "other";
+  static final String STAYS = "stays";
+  static final String HANDLER = "handler";
+  static final String STILL_DUE = "due";
+  static final String RECORD = "record";
+  static final String WRITTEN = "written";
+  static final String BEFORE = "before";
+  static final String AFTER = "after";
+
+  private static final String INCOMPLETE =
+      "changes that the log lacks, because it is damaged or the disk was full";
+
+  /** When the run first changed a thing. */
+  public record Position(long batch, int index) {}
+
+  /**
+   * @param secret whether a task with a secret has changed it
+   */
+  public record Item(Position position, Restoration restoration, boolean secret) {}
+
+  /**
+   * @param user empty for the login user
+   */
+  public record Pointer(String id, String host, String user) {}
+
+  static UndoLog read(String text, String directory, boolean diff) {
+    Reader reader = new Reader(directory);
+    for (String line : text.split("\n")) {
+      try {
+        reader.add(line);
+      } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
+        reader.log.stays.add(INCOMPLETE);
+      }
+    }
+    return reader.end(diff);
+  }
+
+  private static final class Reader {
+    final UndoLog log =
+        new UndoLog(
+            new ArrayList<>(),
+            new LinkedHashSet<>(),
+            new HashMap<>(),
+            new HashSet<>(),
+            "",
+            new HashSet<>(),
+            new LinkedHashSet<>());
+    final PathHistory paths;
+    final Map<String, Map.Entry<Position, Thing>> before = new HashMap<>();
+    final Map<String, Thing> after = new HashMap<>();
+    final Set<String> written = new HashSet<>();
+    final List<String> recordLines = new ArrayList<>();
+    long batch;
+    int index;
+
+    Reader(String directory) {
+      paths = new PathHistory(directory);
+    }
+
+    Position next() {
+      return new Position(batch, index++);
+    }
+
+    void add(String line) {
+      if (line.equals("incomplete")) {
+        log.stays.add(INCOMPLETE);
+      } else if (line.startsWith("J ")) {
+        add(Words.split(line.substring(2)));
+      } else {
+        paths.add(line, this::next);
+      }
+    }
+
+    void add(List<String> words) {
+      String first = words.get(1);
+      switch (words.get(0)) {
+        case BATCH -> {
+          batch = Long.parseLong(first);
+          paths.begin(false);
+        }
+        case SELF -> log.ids.add(first);
+        case OTHER ->
+            log.others.add(
+                new Pointer(
+                    first,
+                    words.get(2),
+                    words.get(3).isEmpty() ? "" : UserName.of(words.get(3)).value()));
+        case STAYS -> log.stays.add(first);
+        case HANDLER -> log.handlers.computeIfAbsent(first, _ -> new TreeSet<>()).add(words.get(2));
+        case STILL_DUE -> log.stillDue.add(first);
+        case RECORD -> recordLines.add(first);
+        case WRITTEN -> written.add(first);
+        case BEFORE ->
+            before.putIfAbsent(Thing.read(first).id(), Map.entry(next(), Thing.read(first)));
+        case AFTER -> after.put(Thing.read(first).id(), Thing.read(first));
+        default -> throw new IllegalArgumentException("must be a line of the log");
+      }
+    }
+
+    UndoLog end(boolean diff) {
+      before.forEach(
+          (id, first) -> {
+            Thing left = after.getOrDefault(id, first.getValue());
+            if (!left.value().equals(first.getValue().value())) {
+              log.items.add(
+                  new Item(first.getKey(), new Restoration.OfThing(left, first.getValue()), false));
+            }
+          });
+      paths.collect(written, diff, log.items, log.stays);
+      return new UndoLog(
+          log.items,
+          log.stays,
+          log.handlers,
+          log.stillDue,
+          String.join("", recordLines.reversed()),
+          log.ids,
+          log.others);
+    }
+  }
+}

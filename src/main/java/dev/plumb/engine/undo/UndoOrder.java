@@ -1,0 +1,109 @@
+package dev.plumb.engine.undo;
+
+import dev.plumb.module.Resource;
+import dev.plumb.remote.RunAs;
+import dev.plumb.reversal.FileState;
+import dev.plumb.reversal.FormerFile;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Orders the items of a host: the last change first, but no entry while it has no directory. */
+public final class UndoOrder {
+  private final List<RestoreCall> calls;
+  private final NavigableMap<String, Integer> paths = new TreeMap<>();
+  private final Set<Integer> begun = new HashSet<>();
+  private final List<RestoreCall> ordered = new ArrayList<>();
+
+  private UndoOrder(List<RestoreCall> calls) {
+    this.calls = calls;
+    for (int i = 0; i < calls.size(); i++) {
+      if (calls.get(i).item() instanceof FormerFile file) {
+        paths.put(file.path(), i);
+      }
+    }
+  }
+
+  public static List<RestoreCall> of(Map<RunAs, UndoLog> logs) {
+    List<Map.Entry<UndoLog.Position, RestoreCall>> all = new ArrayList<>();
+    logs.forEach(
+        (as, log) ->
+            log.items()
+                .forEach(
+                    item ->
+                        all.add(
+                            Map.entry(
+                                item.position(),
+                                new RestoreCall(as, item.restoration(), item.secret())))));
+    all.sort(
+        Map.Entry.comparingByKey(
+            Comparator.comparingLong(UndoLog.Position::batch)
+                .thenComparingInt(UndoLog.Position::index)
+                .reversed()));
+    UndoOrder order =
+        new UndoOrder(
+            all.stream()
+                .map(Map.Entry::getValue)
+                .sorted(Comparator.comparing(call -> call.repeated().isPresent()))
+                .toList());
+    IntStream.range(0, all.size()).forEach(order::add);
+    Set<Resource> stopped =
+        order.calls.stream().flatMap(call -> call.stopped().stream()).collect(Collectors.toSet());
+    return order.ordered.stream()
+        .filter(call -> call.repeated().filter(stopped::contains).isEmpty())
+        .toList();
+  }
+
+  private FormerFile file(int index) {
+    return (FormerFile) calls.get(index).item();
+  }
+
+  private void add(int index) {
+    RestoreCall call = calls.get(index);
+    if (!begun.add(index)) {
+      return;
+    }
+    if (!(call.item() instanceof FormerFile file)) {
+      ordered.add(call);
+      return;
+    }
+    PathHistory.parents(file.path())
+        .flatMap(parent -> Stream.ofNullable(paths.get(parent)))
+        .filter(
+            parent ->
+                file(parent).before().isDirectory()
+                    && !file(parent).after().map(FileState::isDirectory).orElse(false))
+        .forEach(this::add);
+    Set<String> emptied = new HashSet<>();
+    if (!file.before().isDirectory()) {
+      paths
+          .subMap(file.path() + "/", file.path() + "0")
+          .forEach(
+              (below, position) -> {
+                add(position);
+                if (file(position).before().mode() == 0) {
+                  emptied.add(below.substring(file.path().length() + 1));
+                }
+              });
+    }
+    ordered.add(
+        new RestoreCall(
+            call.as(),
+            new FormerFile(
+                file.path(),
+                file.before(),
+                file.after(),
+                file.written(),
+                emptied,
+                file.showsText()),
+            call.secret()));
+  }
+}

@@ -1,0 +1,383 @@
+package dev.plumb.engine.undo;
+
+import dev.plumb.change.Change;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.drift.AppliedTasks;
+import dev.plumb.engine.event.RoundTrip;
+import dev.plumb.engine.handler.HandlerMarkers;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.Query;
+import dev.plumb.engine.session.Batch;
+import dev.plumb.engine.session.CallSteps;
+import dev.plumb.engine.session.EarlyChange;
+import dev.plumb.engine.session.HostLockedException;
+import dev.plumb.engine.session.HostSession;
+import dev.plumb.engine.session.StepResults;
+import dev.plumb.module.PathUse;
+import dev.plumb.module.TaskModule;
+import dev.plumb.playbook.Task;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.ShellScript;
+import dev.plumb.remote.Step;
+import dev.plumb.remote.UnreachableException;
+import dev.plumb.reversal.ProbedCall;
+import dev.plumb.reversal.RestoreModule;
+import dev.plumb.reversal.Thing;
+import dev.plumb.reversal.UndoScope;
+import dev.plumb.reversal.Words;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.HostName;
+import dev.plumb.value.Redaction;
+import dev.plumb.value.UserName;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Writes the {@link UndoLog}s of a run, in the requests that make its changes. Thread-safe. */
+public final class UndoRecorder {
+  static final int MAX_MEBIBYTES = 100;
+  static final int MAX_ENTRIES = 1000;
+
+  private static final ShellScript BEFORE =
+      ShellScript.of(UndoRecorder.class, "save-before.sh")
+          .with("MAX_BYTES", Integer.toString(MAX_MEBIBYTES << 20))
+          .with("MAX_ENTRIES", Integer.toString(MAX_ENTRIES + 1));
+  private static final ShellScript AFTER =
+      ShellScript.of(UndoRecorder.class, "save-after.sh")
+          .with("MAX_ENTRIES", Integer.toString(MAX_ENTRIES + 1));
+  private static final ShellScript END = ShellScript.of(UndoRecorder.class, "end-log.sh");
+
+  /** How a run leaves its logs. */
+  public enum End {
+    OPEN,
+    FINISHED,
+    DISCARDED
+  }
+
+  private final AppliedTasks applied;
+  private final Redaction redaction;
+  private final int keep;
+  private final Map<AppliedTasks.Owner, Log> logs = new ConcurrentHashMap<>();
+  private final Map<HostName, Set<Log>> byHost = new ConcurrentHashMap<>();
+  private final AtomicLong sequence;
+  private volatile Optional<Supplier<SavedRun>> run = Optional.empty();
+
+  /** What is still to be written to one log. */
+  private static final class Log {
+    final String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
+    final AppliedTasks.Owner owner;
+    final Set<String> lines = new LinkedHashSet<>();
+    final Set<String> saved = new HashSet<>();
+    final Map<String, Thing> left = new LinkedHashMap<>();
+    final Set<HostName> hosts = ConcurrentHashMap.newKeySet();
+
+    Log(AppliedTasks.Owner owner) {
+      this.owner = owner;
+    }
+
+    void add(String... words) {
+      lines.add("J " + Words.join(words) + "\n");
+    }
+  }
+
+  /**
+   * @param keep the number of runs that a host keeps; 0 removes none
+   */
+  public UndoRecorder(AppliedTasks applied, Redaction redaction, int keep, Instant began) {
+    this.applied = applied;
+    this.redaction = redaction;
+    this.keep = keep;
+    // An undo continues the log of the one that it finishes.
+    this.sequence = new AtomicLong(began.toEpochMilli() * 1000);
+  }
+
+  public void start(Supplier<SavedRun> as) {
+    run = Optional.of(as);
+  }
+
+  /** Returns the run that is recorded. */
+  public SavedRun run() {
+    return run.orElseThrow().get();
+  }
+
+  /** Does work between two plays that is no part of the recorded run. */
+  public void without(Runnable work) {
+    Optional<Supplier<SavedRun>> recorded = run;
+    run = Optional.empty();
+    try {
+      work.run();
+    } finally {
+      run = recorded;
+    }
+  }
+
+  /**
+   * Sends a batch with all its bookkeeping.
+   *
+   * @param found empty for a cluster module
+   * @param handlers the markers of those that the first call notifies
+   */
+  public StepResults send(
+      HostName host,
+      AppliedTasks.Call first,
+      Optional<ProbedCall<?, ?>> found,
+      List<String> handlers,
+      Batch batch,
+      Consumer<Diagnostic> warn) {
+    if (run.isEmpty() || batch.steps().own().stream().allMatch(Step::leavesHostUnchanged)) {
+      return applied.send(first, batch, Batch.Frame.NONE, warn);
+    }
+    Log log =
+        logs.computeIfAbsent(
+            new AppliedTasks.Owner(first.session(), first.call().runAs()), Log::new);
+    synchronized (log) {
+      Set<String> earlierLines = new LinkedHashSet<>(log.lines);
+      Set<String> earlierThings = Set.copyOf(log.saved);
+      Map<String, Thing> earlierLeft = new LinkedHashMap<>(log.left);
+      Set<String> paths = new LinkedHashSet<>();
+      String number = Long.toString(sequence.incrementAndGet());
+      log.add(UndoLog.BATCH, number);
+      boolean matters = add(log, host, first, found, handlers, batch.steps(), paths);
+      for (EarlyChange<?, ?> change : batch.group().changes()) {
+        matters |=
+            add(
+                log,
+                host,
+                AppliedTasks.Call.of(first.session(), change),
+                Optional.of(probed(change)),
+                HandlerMarkers.names(change.steps()),
+                change.steps(),
+                paths);
+      }
+      try {
+        return matters
+            ? send(log, host, first, batch, number, paths, warn)
+            : applied.send(first, batch, Batch.Frame.NONE, warn);
+      } catch (HostLockedException | UnreachableException e) {
+        // No step has run, and the call may be planned again.
+        log.lines.retainAll(earlierLines);
+        log.saved.retainAll(earlierThings);
+        log.left.clear();
+        log.left.putAll(earlierLeft);
+        throw e;
+      }
+    }
+  }
+
+  private StepResults send(
+      Log log,
+      HostName host,
+      AppliedTasks.Call first,
+      Batch batch,
+      String number,
+      Set<String> paths,
+      Consumer<Diagnostic> warn) {
+    SavedRun saved = run();
+    // The name in place of $0 keeps the paths of hidden tasks out of -vv.
+    List<String> words =
+        new ArrayList<>(
+            List.of(
+                "/bin/sh",
+                "-c",
+                BEFORE.text(),
+                "save the former state",
+                saved.directory(log.owner.session()),
+                Integer.toString(saved.undoes().isEmpty() ? keep : 0),
+                number));
+    words.addAll(paths);
+    Step before =
+        new Step.Run(Command.of(words).withInput(Bytes.utf8(saved.header() + "\n" + text(log))));
+    List<Step> after =
+        paths.isEmpty()
+            ? List.of()
+            : List.of(new Step.Run(AFTER.command(saved.directory(log.owner.session()))));
+    StepResults results = applied.send(first, batch, new Batch.Frame(List.of(before), after), warn);
+    log.lines.clear();
+    log.left.clear();
+    log.hosts.add(host);
+    byHost.computeIfAbsent(host, _ -> ConcurrentHashMap.newKeySet()).add(log);
+    if (!after.isEmpty() && !results.isLost() && !first.session().hasCompletedFrame()) {
+      Exec _ =
+          first
+              .session()
+              .executeWithoutLock(RoundTrip.Cause.LAST_APPLIED, first.call().runAs(), after);
+    }
+    return results;
+  }
+
+  private static <S extends Record, T> ProbedCall<S, T> probed(EarlyChange<S, T> change) {
+    return new ProbedCall<>(
+        (TaskModule<S, T>) change.call().module(), change.call().spec(), change.state());
+  }
+
+  /** Returns whether an undo must know of the call. */
+  private boolean add(
+      Log log,
+      HostName host,
+      AppliedTasks.Call recorded,
+      Optional<ProbedCall<?, ?>> found,
+      List<String> handlers,
+      CallSteps steps,
+      Set<String> paths) {
+    ModuleCall<?, ?> call = recorded.call();
+    Task task = call.instance().task();
+    UndoScope scope =
+        found
+            .map(ProbedCall::undoScope)
+            .filter(each -> each.paths().size() <= MAX_ENTRIES)
+            .orElse(UndoScope.IMPOSSIBLE);
+    // An undo runs the handlers again.
+    boolean isExcused =
+        task.neverChanges() || call.query() != Query.NONE || call.instance().isHandler();
+    if (!scope.complete() && !isExcused) {
+      log.add(UndoLog.STAYS, redaction.apply("\"%s\" (%s)".formatted(task.name(), task.module())));
+      handlers.forEach(marker -> log.add(UndoLog.STILL_DUE, marker));
+    }
+    if (scope.isEmpty()) {
+      return !scope.complete() && !isExcused;
+    }
+    handlers.forEach(marker -> log.add(UndoLog.HANDLER, host.value(), marker));
+    log.add(
+        UndoLog.RECORD, applied.linesOfUndo(recorded, host, found.filter(_ -> scope.complete())));
+    boolean secret =
+        call.spec() instanceof RestoreModule.Spec spec
+            ? spec.secret()
+            : applied.hasSecret(recorded)
+                || !task.inherited().options().diff().orElse(true)
+                || scope.paths().stream().anyMatch(use -> use.access() == PathUse.Access.CREATES);
+    boolean onlyWrites = steps.own().stream().allMatch(Step.Write.class::isInstance);
+    scope
+        .paths()
+        .forEach(use -> paths.add((secret ? "s" : "") + flags(use, onlyWrites) + use.path()));
+    for (Step step : steps.own()) {
+      if (step instanceof Step.Write write) {
+        log.add(UndoLog.WRITTEN, write.content().sha256().hex());
+      }
+    }
+    for (UndoScope.Transition change : scope.things()) {
+      if (!call.instance().isHandler() || !change.before().kind().equals(UndoScope.REPEATED)) {
+        if (log.saved.add(change.before().id())) {
+          log.add(UndoLog.BEFORE, change.before().stored());
+        }
+        log.left.put(change.after().id(), change.after());
+      }
+    }
+    return true;
+  }
+
+  /** Returns what save-before.sh must save of a path. A write keeps the extended attributes. */
+  private static String flags(PathUse use, boolean onlyWrites) {
+    return (onlyWrites ? "" : "x")
+        + switch (use.access()) {
+          case REMOVES -> "ct";
+          case LINK -> use.permissions().isEmpty() ? "c" : "cf";
+          case DIRECTORY, ADJUSTS -> use.tree() ? "ft" : "f";
+          default -> use.tree() ? "cft" : "cf";
+        };
+  }
+
+  /** Replaces the expected states of things by those that a probe has found. */
+  public <S extends Record, T> void verified(
+      AppliedTasks.Owner owner, ProbedCall<S, T> before, List<Change> changes, T after) {
+    Log log = logs.get(owner);
+    if (log != null && run.isPresent()) {
+      synchronized (log) {
+        before.undoScope(changes, after).things().stream()
+            .map(UndoScope.Transition::after)
+            .filter(thing -> log.saved.contains(thing.id()))
+            .forEach(thing -> log.left.put(thing.id(), thing));
+      }
+    }
+  }
+
+  /** Adds what an undo of an undo or a prune must write to the record, and the handlers to run. */
+  public void note(
+      AppliedTasks.Owner owner, String recordLines, HostName host, Set<String> handlers) {
+    if (run.isPresent()) {
+      Log log = logs.computeIfAbsent(owner, Log::new);
+      synchronized (log) {
+        log.add(UndoLog.RECORD, recordLines);
+        handlers.forEach(marker -> log.add(UndoLog.HANDLER, host.value(), marker));
+      }
+    }
+  }
+
+  /** Each log names the others of its hosts, so that an undo notices a missing one. */
+  private String text(Log log) {
+    log.add(UndoLog.SELF, log.id);
+    log.hosts.stream()
+        .flatMap(host -> references(host).stream())
+        .forEach(other -> log.add(UndoLog.OTHER, other.id(), other.host(), other.user()));
+    return String.join("", log.lines)
+        + log.left.values().stream()
+            .map(thing -> "J " + Words.join(UndoLog.AFTER, thing.stored()) + "\n")
+            .collect(Collectors.joining());
+  }
+
+  /** Returns the logs to which the tasks of a host have written. */
+  public List<UndoLog.Pointer> references(HostName host) {
+    return byHost.getOrDefault(host, Set.of()).stream()
+        .map(
+            log ->
+                new UndoLog.Pointer(
+                    log.id,
+                    log.owner.session().target().map(target -> target.host().value()).orElse(""),
+                    log.owner.as().user().map(UserName::value).orElse("")))
+        .toList();
+  }
+
+  /**
+   * Returns the steps that complete the logs.
+   *
+   * @param end for the hosts whose tasks have written to a log; empty leaves it alone
+   */
+  public Map<AppliedTasks.Owner, List<Step>> end(Function<Set<HostName>, Optional<End>> end) {
+    Map<AppliedTasks.Owner, List<Step>> steps = new HashMap<>();
+    for (Log log : logs.values()) {
+      synchronized (log) {
+        end.apply(log.hosts)
+            .filter(_ -> !log.hosts.isEmpty())
+            .ifPresent(
+                how ->
+                    steps.put(
+                        log.owner,
+                        List.of(
+                            new Step.Run(
+                                END.command(
+                                        run().directory(log.owner.session()),
+                                        how.name().toLowerCase(Locale.ROOT))
+                                    .withInput(Bytes.utf8(text(log)))))));
+      }
+    }
+    return steps;
+  }
+
+  /** Lets {@link #end} include the logs that an interrupted attempt has left on a host. */
+  public void resume(HostName host, HostSession session) {
+    new HostLogs(session)
+        .all().stream()
+            .filter(each -> each.run().equals(run()))
+            .forEach(
+                each ->
+                    logs.computeIfAbsent(new AppliedTasks.Owner(session, each.as()), Log::new)
+                        .hosts
+                        .add(host));
+  }
+}

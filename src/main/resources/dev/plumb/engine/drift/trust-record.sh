@@ -1,0 +1,3 @@
+# title: check the owner of the record
+# include trust.sh
+trust "$d/managed"

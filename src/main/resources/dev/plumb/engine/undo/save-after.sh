@@ -1,0 +1,39 @@
+# title: note the new state
+# usage: RUN.PROJECT.HOST
+# Describes the paths that save-before.sh has noted, and what is below its trees now.
+# include undo-directory.sh
+# include reversal/describe.sh
+newline='
+'
+present='' files=
+
+add() {
+  if [ -L "$1" ]; then say "P $1"; target "$1"
+  elif [ ! -e "$1" ]; then say "P $1" M; return
+  elif [ -f "$1" ]; then case $how in *c*) files=$files$1$newline ;; esac; fi
+  present=$present$1$newline
+}
+
+set -f
+say A
+while IFS= read -r line; do
+  how=${line%%/*} path=/${line#*/}
+  add "$path"
+  [ -e "$path" ] && [ ! -L "$path" ] || continue
+  case $how in *x*) say "P $path"; extended "$path" ;; esac
+  case $how in *c*t) [ -d "$path" ] || continue ;; *) continue ;; esac
+  IFS=$newline
+  # shellcheck disable=SC2046 # split on purpose
+  set -- $(find "$path" -mindepth 1 -name '*[[:cntrl:]]*' -prune -o -print | head -n MAX_ENTRIES)
+  unset IFS
+  if [ $# -ge MAX_ENTRIES ]; then say "P $path" '! entries'; else for each; do add "$each"; done; fi
+done <"$log_dir/pending" 2>/dev/null
+IFS=$newline
+# shellcheck disable=SC2086 # split on purpose
+{
+  [ -z "$present" ] || stat -c "P %n${newline}S %f %u %g" -- $present
+  [ -z "$files" ] || sha256sum -- $files
+} 2>/dev/null
+say E
+true >"$log_dir/pending"
+exit 0

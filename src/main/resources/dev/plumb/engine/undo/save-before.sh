@@ -1,0 +1,108 @@
+# title: save the former state
+# usage: RUN.PROJECT.HOST RUNS_TO_KEEP BATCH [FLAGS/PATH...] <HEADER AND LINES
+# Flags: c content, t everything below, f also the target of a link, x extended attributes, s secret.
+# UndoLog describes the output. The file "pending" passes the paths, without links, to save-after.sh.
+# include undo-directory.sh
+# include reversal/describe.sh
+
+# note PATH
+note() {
+  say "P $1"
+  case $how in s*) say H ;; esac
+  printf '%s\n' "$how$1" >>"$log_dir/pending" || give_up
+}
+
+# Copies the open file, with its owner and extended attributes, within the limit of the run.
+copy() {
+  used=0 copies=0
+  [ ! -s "$log_dir/size" ] || read -r used copies <"$log_dir/size"
+  used=$((used + $1)) copies=$((copies + 1))
+  [ $used -le MAX_BYTES ] || { say '! size'; return; }
+  set -- /proc/self/fd/3 "$log_dir/$batch.$copies"
+  echo "$used $copies" >"$log_dir/size" && { cp -L --preserve=all -- "$@" 3<&3 || cp -Lp -- "$@" 3<&3; } && say "C ${2##*/}" && return
+  rm -f -- "$2"
+  say '! space'
+}
+
+# existing PATH
+existing() (
+  note "$1"
+  enter "$1"
+  entry=./$entry_name capabilities=
+  state=$(stat -c '%s %f %u %g' -- "$entry") || exit
+  if [ -L "$entry" ]; then say "S ${state#* }"; target "$entry"; exit; fi
+  case $how in *x*) extended "$entry" ;; esac
+  # Privileges must only return together with the content that had them.
+  if [ -f "$entry" ] && { [ -z "${how##*c*}" ] || [ -u "$entry" ] || [ -g "$entry" ] || [ "$capabilities" ]; }; then
+    opened
+    state=$(stat -L -c '%s %f %u %g' /proc/self/fd/3 3<&3) || exit
+    copy "${state%% *}"
+  fi
+  say "S ${state#* }"
+)
+
+# below DIRECTORY
+below() {
+  entries=$(find "$1" -mindepth 1 '(' -name '*[[:cntrl:]]*' -prune -exec echo '?' ';' -o -print ')' | sed -n 'p; MAX_ENTRIES{s/.*/?/p;q;}')
+  case $newline$entries in *"$newline?"*) say '! entries'; return ;; esac
+  say T
+  [ -z "$entries" ] || printf '%s\n' "$entries" | while IFS= read -r each; do
+    how=${how%t}
+    existing "$each" || say '! access'
+  done
+}
+
+# save PATH: resolves the existing part of the path as a change does, and notes the missing directories.
+save() {
+  case $1 in *[[:cntrl:]]*) return 1 ;; esac
+  parent=${1%/*}
+  until [ -d "$parent/" ]; do parent=${parent%/*}; done
+  rest=${1#"$parent"/}
+  cd -P -- "$parent/" || return
+  [ "${PWD%/}" = "$parent" ] || parent=$(visit "$parent/" && here && printf %s "${work_dir%/}") || return
+  case $parent/$rest/ in *[[:cntrl:]]* | */../* | */./*) return 1 ;; esac
+  # Below a file there is nothing to save.
+  [ "$rest" = "${rest#*/}" ] || { [ ! -e "./${rest%%/*}" ] && [ ! -L "./${rest%%/*}" ]; } || return 0
+  while [ "$rest" != "${rest#*/}" ]; do
+    parent=$parent/${rest%%/*} rest=${rest#*/}
+    note "$parent"
+    say M
+  done
+  set -- "$parent/$rest"
+  if [ ! -e "$1" ] && [ ! -L "$1" ]; then note "$1"; say M T; return; fi
+  existing "$1" || say '! access'
+  if [ -L "$1" ]; then
+    # A link that cannot be followed here is not followed by the change either.
+    case $how in *f*) followed=$(enter "$1" yes && printf %s "${work_dir%/}/$entry_name") || return 0; save "${followed%/}" ;; esac
+  elif [ -d "$1" ]; then
+    case $how in *t) below "$1" ;; esac
+  fi
+}
+
+# trim COUNT DIRECTORY...: removes all but the last ones.
+trim() {
+  count=$1
+  shift
+  while [ "$count" -gt 0 ] && [ $# -gt "$count" ]; do
+    [ "$1" = "$log_dir" ] || rm -rf -- "$1"
+    shift
+  done
+}
+
+newline='
+'
+batch=$3
+IFS= read -r header
+if [ ! -s "$log_dir/run" ]; then
+  trim "$2" "$d"/undo/*."${1#*.}"
+  say "$header" >"$log_dir/run"
+fi
+cat && true >"$log_dir/pending" || give_up
+shift 3
+for argument; do
+  how=${argument%%/*}
+  save "/${argument#*/}" || say "P $(printf %s "/${argument#*/}" | tr '[:cntrl:]' '?')" '! access'
+done 2>/dev/null
+cd "$log_dir" && set -- "$batch".* && [ -e "$1" ] && { sha256sum -- "$@" || give_up; }
+say E
+exit 0
