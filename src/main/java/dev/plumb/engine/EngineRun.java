@@ -98,9 +98,9 @@ final class EngineRun {
   }
 
   /** Runs a check, and returns what a prune can remove or must leave. */
-  SortedMap<HostName, List<Candidate>> leftovers(List<Diagnostic> found, List<String> named) {
+  SortedMap<HostName, List<Candidate>> leftovers(List<Diagnostic> found, Reversal.Prune prune) {
     SortedMap<HostName, List<Candidate>> leftovers = new TreeMap<>();
-    Event.RunEnded _ = run(found, search -> leftovers.putAll(search.find(Optional.of(named))));
+    Event.RunEnded _ = run(found, search -> leftovers.putAll(search.find(Optional.of(prune))));
     return leftovers;
   }
 

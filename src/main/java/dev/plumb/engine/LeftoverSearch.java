@@ -33,7 +33,7 @@ record LeftoverSearch(
     return shared.hosts().all().stream().filter(host -> !host.isFailed()).toList();
   }
 
-  private HostSurvey survey(HostRun host, List<String> named) {
+  private HostSurvey survey(HostRun host, Optional<Reversal.Prune> prune) {
     AppliedTasks applied = shared.tasks().applied();
     return new HostSurvey(
         host.name(),
@@ -41,7 +41,8 @@ record LeftoverSearch(
         applied,
         applied.checkout(),
         modules,
-        named,
+        prune.map(Reversal.Prune::named).orElse(List.of()),
+        prune.map(Reversal.Prune::forgotten).orElse(List.of()),
         shared.tasks().events()::warn);
   }
 
@@ -69,18 +70,18 @@ record LeftoverSearch(
 
   /** Lets an apply give up what it no longer declares and must not remove. */
   void release() {
-    forEach(host -> survey(host, List.of()).release(() -> tasks(host)));
+    forEach(host -> survey(host, Optional.empty()).release(() -> tasks(host)));
   }
 
   /**
-   * @param named present for a prune, which also reads the records that no task leads to
+   * @param prune it also reads the records that no task leads to
    */
-  SortedMap<HostName, List<Candidate>> find(Optional<List<String>> named) {
+  SortedMap<HostName, List<Candidate>> find(Optional<Reversal.Prune> prune) {
     SortedMap<HostName, List<Candidate>> found = new ConcurrentSkipListMap<>();
     forEach(
         host -> {
-          HostSurvey survey = survey(host, named.orElse(List.of()));
-          if (named.isPresent()) {
+          HostSurvey survey = survey(host, prune);
+          if (prune.isPresent()) {
             TaskRunner.catchingUnreachable(
                 shared.tasks(), host, () -> survey.addAllRecords(host.session()));
           } else if (survey.mayHaveMissedRecords()) {

@@ -15,9 +15,12 @@ import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.undo.RestoreCall;
 import dev.plumb.engine.undo.SavedRun;
 import dev.plumb.engine.undo.UndoRecorder;
+import dev.plumb.module.Findings;
+import dev.plumb.reversal.PathThings;
 import dev.plumb.reversal.Restoration;
 import dev.plumb.reversal.Thing;
 import dev.plumb.value.HostName;
+import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -120,7 +123,7 @@ record ReversalRun(EngineRun run, Function<EventSink, EngineRun> checks) {
                 trouble.add(event);
               }
             });
-    SortedMap<HostName, List<Candidate>> found = check.leftovers(problems, prune.named());
+    SortedMap<HostName, List<Candidate>> found = check.leftovers(problems, prune);
     for (String name : Stream.concat(prune.named().stream(), prune.forgotten().stream()).toList()) {
       if (found.values().stream()
           .flatMap(List::stream)
@@ -133,11 +136,6 @@ record ReversalRun(EngineRun run, Function<EventSink, EngineRun> checks) {
                     "No leftover has the name \"%s\".".formatted(name))));
       }
     }
-    found.replaceAll(
-        (_, all) ->
-            all.stream()
-                .map(each -> each.isNamed(prune.forgotten()) ? each.forgotten() : each)
-                .toList());
     adoptVariables(check);
     List<Restorations.Work> work = run.work(Optional.empty());
     return run.report(
@@ -187,17 +185,7 @@ record ReversalRun(EngineRun run, Function<EventSink, EngineRun> checks) {
           run.restorations().run("prune", work, check.plays());
           if (!context().mode().check() && !context().interruption().isRequested()) {
             run.restorations()
-                .forEach(
-                    work,
-                    each ->
-                        settled
-                            .apply(each)
-                            .forEach(
-                                one ->
-                                    context()
-                                        .applied()
-                                        .ledger(owner(each, one))
-                                        .remove(one.key())));
+                .forEach(work, each -> settled.apply(each).forEach(one -> drop(each, one, prune)));
           }
         },
         _ -> Optional.of(UndoRecorder.End.FINISHED));
@@ -247,6 +235,18 @@ record ReversalRun(EngineRun run, Function<EventSink, EngineRun> checks) {
           .uses()
           .forEach(
               use -> use.handlers().forEach(marker -> work.handlers().put(marker, owner.as())));
+    }
+  }
+
+  /** A file with a forgotten part is no longer plumb's alone. */
+  private void drop(Restorations.Work work, Candidate leftover, Reversal.Prune prune) {
+    Ledger ledger = context().applied().ledger(owner(work, leftover));
+    ledger.remove(leftover.key());
+    if (leftover.isNamed(prune.forgotten()) && leftover.now().isInFile()) {
+      ledger
+          .of(PathThings.of(RemotePath.of(leftover.now().file()), Findings.Entry.MISSING).id())
+          .keySet()
+          .forEach(ledger::remove);
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.plumb.engine;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.drift.AppliedTasks;
 import dev.plumb.engine.event.RoundTrip;
 import dev.plumb.engine.handler.HandlerMarkers;
 import dev.plumb.engine.session.HostSession;
@@ -13,12 +14,15 @@ import dev.plumb.engine.undo.RestoreCall;
 import dev.plumb.engine.undo.SavedRun;
 import dev.plumb.engine.undo.UndoLog;
 import dev.plumb.engine.undo.UndoOrder;
+import dev.plumb.module.Findings;
 import dev.plumb.remote.RunAs;
 import dev.plumb.reversal.FormerFile;
+import dev.plumb.reversal.PathThings;
 import dev.plumb.reversal.Restoration;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
+import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -133,7 +137,19 @@ final class UndoPlan {
                   .toList();
           List<Plan<?>> plans = plans(each.host().session(), as, own);
           for (int i = 0; i < own.size(); i++) {
-            if (plans.get(i) instanceof Plan.Refused<?>(Diagnostic why, _)) {
+            Plan<?> plan =
+                plans.get(i) instanceof Plan.Needed
+                    ? laterOwner(
+                            own.get(i), run, log, new AppliedTasks.Owner(each.host().session(), as))
+                        .<Plan<?>>map(
+                            playbook ->
+                                Plan.refused(
+                                    "Declared since",
+                                    "The playbook %s has declared it after the run, so it stays. An undo with --partial restores the rest."
+                                        .formatted(playbook)))
+                        .orElse(plans.get(i))
+                    : plans.get(i);
+            if (plan instanceof Plan.Refused<?>(Diagnostic why, _)) {
               refuse(host, own.get(i).describe(), why);
               refused.add(own.get(i).describe());
             } else if (!(plans.get(i) instanceof Plan.InSync)) {
@@ -150,6 +166,26 @@ final class UndoPlan {
                     || file.before().isDirectory()
                     || refused.stream().noneMatch(path -> path.startsWith(file.path() + "/")))
         .forEach(each.calls()::add);
+  }
+
+  /**
+   * Returns another playbook that has found a new path in place. The log has the entries that the
+   * run knew.
+   */
+  private Optional<String> laterOwner(
+      Restoration item, SavedRun run, UndoLog log, AppliedTasks.Owner owner) {
+    return !(item instanceof FormerFile file) || file.before().mode() != 0
+        ? Optional.empty()
+        : context
+            .applied()
+            .ledger(owner)
+            .of(PathThings.of(RemotePath.of(file.path()), Findings.Entry.MISSING).id())
+            .entrySet()
+            .stream()
+            .filter(entry -> !log.recordLines().contains(entry.getKey()))
+            .map(entry -> entry.getValue().playbook())
+            .filter(playbook -> !playbook.equals(run.by().playbook()))
+            .findFirst();
   }
 
   private List<Plan<?>> plans(HostSession session, RunAs as, List<Restoration> items) {

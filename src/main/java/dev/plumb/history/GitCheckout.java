@@ -158,4 +158,21 @@ public final class GitCheckout implements ProjectCheckout {
                 .replaceFirst(":(\\d+/|/)?", "/")
                 .replaceFirst("/?(\\.git)?/?$", ""));
   }
+
+  @Override
+  public String revision() {
+    return head()
+        .map(
+            commit ->
+                git("diff", "--quiet", "HEAD").isPresent()
+                    ? commit
+                    : commit + "+" + identities().getLast())
+        .orElse("");
+  }
+
+  @Override
+  public boolean lacksRevision(String revision) {
+    String[] parts = revision.split("\\+", 2);
+    return lacks(parts[0]) || (parts.length > 1 && !parts[1].equals(identities().getLast()));
+  }
 }

@@ -158,4 +158,51 @@ class PruneTest {
     project.write("other.yml", "- hosts: all\n  tasks: []\n");
     expect(2, project.plumb("prune", other, "-i", "localhost,", "-c", "local", "-C"));
   }
+
+  @Test
+  void keepsWhatALoopOverResultsHasMade() {
+    String tasks =
+        "- {stat: {path: @key}, register: st}\n- {set_fact: {todo: [key]}, when: '!st.stat.exists'}\n- {copy: {dest: '@${item}', content: x}, loop: '${todo![]}'}";
+    run(0, "apply", tasks);
+    run(0, "prune", tasks, "-C");
+  }
+
+  @Test
+  void waitsUntilTheSuccessorIsApplied() {
+    run(0, "apply", SITE + "- lineinfile: {path: @old, regexp: ^a=, line: a=1}");
+    String edited =
+        SITE.replace("@site", "@renamed") + "- lineinfile: {path: @old, regexp: ^a=, line: a=2}";
+    run(0, "prune", edited, "-C");
+    run(0, "apply", edited);
+    run(0, "prune", edited, "--yes");
+    assertThat(file("site")).doesNotExist();
+    assertThat(file("old")).hasContent("old\na=2");
+  }
+
+  @Test
+  void cutsNoLineOutOfAFileThatIsDeclaredWhole() {
+    String whole = "- copy: {dest: @old, content: \"old\\nadded\\n\"}\n";
+    run(0, "apply", "- lineinfile: {path: @old, line: added}");
+    run(0, "apply", whole);
+    run(0, "prune", KEPT + whole + "  when: false", "-C");
+  }
+
+  @Test
+  void keepsTheFileOfAForgottenLine() {
+    run(0, "apply", "- lineinfile: {path: @new, line: mine, create: true}");
+    run(0, "prune", KEPT, "--yes", "--forget", "mine");
+    run(0, "prune", KEPT, "--yes");
+    assertThat(file("new")).hasContent("mine");
+  }
+
+  @Test
+  void leavesTheLabelsOfTheOtherLines() {
+    String lines = "- {lineinfile: {path: @old, line: '${item}'}, loop: [one, %s]}";
+    run(0, "apply", lines.formatted("two"));
+    run(0, "apply", lines.formatted("three"));
+    run(0, "prune", lines.formatted("three"), "--yes");
+    project.write("h/old", "three\n");
+    run(2, "check", lines.formatted("three"), "--format", "json");
+    assertThat(project.output()).contains("\"origin\" : \"drift\"");
+  }
 }

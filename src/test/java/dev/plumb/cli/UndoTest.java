@@ -188,4 +188,35 @@ class UndoTest {
     }
     assertThat(trips.getLast()).isEqualTo(trips.getFirst());
   }
+
+  @Test
+  void takesNoEarlierRunForTheLastOne() {
+    run(0, "apply", CHANGES);
+    expect(0, project.run("apply", at("- copy: {dest: @later, content: x}")));
+    undo(5);
+    assertThat(file("old")).hasContent("new");
+  }
+
+  @Test
+  void keepsWhatAnotherPlaybookHasDeclaredSince() {
+    run(0, "apply", CHANGES);
+    expect(
+        0,
+        project.plumb(
+            "apply",
+            project.write("other.yml", "- hosts: all\n  tasks:\n" + at(CHANGES).indent(2)),
+            "-i",
+            "localhost,",
+            "-c",
+            "local"));
+    undo(6, "--partial");
+    assertThat(file("a/b/c")).exists();
+  }
+
+  @Test
+  void showsNoTextOfARemovedFile() {
+    run(0, "apply", "- file: {path: @old, state: absent}");
+    undo(0, "-D");
+    assertThat(project.output()).doesNotContain("+old");
+  }
 }

@@ -23,6 +23,7 @@ import dev.plumb.remote.Step;
 import dev.plumb.reversal.PathThings;
 import dev.plumb.reversal.Reversible;
 import dev.plumb.reversal.Thing;
+import dev.plumb.reversal.UndoScope;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
@@ -355,5 +356,17 @@ public final class FileModule
       things.add(PathThings.of(spec.path(), file.finding(Optional.of(Bytes.EMPTY.sha256()))));
     }
     return things;
+  }
+
+  /** A saved copy does not show whether a file had other names. */
+  @Override
+  public Optional<UndoScope> undoScope(FileSpec spec, FileFound before, FileFound after) {
+    boolean relinks =
+        spec.state().equals(Optional.of(FileSpec.State.HARD))
+            ? before.entry() instanceof FileEntry.Present
+            : spec.state().equals(Optional.of(FileSpec.State.ABSENT))
+                && before.entry() instanceof FileEntry.Regular file
+                && file.attributes().links() > 1;
+    return Optional.of(UndoScope.of(footprint(spec)).completeIf(!relinks));
   }
 }

@@ -91,9 +91,13 @@ final class UnitThings {
                   found.changedSinceStart().isPresent()
                       ? ServiceSpec.State.RESTARTED
                       : ServiceSpec.State.STARTED);
-      if (found.active().running()
-          && (action == ServiceSpec.State.RESTARTED || action == ServiceSpec.State.RELOADED)) {
-        Thing again = thing(spec, UndoScope.REPEATED, ServiceModule.word(action));
+      // A later task may start a stopped unit again, with the files of the run.
+      if (found.active().running() && action != ServiceSpec.State.STARTED) {
+        Thing again =
+            thing(
+                spec,
+                UndoScope.REPEATED,
+                action == ServiceSpec.State.RELOADED ? "reloaded" : "restarted");
         scope = scope.and(again, again.with(Thing.ABSENT));
       }
       // Starting such a unit runs a command.

@@ -12,6 +12,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.Reversal;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.undo.HostLogs;
 import dev.plumb.engine.undo.SavedRun;
 import dev.plumb.history.GitCheckout;
@@ -25,6 +26,7 @@ import dev.plumb.value.Secret;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -161,6 +163,7 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
             .plays()
             .getFirst();
     Queue<HostLogs> logs = new ConcurrentLinkedQueue<>();
+    Queue<LastApplied> changers = new ConcurrentLinkedQueue<>();
     List<Diagnostic> problems = new ArrayList<>();
     Event.RunEnded listed =
         Wiring.engine(
@@ -173,7 +176,15 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
                 environment,
                 hosts.vault(),
                 hosts.project())
-            .savedRuns(project.playbooks(), all, project.inventory(), hosts.run(), logs::add);
+            .savedRuns(
+                project.playbooks(),
+                all,
+                project.inventory(),
+                hosts.run(),
+                each -> {
+                  logs.add(each);
+                  changers.addAll(each.changers());
+                });
     logs.forEach(each -> problems.addAll(each.problems()));
     List<HostLogs.Stored> saved =
         logs.stream()
@@ -193,7 +204,9 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
     }
     GitCheckout checkout = new GitCheckout(project.playbooks(), environment);
     SavedRun run =
-        find(options.id().equals(RunHistory.LAST) ? last(saved, checkout) : options.id(), saved);
+        find(
+            options.id().equals(RunHistory.LAST) ? last(saved, changers, checkout) : options.id(),
+            saved);
     Optional<SavedRun> resumed =
         saved.stream()
             .filter(each -> !each.finished() && each.run().undoes().equals(run.id()))
@@ -222,7 +235,8 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
         .toList();
   }
 
-  private static String last(List<HostLogs.Stored> saved, GitCheckout checkout) {
+  private static String last(
+      List<HostLogs.Stored> saved, Collection<LastApplied> changers, GitCheckout checkout) {
     if (saved.isEmpty()) {
       return RunHistory.LAST;
     }
@@ -235,6 +249,16 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
       throw new BadInputException(
           "Run of another project",
           "The latest run on these hosts is from another project. Name a run by its ID:"
+              + list(saved));
+    }
+    if (changers.stream()
+        .anyMatch(
+            by ->
+                by.project().equals(latest.by().project())
+                    && by.run().compareTo(latest.id()) > 0)) {
+      throw new BadInputException(
+          "Last run not kept",
+          "The last run that changed these hosts had no keep_undo. To undo an earlier one, name its ID:"
               + list(saved));
     }
     return !latest.undoes().isEmpty()

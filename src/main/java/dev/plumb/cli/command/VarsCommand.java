@@ -145,7 +145,12 @@ public final class VarsCommand implements Subcommand<VarsCommand.Options> {
           Value.list(items.list().stream().map(item -> masked(name, item, redaction)).toList());
       case Value.Entries entries -> {
         Map<String, Value> all = new LinkedHashMap<>();
-        entries.map().forEach((key, inner) -> all.put(key, masked(key, inner, redaction)));
+        entries
+            .map()
+            .forEach(
+                (key, inner) ->
+                    all.put(
+                        key, masked(Redaction.isSecretName(name) ? name : key, inner, redaction)));
         yield Value.map(all);
       }
       case Value.Text _, Value.Num _

@@ -114,7 +114,7 @@ public final class AppliedTasks {
     this.run = run;
     this.writes = checkout.isPresent() && !run.isCheck() && !repairs;
     this.findsLeftovers = findsLeftovers && checkout.isPresent() && !repairs;
-    this.ownership = checkout.map(project -> new Ownership(project, this::author, redaction));
+    this.ownership = checkout.map(project -> new Ownership(project, redaction));
     this.declarations = new Declarations(redaction);
   }
 
@@ -386,5 +386,10 @@ public final class AppliedTasks {
                 !record.contains(Declarations.ofHandler(handler))
                     && record.contains(declarations.asIn(record, call.subject())))
         .findFirst();
+  }
+
+  /** Returns whether applies that a record lacks have followed some of its entries. */
+  public boolean hasGap(Owner owner) {
+    return writer(owner).stored().hasNewerNotes() || writer(owner).stored().file().trusted() > 0;
   }
 }

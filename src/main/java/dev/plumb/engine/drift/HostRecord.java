@@ -35,6 +35,7 @@ final class HostRecord {
   private final int trusted;
   private final NavigableMap<String, List<Integer>> byThing = new TreeMap<>();
   private final Map<String, Integer> latest = new HashMap<>();
+  private final Set<String> applied = new HashSet<>();
   private final Map<LastApplied, Set<String>> ofRuns = new HashMap<>();
 
   /**
@@ -48,6 +49,9 @@ final class HostRecord {
       // A failed attempt to restore a declaration does not take its earlier apply back.
       if (entry.state() != Applied.State.BEGUN || !latest.containsKey(entry.digest())) {
         latest.put(entry.digest(), i);
+      }
+      if (entry.state() != Applied.State.UNDONE) {
+        applied.add(entry.digest());
       }
       ofRuns.computeIfAbsent(entry.by(), _ -> new HashSet<>()).add(entry.digest());
       for (Claim claim : entry.declaration().claims()) {
@@ -116,6 +120,10 @@ final class HostRecord {
     boolean changed = later.state() != Applied.State.KEPT;
     // What the same run found in sync afterwards agrees with the declaration.
     if (later.digest().equals(own.digest()) || (!changed && later.by().equals(own.by()))) {
+      return Standing.CURRENT;
+    }
+    // The entry of the apply that was taken back decides.
+    if (later.state() == Applied.State.UNDONE && applied.contains(later.digest())) {
       return Standing.CURRENT;
     }
     Declaration ours = own.declaration();

@@ -12,13 +12,13 @@ import java.util.Optional;
  * @param file as in the thing
  */
 public record LedgerEntry(
-    Optional<Thing> made, String file, String playbook, String commit, List<TaskUse> uses) {
+    Optional<Thing> made, String file, String playbook, String revision, List<TaskUse> uses) {
   String stored() {
     return Words.join(
         made.map(Thing::stored).orElse(""),
         made.isPresent() ? "" : file,
         playbook,
-        commit,
+        revision,
         Words.join(uses.stream().map(TaskUse::stored).toList()));
   }
 
@@ -40,7 +40,7 @@ public record LedgerEntry(
   }
 
   LedgerEntry with(Optional<Thing> other) {
-    return new LedgerEntry(other, file, playbook, commit, uses);
+    return new LedgerEntry(other, file, playbook, revision, uses);
   }
 
   public boolean hasSecret() {

@@ -2,7 +2,6 @@ package dev.plumb.engine.drift;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
-import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.hook.ProjectCheckout;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -30,7 +28,7 @@ public final class Ownership {
   private static final int MAX_USES = 8;
 
   private final ProjectCheckout checkout;
-  private final Supplier<LastApplied> author;
+
   private final Redaction redaction;
   private final Digests digests = new Digests();
   private final Map<HostName, List<String>> owners = new ConcurrentHashMap<>();
@@ -48,9 +46,9 @@ public final class Ownership {
       List<Change> changes,
       List<String> handlers) {}
 
-  Ownership(ProjectCheckout checkout, Supplier<LastApplied> author, Redaction redaction) {
+  Ownership(ProjectCheckout checkout, Redaction redaction) {
     this.checkout = checkout;
-    this.author = author;
+
     this.redaction = redaction;
   }
 
@@ -229,7 +227,8 @@ public final class Ownership {
             }
           }
         });
-    TaskUse use = use(result, declaration, made);
+    TaskUse use =
+        use(result, declaration, made, thing.isPath() && has(result, PathUse.Access.WRITES, thing));
     List<TaskUse> ofRun = current.computeIfAbsent(key, _ -> new CopyOnWriteArrayList<>());
     if (ofRun.size() < MAX_USES
         && (uses.isEmpty() || ofRun.stream().noneMatch(each -> each.keys().equals(use.keys())))) {
@@ -251,12 +250,12 @@ public final class Ownership {
               made,
               redaction.applyKnown(thing.file()),
               checkout.playbook(),
-              made.isPresent() ? author.get().commit() : "",
+              made.isPresent() ? checkout.revision() : "",
               uses));
     }
   }
 
-  private TaskUse use(Result result, Declaration declaration, Optional<Thing> made) {
+  private TaskUse use(Result result, Declaration declaration, Optional<Thing> made, boolean whole) {
     TaskInstance instance = result.call().instance();
     List<String> includes =
         instance.includes().flatMap(include -> keysOf(include).stream()).toList();
@@ -271,8 +270,10 @@ public final class Ownership {
                         .filter((thing.name() + "\n" + thing.file())::contains)
                         .toList(),
                     result.handlers(),
-                    declaration.digest()))
-        .orElseGet(() -> new TaskUse("", "", keysOf(instance), includes, List.of(), List.of(), ""));
+                    declaration.digest(),
+                    whole))
+        .orElseGet(
+            () -> new TaskUse("", "", keysOf(instance), includes, List.of(), List.of(), "", whole));
   }
 
   private List<String> keysOf(TaskInstance instance) {

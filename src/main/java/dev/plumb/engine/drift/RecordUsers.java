@@ -1,5 +1,6 @@
 package dev.plumb.engine.drift;
 
+import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.event.RoundTrip;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.remote.RunAs;
@@ -50,5 +51,18 @@ public final class RecordUsers {
       }
     }
     return usable;
+  }
+
+  /** Returns the runs that a user's record shows changes of. */
+  public static List<LastApplied> changers(HostSession session, RunAs as) {
+    return StoredRecord.of(session.queryNow(RoundTrip.Cause.LAST_APPLIED, as, StoredRecord.PROBE))
+        .file()
+        .entries()
+        .stream()
+        .filter(
+            entry -> entry.state() == Applied.State.CHANGED || entry.state() == Applied.State.BEGUN)
+        .map(Applied::by)
+        .distinct()
+        .toList();
   }
 }

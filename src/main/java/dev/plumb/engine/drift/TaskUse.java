@@ -28,7 +28,8 @@ public record TaskUse(
     List<String> includes,
     List<String> marks,
     List<String> handlers,
-    String declaration) {
+    String declaration,
+    boolean writesWhole) {
 
   public static List<String> keys(Task task) {
     String name = task.name().toString();
@@ -65,7 +66,8 @@ public record TaskUse(
         Words.join(includes),
         Words.join(marks),
         Words.join(handlers),
-        declaration);
+        declaration,
+        writesWhole ? "w" : "");
   }
 
   static TaskUse read(String stored) {
@@ -77,6 +79,7 @@ public record TaskUse(
         Words.split(words.get(3)),
         Words.split(words.get(4)),
         Words.split(words.get(5)),
-        words.get(6));
+        words.get(6),
+        !words.get(7).isEmpty());
   }
 }

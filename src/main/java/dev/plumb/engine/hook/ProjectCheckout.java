@@ -18,4 +18,10 @@ public interface ProjectCheckout {
 
   /** Returns digests that identify the project, the most lasting one first. */
   List<String> identities();
+
+  /** Returns the commit, and where the checkout is if it has uncommitted changes. */
+  String revision();
+
+  /** Returns whether this checkout may lack what a revision had. */
+  boolean lacksRevision(String revision);
 }

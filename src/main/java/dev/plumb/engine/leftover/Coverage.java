@@ -13,6 +13,7 @@ import dev.plumb.reversal.ProbedCall;
 import dev.plumb.reversal.Thing;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,6 +41,13 @@ public final class Coverage {
   boolean hasEmptyLoop;
   boolean hasUnusableRecord;
 
+  /** Tasks that may declare other things in an apply, or whose new things do not exist yet. */
+  final Set<TaskInstance> unsettled = new HashSet<>();
+
+  /** Variables that can differ between two runs of the same playbook. */
+  private final Set<String> changing = new HashSet<>();
+
+  private boolean lacksThing;
   private boolean isProbed;
 
   /**
@@ -62,6 +70,7 @@ public final class Coverage {
         .forEach(
             (id, thing) -> {
               things.add(id);
+              lacksThing |= thing.isAbsent();
               things.add(ownership.id(thing, call));
               if (!thing.file().isEmpty()) {
                 paths.add(thing.file());
@@ -70,6 +79,7 @@ public final class Coverage {
                 lines.add(thing);
               }
             });
+    found.replaced().ifPresent(thing -> things.add(thing.id()));
     Footprint footprint = call.footprint();
     for (PathUse use : footprint.paths()) {
       String path = use.path().value();
@@ -90,10 +100,19 @@ public final class Coverage {
 
   /** Notes the end of an item, or of a task without a loop. */
   public void itemEnded(
-      TaskInstance instance, Optional<Value> item, Status status, boolean isUnknown) {
+      TaskInstance instance,
+      Optional<Value> item,
+      Status status,
+      boolean isUnknown,
+      boolean isPending) {
     if (!isProbed || status == Status.FAILED || status == Status.REFUSED) {
       unreached.add(new Unreached(instance, item, isUnknown || status != Status.SKIPPED));
+      changing.addAll(instance.task().variablesSet());
     }
+    if (lacksThing && isPending) {
+      unsettled.add(instance);
+    }
+    lacksThing = false;
     isProbed = false;
   }
 
@@ -102,6 +121,13 @@ public final class Coverage {
    */
   public void taskEnded(TaskInstance instance, PreparedTask prepared, int items) {
     ended.add(instance);
+    if (!Collections.disjoint(changing, prepared.dependence().taskVarsOfLoop())) {
+      unsettled.add(instance);
+    }
+    if (!Collections.disjoint(changing, prepared.dependence().taskVars())) {
+      changing.addAll(instance.task().variablesSet());
+    }
+    instance.task().register().ifPresent(changing::add);
     hasEmptyLoop |=
         prepared.items().isEmpty()
             && !instance.task().has(ModuleTrait.PRINTS_MESSAGE)

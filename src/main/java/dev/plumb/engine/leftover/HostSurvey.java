@@ -6,6 +6,7 @@ import dev.plumb.engine.drift.AppliedTasks;
 import dev.plumb.engine.drift.Ledger;
 import dev.plumb.engine.drift.LedgerEntry;
 import dev.plumb.engine.drift.RecordUsers;
+import dev.plumb.engine.drift.TaskUse;
 import dev.plumb.engine.event.RoundTrip;
 import dev.plumb.engine.hook.ProjectCheckout;
 import dev.plumb.engine.session.HostSession;
@@ -48,6 +49,7 @@ public record HostSurvey(
     ProjectCheckout checkout,
     ModuleRegistry modules,
     List<String> named,
+    List<String> forgotten,
     Consumer<Diagnostic> warn) {
   private static final List<String> UNIT_STATES =
       List.of(Resource.RUNNING_SERVICE, Resource.ENABLED_SERVICE);
@@ -66,7 +68,15 @@ public record HostSurvey(
 
   /** Includes the records of users that no task runs as. */
   public void addAllRecords(HostSession session) {
-    RecordUsers.with("managed", session, _ -> {})
+    RecordUsers.with(
+            "managed",
+            session,
+            as ->
+                warn.accept(
+                    Diagnostic.warning(
+                        "Leftovers unknown",
+                        Place.NONE,
+                        "On %s, plumb cannot become %s to read that record.".formatted(host, as))))
         .forEach(as -> coverage.owners.add(new AppliedTasks.Owner(session, as)));
   }
 
@@ -144,12 +154,13 @@ public record HostSurvey(
                               all.stream()
                                   .filter(
                                       each ->
-                                          !each.made().isPath()
-                                              || !kept.contains(each.made().file()))
+                                          !(each.made().isPath() ? kept : coverage.writtenWhole)
+                                              .contains(each.made().file()))
                                   .toList(),
                               kept,
                               children)));
             });
+    found.replaceAll(each -> each.isNamed(forgotten) ? each.forgotten() : each);
     return settle(found, children);
   }
 
@@ -174,13 +185,19 @@ public record HostSurvey(
               : UnreachedTasks.Verdict.DECLARED;
       if (verdict == UnreachedTasks.Verdict.DECLARED) {
         kept.add(entry.file());
-      } else if (entry.made().isPresent() && !coverage.writtenWhole.contains(entry.file())) {
+        if (entry.uses().stream().anyMatch(TaskUse::writesWhole)
+            && (undeclared.contains(key) || !isOwn(key))) {
+          coverage.writtenWhole.add(entry.file());
+        }
+      } else if (entry.made().isPresent()) {
         Candidate candidate =
             new Candidate(
                 owner, key, entry, entry.made().get().with(Thing.UNKNOWN), Optional.empty());
         found.add(
             verdict == UnreachedTasks.Verdict.DOUBTFUL
-                ? unlessNamed(candidate, "a task that did not run may declare it")
+                ? unlessNamed(
+                    candidate,
+                    "a task that is skipped, pending or depends on results may declare it")
                 : candidate);
       }
     }
@@ -321,9 +338,11 @@ public record HostSurvey(
         ? unlessNamed(candidate, "a task may rely on it")
         : ONLY_BY_NAME.contains(made.kind())
             ? unlessNamed(candidate, "it goes only by name")
-            : checkout.lacks(candidate.entry().commit())
-                ? unlessNamed(candidate, "this checkout lacks the commit that applied it")
-                : candidate;
+            : applied.hasGap(candidate.owner())
+                ? unlessNamed(candidate, "an older plumb has applied something since")
+                : checkout.lacksRevision(candidate.entry().revision())
+                    ? unlessNamed(candidate, "this checkout may lack the changes that applied it")
+                    : candidate;
   }
 
   /** Decides about the things that depend on others: directories, files with parts, and units. */
@@ -331,6 +350,16 @@ public record HostSurvey(
     found.sort(
         Comparator.comparingInt(HostSurvey::rank)
             .thenComparing(each -> each.made().describe(), Comparator.reverseOrder()));
+    Set<String> withParts =
+        found.stream()
+            .filter(
+                each ->
+                    each.made().isInFile()
+                        && !each.goes()
+                        && !each.now().isAbsent()
+                        && (!each.made().module().isEmpty() || each.isNamed(forgotten)))
+            .map(each -> each.made().file())
+            .collect(Collectors.toSet());
     Set<String> removed = new HashSet<>();
     found.replaceAll(
         each -> {
@@ -339,8 +368,9 @@ public record HostSurvey(
             return each;
           }
           Candidate settled =
-              children.getOrDefault(path, List.of()).stream()
-                      .allMatch(name -> removed.contains(path + "/" + name))
+              !withParts.contains(path)
+                      && children.getOrDefault(path, List.of()).stream()
+                          .allMatch(name -> removed.contains(path + "/" + name))
                   ? each
                   : each.staying("it has other content");
           if (settled.goes()) {

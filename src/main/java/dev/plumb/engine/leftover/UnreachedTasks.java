@@ -48,7 +48,8 @@ final class UnreachedTasks {
     for (TaskInstance instance : coverage.ended) {
       uses.add(use(instance.task()));
       reached.addAll(TaskUse.keys(instance.task()));
-      if (lacksHosts && coverage.usingOtherHosts.contains(instance)) {
+      if (coverage.unsettled.contains(instance)
+          || (lacksHosts && coverage.usingOtherHosts.contains(instance))) {
         uncertain.addAll(TaskUse.keys(instance.task()));
       }
     }
@@ -121,7 +122,9 @@ final class UnreachedTasks {
         .anyMatch(
             text ->
                 text.equals(thing.name())
-                    || thing.address().contains(text)
+                    || (!thing.address().isEmpty()
+                        && !text.isEmpty()
+                        && thing.address().getLast().equals(text))
                     || (isGone
                         && text.contains("*")
                         && !text.contains("[")

@@ -227,6 +227,7 @@ public final class Preparer {
 
     private void loop(Loop loop, List<PreparedTask.Item> items) {
       HostScope scope = scope(Map.of());
+      dependence.setLoop(scope.dependence());
       try {
         List<Value> all =
             LoopLookup.isLookup(loop, task)

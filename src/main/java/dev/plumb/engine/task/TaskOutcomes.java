@@ -65,7 +65,12 @@ public final class TaskOutcomes {
     if (on.context().applied().findsLeftovers()) {
       on.host()
           .coverage()
-          .itemEnded(on.instance(), item.item(), outcome.status(), outcome.isUnknown());
+          .itemEnded(
+              on.instance(),
+              item.item(),
+              outcome.status(),
+              outcome.isUnknown(),
+              on.context().mode().check() && !outcome.changes().isEmpty());
     }
     events.declared(item);
     if (prepared.looped()) {

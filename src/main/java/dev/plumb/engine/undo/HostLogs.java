@@ -2,6 +2,7 @@ package dev.plumb.engine.undo;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.drift.RecordUsers;
+import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.event.RoundTrip;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.remote.Command;
@@ -121,5 +122,14 @@ public final class HostLogs {
                       text -> logs.put(each.as(), UndoLog.read(text, each.directory(), diff))));
     } while (!more.isEmpty());
     return logs;
+  }
+
+  /** Returns the runs that have changed the host, whether or not they have a log. */
+  public List<LastApplied> changers() {
+    return all().stream()
+        .map(Stored::as)
+        .distinct()
+        .flatMap(as -> RecordUsers.changers(session, as).stream())
+        .toList();
   }
 }

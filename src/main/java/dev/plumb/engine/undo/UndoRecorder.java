@@ -261,7 +261,14 @@ public final class UndoRecorder {
             ? spec.secret()
             : applied.hasSecret(recorded)
                 || !task.inherited().options().diff().orElse(true)
-                || scope.paths().stream().anyMatch(use -> use.access() == PathUse.Access.CREATES);
+                || scope.paths().stream()
+                    .anyMatch(
+                        use ->
+                            List.of(
+                                    PathUse.Access.CREATES,
+                                    PathUse.Access.REMOVES,
+                                    PathUse.Access.LINK)
+                                .contains(use.access()));
     boolean onlyWrites = steps.own().stream().allMatch(Step.Write.class::isInstance);
     scope
         .paths()

@@ -8,6 +8,8 @@ import java.util.Set;
 public final class HostDependence {
 
   private final Set<String> inventoryVars = new HashSet<>();
+  private final Set<String> taskVars = new HashSet<>();
+  private Set<String> ofLoop = Set.of();
   private boolean onMore;
 
   /** Records a variable that was searched in the host's part of the inventory. */
@@ -23,6 +25,7 @@ public final class HostDependence {
   /** Adds what another rendering depends on. */
   public void addAll(HostDependence other) {
     inventoryVars.addAll(other.inventoryVars);
+    taskVars.addAll(other.taskVars);
     onMore |= other.onMore;
   }
 
@@ -32,5 +35,19 @@ public final class HostDependence {
         && inventoryVars.stream()
             .allMatch(
                 name -> Objects.equals(one.inventory().get(name), other.inventory().get(name)));
+  }
+
+  /** Returns the variables in use that tasks can set. */
+  public Set<String> taskVars() {
+    return taskVars;
+  }
+
+  /** Returns those of them that decide the items of the loop. */
+  public Set<String> taskVarsOfLoop() {
+    return ofLoop;
+  }
+
+  public void setLoop(HostDependence loop) {
+    ofLoop = loop.taskVars;
   }
 }

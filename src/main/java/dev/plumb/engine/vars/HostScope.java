@@ -202,6 +202,7 @@ public final class HostScope implements Scope {
     Optional<Role> role = task.flatMap(task -> task.location().role());
     if (run.isSetByTask(name)) {
       usedTaskResults = true;
+      dependence.taskVars().add(name);
       if (!ahead) {
         host.noteUse(name);
       }
