@@ -389,6 +389,7 @@ class ArchitectureTest {
           row(
               "engine.leftover",
               "What a playbook made and no longer declares",
+              "engine.vars",
               "engine.hook",
               "reversal",
               "engine.drift",

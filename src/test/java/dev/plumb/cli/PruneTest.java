@@ -205,4 +205,14 @@ class PruneTest {
     run(2, "check", lines.formatted("three"), "--format", "json");
     assertThat(project.output()).contains("\"origin\" : \"drift\"");
   }
+
+  @Test
+  void doubtsUnderALimitOnlyWhatDependsOnOtherHosts() {
+    String tasks =
+        "- set_fact: {peers: '${ansible_play_hosts}'}\n- set_fact: {own: [%s]}\n- {copy: {dest: '@${inventory_hostname}-${item}', content: x}, loop: '${peers}'}\n- {copy: {dest: '@${inventory_hostname}.${item}', content: x}, loop: '${own}'}";
+    run(0, "apply", tasks.formatted("site"), "-i", "a,b");
+    run(0, "prune", tasks.formatted(""), "-i", "a,b", "--limit", "a", "--yes");
+    assertThat(file("a-b")).exists();
+    assertThat(file("a.site")).doesNotExist();
+  }
 }

@@ -6,6 +6,7 @@ import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.vars.HostDependence;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PathUse;
@@ -46,6 +47,9 @@ public final class Coverage {
 
   /** Variables that can differ between two runs of the same playbook. */
   private final Set<String> changing = new HashSet<>();
+
+  /** Variables that depend on which other hosts take part. */
+  private final Set<String> ofOtherHosts = new HashSet<>(Set.of(HostDependence.PLAY_HOSTS));
 
   private boolean lacksThing;
   private boolean isProbed;
@@ -135,7 +139,9 @@ public final class Coverage {
     prepared.items().stream()
         .skip(items)
         .forEach(item -> unreached.add(new Unreached(instance, item.item(), false)));
-    if (prepared.usesHostVars() || !prepared.cacheable()) {
+    if (prepared.usesHostVars()
+        || !Collections.disjoint(ofOtherHosts, prepared.dependence().taskVars())) {
+      ofOtherHosts.addAll(instance.task().variablesSet());
       usingOtherHosts.add(instance);
     }
   }

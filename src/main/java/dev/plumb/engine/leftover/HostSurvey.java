@@ -78,6 +78,14 @@ public record HostSurvey(
                         Place.NONE,
                         "On %s, plumb cannot become %s to read that record.".formatted(host, as))))
         .forEach(as -> coverage.owners.add(new AppliedTasks.Owner(session, as)));
+    coverage.owners.stream()
+        .flatMap(owner -> applied.problem(owner).stream())
+        .findFirst()
+        .ifPresent(
+            problem -> {
+              coverage.hasUnusableRecord = true;
+              warn.accept(problem);
+            });
   }
 
   private Map<Ledger, AppliedTasks.Owner> ledgers() {

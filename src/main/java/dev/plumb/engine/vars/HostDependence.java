@@ -7,6 +7,9 @@ import java.util.Set;
 /** Which variables of a host a rendering depends on, as long as no task has run. */
 public final class HostDependence {
 
+  /** Stands for all variables that list the hosts of the play. */
+  public static final String PLAY_HOSTS = "ansible_play_hosts";
+
   private final Set<String> inventoryVars = new HashSet<>();
   private final Set<String> taskVars = new HashSet<>();
   private Set<String> ofLoop = Set.of();

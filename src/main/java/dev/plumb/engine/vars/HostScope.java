@@ -177,6 +177,9 @@ public final class HostScope implements Scope {
       if (!OF_THE_RUN.contains(name) && !OF_THE_ROLE.contains(name)) {
         dependence.addMore();
       }
+      if (OF_THE_PLAY.contains(name)) {
+        dependence.taskVars().add(HostDependence.PLAY_HOSTS);
+      }
       usedTaskResults |= OF_THE_PLAY.contains(name) || run.isSetByTask(name);
       if (name.equals("hostvars")) {
         usedHostVars = true;

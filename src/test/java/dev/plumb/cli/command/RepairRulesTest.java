@@ -206,7 +206,7 @@ class RepairRulesTest {
 
     assertThat(file).hasContent("hunter2");
     assertThat(Files.readAllLines(LocalCheckout.STATE.resolve("managed")).getLast())
-        .containsPattern(" s[0-9a-f]{20} ")
+        .containsPattern(" s[0-9a-f]{20}[ .]")
         .doesNotContain("hunter2");
   }
 
@@ -230,5 +230,24 @@ class RepairRulesTest {
   private void shell(String line) throws Exception {
     assertThat(new ProcessBuilder("sh", "-ec", line).directory(root.toFile()).start().waitFor())
         .isZero();
+  }
+
+  @Test
+  void runsNoEditedHandler(@TempDir Path directory) throws Exception {
+    LocalCheckout checkout = new LocalCheckout(directory);
+    String play =
+        "{copy: {dest: @/file, content: x}, notify: h}\n  handlers:\n    - {name: h, command: touch @/%s}"
+            .replace("@", directory.toString());
+    checkout.declare(play.formatted("applied"));
+    assertThat(checkout.run("apply")).isZero();
+    Files.delete(directory.resolve("file"));
+
+    checkout.declare(play.formatted("edited"));
+    checkout.repair();
+    assertThat(directory.resolve("edited")).doesNotExist();
+
+    checkout.declare(play.formatted("applied"));
+    checkout.repair();
+    assertThat(directory.resolve("file")).exists();
   }
 }
