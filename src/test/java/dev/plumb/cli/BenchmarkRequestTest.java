@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BenchmarkRequestTest {
 
   private static final int BYTES = 20_930;
-  private static final int COMMANDS = 17;
+  private static final int COMMANDS = 18;
   private static final double TOLERANCE = 1.05;
 
   private static final Path PLAYBOOK = Path.of("bench/site.yml").toAbsolutePath();

@@ -205,9 +205,13 @@ class RepairRulesTest {
     ours.repair();
 
     assertThat(file).hasContent("hunter2");
-    assertThat(Files.readAllLines(LocalCheckout.STATE.resolve("managed")).getLast())
-        .containsPattern(" s[0-9a-f]{20}[ .]")
-        .doesNotContain("hunter2");
+    List<String> lines =
+        Files.readAllLines(LocalCheckout.STATE.resolve("managed")).stream()
+            .filter(line -> line.contains(file.toString()))
+            .toList();
+    assertThat(lines).noneMatch(line -> line.contains("hunter2"));
+    assertThat(lines.stream().filter(line -> line.contains(" call ")).toList().getLast())
+        .containsPattern(" s[0-9a-f]{20} ");
   }
 
   @Test
