@@ -1,5 +1,6 @@
 package dev.plumb.engine.leftover;
 
+import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.drift.LedgerEntry;
 import dev.plumb.engine.drift.TaskUse;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Decides whether a task that a run did not reach on a host may still declare a thing. */
 final class UnreachedTasks {
@@ -35,6 +37,10 @@ final class UnreachedTasks {
 
   private final List<Gap> gaps = new ArrayList<>();
   private final Set<String> reached = new HashSet<>();
+
+  /** The keys of the tasks without any gap. Tasks with the same text share a key. */
+  private final Set<String> complete = new HashSet<>();
+
   private final Set<String> elsewhere = new HashSet<>();
   private final Set<String> uncertain = new HashSet<>();
 
@@ -64,6 +70,12 @@ final class UnreachedTasks {
                     TaskUse.keys(each.instance().task()),
                     TaskUse.itemValues(each.instance(), each.item()),
                     each.isUnknown())));
+    Set<Place> withGap =
+        gaps.stream().map(gap -> gap.task().location().place()).collect(Collectors.toSet());
+    coverage.ended.stream()
+        .map(TaskInstance::task)
+        .filter(task -> !withGap.contains(task.location().place()))
+        .forEach(task -> complete.addAll(TaskUse.keys(task)));
     others.forEach(task -> elsewhere.addAll(TaskUse.keys(task)));
   }
 
@@ -87,10 +99,13 @@ final class UnreachedTasks {
     boolean doubtful = shares(use, uncertain) || (isGone && shares(use, elsewhere));
     for (Gap gap : gaps) {
       if (shares(use, gap.keys())) {
-        if (gap.items().isEmpty() || gap.items().containsAll(use.marks())) {
+        boolean fits = gap.items().isEmpty() || gap.items().containsAll(use.marks());
+        if (fits
+            && (Collections.disjoint(complete, use.keys())
+                || (use.keys().size() > 1 && gap.keys().equals(use.keys())))) {
           return Verdict.DECLARED;
         }
-        doubtful |= !Collections.disjoint(gap.items(), use.marks());
+        doubtful |= fits || !Collections.disjoint(gap.items(), use.marks());
       } else if (gap.task().include().isPresent()) {
         // It may bring the task, or the value that the task had.
         doubtful |= isGone || gap.isUnknown();
