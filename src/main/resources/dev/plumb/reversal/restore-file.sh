@@ -40,7 +40,7 @@ replace() {
     file:*busy | file:*'busy (os error '*) cat new >"$old" && permit "$old" || exit ;;
     *) no "$move_error" ;;
   esac
-  cd -P ..
+  cd -P .. || exit
 }
 
 action=$2

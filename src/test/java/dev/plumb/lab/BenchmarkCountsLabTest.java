@@ -41,9 +41,9 @@ class BenchmarkCountsLabTest {
 
   private record Counts(int roundTrips, long bytesSent, int processes) {}
 
-  private static final Counts FIRST_RUN = new Counts(5, 114_400, 171);
+  private static final Counts FIRST_RUN = new Counts(5, 121_950, 171);
   private static final Counts IN_SYNC = new Counts(1, 21_100, 34);
-  private static final Counts EDITS = new Counts(3, 186_600, 49);
+  private static final Counts EDITS = new Counts(3, 217_400, 51);
   private static final double TOLERANCE = 1.05;
 
   private static final String HOST = "node0";

@@ -1,4 +1,5 @@
 # title: note the new state
+# shellcheck disable=SC2170,SC2086 # plumb puts a number in place of MAX_ENTRIES; counters need no quotes
 # usage: RUN.PROJECT.HOST
 # Describes the paths that save-before.sh has noted, and what is below its trees now.
 # include undo-directory.sh

@@ -1,4 +1,5 @@
 # title: save the former state
+# shellcheck disable=SC2170 # plumb puts a number in place of MAX_BYTES
 # usage: RUN.PROJECT.HOST RUNS_TO_KEEP BATCH [FLAGS/PATH...] <HEADER AND LINES
 # Flags: c content, t everything below, f also the target of a link, x extended attributes, s secret.
 # UndoLog describes the output. The file "pending" passes the paths, without links, to save-after.sh.
