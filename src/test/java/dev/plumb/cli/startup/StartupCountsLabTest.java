@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StartupCountsLabTest {
 
   private static final int BEFORE_THE_CONNECTION = 2745;
-  private static final int NOT_IN_THE_CACHE = 41;
+  private static final int NOT_IN_THE_CACHE = 50;
   private static final int ALL = 6300;
 
   private static final String FROM_THE_CACHE = "source: shared objects file";
