@@ -44,6 +44,8 @@ public record Command(
   /** The variable that marks a command as {@link #uninterrupted}. */
   private static final String UNINTERRUPTED = "PLUMB_UNINTERRUPTED";
 
+  private static final String TITLE = "PLUMB_TITLE";
+
   private static final Map<String, String> ENGLISH =
       SortedVariables.of(Map.of("LC_ALL", "C", "LANG", "C", "LANGUAGE", ""));
 
@@ -110,6 +112,11 @@ public record Command(
     return environment.containsKey(UNINTERRUPTED);
   }
 
+  /** Returns a command that reports show by a title, which is in no argument of a process. */
+  public Command withTitle(String title) {
+    return withEnvironment(Map.of(TITLE, title));
+  }
+
   public Command inFolder(String newFolder) {
     return new Command(words, mergeable, environment, Optional.of(newFolder), input, timeout);
   }
@@ -124,6 +131,10 @@ public record Command(
    */
   @Override
   public String toString() {
+    String title = environment.get(TITLE);
+    if (title != null) {
+      return title;
+    }
     if (words.size() > 3 && words.get(1).equals("-c") && words.get(2).startsWith("# ")) {
       if (!words.get(3).equals("sh")) {
         return words.get(3);

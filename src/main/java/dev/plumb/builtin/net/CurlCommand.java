@@ -103,7 +103,7 @@ final class CurlCommand {
   }
 
   private static Command named(ShellScript script, UriModule.Spec spec) {
-    return Command.of("/bin/sh", "-c", script.text(), spec.method() + " " + spec.url());
+    return script.command().withTitle(spec.method() + " " + spec.url());
   }
 
   private static boolean isHead(UriModule.Spec spec) {

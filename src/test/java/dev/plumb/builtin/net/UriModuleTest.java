@@ -48,6 +48,14 @@ class UriModuleTest {
         status, headers + body + "\n" + code + " " + headers.length() + " http://h/health", "");
   }
 
+  @Test
+  void passesTheUrlInNoArgument() {
+    UriModule.Spec spec = uri.read("url: 'http://me:secret@h/secret?t=secret'");
+    for (Command command : List.of(CurlCommand.question(spec), step(spec))) {
+      assertThat(command.words()).noneMatch(word -> word.contains("secret"));
+    }
+  }
+
   @Nested
   class Planning {
 
