@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,6 +16,8 @@ import java.util.stream.Stream;
 
 /** Starts processes on the control machine or in a container on it, always connected. */
 final class LocalConnection implements HostConnection {
+
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(1);
 
   private final String user;
   private final List<String> prefix;
@@ -96,13 +99,23 @@ final class LocalConnection implements HostConnection {
 
   @Override
   public void close() {
-    pipes.forEach(LocalProcess::close);
-    pipes.clear();
+    List<LocalProcess> open = List.copyOf(pipes);
+    abort();
+    // A run that starts while this one's shell still has the lock must probe twice.
+    long deadline = System.nanoTime() + EXIT_TIMEOUT.toNanos();
+    try {
+      for (LocalProcess each : open) {
+        each.process.waitFor(Duration.ofNanos(deadline - System.nanoTime()));
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   @Override
   public void abort() {
-    close();
+    pipes.forEach(LocalProcess::close);
+    pipes.clear();
   }
 
   private static final class LocalProcess implements RemoteProcess {
