@@ -219,4 +219,20 @@ class UndoTest {
     undo(0, "-D");
     assertThat(project.output()).doesNotContain("+old");
   }
+
+  @Test
+  void keepsAnEditBetweenTwoChangesOfARun() {
+    run(
+        0,
+        "apply",
+        """
+        - lineinfile: {path: @old, line: one}
+        - {shell: "echo foreign >>@old", changed_when: false}
+        - lineinfile: {path: @old, line: two}
+        """);
+    undo(6);
+    assertThat(project.output()).contains("earlier changes of h/old");
+    undo(0, "--partial");
+    assertThat(file("old")).hasContent("old\none\nforeign");
+  }
 }

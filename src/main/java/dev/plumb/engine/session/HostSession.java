@@ -53,7 +53,6 @@ public final class HostSession {
   private final OutsideChanges.View outside;
   private final Map<RunAs, Reading<?>> firstReadings = new HashMap<>();
   private final Set<RunAs> firstAsked = new HashSet<>();
-  private boolean hasCompletedFrame;
   private Optional<Probe<?>> firstProbe = Optional.empty();
 
   /**
@@ -344,7 +343,7 @@ public final class HostSession {
       ModuleCall<?, ?> call, CallSteps steps) {
     return early
         .take(host, call, steps)
-        .map(ended -> new StepResults(steps, ended, true, remote.redaction()));
+        .map(ended -> new StepResults(steps, ended, true, true, remote.redaction()));
   }
 
   /**
@@ -389,7 +388,7 @@ public final class HostSession {
         remote.within(
             purpose,
             () -> run(call, new Request(call.runAs(), frame.around(steps.steps()), questions)));
-    hasCompletedFrame = reply.steps().size() == whole.around(steps.steps()).size();
+    boolean hasCompletedFrame = reply.steps().size() == whole.around(steps.steps()).size();
     List<Exec> answers =
         QuestionSender.isLost(List.of(reply))
             ? sender.ask(purpose, call.runAs(), questions)
@@ -404,12 +403,8 @@ public final class HostSession {
             group,
             steps.unfold(frame.within(reply.steps(), steps.steps().size())),
             batch.steps().all().size());
-    return new StepResults(batch.steps(), own, !group.isEmpty(), remote.redaction());
-  }
-
-  /** Returns whether the last batch has reached the end of its frame. */
-  public synchronized boolean hasCompletedFrame() {
-    return hasCompletedFrame;
+    return new StepResults(
+        batch.steps(), own, !group.isEmpty(), hasCompletedFrame, remote.redaction());
   }
 
   private static Purpose purpose(

@@ -11,8 +11,14 @@ import java.util.List;
  * @param ended a result for each step, up to the first that failed
  * @param grouped whether changes of other calls in the same request may be why these failed or did
  *     not last
+ * @param hasCompletedFrame whether the bookkeeping after the steps has run
  */
-public record StepResults(CallSteps steps, List<Exec> ended, boolean grouped, Redaction redaction) {
+public record StepResults(
+    CallSteps steps,
+    List<Exec> ended,
+    boolean grouped,
+    boolean hasCompletedFrame,
+    Redaction redaction) {
 
   public List<Exec> ofMarkers() {
     return ended.subList(0, Math.min(steps.markers().size(), ended.size()));

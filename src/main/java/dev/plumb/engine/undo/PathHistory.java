@@ -12,6 +12,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -21,6 +22,7 @@ final class PathHistory {
   private final NavigableMap<String, Entry> entries = new TreeMap<>();
   private final Set<String> trees = new HashSet<>();
   private final Set<String> secret = new HashSet<>();
+  private final Set<String> edited = new TreeSet<>();
   private final Map<String, String> lost = new TreeMap<>();
 
   private final Map<String, FileState> section = new LinkedHashMap<>();
@@ -85,8 +87,10 @@ final class PathHistory {
             : noted
                 .with("D " + digest)
                 .with("C " + (isAfter ? "" : directory + "/" + noted.copy()));
+    boolean isEdited = old != null && !isAfter && !old.isOpen() && !state.matches(old.after());
     if (problems.containsKey(name)
         && (old == null
+            || isEdited
             || state.isDirectory()
             || (old.before().isFile() && old.before().copy().isEmpty()))) {
       lost.put(name, problems.get(name));
@@ -94,7 +98,11 @@ final class PathHistory {
     if (!described.contains(name)) {
       return;
     }
-    if (old != null) {
+    if (isEdited) {
+      // The first state lacks what somebody else has done since.
+      edited.add(name);
+      entries.put(name, new Entry(position, state, FileState.MISSING, true));
+    } else if (old != null) {
       entries.put(
           name,
           isAfter
@@ -137,6 +145,7 @@ final class PathHistory {
                     secret.contains(name)));
           }
         });
+    edited.forEach(name -> stays.add(UndoLog.editedMeanwhile(name)));
     lost.forEach(
         (name, why) ->
             stays.add(

@@ -47,6 +47,7 @@ public record UndoLog(
   static final String RECORD = "record";
   static final String WRITTEN = "written";
   static final String BEFORE = "before";
+  static final String EDITED = "edited";
   static final String AFTER = "after";
 
   private static final String INCOMPLETE =
@@ -64,6 +65,12 @@ public record UndoLog(
    * @param user empty for the login user
    */
   public record Pointer(String id, String host, String user) {}
+
+  static String editedMeanwhile(String what) {
+    return "earlier changes of "
+        + what
+        + ", which a command or somebody else changed during the run";
+  }
 
   static UndoLog read(String text, String directory, boolean diff) {
     Reader reader = new Reader(directory);
@@ -134,6 +141,11 @@ public record UndoLog(
         case WRITTEN -> written.add(first);
         case BEFORE ->
             before.putIfAbsent(Thing.read(first).id(), Map.entry(next(), Thing.read(first)));
+        case EDITED -> {
+          Thing found = Thing.read(first);
+          before.put(found.id(), Map.entry(next(), found));
+          log.stays.add(editedMeanwhile(found.describe()));
+        }
         case AFTER -> after.put(Thing.read(first).id(), Thing.read(first));
         default -> throw new IllegalArgumentException("must be a line of the log");
       }

@@ -33,7 +33,6 @@ import dev.plumb.value.UserName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -84,12 +83,20 @@ public final class UndoRecorder {
     final String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
     final AppliedTasks.Owner owner;
     final Set<String> lines = new LinkedHashSet<>();
-    final Set<String> saved = new HashSet<>();
+
+    /** The last value of each thing whose former state is saved. */
+    final Map<String, String> saved = new HashMap<>();
+
     final Map<String, Thing> left = new LinkedHashMap<>();
     final Set<HostName> hosts = ConcurrentHashMap.newKeySet();
 
     Log(AppliedTasks.Owner owner) {
       this.owner = owner;
+    }
+
+    void leave(Thing thing) {
+      left.put(thing.id(), thing);
+      saved.put(thing.id(), thing.value());
     }
 
     void add(String... words) {
@@ -149,7 +156,7 @@ public final class UndoRecorder {
             new AppliedTasks.Owner(first.session(), first.call().runAs()), Log::new);
     synchronized (log) {
       Set<String> earlierLines = new LinkedHashSet<>(log.lines);
-      Set<String> earlierThings = Set.copyOf(log.saved);
+      Map<String, String> earlierThings = Map.copyOf(log.saved);
       Map<String, Thing> earlierLeft = new LinkedHashMap<>(log.left);
       Set<String> paths = new LinkedHashSet<>();
       String number = Long.toString(sequence.incrementAndGet());
@@ -173,7 +180,8 @@ public final class UndoRecorder {
       } catch (HostLockedException | UnreachableException e) {
         // No step has run, and the call may be planned again.
         log.lines.retainAll(earlierLines);
-        log.saved.retainAll(earlierThings);
+        log.saved.clear();
+        log.saved.putAll(earlierThings);
         log.left.clear();
         log.left.putAll(earlierLeft);
         throw e;
@@ -213,7 +221,7 @@ public final class UndoRecorder {
     log.left.clear();
     log.hosts.add(host);
     byHost.computeIfAbsent(host, _ -> ConcurrentHashMap.newKeySet()).add(log);
-    if (!after.isEmpty() && !results.isLost() && !first.session().hasCompletedFrame()) {
+    if (!after.isEmpty() && !results.isLost() && !results.hasCompletedFrame()) {
       Exec _ =
           first
               .session()
@@ -280,10 +288,15 @@ public final class UndoRecorder {
     }
     for (UndoScope.Transition change : scope.things()) {
       if (!call.instance().isHandler() || !change.before().kind().equals(UndoScope.REPEATED)) {
-        if (log.saved.add(change.before().id())) {
-          log.add(UndoLog.BEFORE, change.before().stored());
+        Thing before = change.before();
+        String last = log.saved.get(before.id());
+        if (last == null) {
+          log.add(UndoLog.BEFORE, before.stored());
+        } else if (before.value().endsWith("\n") && !before.value().equals(last)) {
+          // Lines of text, as in a crontab, can hold the work of others.
+          log.add(UndoLog.EDITED, before.stored());
         }
-        log.left.put(change.after().id(), change.after());
+        log.leave(change.after());
       }
     }
     return true;
@@ -308,8 +321,8 @@ public final class UndoRecorder {
       synchronized (log) {
         before.undoScope(changes, after).things().stream()
             .map(UndoScope.Transition::after)
-            .filter(thing -> log.saved.contains(thing.id()))
-            .forEach(thing -> log.left.put(thing.id(), thing));
+            .filter(thing -> log.saved.containsKey(thing.id()))
+            .forEach(log::leave);
       }
     }
   }
