@@ -215,4 +215,13 @@ class PruneTest {
     assertThat(file("a-b")).exists();
     assertThat(file("a.site")).doesNotExist();
   }
+
+  @Test
+  void listsWhatASkippedTaskWithOtherItemsCannotDeclare() {
+    String skipped =
+        "- {block: [], rescue: [{copy: {dest: '@${item}', content: x}, loop: [other]}]}\n";
+    run(0, "apply", KEPT + skipped + "- {copy: {dest: '@${item}', content: x}, loop: [site]}");
+    run(0, "check", KEPT + skipped);
+    assertThat(project.output()).contains("h/site", "name it with --also");
+  }
 }

@@ -4,9 +4,11 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.drift.LedgerEntry;
 import dev.plumb.engine.drift.TaskUse;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.playbook.Loop;
 import dev.plumb.playbook.Role;
 import dev.plumb.playbook.Task;
 import dev.plumb.reversal.Thing;
+import dev.plumb.value.Value;
 import dev.plumb.value.Wildcards;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -101,6 +103,7 @@ final class UnreachedTasks {
       if (shares(use, gap.keys())) {
         boolean fits = gap.items().isEmpty() || gap.items().containsAll(use.marks());
         if (fits
+            && !hasOtherItems(gap, use)
             && (Collections.disjoint(complete, use.keys())
                 || (use.keys().size() > 1 && gap.keys().equals(use.keys())))) {
           return Verdict.DECLARED;
@@ -116,6 +119,21 @@ final class UnreachedTasks {
       }
     }
     return doubtful ? Verdict.DOUBTFUL : Verdict.DROPPED;
+  }
+
+  /** Tasks with the same arguments can differ in the lists that they loop over. */
+  private static boolean hasOtherItems(Gap gap, TaskUse use) {
+    List<String> written = new ArrayList<>();
+    gap.task()
+        .loop()
+        .map(Loop::over)
+        .filter(Value.Items.class::isInstance)
+        .ifPresent(list -> list.forEachScalar(value -> written.add(value.toString())));
+    return gap.items().isEmpty()
+        && !written.isEmpty()
+        && !use.marks().isEmpty()
+        && written.stream().noneMatch(TEMPLATE.asPredicate())
+        && Collections.disjoint(written, use.marks());
   }
 
   private static boolean shares(TaskUse use, Collection<String> keys) {
