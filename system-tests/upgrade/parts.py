@@ -59,6 +59,7 @@ def scenarios(recording: Recording) -> None:
     lab("ssh", "node0", "cat >/run/server.py", text=(HERE / "server.py").read_text())
     recording.write("tree/sub/a", "a\n")
     recording.write("upload.bin", "\0\1\2x")
+    lab("ssh", "node0", "cat >/srv/upload.bin", text=(recording.project / "upload.bin").read_text())
     recording.write("hello.sh", '#!/bin/sh\necho "hello [$LC_ALL]"\n')
     for port, file in enumerate(sorted(recording.release.glob("src/test/resources/scenarios/*.yml")), 8100):
         recording.write(file.name, "- hosts: all\n  gather_facts: false\n  tasks:\n" + textwrap.indent(file.read_text(), "    "))

@@ -11,6 +11,7 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 TOP = HERE.parents[1]
 SNAPSHOT = (HERE / "snapshot.sh").read_text()
+FIXED_COMMITS = dict.fromkeys(["GIT_AUTHOR_DATE", "GIT_COMMITTER_DATE"], "2026-01-01T00:00:00Z")
 # The control machine is a host too, and must not remember the other program's runs.
 OWN_STATE = ["unshare", "--mount", "sh", "-ec", 'mkdir -p state /var/lib/plumb; mount --bind state /var/lib/plumb; exec "$@"', "sh"]
 
@@ -44,7 +45,7 @@ class Recording:
         report = self.project / f"report-{self.step}.json"
         if words[0] in ("apply", "check", "plan", "run"):
             words += ["--report", f"json={report}"]
-        done = subprocess.run([*OWN_STATE, self.plumb, *words], cwd=self.project, env=os.environ | {"HOME": str(self.home)},
+        done = subprocess.run([*OWN_STATE, self.plumb, *words], cwd=self.project, env=os.environ | FIXED_COMMITS | {"HOME": str(self.home)},
                               stdin=subprocess.DEVNULL, capture_output=True, text=True, errors="replace", check=False)
         # Two equal failures would compare nothing.
         if works and done.returncode not in (0, 2) and self.plumb.parent == self.release:

@@ -1,8 +1,9 @@
 # Prints the state of this host, or of the given directory: a name, a tab and a value on each line.
 # shellcheck shell=sh
+# .local/state has plumb's own records.
 files() {
   find "$@" \( -name .git -o -name .cache -o -name __pycache__ -o -path '*/.local/state' \) -prune -o \
-    -printf 'file %p\t%y %m %u:%g %l\n'
+    ! -name .local -printf 'file %p\t%y %m %u:%g %l\n'
   find "$@" \( -name .git -o -name .cache -o -name __pycache__ -o -path '*/.local/state' \) -prune -o \
     -type f -exec md5sum {} + | sed 's/^\([^ ]*\)  \(.*\)/content \2\t\1/'
 }
