@@ -255,6 +255,7 @@ class ArchitectureTest {
               "engine.vars",
               "Variables by host and run, in order of precedence",
               "dialect",
+              "module.internal",
               "inventory",
               "playbook",
               "template",

@@ -50,7 +50,12 @@ public sealed interface Plan<T> {
      */
     DUE,
     /** Only running it shows whether it changes the host. */
-    UNKNOWN
+    UNKNOWN;
+
+    /** Returns the verdict of an action that always runs, and may also correct a difference. */
+    public static CheckVerdict dueIf(boolean hasDifference) {
+      return hasDifference ? DUE : CHANGES;
+    }
   }
 
   /**

@@ -114,7 +114,11 @@ final class GeneratedTasks {
   }
 
   /** How a task ended. */
-  record Outcome(String status, String message) {}
+  record Outcome(String status, String message, List<String> origins) {
+    Outcome(String status, String message) {
+      this(status, message, List.of());
+    }
+  }
 
   /** Runs plumb with generated tasks, and returns how each ended. */
   static Map<String, Outcome> run(String verb, Path folder, String host, String tasks)
@@ -133,7 +137,14 @@ final class GeneratedTasks {
             .list()) {
       outcomes.put(
           line(tasks, field(result, "task").toString()),
-          new Outcome(field(result, "status").toString(), field(result, "message").toString()));
+          new Outcome(
+              field(result, "status").toString(),
+              field(result, "message").toString(),
+              field(result, "changes") instanceof Value.Items changes
+                  ? changes.list().stream()
+                      .map(change -> field(change, "origin").toString())
+                      .toList()
+                  : List.of()));
     }
     return outcomes;
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.plumb.lab.GeneratedTasks.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -91,5 +92,40 @@ class GeneratedTasksLabTest {
                 ALWAYS.matcher(task.getKey()).find()
                     || !task.getValue().status().equals("changed"));
     assertThat(second).as("changes of the second run").isEmpty();
+  }
+
+  /** Other tasks change the host, and its record is put back as if a person had done that. */
+  @ParameterizedTest
+  @MethodSource("modules")
+  void labelsNoChangeOfTheHostAsPending(String module, @TempDir Path folder) throws IOException {
+    GeneratedTasks.prepare("node0", module);
+    GeneratedTasks.linkFiles(folder);
+    Random random = new Random(module.hashCode());
+    String tasks = GeneratedTasks.of(module, random);
+    Map<String, Outcome> applied = GeneratedTasks.run("apply", folder, "node0", tasks);
+    Map<String, Outcome> settled = GeneratedTasks.run("check", folder, "node0", tasks);
+    LabHosts.on("node0", "cp -a /var/lib/plumb /var/lib/record || mkdir /var/lib/record")
+        .endedWith(0);
+    GeneratedTasks.run("apply", folder, "node0", GeneratedTasks.of(module, random));
+    LabHosts.on(
+            "node0",
+            "rm -rf /var/lib/plumb /srv/gen/[cn]?[05] && mv /var/lib/record /var/lib/plumb")
+        .endedWith(0);
+
+    Map<String, Outcome> changed = GeneratedTasks.run("check", folder, "node0", tasks);
+
+    // A failed task was not applied, and one that always acts is always pending.
+    changed
+        .keySet()
+        .removeIf(
+            task ->
+                applied.getOrDefault(task, NOT_RUN).status().equals("failed")
+                    || settled.getOrDefault(task, NOT_RUN).status().equals("changed"));
+    changed.values().removeIf(outcome -> !outcome.status().equals("changed"));
+    System.out.println(module + ": " + changed.size() + " tasks differ");
+    changed
+        .values()
+        .removeIf(outcome -> Collections.disjoint(outcome.origins(), Set.of("pending", "both")));
+    assertThat(changed).isEmpty();
   }
 }

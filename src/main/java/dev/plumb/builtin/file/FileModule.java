@@ -287,7 +287,7 @@ public final class FileModule
     // The times of a file just made are as good as touched, so nothing more is expected of it; but
     // a later look cannot know that, so touching stays an action unless the times are preserved.
     return spec.setsModificationTime() || spec.setsAccessTime()
-        ? new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES)
+        ? new Plan.Action<>(changes, Plan.CheckVerdict.DUE)
         : new Plan.Needed<>(changes, found.with(made));
   }
 
@@ -305,7 +305,7 @@ public final class FileModule
       }
     }
     changes.add(Change.of("times", "earlier", "now", touch(spec)));
-    return new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES);
+    return new Plan.Action<>(changes, Plan.CheckVerdict.dueIf(plan instanceof Plan.Needed));
   }
 
   private static Step touch(FileSpec spec) {

@@ -453,7 +453,7 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
     }
     if (enabled && spec.state().equals(Optional.of(Firewall.RELOADED))) {
       changes.add(Change.of("firewall", "enabled", "reloaded", whole(Command.of("ufw", "reload"))));
-      return new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES);
+      return new Plan.Action<>(changes, Plan.CheckVerdict.dueIf(changes.size() > 1));
     }
     return Plan.of(changes, new State(enabled, policies, true));
   }

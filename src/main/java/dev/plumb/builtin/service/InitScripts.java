@@ -126,7 +126,7 @@ final class InitScripts {
       changes.add(Change.of("state", before, after, steps.toArray(Step[]::new)));
     }
     return isAction
-        ? new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES)
+        ? new Plan.Action<>(changes, Plan.CheckVerdict.dueIf(changes.size() > 1))
         : Plan.of(changes, new InitScript(found.init(), wanted, enabled));
   }
 

@@ -34,7 +34,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Keeps a service running or stopped, enabled or not, masked or not, and up to date. */
@@ -161,15 +161,14 @@ public final class ServiceModule
             "running",
             "executed again",
             new Step.Run(spec.scope().systemctl("daemon-reexec")));
-    Function<List<Change>, Plan<UnitState>> first =
-        rest ->
-            new Plan.Action<>(
-                Stream.concat(Stream.of(reexec), rest.stream()).toList(),
-                Plan.CheckVerdict.CHANGES);
+    BiFunction<List<Change>, Plan.CheckVerdict, Plan<UnitState>> first =
+        (rest, verdict) ->
+            new Plan.Action<>(Stream.concat(Stream.of(reexec), rest.stream()).toList(), verdict);
     return switch (plan) {
-      case Plan.InSync<UnitState> _, Plan.Waiting<UnitState> _ -> first.apply(List.of());
-      case Plan.Needed<UnitState> needed -> first.apply(needed.changes());
-      case Plan.Action<UnitState> action -> first.apply(action.changes());
+      case Plan.InSync<UnitState> _, Plan.Waiting<UnitState> _ ->
+          first.apply(List.of(), Plan.CheckVerdict.CHANGES);
+      case Plan.Needed<UnitState> needed -> first.apply(needed.changes(), Plan.CheckVerdict.DUE);
+      case Plan.Action<UnitState>(var changes, var verdict) -> first.apply(changes, verdict);
       case Plan.Blocked<UnitState> _, Plan.Refused<UnitState> _ -> plan;
     };
   }

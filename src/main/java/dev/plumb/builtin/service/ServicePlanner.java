@@ -49,6 +49,7 @@ final class ServicePlanner {
       return Plan.blocked(obstacle.get());
     }
     planReload();
+    int reloads = changes.size();
     // systemctl neither enables nor disables a masked unit.
     if (!masked) {
       planMask();
@@ -71,7 +72,7 @@ final class ServicePlanner {
       return waits.get();
     }
     return isAction
-        ? new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES)
+        ? new Plan.Action<>(changes, Plan.CheckVerdict.dueIf(beforeRunning > reloads))
         : Plan.of(changes, expected());
   }
 

@@ -70,7 +70,7 @@ final class Declarations {
   /** Returns the declaration as a record has it: another run may have known other secrets. */
   Declaration asIn(HostRecord record, Subject call) {
     Declaration plain = of(call, false);
-    if (record.contains(plain) || !record.hasSlowDigestNear(plain)) {
+    if (record.contains(plain) || !(record.hasSlowDigestNear(plain) || hasSecret(call))) {
       return plain;
     }
     return of(call, true);

@@ -92,6 +92,10 @@ public final class Ledger {
     return former;
   }
 
+  synchronized boolean hasUnwritten() {
+    return !unwritten.isEmpty();
+  }
+
   synchronized String unwritten() {
     return linesOf(unwritten);
   }

@@ -127,10 +127,9 @@ final class RecordWriter {
             lines.append(
                 RecordFile.call(Applied.State.BEGUN, RecordFile.NOW, each.withFound(Map.of()))));
     List<Step> before = new ArrayList<>();
-    if (ownBatch == null && stored().size() > COMPACT_ABOVE) {
-      String compacted =
-          stored().file().compacted()
-              + (stored().problem().isEmpty() ? ledger().linesOf(ledger().keys()) : "");
+    // Compacting a damaged record would hide that its ledger is incomplete.
+    if (ownBatch == null && stored().size() > COMPACT_ABOVE && stored().problem().isEmpty()) {
+      String compacted = stored().file().compacted() + ledger().linesOf(ledger().keys());
       if (compacted.length() * 3L < stored().size() * 2L) {
         before.add(
             new Step.Run(
@@ -155,7 +154,7 @@ final class RecordWriter {
   /** Writes the remaining entries, unless the record has them all. */
   synchronized void save(Supplier<LastApplied> by, List<Step> more) {
     List<Step> steps = new ArrayList<>();
-    if ((isOutdated && !unwritten.isEmpty()) || (ledger != null && !ledger.unwritten().isEmpty())) {
+    if ((isOutdated && !unwritten.isEmpty()) || (ledger != null && ledger.hasUnwritten())) {
       steps.add(append(newBatch(), by.get(), ""));
       unwritten.clear();
       ledger().markWritten();

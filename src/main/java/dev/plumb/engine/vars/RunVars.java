@@ -6,6 +6,7 @@ import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.inventory.FactCache;
 import dev.plumb.inventory.Inventory;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.internal.CacheableVariables;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.PlayVariables;
 import dev.plumb.playbook.Playbook;
@@ -280,8 +281,7 @@ public final class RunVars {
     if (task.has(ModuleTrait.ADDS_FACTS)
         || (task.has(ModuleTrait.SETS_VARIABLES)
             && AnsibleRule.CACHEABLE_IS_FACT.appliesTo(task.language())
-            && task.args() instanceof Value.Entries args
-            && args.get("cacheable").isPresent())) {
+            && CacheableVariables.mayBeAskedBy(task.args()))) {
       names.add(HostVars.FACTS);
     }
     if (task.has(ModuleTrait.ADDS_HOST) && task.args() instanceof Value.Entries entries) {

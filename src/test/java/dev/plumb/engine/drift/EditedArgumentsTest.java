@@ -8,21 +8,26 @@ import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.module.Findings;
 import dev.plumb.module.Footprint;
+import dev.plumb.module.PathUse;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.module.ReadOnlyModule;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.SpecVariants;
 import dev.plumb.module.TaskModule;
 import dev.plumb.value.Redaction;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Records a call of each built-in module, and labels a difference after each edit of an argument.
+ * Records a call of each built-in module, and labels a difference after each edit of an argument,
+ * and after changes of the host.
  */
 class EditedArgumentsTest {
   private static final Change ANY = Change.of("state", "absent", "present");
 
   private final Declarations declarations = new Declarations(new Redaction());
+  private final Random random = new Random(1);
   private int edits;
 
   @Test
@@ -41,9 +46,7 @@ class EditedArgumentsTest {
       return false;
     }
     String log = RecordFile.HEADER + entry("1", subject(module, specs.getFirst()));
-    assertThat(origin(log, subject(module, specs.getFirst())))
-        .as(module.name())
-        .isEqualTo(Origin.DRIFT);
+    specs.forEach(spec -> changeHost(subject(module, spec)));
     for (S edited : specs.subList(1, specs.size())) {
       Declarations.Subject call = subject(module, edited);
       assertThat(origin(log, call)).as("edited %s", edited).isEqualTo(Origin.PENDING);
@@ -76,5 +79,28 @@ class EditedArgumentsTest {
     RecordFile file = RecordFile.read(log);
     HostRecord record = new HostRecord(file.entries(), file.trusted());
     return record.origins(declarations.asIn(record, call)).apply(ANY);
+  }
+
+  private void changeHost(Declarations.Subject call) {
+    String log = RecordFile.HEADER + entry("1", onRandomHost(call));
+    assertThat(origin(log, onRandomHost(call)))
+        .as("unedited %s", call.spec())
+        .isEqualTo(Origin.DRIFT);
+  }
+
+  private Declarations.Subject onRandomHost(Declarations.Subject call) {
+    Findings found = Findings.NONE;
+    Findings.Type[] types = Findings.Type.values();
+    for (PathUse use : call.footprint().paths()) {
+      found =
+          found.with(
+              use.path(),
+              new Findings.Entry(
+                  types[random.nextInt(types.length)], random.nextInt(2), random.nextInt(2)));
+    }
+    for (ResourceUse use : call.footprint().resources()) {
+      found = found.with(use.resource(), random.nextInt(2));
+    }
+    return new Declarations.Subject(call.module(), call.spec(), call.footprint(), "", false, found);
   }
 }

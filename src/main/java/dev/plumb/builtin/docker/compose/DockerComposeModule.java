@@ -292,7 +292,7 @@ public final class DockerComposeModule implements TaskModule<ComposeSpec, Compos
         changes.isEmpty()
             ? List.of(Change.of("project", "present", "newest", steps.toArray(Step[]::new)))
             : changes,
-        changes.isEmpty() ? Plan.CheckVerdict.UNKNOWN : Plan.CheckVerdict.CHANGES);
+        changes.isEmpty() ? Plan.CheckVerdict.UNKNOWN : Plan.CheckVerdict.DUE);
   }
 
   private static Known expected(ComposeSpec spec, Known project, boolean starts) {

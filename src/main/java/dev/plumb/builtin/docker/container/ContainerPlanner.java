@@ -168,7 +168,7 @@ final class ContainerPlanner {
       changes.add(change("running", "yes", "no", replace ? List.of() : List.of(steps.stop())));
     } else if (runs && spec.restart() && !replace) {
       changes.add(change("running", "yes", "restarted", List.of(steps.restart())));
-      return new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES);
+      return new Plan.Action<>(changes, Plan.CheckVerdict.dueIf(!differences.isEmpty()));
     }
     planPause(
         runs,

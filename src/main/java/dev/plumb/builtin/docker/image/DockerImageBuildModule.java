@@ -156,7 +156,7 @@ public final class DockerImageBuildModule
                           found.id().isPresent() ? "present" : "absent",
                           "built",
                           spec.build())),
-                  found.id().isPresent() ? Plan.CheckVerdict.UNKNOWN : Plan.CheckVerdict.CHANGES);
+                  found.id().isPresent() ? Plan.CheckVerdict.UNKNOWN : Plan.CheckVerdict.DUE);
             })
         .map(image -> new State(image, state.dockerfile()));
   }

@@ -109,7 +109,7 @@ public final class DockerImagePullModule
                     .option("--platform", spec.platform())
                     .add("--", spec.image().value())
                     .step())),
-        present ? Plan.CheckVerdict.UNKNOWN : Plan.CheckVerdict.CHANGES);
+        present ? Plan.CheckVerdict.UNKNOWN : Plan.CheckVerdict.DUE);
   }
 
   @Override

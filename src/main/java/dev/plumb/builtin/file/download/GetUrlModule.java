@@ -253,7 +253,7 @@ public final class GetUrlModule
       return new Plan.Action<>(
           changes,
           missing || host.server.digest().isPresent()
-              ? Plan.CheckVerdict.CHANGES
+              ? Plan.CheckVerdict.DUE
               : Plan.CheckVerdict.UNKNOWN);
     }
     return new Plan.Needed<>(

@@ -211,6 +211,7 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
             .map(PipRequirement::of)
             .toList();
     List<String> moved = new ArrayList<>();
+    boolean differs = !changes.isEmpty();
     boolean certain = spec.state() != State.FORCEREINSTALL;
     for (PipRequirement one : wanted) {
       Optional<String> now = Optional.ofNullable(found.installed().get(one.name()));
@@ -223,7 +224,9 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
                       .orElse(now.filter(one::accepts).isPresent())
                   && spec.state() != State.FORCEREINSTALL
                   && !(spec.state() == State.LATEST && found.outdated().contains(one.name()));
-      certain &= one.isKnown() && (!one.hasMarker() || found.conditionalsMet().isPresent());
+      boolean isKnown = one.isKnown() && (!one.hasMarker() || found.conditionalsMet().isPresent());
+      certain &= isKnown;
+      differs |= isKnown && !same && (spec.state() != State.FORCEREINSTALL || now.isEmpty());
       if (!same) {
         moved.add(spec.state() == State.ABSENT ? one.name() : one.text());
         changes.add(
@@ -254,7 +257,7 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
                 Set.of(),
                 found.requirements(),
                 found.conditionalsMet().map(_ -> true)))
-        : new Plan.Action<>(changes, Plan.CheckVerdict.CHANGES);
+        : new Plan.Action<>(changes, Plan.CheckVerdict.dueIf(differs));
   }
 
   private static Step create(Spec spec) {

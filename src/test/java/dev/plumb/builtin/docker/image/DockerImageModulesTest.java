@@ -33,7 +33,7 @@ class DockerImageModulesTest {
     void pullsAMissingImage() {
       for (String when : List.of("always", "not_present")) {
         pull.plan("{name: app, tag: '1.2', pull: " + when + "}", ABSENT)
-            .acts(CheckVerdict.CHANGES, "image: absent -> pulled\n  run docker pull -- app:1.2");
+            .acts(CheckVerdict.DUE, "image: absent -> pulled\n  run docker pull -- app:1.2");
       }
     }
 
@@ -53,7 +53,7 @@ class DockerImageModulesTest {
       pull.plan(args.formatted("amd64"), PRESENT).isInSync();
       pull.plan(args.formatted("arm64"), PRESENT)
           .acts(
-              CheckVerdict.CHANGES,
+              CheckVerdict.DUE,
               "image: linux/amd64 -> pulled\n  run docker pull --platform linux/arm64 -- app:latest");
     }
 
@@ -100,7 +100,7 @@ class DockerImageModulesTest {
               "{name: app, path: /srv/app, args: {A: '1'}, pull: true, labels: {b: c}}",
               new State(ABSENT, DOCKERFILE))
           .acts(
-              CheckVerdict.CHANGES,
+              CheckVerdict.DUE,
               """
               image: absent -> built
                 run docker build --tag app:latest --file /srv/app/Dockerfile --pull --label b=c --build-arg A -- /srv/app
