@@ -115,6 +115,9 @@ public enum AnsibleRule {
   KNOWN_QUERIES_RUN_IN_CHECK(
       "`command`, `shell` with `changed_when`",
       "run in a check if no change is pending and they are known to only read: `cat`, `grep`, `dpkg-query`, `systemctl is-active` and similar queries, and pipelines of them"),
+  UNCHECKED_COMMANDS_ARE_NAMED(
+      "other commands of roles with `changed_when: false` and no `register`",
+      "are skipped in a check, with a warning that it sees no drift in what they set"),
   HARMLESS_UNKNOWN_IS_SKIPPED(
       "`debug`, `set_fact`, `stat`, `find`",
       "are skipped in a check, not `unknown`, if they need the effect of a task with `changed_when: false` and no change is pending"),

@@ -197,6 +197,9 @@ final class EngineRun {
     RootCauses.warning(shared.hosts().all())
         .map(Event.Warned::new)
         .ifPresent(context.events()::publish);
+    RootCauses.uncheckedCommands(shared.hosts().all())
+        .map(Event.Warned::new)
+        .ifPresent(context.events()::publish);
     Event.RunEnded ended =
         new Event.RunEnded(
             summaries(),

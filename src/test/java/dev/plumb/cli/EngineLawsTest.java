@@ -528,4 +528,14 @@ class EngineLawsTest {
     assertLog(content.translateEscapes());
     assertThat(checked).contains("changed=1 unknown=1");
   }
+
+  @Test
+  void namesTheCommandsOfARoleThatItCannotCheck() {
+    write(
+        "roles/app/tasks/main.yml",
+        "- {name: enable, command: touch DIR/log, changed_when: false}");
+    run(0, "check --ansible", "roles: [app]");
+    assertThat(project.output()).contains("Commands not checked", "enable (");
+    assertThat(project.file("log")).doesNotExist();
+  }
 }

@@ -2,6 +2,7 @@ package dev.plumb.engine.task;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.prepare.ProbeOptions;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.playbook.Task;
@@ -13,9 +14,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Names the commands that the unknown results of a check go back to. */
+/** Names the commands that limit what a check knows. */
 public final class RootCauses {
   private RootCauses() {}
 
@@ -60,5 +62,34 @@ public final class RootCauses {
         });
     return Optional.of(
         Diagnostic.warning("Causes of unknown results", Place.NONE, detail.toString()));
+  }
+
+  /**
+   * Returns a warning of the commands that roles run only for their effect, although they report no
+   * change. The user has not written that promise, and the check relies on it.
+   */
+  public static Optional<Diagnostic> uncheckedCommands(Collection<HostRun> hosts) {
+    String lines =
+        hosts.stream()
+            .flatMap(host -> host.unknowns().notRun().stream())
+            .filter(instance -> !instance.isHandler())
+            .map(TaskInstance::task)
+            .filter(
+                task ->
+                    task.neverChanges()
+                        && task.register().isEmpty()
+                        && task.location().role().isPresent()
+                        && AnsibleRule.UNCHECKED_COMMANDS_ARE_NAMED.appliesTo(task.language()))
+            .map(task -> "\n    %s (%s)".formatted(task.name(), task.location().place()))
+            .distinct()
+            .collect(Collectors.joining());
+    return lines.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Diagnostic.warning(
+                "Commands not checked",
+                Place.NONE,
+                "These commands have \"changed_when: false\", so the check does not count them, and sees no drift in what they set. Add those that only read to read_only_tasks:"
+                    + lines));
   }
 }

@@ -40,7 +40,7 @@ public final class UnknownResults {
   private final Map<TaskInstance, String> uncertain = new HashMap<>();
   private final Map<String, Set<TaskInstance>> causesOfVariables = new HashMap<>();
   private final Map<String, Set<String>> sourcesOfVariables = new HashMap<>();
-  private final Set<TaskInstance> notRun = new HashSet<>();
+  private final Set<TaskInstance> notRun = new LinkedHashSet<>();
   private final Map<TaskInstance, Set<TaskInstance>> consequences = new LinkedHashMap<>();
   private Optional<Set<TaskInstance>> lastPossibleFailure = Optional.empty();
   private boolean mayHaveEnded;
@@ -81,6 +81,10 @@ public final class UnknownResults {
   /** Notes a command that the check would run if the user declared it a query. */
   void addNotRun(TaskInstance command) {
     notRun.add(command);
+  }
+
+  Set<TaskInstance> notRun() {
+    return notRun;
   }
 
   void enter(TaskInstance instance) {
