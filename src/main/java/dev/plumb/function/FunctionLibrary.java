@@ -64,6 +64,9 @@ public final class FunctionLibrary {
           "first",
           "last");
 
+  /** A filter visits this many items of a list in the time of one round of a loop. */
+  private static final int ITEMS_PER_STEP = 8;
+
   private FunctionLibrary() {}
 
   private static List<FunctionFamily> families(Kind kind) {
@@ -85,10 +88,13 @@ public final class FunctionLibrary {
   }
 
   private static Optional<FunctionFamily> family(Kind kind, String name) {
-    return families(kind).stream().filter(family -> family.has(name)).findFirst();
+    for (FunctionFamily family : families(kind)) {
+      if (family.has(name)) { return Optional.of(family); }
+    }
+    return Optional.empty();
   }
 
-  static String shortName(String name) {
+  static String shortName(String name) { if (name.indexOf('.') < 0) { return name; }
     for (String collection : COLLECTIONS) {
       if (name.startsWith(collection)) {
         return name.substring(collection.length());
@@ -107,6 +113,7 @@ public final class FunctionLibrary {
         && value instanceof List<?> list
         && !(value instanceof PyRange)
         && !SKIPS_ITEMS.contains(shortName(name))) {
+      countItems(list.size(), around);
       error = CallArgs.of(list.toArray()).error();
     }
     return error.orElseGet(() -> derived(all.all(), call(Kind.FILTER, name, all, around), around));
@@ -132,9 +139,14 @@ public final class FunctionLibrary {
     return result instanceof PyError ? result : Py.truth(result);
   }
 
+  private static void countItems(int count, Surroundings around) {
+    for (int step = 0; step < count / ITEMS_PER_STEP; step++) {
+      around.countStep();
+    }
+  }
+
   private static CallArgs withInput(Object value, CallArgs args) {
-    List<Object> list = new ArrayList<>(args.list());
-    list.addFirst(value);
+    List<Object> list = new ArrayList<>(args.list().size() + 1); list.add(value); list.addAll(args.list());
     return new CallArgs(list, args.named());
   }
 

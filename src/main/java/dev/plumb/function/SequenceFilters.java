@@ -151,7 +151,8 @@ final class SequenceFilters {
     if (args.list().size() < test) {
       throw PyError.failure("It requires the name of an attribute.");
     }
-    List<Object> selected = new ArrayList<>();
+    CallArgs rest = args.from(Math.min(test + 1, args.list().size()));
+List<Object> selected = new ArrayList<>();
     for (Object item : items) {
       around.countStep();
       Object value = test == 0 ? item : attribute(item, args.list().getFirst());
@@ -159,7 +160,7 @@ final class SequenceFilters {
           args.list().size() == test
               ? value
               : FunctionLibrary.test(
-                  Py.string(args.list().get(test)), value, args.from(test + 1), around);
+                  Py.string(args.list().get(test)), value, rest, around);
       if (Py.truth(answer) == name.startsWith("select")) {
         selected.add(item);
       }

@@ -82,7 +82,9 @@ final class RunReports implements EventSink, AutoCloseable {
       traces.add(profile);
       sinks.add(
           event -> {
-            if (event instanceof Event.RunEnded ended) {
+            if (event instanceof Event.TaskEnded(TaskResult result, _)) {
+  profile.addName(result.place(), result.task());
+} else if (event instanceof Event.RunEnded ended) {
               screen.print(profile.lines(ended.duration()));
             }
           });

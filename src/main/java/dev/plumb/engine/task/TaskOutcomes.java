@@ -1,5 +1,7 @@
 package dev.plumb.engine.task;
 
+import java.util.Map;
+import dev.plumb.module.ModuleTrait;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Excuse;
@@ -53,9 +55,12 @@ public final class TaskOutcomes {
 
   /** Records the outcome of an item, or of the whole task without a loop. */
   public void itemEnded(PreparedTask prepared, PreparedTask.Item item, Outcome outcome) {
+    // A loop that appends to a variable would keep each version of it.
+    boolean isUnused = on.task().has(ModuleTrait.SETS_VARIABLES) && on.task().register().isEmpty();
+    Outcome kept = isUnused ? outcome.with(Map.of()) : outcome;
     items.add(
         item.item()
-            .map(value -> LoopOutcome.ofItem(outcome, on.instance(), items.size(), value))
+            .map(value -> LoopOutcome.ofItem(kept, on.instance(), items.size(), value))
             .orElse(outcome));
     hasUnknownItem |= outcome.isUnknown();
     if (outcome.open() && on.task().register().isPresent()) {

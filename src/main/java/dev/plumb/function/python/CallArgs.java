@@ -44,7 +44,7 @@ public record CallArgs(List<Object> list, Map<String, Object> named) {
                 .formatted(name, parameters.isEmpty() ? "none" : String.join(", ", parameters)));
       }
     }
-    return new CallArgs(list.subList(next, list.size()), all);
+    return new CallArgs(next == list.size() ? List.of() : list.subList(next, list.size()), all);
   }
 
   public CallArgs bind(String... parameters) {
@@ -64,7 +64,10 @@ public record CallArgs(List<Object> list, Map<String, Object> named) {
 
   /** Returns the first argument that is undefined or a failure. */
   public Optional<Object> error() {
-    return all().stream().filter(PyError.class::isInstance).findFirst();
+    for (Object argument : named.isEmpty() ? list : all()) {
+      if (argument instanceof PyError) { return Optional.of(argument); }
+    }
+    return Optional.empty();
   }
 
   /** Returns a required argument. */

@@ -43,6 +43,7 @@ public final class Profile implements RunTrace {
     }
   }
 
+  private final Map<Place, String> names = new HashMap<>();
   private final Map<HostName, Sum> hosts = new HashMap<>();
   private final Map<Reason, Map<HostName, Sum>> reasons = new LinkedHashMap<>();
   private final Map<RoundTrip.Source, Map<HostName, Sum>> tasks = new LinkedHashMap<>();
@@ -71,6 +72,15 @@ public final class Profile implements RunTrace {
     Optional<RoundTrip.Source> task =
         trip.task().filter(_ -> trip.cause() != RoundTrip.Cause.FIRST_PROBES);
     add(reasons, new Reason(trip.cause(), task, trip.detail()), trip.host(), total);
+  }
+
+  /** Adds the rendered name of a task, whose probes may be sent before that is known. */
+  public synchronized void addName(Place place, String name) {
+    if (place.known()) { names.putIfAbsent(place, name); }
+  }
+
+  private RoundTrip.Source named(RoundTrip.Source task) {
+    return new RoundTrip.Source(names.getOrDefault(task.place(), task.name()), task.place());
   }
 
   private static <K> void add(Map<K, Map<HostName, Sum>> sums, K key, HostName host, Sum sum) {
@@ -144,7 +154,7 @@ public final class Profile implements RunTrace {
       lines.add(
           column(task.getValue().probes())
               + column(task.getValue().steps())
-              + RoundTripText.task(task.getKey()));
+              + RoundTripText.task(named(task.getKey())));
     }
     if (slowest.size() > MAX_TASKS) {
       lines.add("  and " + (slowest.size() - MAX_TASKS) + " faster tasks");
@@ -166,7 +176,7 @@ public final class Profile implements RunTrace {
           column(most.time())
               + most.roundTrips()
               + " x "
-              + RoundTripText.purpose(reason.cause(), reason.task())
+              + RoundTripText.purpose(reason.cause(), reason.task().map(this::named))
               + where);
       RoundTripText.advice(reason.cause(), reason.detail())
           .filter(advised::add)
