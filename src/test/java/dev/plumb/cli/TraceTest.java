@@ -159,4 +159,11 @@ class TraceTest {
         .contains("step: write made (1 bytes)")
         .endsWith("exit 0\n");
   }
+
+  @Test
+  void profilesATaskUnderItsRenderedName() throws IOException {
+    assertThat(run("apply", "- {name: 'step ${1 + 1}', command: 'true'}\n", "--profile"))
+        .contains("Tasks, by the time")
+        .doesNotContain("${");
+  }
 }
