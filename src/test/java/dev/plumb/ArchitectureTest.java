@@ -102,6 +102,8 @@ class ArchitectureTest {
               "module.internal",
               "What the engine asks of some built-in modules; not published",
               "module",
+              "state",
+              "remote",
               "value",
               "diagnostic"),
           row(
@@ -232,6 +234,7 @@ class ArchitectureTest {
           row(
               "ansible",
               "Settings, collections and plugins of Ansible",
+              "module.internal",
               "inventory",
               "playbook..",
               "jinja..",

@@ -125,6 +125,11 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
 
   /** Returns one of Ansible's modules, if plugins may run and plumb can run this one. */
   public Optional<PlumbModule<?, ?>> module(String name) {
+    if (choice.plugins()
+        && locations.installation().isPresent()
+        && modules.find(name, true) instanceof ModuleFinder.Lookup.ActionPlugin) {
+      return Optional.of(new ActionPluginModule(name, locations));
+    }
     if (!choice.plugins()
         || !(modules.find(name, true) instanceof ModuleFinder.Lookup.Program file)) {
       return Optional.empty();
@@ -133,7 +138,7 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
     String python = config.own("interpreter").map(Value.Text::text).orElse("auto");
     return program.needsAnsible() && locations.installation().isEmpty()
         ? Optional.empty()
-        : Optional.of(new PluginModule(name, program, python));
+        : Optional.of(new HostModule(name, program, python));
   }
 
   @Override
@@ -147,8 +152,8 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
           case ModuleFinder.Lookup.Program(Path file, _) ->
               "Ansible has it in " + file + "." + (choice.plugins() ? " " + NO_ANSIBLE : option);
           case ModuleFinder.Lookup.ActionPlugin(Path file) ->
-              "It is an action plugin (%s), which runs only within Ansible. Replace the task."
-                  .formatted(file);
+              "It is an action plugin (%s).".formatted(file)
+                  + (choice.plugins() ? " " + NO_ANSIBLE : option);
           case ModuleFinder.Lookup.Removed(String advice) -> "Ansible has removed it. " + advice;
           case ModuleFinder.Lookup.NoCollection(String collection) ->
               new Requirements(locations.visited()).forCollection(collection) + option;

@@ -54,11 +54,7 @@ final class Locations {
    * @param name {@code NAMESPACE.NAME}
    */
   Optional<Path> collection(String name) {
-    return Stream.of(
-            visited.stream().map(folder -> folder.resolve("collections")),
-            content.stream(),
-            installedCollections())
-        .flatMap(folders -> folders)
+    return collectionRoots()
         .map(folder -> collectionsIn(folder).resolve(name.replace('.', '/')))
         .filter(Files::isDirectory)
         .findFirst();
@@ -109,5 +105,13 @@ final class Locations {
     return isPlaybookHere
         || !module.startsWith("library")
         || config.searchPath("plugins/modules").stream().anyMatch(module::startsWith);
+  }
+
+  Stream<Path> collectionRoots() {
+    return Stream.of(
+            visited.stream().map(folder -> folder.resolve("collections")),
+            content.stream(),
+            installedCollections())
+        .flatMap(folders -> folders);
   }
 }

@@ -13,7 +13,6 @@ import dev.plumb.module.OpaqueModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
-import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Content;
 import dev.plumb.value.RemotePath;
@@ -26,13 +25,16 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Runs one of Ansible's modules that plumb does not have. Its check mode is the probe.
- *
- * @param defaultPython the interpreter on hosts without {@code ansible_python_interpreter}
- */
-record PluginModule(String name, ModuleProgram program, String defaultPython)
-    implements OpaqueModule<PluginModule.Spec, PluginModule.Answer> {
+/** A module or an action plugin of Ansible that plumb does not have: its result as a plan. */
+abstract class PluginModule implements OpaqueModule<PluginModule.Spec, PluginModule.Answer> {
+  private final String name;
+
+  PluginModule(String name) {
+    this.name = name;
+  }
+
+  /** Returns the step of its plan, or with {@code check} its probe. */
+  abstract Command command(Spec spec, boolean check);
 
   /** They repeat the arguments, which may be secret, or the engine sets them. */
   private static final Set<String> NOT_REGISTERED =
@@ -75,37 +77,13 @@ record PluginModule(String name, ModuleProgram program, String defaultPython)
   }
 
   @Override
-  public Probe<Answer> probe(Spec spec) {
-    return program.hasCheckMode()
-        ? Probe.of(command(spec, true), this::read)
-        : Probe.constant(unprobed());
-  }
-
-  @Override
-  public Probe<Answer> probePromisedReadOnly(Spec spec) {
-    return Probe.of(command(spec, false), this::read)
-        .map(
-            answer ->
-                answer.verdict() == Verdict.FAILED
-                    ? answer
-                    : new Answer(Verdict.UNCHANGED, answer.result()));
-  }
-
-  @Override
   public Reading<Answer> reported(List<Exec> ran) {
     return ran.getLast() instanceof Exec.Exited exited
         ? read(exited)
         : Reading.unreadable("The output of %s is incomplete.".formatted(mark()));
   }
 
-  private Command command(Spec spec, boolean check) {
-    Map<String, Value> given = new LinkedHashMap<>(spec.arguments().map());
-    given.values().removeIf(Value.Null.class::isInstance);
-    String python = spec.ansiblePythonInterpreter().orElse(defaultPython);
-    return program.command(given, python.startsWith("auto") ? "python3" : python, check);
-  }
-
-  private Reading<Answer> read(Exec.Exited exited) {
+  Reading<Answer> read(Exec.Exited exited) {
     // As in Ansible, other lines may surround the result.
     Matcher object = Pattern.compile("(?ms)^\\s*\\{.*}").matcher(exited.out());
     Optional<Value.Entries> result =
@@ -122,7 +100,7 @@ record PluginModule(String name, ModuleProgram program, String defaultPython)
                             (exited.out() + exited.err()).strip().indent(4).stripTrailing())));
   }
 
-  private static Verdict verdict(Value.Entries result) {
+  static Verdict verdict(Value.Entries result) {
     boolean failedByStatus =
         result.get("failed").isEmpty()
             && result.get("rc").filter(rc -> !rc.toString().matches("0|null")).isPresent();

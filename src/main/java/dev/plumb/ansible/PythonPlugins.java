@@ -7,20 +7,18 @@ import dev.plumb.json.JsonReader;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.value.Value;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,44 +57,57 @@ final class PythonPlugins implements JinjaPlugins {
         .or(
             () ->
                 request(Kind.LOOKUP, name, terms, options)
-                    .flatMap(request -> lookup(request, around)));
+                    .flatMap(request -> withVariables(request, around)));
   }
 
   /**
    * Sends only the variables that the plugin reads, because rendering one can gather facts or run
    * other lookups. The plugin stops at a variable that it lacks, and is then called again.
    */
-  private Optional<Value> lookup(Value.Entries request, Surroundings around) {
-    Map<String, Value> variables = new LinkedHashMap<>();
-    List<String> undefined = new ArrayList<>();
-    Value names = Value.texts(List.copyOf(around.variables()));
-    Value search = Value.texts(around.folders(""));
+  private Optional<Value> withVariables(Value.Entries request, Surroundings around) {
+    Map<String, Value> known = new LinkedHashMap<>();
     while (true) {
-      Value.Entries context =
-          Value.object(
-              "variables",
-              variables,
-              "undefined",
-              undefined,
-              "names",
-              names,
-              "search",
-              search,
-              "folder",
-              around.folder());
-      Value.Entries answer = ask(JsonWriter.write(request.overriddenBy(context)));
+      Value.Entries answer =
+          ask(
+              JsonWriter.write(
+                  request.overriddenBy(
+                      Value.object(
+                          "known",
+                          known,
+                          "search",
+                          around.folders(""),
+                          "folder",
+                          around.folder()))));
       Optional<String> needed = answer.get("needs").map(Value::toString);
       if (needed.isEmpty()) {
         return value(answer);
       }
       around.countStep();
-      Object variable = around.variable(needed.get());
-      if (variable == null) {
-        undefined.add(needed.get());
-      } else {
-        variables.put(needed.get(), PyValues.toValue(variable));
-      }
+      List<String> words =
+          ((Value.Items) JsonReader.read(needed.get()).orElseThrow())
+              .list().stream().map(Value::toString).toList();
+      known.put(needed.get(), variable(words.getFirst(), words.subList(1, words.size()), around));
     }
+  }
+
+  /** Answers a question of {@code plugin_variables.py}. */
+  private static Value variable(String question, List<String> path, Surroundings around) {
+    if (path.isEmpty()) {
+      return Value.texts(List.copyOf(around.variables()));
+    }
+    Object found = around.variable(path.getFirst());
+    for (String key : path.subList(1, path.size())) {
+      found = found instanceof Map<?, ?> map ? map.get(key) : null;
+    }
+    return question.equals("names") && found instanceof Map<?, ?> map
+        ? Value.texts(map.keySet().stream().map(String::valueOf).toList())
+        : Value.list(Stream.ofNullable(found).map(PyValues::toValue).toList());
+  }
+
+  @Override
+  public Optional<Value> callInContext(
+      Kind kind, String name, List<Value> args, Map<String, Value> named, Surroundings around) {
+    return request(kind, name, args, named).flatMap(request -> withVariables(request, around));
   }
 
   /** Returns what the process needs for a call; empty if no plugin that may run has the name. */
@@ -174,7 +185,7 @@ final class PythonPlugins implements JinjaPlugins {
                 kind == Kind.LOOKUP
                     ? file.endsWith(shortName(name) + ".py")
                     : file.toString().endsWith(".py")
-                        && SourceFiles.text(file).contains(shortName(name)))
+                        && mayDefine(SourceFiles.text(file), shortName(name)))
         .toList();
   }
 
@@ -194,7 +205,7 @@ final class PythonPlugins implements JinjaPlugins {
       Optional<String> line =
           process != null && process.isAlive() ? exchange(process, request) : Optional.empty();
       if (line.isEmpty() && (process == null || process.waitFor() == 0)) {
-        process = start();
+        process = PythonScript.start("plugin_process.py", locations);
         line = exchange(process, request);
       }
       if (line.isEmpty()) {
@@ -215,7 +226,7 @@ final class PythonPlugins implements JinjaPlugins {
   }
 
   /** Returns the answer; empty if the process has ended. */
-  private static Optional<String> exchange(Process python, String request) {
+  static Optional<String> exchange(Process python, String request) {
     CompletableFuture<Boolean> answered =
         new CompletableFuture<Boolean>()
             .completeOnTimeout(false, LIMIT.toSeconds(), TimeUnit.SECONDS);
@@ -238,20 +249,9 @@ final class PythonPlugins implements JinjaPlugins {
     }
   }
 
-  private Process start() throws IOException {
-    try (InputStream script =
-        Objects.requireNonNull(PythonPlugins.class.getResourceAsStream("plugin_process.py"))) {
-      String python = locations.installation().map(InstalledAnsible::python).orElse("python3");
-      // Its output could contain secrets. It writes nothing into the project (-B), and imports
-      // nothing from the working directory.
-      return new ProcessBuilder(
-              python,
-              "-B",
-              "-c",
-              "import sys; del sys.path[0]\n"
-                  + new String(script.readAllBytes(), StandardCharsets.UTF_8))
-          .redirectError(ProcessBuilder.Redirect.DISCARD)
-          .start();
-    }
+  /** A file may also take all its filters from a library: {@code return library.filters()}. */
+  private static boolean mayDefine(String source, String name) {
+    return source.contains(name)
+        || source.matches("(?s).*def (filters|tests)\\(self\\):\\s*return [\\w.]+\\(\\).*");
   }
 }

@@ -89,12 +89,17 @@ public final class FunctionLibrary {
 
   private static Optional<FunctionFamily> family(Kind kind, String name) {
     for (FunctionFamily family : families(kind)) {
-      if (family.has(name)) { return Optional.of(family); }
+      if (family.has(name)) {
+        return Optional.of(family);
+      }
     }
     return Optional.empty();
   }
 
-  static String shortName(String name) { if (name.indexOf('.') < 0) { return name; }
+  static String shortName(String name) {
+    if (name.indexOf('.') < 0) {
+      return name;
+    }
     for (String collection : COLLECTIONS) {
       if (name.startsWith(collection)) {
         return name.substring(collection.length());
@@ -146,7 +151,9 @@ public final class FunctionLibrary {
   }
 
   private static CallArgs withInput(Object value, CallArgs args) {
-    List<Object> list = new ArrayList<>(args.list().size() + 1); list.add(value); list.addAll(args.list());
+    List<Object> list = new ArrayList<>(args.list().size() + 1);
+    list.add(value);
+    list.addAll(args.list());
     return new CallArgs(list, args.named());
   }
 
@@ -215,7 +222,7 @@ public final class FunctionLibrary {
     List<Value> list = args.list().stream().map(PyValues::toValue).toList();
     return (kind == Kind.LOOKUP
             ? plugins.lookup(name, list, named, around)
-            : plugins.call(kind, name, list, named))
+            : plugins.callInContext(kind, name, list, named, around))
         .map(PyValues::of);
   }
 

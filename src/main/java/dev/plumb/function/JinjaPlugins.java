@@ -39,6 +39,12 @@ public interface JinjaPlugins {
     return call(Kind.LOOKUP, name, terms, options);
   }
 
+  /** Calls a filter or a test, which can read variables if it asks for Jinja2's context. */
+  default Optional<Value> callInContext(
+      Kind kind, String name, List<Value> args, Map<String, Value> named, Surroundings around) {
+    return call(kind, name, args, named);
+  }
+
   /** Returns false if no plugin has a name, as far as that is known without running one. */
   default boolean mayHave(Kind kind, String name) {
     return true;

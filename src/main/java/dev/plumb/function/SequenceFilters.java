@@ -152,15 +152,14 @@ final class SequenceFilters {
       throw PyError.failure("It requires the name of an attribute.");
     }
     CallArgs rest = args.from(Math.min(test + 1, args.list().size()));
-List<Object> selected = new ArrayList<>();
+    List<Object> selected = new ArrayList<>();
     for (Object item : items) {
       around.countStep();
       Object value = test == 0 ? item : attribute(item, args.list().getFirst());
       Object answer =
           args.list().size() == test
               ? value
-              : FunctionLibrary.test(
-                  Py.string(args.list().get(test)), value, rest, around);
+              : FunctionLibrary.test(Py.string(args.list().get(test)), value, rest, around);
       if (Py.truth(answer) == name.startsWith("select")) {
         selected.add(item);
       }

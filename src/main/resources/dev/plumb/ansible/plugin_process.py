@@ -11,6 +11,8 @@ from collections.abc import Iterable, Mapping
 from functools import cache
 from typing import Any
 
+from plugin_variables import Variables
+
 IDLE_SECONDS = 30
 
 
@@ -39,25 +41,38 @@ def functions(path: str, kind: str) -> Any:
 
 
 class VariableNeeded(BaseException):
-    """Ends a lookup, which plumb then calls again with this variable. Plugins do not catch it."""
+    """Ends a plugin, which plumb then calls again with this variable. Plugins do not catch it."""
 
 
-class Variables(Mapping):  # type: ignore[type-arg]  # Python 3.8 cannot subscript it.
-    def __init__(self, request: Any) -> None:
-        self.request = request
+def variables_of(request: Any) -> Variables:
+    def source(question: str, path: Any) -> Any:
+        if list(path) == ["ansible_search_path"]:
+            return [request["search"]]
+        key = json.dumps([question, *path])
+        if key not in request["known"]:
+            raise VariableNeeded(key)
+        return request["known"][key]
 
-    def __getitem__(self, name: str) -> Any:
-        if name == "ansible_search_path":
-            return self.request["search"]
-        if name not in self.request["variables"] and name not in self.request["undefined"]:
-            raise VariableNeeded(name)
-        return self.request["variables"][name]
+    return Variables(source)
 
-    def __iter__(self) -> Any:
-        return iter(self.request["names"])
 
-    def __len__(self) -> int:
-        return len(self.request["names"])
+@cache
+def environment() -> Any:
+    """Returns an environment of Jinja2 with Ansible's main filters and tests."""
+    jinja = importlib.import_module("jinja2")
+    made = jinja.Environment(undefined=jinja.StrictUndefined, trim_blocks=True)
+    for name in "core", "mathstuff":
+        made.filters.update(importlib.import_module("ansible.plugins.filter." + name).FilterModule().filters())
+        made.tests.update(importlib.import_module("ansible.plugins.test." + name).TestModule().tests())
+    return made
+
+
+def passed_first(function: Any, request: Any) -> Any:
+    """Returns the arguments that a decorator of Jinja2 asks for."""
+    if not hasattr(function, "jinja_pass_arg"):
+        return []
+    context = environment().context_class(environment(), variables_of(request), None, {})
+    return [{"context": context, "eval_context": context.eval_ctx, "environment": environment()}[function.jinja_pass_arg.name]]
 
 
 class Templar:
@@ -77,6 +92,12 @@ class Loader:
 
     def __init__(self, folder: str) -> None:
         self.folder = os.path.abspath(folder)
+
+    def __getattr__(self, name: str) -> Any:
+        """Leaves the rarer methods to Ansible's loader, which takes long to import."""
+        loader = importlib.import_module("ansible.parsing.dataloader").DataLoader()
+        loader.set_basedir(self.folder)
+        return getattr(loader, name)
 
     def get_basedir(self) -> str:
         return self.folder
@@ -124,7 +145,7 @@ def typed(value: Any, rule: Any) -> Any:
 
 def lookup(path: str, request: Any) -> Any:
     """Returns the function of a lookup. Options and files are its own, since Ansible's loaders do not run."""
-    module, variables, values = load(path), Variables(request), {}
+    module, variables, values = load(path), variables_of(request), {}
 
     def set_options(_: Any, task_keys: Any = None, var_options: Any = None, direct: Any = None) -> None:
         documented = importlib.import_module("yaml").safe_load(getattr(module, "DOCUMENTATION", "")) or {}
@@ -176,10 +197,8 @@ def answer(request: Any) -> str:
             continue
         if function is None:
             continue
-        if hasattr(function, "jinja_pass_arg"):
-            return json.dumps({"error": f"It needs Jinja2's context or environment ({path}), which plumb does not have."})
         try:
-            return json.dumps({"value": function(*request["args"], **request["named"])}, default=plain, allow_nan=False)
+            return json.dumps({"value": function(*passed_first(function, request), *request["args"], **request["named"])}, default=plain, allow_nan=False)
         except VariableNeeded as needed:
             return json.dumps({"needs": str(needed)})
         except Exception as error:  # noqa: BLE001 - whatever it raises is the user's error

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -106,7 +107,7 @@ class AnsiblePluginsTest {
   }
 
   @Test
-  void namesTheOptionAndRefusesActionPlugins() {
+  void namesWhatModulesAndActionPluginsNeed() {
     project.write("library/answer", "#!/bin/sh\necho {}\n");
     project.write("action_plugins/local.py", "");
 
@@ -261,5 +262,84 @@ class AnsiblePluginsTest {
         "- assert: {that: \"lookup('source', 't') == role_path + '/templates/t'\"}");
 
     succeeds("check", "- import_role: {name: a}");
+  }
+
+  @Test
+  @Tag("process")
+  void runsAnActionPluginThatRendersAndCopies() {
+    requireAnsible();
+    project.write(
+        "action_plugins/stamp.py",
+        """
+    from ansible import template
+    from ansible.plugins.action import ActionBase
+    class ActionModule(ActionBase):
+        def run(self, tmp=None, task_vars=None):
+            text = getattr(template, "trust_as_template", str)("{{ ports[80] }} {{ raw }} {{ hostvars.localhost.inventory_hostname }}")
+            task = self._task.copy()
+            task.args["content"] = self._templar.template(text)
+            parts = task, self._connection, self._play_context, self._loader, self._templar, self._shared_loader_obj
+            return self._shared_loader_obj.action_loader.get("copy", *parts).run(task_vars=task_vars)
+    """);
+    String task =
+        "- {stamp: {dest: '{{ playbook_dir }}/out'}, vars: {ports: {80: http}, raw: !unsafe '{{ 1 }}', ansible_python_interpreter: /usr/bin/python3}}";
+
+    assertThat(project.run("check", task, OPTIONS)).as(project::output).isEqualTo(2);
+    assertThat(project.output()).contains("changed=1");
+    assertThat(project.file("out")).doesNotExist();
+    succeeds("apply", task);
+    assertThat(project.file("out")).hasContent("http {{ 1 }} localhost");
+    succeeds("check", task);
+  }
+
+  @Test
+  @Tag("process")
+  void runsNoActionPluginWithoutCheckModeInACheck() {
+    requireAnsible();
+    project.write(
+        "action_plugins/blunt.py",
+        """
+    from ansible.plugins.action import ActionBase
+    class ActionModule(ActionBase):
+        def run(self, tmp=None, task_vars=None):
+            return self._low_level_execute_command("touch ran; exit 3")
+    """);
+
+    assertThat(project.run("check", "- blunt:", OPTIONS)).as(project::output).isEqualTo(2);
+    assertThat(project.file("ran")).doesNotExist();
+    succeeds("apply", "- {blunt: {}, register: it, failed_when: it.rc != 3}");
+    assertThat(project.file("ran")).exists();
+  }
+
+  @Test
+  void givesAFilterTheContextAndALookupTheLoader() {
+    requireAnsible();
+    project.write("data.yml", "a: 1");
+    project.write(
+        "filter_plugins/flags.py",
+        """
+    import jinja2
+    @jinja2.pass_context
+    def flag(context, name):
+        return context.environment.call_filter("bool", context.get("hostvars")[context["inventory_hostname"]].get(name, "no"))
+    class FilterModule:
+        def filters(self):
+            return {"flag": flag}
+    """);
+    project.write(
+        "lookup_plugins/data.py",
+        """
+    from ansible.plugins.lookup import LookupBase
+    class LookupModule(LookupBase):
+        def run(self, terms, variables):
+            return [self._loader.load_from_file(terms[0])]
+    """);
+
+    succeeds(
+        "check",
+        """
+    - set_fact: {wanted: 'yes'}
+    - assert: {that: ["'wanted' | flag", "not 'other' | flag", "lookup('data', 'data.yml').a == 1"]}
+    """);
   }
 }

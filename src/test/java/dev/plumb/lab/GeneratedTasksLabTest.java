@@ -94,7 +94,7 @@ class GeneratedTasksLabTest {
     assertThat(second).as("changes of the second run").isEmpty();
   }
 
-  /** Other tasks change the host, and its record is put back as if a person had done that. */
+  /** A script takes back what the tasks have changed. */
   @ParameterizedTest
   @MethodSource("modules")
   void labelsNoChangeOfTheHostAsPending(String module, @TempDir Path folder) throws IOException {
@@ -104,13 +104,8 @@ class GeneratedTasksLabTest {
     String tasks = GeneratedTasks.of(module, random);
     Map<String, Outcome> applied = GeneratedTasks.run("apply", folder, "node0", tasks);
     Map<String, Outcome> settled = GeneratedTasks.run("check", folder, "node0", tasks);
-    LabHosts.on("node0", "cp -a /var/lib/plumb /var/lib/record || mkdir /var/lib/record")
-        .endedWith(0);
-    GeneratedTasks.run("apply", folder, "node0", GeneratedTasks.of(module, random));
-    LabHosts.on(
-            "node0",
-            "rm -rf /var/lib/plumb /srv/gen/[cn]?[05] && mv /var/lib/record /var/lib/plumb")
-        .endedWith(0);
+    GeneratedTasks.reset("node0");
+ GeneratedTasks.prepare("node0", module);
 
     Map<String, Outcome> changed = GeneratedTasks.run("check", folder, "node0", tasks);
 

@@ -9,6 +9,7 @@ import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.RunTrace;
+import dev.plumb.engine.event.TaskResult;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.playbook.Play;
@@ -83,8 +84,8 @@ final class RunReports implements EventSink, AutoCloseable {
       sinks.add(
           event -> {
             if (event instanceof Event.TaskEnded(TaskResult result, _)) {
-  profile.addName(result.place(), result.task());
-} else if (event instanceof Event.RunEnded ended) {
+              profile.addName(result.place(), result.task());
+            } else if (event instanceof Event.RunEnded ended) {
               screen.print(profile.lines(ended.duration()));
             }
           });

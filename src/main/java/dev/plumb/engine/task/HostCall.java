@@ -16,6 +16,7 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.CacheableVariables;
+import dev.plumb.module.internal.Interactive;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.reversal.ProbedCall;
@@ -43,6 +44,11 @@ record HostCall<S extends Record, T>(
 
   Reading<T> probe() {
     Reading<T> reading = lookahead.probe(call);
+    if (module instanceof Interactive<S, T> program
+        && reading instanceof Reading.Observed<T>(T due)
+        && program.needsDryRun(due)) {
+      reading = Interaction.of(program, this, true);
+    }
     List<Diagnostic> warnings = task.context().preparer().inputs().takeWarnings();
     if (reading instanceof Reading.Observed<T>(T state)) {
       AppliedTasks applied = task.context().applied();

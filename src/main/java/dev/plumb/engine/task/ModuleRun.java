@@ -26,6 +26,7 @@ import dev.plumb.module.Findings;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Interactive;
 import dev.plumb.playbook.Task;
 import dev.plumb.playbook.TaskFlag;
 import dev.plumb.remote.Exec;
@@ -181,7 +182,10 @@ final class ModuleRun<S extends Record, T> {
       return changed;
     }
     if (module instanceof OpaqueModule<S, T> opaque) {
-      return reported(opaque.reported(results.own()));
+      return reported(
+          opaque instanceof Interactive<S, T> program
+              ? Interaction.of(program, onHost, false)
+              : opaque.reported(results.own()));
     }
     boolean same = compares && after.equals(Optional.of(before));
     return (same ? Outcome.of(Status.OK, false) : changed)

@@ -1,18 +1,18 @@
 package dev.plumb.engine.task;
 
-import java.util.Map;
-import dev.plumb.module.ModuleTrait;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
+import dev.plumb.module.ModuleTrait;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**

@@ -65,7 +65,9 @@ public record CallArgs(List<Object> list, Map<String, Object> named) {
   /** Returns the first argument that is undefined or a failure. */
   public Optional<Object> error() {
     for (Object argument : named.isEmpty() ? list : all()) {
-      if (argument instanceof PyError) { return Optional.of(argument); }
+      if (argument instanceof PyError) {
+        return Optional.of(argument);
+      }
     }
     return Optional.empty();
   }

@@ -1,5 +1,6 @@
 package dev.plumb.report.terminal;
 
+import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.RoundTrip;
 import dev.plumb.engine.event.RunTrace;
 import dev.plumb.value.HostName;
@@ -76,7 +77,9 @@ public final class Profile implements RunTrace {
 
   /** Adds the rendered name of a task, whose probes may be sent before that is known. */
   public synchronized void addName(Place place, String name) {
-    if (place.known()) { names.putIfAbsent(place, name); }
+    if (place.known()) {
+      names.putIfAbsent(place, name);
+    }
   }
 
   private RoundTrip.Source named(RoundTrip.Source task) {

@@ -1,0 +1,47 @@
+package dev.plumb.ansible;
+
+import dev.plumb.remote.Command;
+import dev.plumb.state.Probe;
+import dev.plumb.value.Value;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Runs one of Ansible's modules on the host. Its check mode is the probe. */
+final class HostModule extends PluginModule {
+  private final ModuleProgram program;
+  private final String defaultPython;
+
+  /**
+   * @param defaultPython the interpreter on hosts without {@code ansible_python_interpreter}
+   */
+  HostModule(String name, ModuleProgram program, String defaultPython) {
+    super(name);
+    this.program = program;
+    this.defaultPython = defaultPython;
+  }
+
+  @Override
+  public Probe<Answer> probe(Spec spec) {
+    return program.hasCheckMode()
+        ? Probe.of(command(spec, true), this::read)
+        : Probe.constant(unprobed());
+  }
+
+  @Override
+  public Probe<Answer> probePromisedReadOnly(Spec spec) {
+    return Probe.of(command(spec, false), this::read)
+        .map(
+            answer ->
+                answer.verdict() == Verdict.FAILED
+                    ? answer
+                    : new Answer(Verdict.UNCHANGED, answer.result()));
+  }
+
+  @Override
+  Command command(Spec spec, boolean check) {
+    Map<String, Value> given = new LinkedHashMap<>(spec.arguments().map());
+    given.values().removeIf(Value.Null.class::isInstance);
+    String python = spec.ansiblePythonInterpreter().orElse(defaultPython);
+    return program.command(given, python.startsWith("auto") ? "python3" : python, check);
+  }
+}

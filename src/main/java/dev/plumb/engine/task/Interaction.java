@@ -1,0 +1,86 @@
+package dev.plumb.engine.task;
+
+import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.SourceText;
+import dev.plumb.engine.event.RoundTrip.Cause;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.session.Batch;
+import dev.plumb.engine.session.CallSteps;
+import dev.plumb.module.internal.Interactive;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.Value;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Serves the program of an {@link Interactive} module with the session and the variables of its
+ * call.
+ */
+record Interaction(HostCall<?, ?> onHost, boolean dryRun) implements Interactive.Services {
+  static <S extends Record, T> Reading<T> of(
+      Interactive<S, T> module, HostCall<S, T> onHost, boolean dryRun) {
+    return module.interact(onHost.call().spec(), dryRun, new Interaction(onHost, dryRun));
+  }
+
+  @Override
+  public Exec run(Command command) {
+    ModuleCall<?, ?> call = onHost.call();
+    List<Step> steps = call.withEnvironment(List.of(new Step.Run(command)));
+    if (!dryRun) {
+      return onHost
+          .session()
+          .send(new Batch(call, CallSteps.withoutMarkers(steps), Batch.Group.NONE, List.of()))
+          .ended()
+          .getLast();
+    }
+    Probe<Exec> probe = Probe.of(((Step.Run) steps.getFirst()).command(), Reading::of);
+    return switch (onHost.session().queryNow(Cause.ACTION, call.runAs(), probe)) {
+      case Reading.Observed<Exec>(Exec ended) -> ended;
+      case Reading.Unreadable<Exec>(String why) -> new Exec.Unread(Optional.empty(), why);
+    };
+  }
+
+  @Override
+  public Value variable(Value path) {
+    return render("{{ [X] if X is defined else [] }}", path);
+  }
+
+  @Override
+  public Value names(Value path) {
+    return render("{{ X | list }}", path);
+  }
+
+  /** The keys are passed as data, because a host may have chosen them. */
+  private Value render(String template, Value path) {
+    ModuleCall<?, ?> call = onHost.call();
+    Map<String, Value> local = new HashMap<>(call.loopVars());
+    local.put("plumb_path", path);
+    String variable =
+        IntStream.range(0, ((Value.Items) path).list().size())
+            .mapToObj(i -> "[plumb_path[" + i + "]]")
+            .collect(Collectors.joining("", "vars", ""));
+    String text = template.replace("X", variable);
+    Place place =
+        Place.of(new SourceText("the variables of a plugin", text).in(Language.JINJA2), 1, 1);
+    return onHost
+        .task()
+        .context()
+        .expressions()
+        .render(
+            new Value.Text(text, true, place), call.instance(), onHost.task().host().vars(), local);
+  }
+
+  @Override
+  public boolean showsDiff() {
+    return onHost.task().context().mode().diffs(onHost.call().instance());
+  }
+}

@@ -1,0 +1,32 @@
+package dev.plumb.module.internal;
+
+import dev.plumb.module.OpaqueModule;
+import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
+import dev.plumb.state.Reading;
+import dev.plumb.value.Value;
+
+/**
+ * A module whose program runs on the control machine, and chooses each command after the result of
+ * the last one.
+ */
+public interface Interactive<S extends Record, T> extends OpaqueModule<S, T> {
+  /** What the engine does for the program. */
+  interface Services {
+    Exec run(Command command);
+
+    /** Returns a list with the rendered variable at a path, or an empty one. */
+    Value variable(Value path);
+
+    /** Returns the keys of the mapping at a path. */
+    Value names(Value path);
+
+    boolean showsDiff();
+  }
+
+  /** Returns whether a probed state stands for a dry run that is still to be made. */
+  boolean needsDryRun(T state);
+
+  /** Runs the program, and returns what it reports. */
+  Reading<T> interact(S spec, boolean dryRun, Services services);
+}

@@ -1,0 +1,155 @@
+"""Runs one action plugin within the user's Ansible. It asks plumb for variables and commands: one line of JSON each way."""
+
+import base64
+import importlib
+import inspect
+import json
+import os
+import re
+import shlex
+import sys
+from collections import ChainMap
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+
+from plugin_variables import Variables, as_data
+
+# What plugins print must not get between the messages.
+MESSAGES = os.fdopen(os.dup(1), "w")
+os.dup2(2, 1)
+
+
+class NoCheckMode(BaseException):
+    """Ends a check before the plugin does something that may change the host. Plugins do not catch it."""
+
+
+def ansible(module: str) -> Any:
+    return importlib.import_module("ansible." + module)
+
+
+def receive() -> Any:
+    line = sys.stdin.buffer.readline() or sys.exit(1)
+    return json.loads(line, object_hook=lambda entries: dict(entries.get("__plumb_pairs__", entries)))
+
+
+def ask(question: str, subject: Any) -> Any:
+    print(json.dumps({question: subject}, default=lambda other: other.decode() if isinstance(other, bytes) else str(other)), file=MESSAGES, flush=True)
+    return receive()
+
+
+def execute(command: str, data: Any = None) -> Any:
+    data = data.encode() if isinstance(data, str) else data or b""
+    status, out, err = ask("run", [command, base64.b64encode(data)])
+    return status, base64.b64decode(out), base64.b64decode(err)
+
+
+def transfer(command: str, path: str, data: Any = None) -> bytes:
+    status, out, err = execute(command + shlex.quote(path), data)
+    if status:
+        raise OSError(err.decode(errors="replace"))
+    return bytes(out)
+
+
+def connect(context: Any) -> Any:
+    """Returns a connection of Ansible whose commands and transfers are plumb's."""
+    connection = ansible("plugins.loader").connection_loader.get("ansible.builtin.local", context, os.devnull)
+
+    def put(source: str, target: str) -> None:
+        if context.check_mode and not (connection._shell.tmpdir and target.startswith(connection._shell.tmpdir)):
+            raise NoCheckMode
+        transfer("cat >", target, Path(os.fsdecode(source)).read_bytes())
+
+    connection.transport, connection._remote_is_local, connection.default_user = "plumb", False, None
+    connection.always_pipeline_modules = True
+    connection.is_pipelining_enabled = lambda wrap_async=False: True
+    connection.exec_command = lambda command, in_data=None, sudoable=True: execute(command, in_data)
+    connection.put_file = put
+    connection.fetch_file = lambda source, target: Path(target).write_bytes(transfer("cat <", source))
+    connection._shell.set_options(direct={"remote_tmp": "/tmp"})
+    return connection
+
+
+def task_of(request: Any, variables: Any) -> Any:
+    methods = {"get_search_path": lambda _: list(variables["ansible_search_path"])}
+    task = type("Task", (ansible("playbook.task").Task,), methods)()
+    task.action, task.args = request["name"], as_data(request["args"])
+    task.check_mode, task.diff = request["check"], request["diff"]
+    if "role_path" in variables:
+        task._role = SimpleNamespace(_role_path=variables["role_path"], get_name=lambda **_: variables["role_name"])
+    return task
+
+
+def require_check_mode(plugin: Any) -> None:
+    """Each plugin inherits the claim to have one. It must also look at the mode, or leave all work on the host to modules."""
+    base = ansible("plugins.action").ActionBase
+    kinds = [kind for kind in type(plugin).__mro__ if kind not in base.__mro__]
+    files = {member.__code__.co_filename for kind in kinds for member in vars(kind).values() if inspect.isfunction(member)}
+    source = "".join(Path(file).read_text() for file in files if os.path.isfile(file))
+    delegates = re.search("_execute_module|action_loader", source) and not re.search("_low_level_execute_command|exec_command|fetch_file", source)
+    if not plugin._supports_check_mode or re.search(r"_supports_check_mode\s*=\s*False", source) or not ("check_mode" in source or delegates):
+        raise NoCheckMode
+
+    def only_python_modules(_: Any, style: str, wrap_async: bool = False) -> bool:
+        if style != "new":
+            raise NoCheckMode
+        return True
+
+    base._is_pipelining_enabled = only_python_modules
+
+
+def accept_lazy_variables() -> None:
+    """From 2.19 on, Ansible's templates take only its own kinds of mappings. These variables need no rendering."""
+    if hasattr(ansible("template"), "trust_as_template"):
+        contexts = ansible("_internal._templating._jinja_bits")
+        layers = contexts._flatten_and_lazify_vars
+        contexts._flatten_and_lazify_vars = lambda mapping: [mapping] if isinstance(mapping, Variables) else layers(mapping)
+
+
+def run(request: Any) -> Any:
+    os.environ.update(ANSIBLE_COLLECTIONS_PATH=":".join(request["collections"]), ANSIBLE_NO_TARGET_SYSLOG="true")
+    loaders = ansible("plugins.loader")
+    if hasattr(loaders, "init_plugin_loader"):
+        loaders.init_plugin_loader()
+    for kind, folders in request["plugins"].items():
+        for folder in folders:
+            getattr(loaders, kind.replace("modules", "module") + "_loader").add_directory(folder)
+    accept_lazy_variables()
+    own: Any = Variables(lambda question, path: as_data(ask(question, path)))
+    variables = ChainMap({}, own, {"ansible_facts": {}})
+    files = ansible("parsing.dataloader").DataLoader()
+    files.set_basedir(own["playbook_dir"])
+    context = ansible("playbook.play_context").PlayContext()
+    context.check_mode, context.diff = request["check"], request["diff"]
+    plugin = loaders.action_loader.get(
+        request["name"],
+        task=task_of(request, variables),
+        connection=connect(context),
+        play_context=context,
+        loader=files,
+        templar=ansible("template").Templar(loader=files, variables=variables),
+        shared_loader_obj=loaders,
+    )
+    if plugin is None:
+        raise ImportError("Ansible cannot load the plugin")
+    try:
+        if request["check"]:
+            require_check_mode(plugin)
+        return plugin.run(task_vars=variables)
+    except (NoCheckMode, ansible("errors").AnsibleActionSkip):
+        return {"skipped": True}
+    finally:
+        plugin.cleanup(force=True)
+
+
+def main() -> None:
+    try:
+        result = dict(run(receive()))
+        # It may be a delegate's.
+        result.get("ansible_facts", {}).pop("discovered_interpreter_python", None)
+    except Exception as error:  # noqa: BLE001 - whatever it raises fails the task
+        result = {"failed": True, "msg": f"{type(error).__name__}: {error}"}
+    ask("result", {key: value for key, value in result.items() if not key.startswith("_ansible")})
+
+
+main()
