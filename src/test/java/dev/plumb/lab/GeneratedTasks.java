@@ -201,7 +201,8 @@ final class GeneratedTasks {
     LabHosts.output(host, "grep -rl 127.0.0.1:8099/ /etc/apt/sources.list.d | xargs -r rm");
   }
 
-
   /** Puts the host into the state that the tasks begin with, without plumb. */
-  static void reset(String host) { LabHosts.on(host, text("host.sh")).endedWith(0); }
+  static void reset(String host) {
+    LabHosts.on(host, text("host.sh")).endedWith(0);
+  }
 }

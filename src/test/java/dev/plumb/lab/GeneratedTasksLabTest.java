@@ -105,7 +105,7 @@ class GeneratedTasksLabTest {
     Map<String, Outcome> applied = GeneratedTasks.run("apply", folder, "node0", tasks);
     Map<String, Outcome> settled = GeneratedTasks.run("check", folder, "node0", tasks);
     GeneratedTasks.reset("node0");
- GeneratedTasks.prepare("node0", module);
+    GeneratedTasks.prepare("node0", module);
 
     Map<String, Outcome> changed = GeneratedTasks.run("check", folder, "node0", tasks);
 

@@ -11,6 +11,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.remote.Step;
 import dev.plumb.value.FoundFile;
 import dev.plumb.value.RemotePath;
 import java.util.EnumSet;
@@ -273,5 +274,18 @@ public final class Impact {
 
   Set<RemotePath> probedPaths() {
     return before.paths().keySet();
+  }
+
+  List<Step> steps() {
+    return changes.stream().flatMap(change -> change.steps().stream()).toList();
+  }
+
+  /** Returns whether its steps change only what tasks share, as a reload of systemd does. */
+  boolean leavesOwnThings() {
+    return !isGuessed
+        && changed.isEmpty()
+        && footprint.resources().stream()
+            .filter(ResourceUse::manages)
+            .noneMatch(use -> changes(use.resource()).orElse(true));
   }
 }

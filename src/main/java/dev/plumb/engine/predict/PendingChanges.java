@@ -6,6 +6,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
+import dev.plumb.remote.Step;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.RemotePath;
@@ -56,6 +57,7 @@ public final class PendingChanges {
   /** The paths by which earlier tasks use a file, by its identity. */
   private final Map<Object, Map<Set<RemotePath>, TaskInstance>> byFile = new HashMap<>();
 
+  private final Map<Step, TaskInstance> commands = new HashMap<>();
   private int providedCount;
 
   private final PendingResources resources = new PendingResources();
@@ -116,6 +118,7 @@ public final class PendingChanges {
    */
   public synchronized void add(Impact impact, boolean onPendingContent) {
     resources.add(impact);
+    addCommands(impact);
     if (impact.hasChanges()) {
       addFile(impact);
     }
@@ -158,12 +161,30 @@ public final class PendingChanges {
         impact -> {
           addFile(impact);
           addProvided(impact);
+          addCommands(impact);
           for (FileText text : impact.texts()) {
             if (impact.writesWhole(text.path())) {
               texts.put(text.path(), text.after());
             }
           }
         });
+  }
+
+  private void addCommands(Impact impact) {
+    for (Step step : impact.steps()) {
+      if (step instanceof Step.Run) {
+        commands.put(step, impact.task());
+      }
+    }
+  }
+
+  private Optional<Dependency> findSameCommands(Impact impact) {
+    return impact.leavesOwnThings() && commands.keySet().containsAll(impact.steps())
+        ? impact.steps().stream()
+            .findFirst()
+            .map(commands::get)
+            .map(task -> new Dependency(task, "runs the same command"))
+        : Optional.empty();
   }
 
   private void addFile(Impact impact) {
@@ -339,6 +360,7 @@ public final class PendingChanges {
     return resources
         .findForChanges(impact)
         .or(() -> findForChangedPaths(impact, onPendingContent))
+        .or(() -> findSameCommands(impact))
         .or(() -> findByOtherPath(impact));
   }
 
