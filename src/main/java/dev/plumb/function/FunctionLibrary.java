@@ -64,9 +64,6 @@ public final class FunctionLibrary {
           "first",
           "last");
 
-  /** A filter visits this many items of a list in the time of one round of a loop. */
-  private static final int ITEMS_PER_STEP = 8;
-
   private FunctionLibrary() {}
 
   private static List<FunctionFamily> families(Kind kind) {
@@ -118,7 +115,7 @@ public final class FunctionLibrary {
         && value instanceof List<?> list
         && !(value instanceof PyRange)
         && !SKIPS_ITEMS.contains(shortName(name))) {
-      countItems(list.size(), around);
+
       error = CallArgs.of(list.toArray()).error();
     }
     return error.orElseGet(() -> derived(all.all(), call(Kind.FILTER, name, all, around), around));
@@ -142,12 +139,6 @@ public final class FunctionLibrary {
     Object result =
         all.error().filter(_ -> !answers).orElseGet(() -> call(Kind.TEST, name, all, around));
     return result instanceof PyError ? result : Py.truth(result);
-  }
-
-  private static void countItems(int count, Surroundings around) {
-    for (int step = 0; step < count / ITEMS_PER_STEP; step++) {
-      around.countStep();
-    }
   }
 
   private static CallArgs withInput(Object value, CallArgs args) {

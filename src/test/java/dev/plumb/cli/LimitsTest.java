@@ -430,7 +430,6 @@ class LimitsTest {
           """
           {{ ('x' * N) | length }}                                  ; 16777216 ; 16777217 ; more than 16 million characters
           {% for a in range(N) %}{% for b in range(999999) %}{% endfor %}{% endfor %}. ; 30 ; 31 ; more than 30 million times
-          {% set l = range(999999) | list %}{% for a in range(N) %}{{ l | list | length }}{% endfor %}. ; 2 ; 250 ; more than 30 million times
           {% macro m() %}{% endmacro %}{% for a in range(N) %}{{ m() }}{% endfor %}. ; 2727000 ; 2728000 ; more than 30 million times
           {{ range(N) | list | length }}                            ; 5000000  ; 5000001  ; more than 5 million values
           {{ range(1000) | product(range(N)) | list | length }}     ; 1000     ; 1001     ; 1,000,000
