@@ -1,5 +1,6 @@
 """Runs one action plugin within the user's Ansible. It asks plumb for variables and commands: one line of JSON each way."""
 
+import ast
 import base64
 import importlib
 import inspect
@@ -81,13 +82,14 @@ def task_of(request: Any, variables: Any) -> Any:
 
 
 def require_check_mode(plugin: Any) -> None:
-    """Each plugin inherits the claim to have one. It must also look at the mode, or leave all work on the host to modules."""
+    """Each plugin inherits the claim to have one. It must also read the mode or use modules, and run no command of its own."""
     base = ansible("plugins.action").ActionBase
     kinds = [kind for kind in type(plugin).__mro__ if kind not in base.__mro__]
     files = {member.__code__.co_filename for kind in kinds for member in vars(kind).values() if inspect.isfunction(member)}
-    source = "".join(Path(file).read_text() for file in files if os.path.isfile(file))
-    delegates = re.search("_execute_module|action_loader", source) and not re.search("_low_level_execute_command|exec_command|fetch_file", source)
-    if not plugin._supports_check_mode or re.search(r"_supports_check_mode\s*=\s*False", source) or not ("check_mode" in source or delegates):
+    sources = [Path(file).read_text() for file in files if os.path.isfile(file)]
+    used = {node.attr for source in sources for node in ast.walk(ast.parse(source)) if isinstance(node, ast.Attribute)}
+    denies = not plugin._supports_check_mode or re.search(r"_supports_check_mode\s*=\s*False", "".join(sources))
+    if denies or used & {"_low_level_execute_command", "exec_command", "fetch_file"} or not used & {"check_mode", "_execute_module", "action_loader"}:
         raise NoCheckMode
 
     def only_python_modules(_: Any, style: str, wrap_async: bool = False) -> bool:

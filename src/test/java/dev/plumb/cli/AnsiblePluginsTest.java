@@ -301,6 +301,7 @@ class AnsiblePluginsTest {
         """
     from ansible.plugins.action import ActionBase
     class ActionModule(ActionBase):
+        _supports_check_mode = True
         def run(self, tmp=None, task_vars=None):
             return self._low_level_execute_command("touch ran; exit 3")
     """);
