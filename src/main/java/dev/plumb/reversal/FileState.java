@@ -86,6 +86,11 @@ public record FileState(int mode, String owner, String content, String extended,
         && agree(extended, other.extended);
   }
 
+  /** As {@link #matches}, for the type and the content alone. */
+  public boolean hasContentOf(FileState other) {
+    return type().equals(other.type()) && agree(content, other.content);
+  }
+
   static boolean agree(String one, String other) {
     return one.isEmpty() || other.isEmpty() || one.equals(other);
   }

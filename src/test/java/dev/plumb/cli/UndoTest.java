@@ -235,4 +235,19 @@ class UndoTest {
     undo(0, "--partial");
     assertThat(file("old")).hasContent("old\none\nforeign");
   }
+
+  @Test
+  void restoresTheFirstContentAfterACommandHasSetTheMode() {
+    run(
+        3,
+        "apply",
+        """
+        - copy: {dest: @old, content: bad}
+        - command: chmod 640 @old
+        - lineinfile: {path: @old, line: more}
+        - fail:
+        """,
+        "--undo-on-failure");
+    assertThat(file("old")).hasContent("old");
+  }
 }

@@ -124,13 +124,11 @@ final class UnreachedTasks {
   /** Tasks with the same arguments can differ in the lists that they loop over. */
   private static boolean hasOtherItems(Gap gap, TaskUse use) {
     List<String> written = new ArrayList<>();
-    gap.task()
-        .loop()
-        .map(Loop::over)
-        .filter(Value.Items.class::isInstance)
-        .ifPresent(list -> list.forEachScalar(value -> written.add(value.toString())));
+    Optional<Value> literal =
+        gap.task().loop().map(Loop::over).filter(Value.Items.class::isInstance);
+    literal.ifPresent(list -> list.forEachScalar(value -> written.add(value.toString())));
     return gap.items().isEmpty()
-        && !written.isEmpty()
+        && literal.isPresent()
         && !use.marks().isEmpty()
         && written.stream().noneMatch(TEMPLATE.asPredicate())
         && Collections.disjoint(written, use.marks());

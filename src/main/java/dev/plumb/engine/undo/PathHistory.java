@@ -87,7 +87,7 @@ final class PathHistory {
             : noted
                 .with("D " + digest)
                 .with("C " + (isAfter ? "" : directory + "/" + noted.copy()));
-    boolean isEdited = old != null && !isAfter && !old.isOpen() && !state.matches(old.after());
+    boolean isEdited = old != null && !isAfter && !old.isOpen() && !state.hasContentOf(old.after());
     if (problems.containsKey(name)
         && (old == null
             || isEdited
