@@ -4,7 +4,9 @@
   become: true
   vars:
     postgresql_version: 15
-    postgresql_default_release: bookworm
+    postgresql_locale_parts: [C, UTF-8]
+    postgresql_ctype_parts: [C, UTF-8]
+    postgresql_default_release: bookworm-security
     postgresql_install_repository: false
     postgresql_databases: [{name: shop}]
   pre_tasks:

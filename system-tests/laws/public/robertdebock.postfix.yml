@@ -1,6 +1,7 @@
 # commit: f339f1f
 # drift: postconf -e inet_interfaces=all
 # random: etc/postfix/.*\.db
+# random: etc/aliases\.lmdb
 - hosts: all
   become: true
   vars:
