@@ -246,7 +246,9 @@ class EngineLawsTest {
         - command: sleep 0
         - {copy: {dest: "DIR/new/${item}", content: x}, loop: [one, two]}
         """);
-    assertThat(project.output()).contains("changed=0 unknown=2");
+    assertThat(project.output())
+        .contains("changed=0 unknown=2")
+        .doesNotContain("task \"copy\" creates");
   }
 
   @Test
@@ -537,5 +539,26 @@ class EngineLawsTest {
     run(0, "check --ansible", "roles: [app]");
     assertThat(project.output()).contains("Commands not checked", "enable (");
     assertThat(project.file("log")).doesNotExist();
+  }
+
+  @Test
+  void readsVariablesThroughALinkAndNamesACycle() throws IOException {
+    write("v/a.yml", "a: 1");
+    Files.createSymbolicLink(project.file("linked"), Path.of("v"));
+    String tasks = "tasks: [{include_vars: {dir: linked}}, {assert: {that: a == 1}}]";
+    run(0, "check", tasks);
+    Files.createSymbolicLink(project.file("v/loop"), Path.of("."));
+    run(3, "check --ansible", tasks);
+    assertThat(project.output()).contains("v/loop", "above it");
+  }
+
+  @Test
+  void givesAForcedDownloadNoLabel() {
+    write("source", "one");
+    String tasks = "tasks: [{get_url: {url: 'file://DIR/source', dest: DIR/log, force: true}}]";
+    run(0, "apply", tasks);
+    write("source", "two");
+    run(2, "check --drift-only", tasks);
+    assertThat(project.output()).contains("changed=1").doesNotContain("(drift)", "(pending)");
   }
 }

@@ -21,6 +21,7 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.FetchesNewest;
 import dev.plumb.playbook.Task;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
@@ -250,7 +251,7 @@ final class ModuleCheck<S extends Record, T> {
                   .orElseGet(
                       () ->
                           withResult(
-                              recordPending(
+                              recordAction(
                                   impact, verdict == Plan.CheckVerdict.DUE, onPendingContent),
                               state,
                               state));
@@ -270,6 +271,15 @@ final class ModuleCheck<S extends Record, T> {
               ? unknownBecause(Reasons.of(reason), List.of())
               : Outcome.refused(reason);
     };
+  }
+
+  private Outcome recordAction(Impact impact, boolean isDue, boolean onPendingContent) {
+    Outcome outcome = recordPending(impact, isDue, onPendingContent);
+    AppliedTasks applied = task.context().applied();
+    if (call.spec() instanceof FetchesNewest && applied.areDrift(outcome.changes())) {
+      applied.relabel(outcome.changes(), Origin.NONE);
+    }
+    return outcome;
   }
 
   /** Returns whether an apply would change the host before this call, reported or not. */
@@ -318,7 +328,12 @@ final class ModuleCheck<S extends Record, T> {
   private Outcome unblocked(Diagnostic reason, T state) {
     Assumptions possible = possible();
     Impact impact = assuming(possible, state);
-    return preview(unknownBecause(Reasons.of(reason), possible.dependencies()), impact);
+    List<Dependency> others =
+        possible.dependencies().stream()
+            .filter(
+                each -> !task.outcomes().hasUnknownItem() || !each.task().equals(call.instance()))
+            .toList();
+    return preview(unknownBecause(Reasons.of(reason), others), impact);
   }
 
   private Assumptions possible() {

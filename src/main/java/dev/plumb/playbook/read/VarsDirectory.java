@@ -7,6 +7,7 @@ import dev.plumb.value.PythonPattern;
 import dev.plumb.value.Value;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +75,14 @@ final class VarsDirectory {
         }
       }
     } catch (IOException | UncheckedIOException e) {
-      report(loading, asked, "The directory " + directory + " does not exist or is not readable.");
+      report(
+          loading,
+          asked,
+          e.getCause() instanceof FileSystemLoopException loop
+              ? "The link "
+                  + loop.getFile()
+                  + " leads to a directory above it. Remove it, or set \"depth\"."
+              : "The directory " + directory + " does not exist or is not readable.");
     } catch (PatternSyntaxException e) {
       report(loading, asked, "\"files_matching\" is not a regular expression: " + matching);
     } catch (NumberFormatException e) {
@@ -111,9 +119,12 @@ final class VarsDirectory {
     FileVisitOption[] options =
         follow ? new FileVisitOption[] {FileVisitOption.FOLLOW_LINKS} : new FileVisitOption[0];
     int levels = Integer.parseInt(depth);
-    try (Stream<Path> all =
-        Files.walk(directory, levels == 0 ? Integer.MAX_VALUE : levels, options)) {
-      return all.filter(Files::isRegularFile).sorted().toList();
+    Path start = Files.isSymbolicLink(directory) ? directory.toRealPath() : directory;
+    try (Stream<Path> all = Files.walk(start, levels == 0 ? Integer.MAX_VALUE : levels, options)) {
+      return all.filter(Files::isRegularFile)
+          .map(file -> directory.resolve(start.relativize(file)))
+          .sorted()
+          .toList();
     }
   }
 

@@ -2,6 +2,7 @@ package dev.plumb.builtin.docker.compose;
 
 import dev.plumb.builtin.docker.DockerClient;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.FetchesNewest;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
@@ -88,7 +89,7 @@ record ComposeSpec(
             example = "false")
         Optional<Boolean> ignoreBuildEvents,
     @Canonical.Added DockerClient client)
-    implements DockerClient.Owner {
+    implements DockerClient.Owner, FetchesNewest {
 
   enum State {
     PRESENT,

@@ -13,6 +13,7 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.FetchesNewest;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -73,7 +74,7 @@ public final class DockerImageBuildModule
       @Arg(doc = "The platforms to build for.", example = "[linux/arm64]") List<String> platform,
       @Arg(doc = "Labels of the image.", example = "{team: web}") Map<String, String> labels,
       @Canonical.Added DockerClient client)
-      implements DockerClient.Owner {
+      implements DockerClient.Owner, FetchesNewest {
 
     Spec {
       ImageName.checkTag(tag);

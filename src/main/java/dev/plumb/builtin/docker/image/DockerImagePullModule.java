@@ -11,6 +11,7 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.FetchesNewest;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
@@ -47,7 +48,7 @@ public final class DockerImagePullModule
           Optional<String> platform,
       @Canonical.Added DockerClient.Unused unused,
       @Canonical.Added DockerClient client)
-      implements DockerClient.Owner {
+      implements DockerClient.Owner, FetchesNewest {
 
     Spec {
       ImageName.checkTag(tag);

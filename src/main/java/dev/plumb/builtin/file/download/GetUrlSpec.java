@@ -12,6 +12,7 @@ import dev.plumb.host.files.WriteOptions;
 import dev.plumb.host.net.HostDownload;
 import dev.plumb.host.net.HttpOptions;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.FetchesNewest;
 import dev.plumb.remote.Command;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
@@ -93,7 +94,7 @@ record GetUrlSpec(
     WriteOptions write,
     FileLabels labels,
     @Canonical.Added Language language)
-    implements LabelledModule.Labelled {
+    implements LabelledModule.Labelled, FetchesNewest {
 
   GetUrlSpec {
     if (checksum.isPresent() && sha256sum.isPresent()) {

@@ -11,6 +11,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.FetchesNewest;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -75,7 +76,8 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
       @Arg(doc = "The working directory.", example = "/srv/app", from = Arg.Source.HOST_PATH)
           Optional<String> chdir,
       @Canonical.Added @Arg(doc = "Whether pip can change a Python that the distribution manages.")
-          boolean breakSystemPackages) {
+          boolean breakSystemPackages)
+      implements FetchesNewest {
 
     Spec {
       name = name.map(Spec::withLimits);

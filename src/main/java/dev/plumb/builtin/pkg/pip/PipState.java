@@ -60,7 +60,8 @@ record PipState(
     // The newest version is that of the same index that the package comes from.
     words.addAll(
         INDEX_OPTION
-            .matcher(spec.extraArgs().orElse(""))
+            .matcher(
+                spec.extraArgs().filter(_ -> spec.state() == PipModule.State.LATEST).orElse(""))
             .results()
             .flatMap(option -> Stream.of(option.group().strip().split("\\s+")))
             .toList());
