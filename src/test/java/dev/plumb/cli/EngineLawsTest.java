@@ -561,4 +561,20 @@ class EngineLawsTest {
     run(2, "check --drift-only", tasks);
     assertThat(project.output()).contains("changed=1").doesNotContain("(drift)", "(pending)");
   }
+
+  @Test
+  void reliesOnNoContentThatARescueMayNotWrite() {
+    run(
+        2,
+        "check",
+        """
+        tasks:
+        - block: [{command: sleep 0}]
+          rescue:
+          - copy: {dest: DIR/log, content: "one\\n"}
+          - copy: {dest: DIR/log, content: "two\\n"}
+        - lineinfile: {path: DIR/log, line: two, create: true}
+        """);
+    assertThat(project.output()).contains("ok=0");
+  }
 }

@@ -155,7 +155,7 @@ public final class PendingChanges {
    *
    * @param likely the impact of the plan that it probably has
    */
-  public synchronized void addUnknown(Impact possible, Optional<Impact> likely) {
+  public synchronized void addUnknown(Impact possible, Optional<Impact> likely, boolean isReached) {
     add(possible, false);
     likely.ifPresent(
         impact -> {
@@ -163,7 +163,7 @@ public final class PendingChanges {
           addProvided(impact);
           addCommands(impact);
           for (FileText text : impact.texts()) {
-            if (impact.writesWhole(text.path())) {
+            if (isReached && impact.writesWhole(text.path())) {
               texts.put(text.path(), text.after());
             }
           }

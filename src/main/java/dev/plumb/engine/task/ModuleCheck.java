@@ -70,7 +70,8 @@ final class ModuleCheck<S extends Record, T> {
       if (outcome.status() == Status.UNKNOWN
           || (outcome.status() == Status.CHANGED && task.ifReached(outcome).isUnknown())) {
         Impact possible = Impact.unknown(call, module);
-        pending.addUnknown(possible, likely);
+        boolean isReached = task.host().unknowns().whyUncertain(call.instance()).isEmpty();
+        pending.addUnknown(possible, likely, isReached);
         addLocalFiles(possible);
         likely.ifPresent(this::addLocalFiles);
       }
