@@ -291,6 +291,7 @@ class ArchitectureTest {
               "playbook",
               "module",
               "change",
+              "remote",
               "value",
               "diagnostic"),
           row(

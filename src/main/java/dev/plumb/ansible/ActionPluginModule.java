@@ -52,7 +52,7 @@ final class ActionPluginModule extends PluginModule
   }
 
   @Override
-  public boolean needsDryRun(Answer state) {
+  public boolean awaitsProbe(Answer state) {
     return state.equals(DRY_RUN_DUE);
   }
 
@@ -63,11 +63,11 @@ final class ActionPluginModule extends PluginModule
   }
 
   @Override
-  public Reading<Answer> interact(Spec spec, boolean dryRun, Services services) {
+  public Reading<Answer> interact(Spec spec, boolean isProbe, Services services) {
     try {
       Process python = PythonScript.start("action_process.py", locations);
       try {
-        return serve(python, request(spec, dryRun, services.showsDiff()), services);
+        return serve(python, request(spec, isProbe, services.showsDiff()), services);
       } finally {
         // At the end of its input, it removes its temporary files and exits.
         python.getOutputStream().close();
@@ -75,7 +75,7 @@ final class ActionPluginModule extends PluginModule
     } catch (IOException e) {
       return Reading.unreadable(mark() + " did not finish: " + e.getMessage() + ".");
     } catch (UnknownValueException e) {
-      return dryRun
+      return isProbe
           ? Reading.of(unprobed())
           : Reading.unreadable(mark() + " needs an unknown value: " + e.getMessage() + ".");
     }

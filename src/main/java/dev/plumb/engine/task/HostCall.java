@@ -46,7 +46,7 @@ record HostCall<S extends Record, T>(
     Reading<T> reading = lookahead.probe(call);
     if (module instanceof Interactive<S, T> program
         && reading instanceof Reading.Observed<T>(T due)
-        && program.needsDryRun(due)) {
+        && program.awaitsProbe(due)) {
       reading = Interaction.of(program, this, true);
     }
     List<Diagnostic> warnings = task.context().preparer().inputs().takeWarnings();

@@ -25,17 +25,17 @@ import java.util.stream.IntStream;
  * Serves the program of an {@link Interactive} module with the session and the variables of its
  * call.
  */
-record Interaction(HostCall<?, ?> onHost, boolean dryRun) implements Interactive.Services {
+record Interaction(HostCall<?, ?> onHost, boolean isProbe) implements Interactive.Services {
   static <S extends Record, T> Reading<T> of(
-      Interactive<S, T> module, HostCall<S, T> onHost, boolean dryRun) {
-    return module.interact(onHost.call().spec(), dryRun, new Interaction(onHost, dryRun));
+      Interactive<S, T> module, HostCall<S, T> onHost, boolean isProbe) {
+    return module.interact(onHost.call().spec(), isProbe, new Interaction(onHost, isProbe));
   }
 
   @Override
   public Exec run(Command command) {
     ModuleCall<?, ?> call = onHost.call();
     List<Step> steps = call.withEnvironment(List.of(new Step.Run(command)));
-    if (!dryRun) {
+    if (!isProbe) {
       return onHost
           .session()
           .send(new Batch(call, CallSteps.withoutMarkers(steps), Batch.Group.NONE, List.of()))

@@ -24,9 +24,11 @@ public interface Interactive<S extends Record, T> extends OpaqueModule<S, T> {
     boolean showsDiff();
   }
 
-  /** Returns whether a probed state stands for a dry run that is still to be made. */
-  boolean needsDryRun(T state);
+  /**
+   * Returns whether the program must still probe the host, as it does in a check and in an apply.
+   */
+  boolean awaitsProbe(T state);
 
   /** Runs the program, and returns what it reports. */
-  Reading<T> interact(S spec, boolean dryRun, Services services);
+  Reading<T> interact(S spec, boolean isProbe, Services services);
 }
