@@ -577,4 +577,16 @@ class EngineLawsTest {
         """);
     assertThat(project.output()).contains("ok=0");
   }
+
+  @Test
+  void givesARescueTheFactsOfEachItem() {
+    run(
+        0,
+        "apply",
+        """
+        tasks:
+        - block: [{set_fact: {a: "${item}"}, loop: [1, 2], failed_when: item == 2}]
+          rescue: [{assert: {that: "ansible_failed_result.results[0].ansible_facts.a == 1"}}]
+        """);
+  }
 }

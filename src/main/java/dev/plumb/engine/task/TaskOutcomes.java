@@ -6,13 +6,11 @@ import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
-import dev.plumb.module.ModuleTrait;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -55,12 +53,9 @@ public final class TaskOutcomes {
 
   /** Records the outcome of an item, or of the whole task without a loop. */
   public void itemEnded(PreparedTask prepared, PreparedTask.Item item, Outcome outcome) {
-    // A loop that appends to a variable would keep each version of it.
-    boolean isUnused = on.task().has(ModuleTrait.SETS_VARIABLES) && on.task().register().isEmpty();
-    Outcome kept = isUnused ? outcome.with(Map.of()) : outcome;
     items.add(
         item.item()
-            .map(value -> LoopOutcome.ofItem(kept, on.instance(), items.size(), value))
+            .map(value -> LoopOutcome.ofItem(outcome, on.instance(), items.size(), value))
             .orElse(outcome));
     hasUnknownItem |= outcome.isUnknown();
     if (outcome.open() && on.task().register().isPresent()) {
