@@ -9,7 +9,11 @@
       when: bool(notebook_keep_files) && !ansible_check_mode
 
 - name: verify the notebook
-  hosts: proxy
+  hosts: proxy:docker
   gather_facts: false
   tasks:
     - import_role: {name: notebook, tasks_from: page}
+      when: group_names?seq_contains("proxy")
+    - import_role: {name: notebook, tasks_from: kernel}
+      when: group_names?seq_contains("docker")
+    - import_role: {name: notebook, tasks_from: addresses}

@@ -1,4 +1,4 @@
-doc: Reinstalls Debian packages whose programs or libraries are missing or were changed.
+doc: Reinstalls Debian packages whose programs or libraries are missing, were changed or cannot be executed.
 args:
   name:
     type: list
@@ -12,6 +12,8 @@ vars:
       sums=/var/lib/dpkg/info/$package.md5sums
       [ ! -e "$sums" ] || sed -nE 's,^[0-9a-f]+  ((usr/)?(s?bin|lib|libexec|share/java)/),/\1,p' "$sums" |
         xargs -r -d '\n' sh -c 'find "$@" -maxdepth 0 -newercc "$0"' "$sums" 2>&1 | grep -q . || continue
+      [ ! -e "$sums" ] || sed -nE 's,^[0-9a-f]+  ((usr/)?s?bin/),/\1,p' "$sums" |
+        xargs -r -d '\n' sh -c 'find "$@" -maxdepth 0 -type f ! -perm /111 -printf "$0: %p\n" 2>/dev/null' "$package"
       dpkg --verify "$package" 2>/dev/null |
         sed -nE "s,^(missing|..5......) +((/usr)?/(s?bin|lib|libexec|share/java)/.*),$package: \2,p" | head -n 1
     done

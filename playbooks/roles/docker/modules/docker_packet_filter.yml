@@ -14,6 +14,8 @@ vars:
     subnets=$(ip -4 route show dev docker0 proto kernel 2>/dev/null | cut -d ' ' -f 1 | paste -sd '|')
     has "^-A POSTROUTING -s ($subnets) ! -o docker0 -j MASQUERADE" || echo 'POSTROUTING from the address of docker0'
     has '^-A FORWARD (-i docker0 ! -o docker0 -j ACCEPT|-j DOCKER-FORWARD)' || echo FORWARD
+    has '^-A (FORWARD|DOCKER-BRIDGE) .*-j DOCKER$|^-A DOCKER-FORWARD .*-j DOCKER-BRIDGE$' || echo 'published ports'
+    has '^-A (FORWARD|DOCKER-CT|DOCKER-FORWARD) .*RELATED,ESTABLISHED' || echo replies
   forwards: |
     pid=$(systemctl show --property=MainPID --value docker.service) || exit
     [ "$pid" = 0 ] || grep -qsaE 'ip-forward[": =]+false' "$1" "/proc/$pid/cmdline" || cat /proc/sys/net/ipv4/ip_forward

@@ -49,6 +49,9 @@
     config_file: ${docker_daemon_file}
     leave_swarm: ${docker_leave_swarm}
 
+- name: verify that containers can start
+  docker_runtime: {}
+
 - name: verify docker's packet filter rules
   docker_packet_filter: {config_file: "${docker_daemon_file}"}
   throttle: 1

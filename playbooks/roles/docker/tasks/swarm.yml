@@ -37,6 +37,9 @@
     config_file: ${docker_daemon_file}
   when: docker_settings?has_content
 
+- name: verify that containers can start
+  docker_runtime: {}
+
 - name: verify docker's packet filter rules
   docker_packet_filter: {config_file: "${docker_daemon_file}"}
   throttle: 1

@@ -4,6 +4,6 @@
   vars: {cluster_unit: "${etcd_unit}"}
 
 - name: give etcd its data
-  tree_owner: {path: "${etcd_data_dir}", owner: etcd}
+  tree_owner: {path: "${etcd_data_dir}", owner: etcd, writable: true}
 
 - import_tasks: members.yml

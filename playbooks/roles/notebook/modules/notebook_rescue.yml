@@ -12,7 +12,7 @@ vars:
   mark: ${freeze?then("frozen", "copied")}
   list: |
     systemctl is-active --quiet docker.service || exit 0
-    ids=$(timeout 60 docker ps --quiet) || { echo 'dockerd does not answer. To restart it: systemctl restart docker' >&2; exit 1; }
+    ids=$(timeout 60 docker ps --quiet) || { echo 'dockerd does not answer. To restart it: systemctl restart docker docker.socket' >&2; exit 1; }
     [ -z "$ids" ] || docker inspect --format '{{.Id}} {{.State.Status}} {{.Config.WorkingDir}}
       service={{index .Config.Labels "com.docker.swarm.service.name"}} {{range .NetworkSettings.Networks}}ip={{.IPAddress}} {{end}}
       {{range .Mounts}}mount={{.Destination}} {{end}}' $ids | paste -d ' ' - - - | while read -r id state directory rest; do

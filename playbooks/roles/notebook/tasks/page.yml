@@ -3,24 +3,12 @@
     url: ${notebook_url}
     token_file: ${(bool(jupyter_authentication) && group_names?seq_contains("docker"))?then(cluster_token_file, "")}
     patience: ${notebook_patience}
-    advice: ${advice[stack]}
+    advice: |-
+      ${advice[stack]}
+      Settings in .jupyter and packages in .local can keep it from starting. To rule that out, rename both in ${notebook_dir}/files.
   vars:
     advice:
       swarm: "To see where it runs and why it does not answer, run on a manager: docker service ps --no-trunc jupyter"
       mesos: >-
         If it answers where it runs, the network between the hosts drops the containers' packets, as most clouds do: set calico_ipip: always.
         To see where it runs, run on the host of the group mesos_framework: journalctl -u mesos-scheduler -n 20
-
-- name: show the notebook's addresses
-  debug:
-    msg: |-
-      The notebook is at:
-      <#list ansible_play_hosts as host>
-          http://${ipwrap(hostvars[host].ansible_host!host)}:${hostvars[host].http_proxy_port!http_proxy_port}
-      </#list>
-      <#if bool(jupyter_authentication)>
-      To print its token:
-          ${notebook_run_command} 'cat ${cluster_token_file}'
-      </#if>
-  run_once: true
-  when: "!ansible_check_mode"

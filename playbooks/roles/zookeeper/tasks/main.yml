@@ -56,7 +56,7 @@
     mode: '0750'
 
 - name: give ZooKeeper its data
-  tree_owner: {path: "${zookeeper_data_dir}/version-2", owner: zookeeper}
+  tree_owner: {path: "${zookeeper_data_dir}/version-2", owner: zookeeper, writable: true}
 
 - import_tasks: ../../cluster/tasks/drop_ins.yml
   vars: {cluster_unit: zookeeper}

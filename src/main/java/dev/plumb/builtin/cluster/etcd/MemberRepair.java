@@ -99,6 +99,7 @@ final class MemberRepair {
   static String advice(EtcdSpec spec) {
     return """
         Check that the other members reach it, and that its disk has space. If it hangs, run on the host: systemctl restart %s
+        Another process may hold its ports or files: "ss -ltnp" and "lslocks" list them.
         If its data is damaged and the other members are healthy, stop it, move %s away and apply again: the member then rejoins."""
         .formatted(spec.service(), spec.dataDir());
   }

@@ -108,7 +108,7 @@ record ServerRepair(
   }
 
   private String advice(HostName host) {
-    return "Check that the other servers reach it, and that its disk has space. If its data is damaged and another server's is not, stop it, move %s away and apply again."
+    return "Check that the other servers reach it, and that its disk has space. Another process may hold its ports: \"ss -ltnp\" lists them. If its data is damaged and another server's is not, stop it, move %s away and apply again."
         .formatted(data(spec(host)));
   }
 
