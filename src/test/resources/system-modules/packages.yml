@@ -36,6 +36,12 @@
     - assert: {that: ["lodger.results[0].ssh_public_key == lodger.results[2].ssh_public_key"]}
     - shell: test "$(stat -c %u:%a /srv/of-root /srv/of-root/.ssh | xargs)" = "0:755 3900:700" && rm -r /srv/of-root
 
+    - name: a key of an account that has expired
+      user: {name: leaver, expires: 86400, generate_ssh_key: true, ssh_key_type: ed25519, remove: true, state: "${item}"}
+      loop: [present, present, absent]
+      register: leaver
+    - assert: {that: ["leaver.results[0].ssh_public_key?has_content", "!leaver.results[1].changed"]}
+
     - group: {name: crew, gid_min: 3000, gid_max: 3999}
       register: crew
     - user: {name: casey, group: crew, uid_min: 4000, shell: "", generate_ssh_key: true, ssh_key_type: ed25519, ssh_key_passphrase: key-phrase}

@@ -153,7 +153,13 @@ class ArchitectureTest {
               "diagnostic"),
           row("vault", "Ansible Vault's formats", "value", "diagnostic"),
           row("playbook.yaml", "YAML to values with their places", "value", "diagnostic"),
-          row("playbook", "Playbooks as immutable values", "module", "value", "diagnostic"),
+          row(
+              "playbook",
+              "Playbooks as immutable values",
+              "dialect",
+              "module",
+              "value",
+              "diagnostic"),
           row(
               "playbook.read",
               "Playbooks, roles and imports read from files",
@@ -234,6 +240,7 @@ class ArchitectureTest {
           row(
               "ansible",
               "Settings, collections and plugins of Ansible",
+              "dialect",
               "module.internal",
               "inventory",
               "playbook..",

@@ -82,8 +82,6 @@ final class ActionPluginModule extends PluginModule
   }
 
   private Value request(Spec spec, boolean check, boolean diff) {
-    Map<String, Value> args = new LinkedHashMap<>(spec.arguments().map());
-    args.values().removeIf(Value.Null.class::isInstance);
     Map<String, Value> plugins = new LinkedHashMap<>();
     for (String kind : List.of("action", "filter", "lookup", "module_utils", "modules", "test")) {
       plugins.put(kind, absolute(locations.plugins(kind).stream()));
@@ -92,7 +90,7 @@ final class ActionPluginModule extends PluginModule
         "name",
         name(),
         "args",
-        args,
+        spec.passed(),
         "check",
         check,
         "diff",

@@ -271,8 +271,13 @@ public final class AnsibleConfig {
                 setting.use() == ConfigKey.Use.FIXED
                     ? !value.text().matches(setting.target())
                     : (key.equals("ansible_managed") && value.text().matches(".*[{%].*"))
+                        || key.equals("vars_plugins")
                         || (key.equals("gathering") && value.text().equals("smart"));
-            boolean needsPlugins = key.equals("fact_caching") && hasFactCache();
+            boolean needsPlugins =
+                (key.equals("fact_caching") && hasFactCache())
+                    || key.equals("vars_plugins")
+                    || (key.equals("vars_plugins_enabled")
+                        && value.text().contains("host_group_vars"));
             if (ignored && !(needsPlugins && runsPlugins)) {
               warnings.add(
                   Diagnostic.warning(
@@ -289,7 +294,7 @@ public final class AnsibleConfig {
             }
           }
         });
-    for (String kind : List.of("become", "callback", "connection", "vars")) {
+    for (String kind : List.of("become", "callback", "connection")) {
       if (Files.isDirectory(directory.resolve(kind + "_plugins"))) {
         warnings.add(
             Diagnostic.warning(

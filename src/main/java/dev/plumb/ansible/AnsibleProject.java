@@ -1,17 +1,24 @@
 package dev.plumb.ansible;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.function.JinjaPlugins;
 import dev.plumb.inventory.InventoryRules;
+import dev.plumb.inventory.PluginLayer;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.playbook.read.ProjectLayout;
+import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
 /** A project with Ansible content or plugins. */
@@ -43,6 +50,7 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
   private final Locations locations;
   private final ModuleFinder modules;
   private final JinjaPlugins plugins;
+  private final VarsPlugins varsPlugins;
 
   /**
    * @param path the value of {@code PATH}
@@ -53,7 +61,8 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
     this.locations =
         new Locations(config, choice.content(), choice.modules(), InstalledAnsible.find(path));
     this.modules = new ModuleFinder(locations);
-    this.plugins = new PythonPlugins(locations, config, choice.plugins());
+    this.plugins = new PythonPlugins(locations, modules, config, choice.plugins());
+    this.varsPlugins = new VarsPlugins(locations, config);
   }
 
   public Choice choice() {
@@ -134,7 +143,7 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
         || !(modules.find(name, true) instanceof ModuleFinder.Lookup.Program file)) {
       return Optional.empty();
     }
-    ModuleProgram program = new ModuleProgram(name, file, locations);
+    ModuleProgram program = new ModuleProgram(name, file, locations, modules);
     String python = config.own("interpreter").map(Value.Text::text).orElse("auto");
     return program.needsAnsible() && locations.installation().isEmpty()
         ? Optional.empty()
@@ -218,5 +227,48 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
         .actionGroup(group)
         .map(members -> members.contains(module.replaceFirst(".*\\.", "")))
         .orElseGet(() -> ProjectLayout.super.isInActionGroup(module, word));
+  }
+
+  @Override
+  public List<PluginLayer> pluginLayers(
+      List<Path> inventoryFolders,
+      List<Path> playbookFolders,
+      Map<String, List<HostName>> groups,
+      Function<HostName, Map<String, Value>> hostVars) {
+    return runsVarsPlugins()
+        ? varsPlugins.run(inventoryFolders, playbookFolders, groups, hostVars)
+        : List.of();
+  }
+
+  private boolean runsVarsPlugins() {
+    return choice.whole() && choice.plugins();
+  }
+
+  @Override
+  public Optional<Diagnostic> ignoredPlugins(Path folder, boolean isRole) {
+    Path directory = folder.resolve(VarsPlugins.DIRECTORY);
+    return (isRole || !runsVarsPlugins()) && Files.isDirectory(directory)
+        ? Optional.of(
+            Diagnostic.warning(
+                "Plugins of Ansible not run",
+                Place.NONE,
+                "plumb does not run the plugins in %s, so results may differ from Ansible's. With --ansible and --ansible-plugins, it runs those next to the playbook."
+                    .formatted(directory)))
+        : Optional.empty();
+  }
+
+  @Override
+  public boolean ignores(String name, boolean byDefault) {
+    List<String> suffixes = config.values(ConfigKey.of("ANSIBLE_INVENTORY_IGNORE"));
+    try {
+      return (suffixes.isEmpty() ? byDefault : suffixes.stream().anyMatch(name::endsWith))
+          || config.values(ConfigKey.of("ANSIBLE_INVENTORY_IGNORE_REGEX")).stream()
+              .anyMatch(pattern -> Pattern.compile(pattern).matcher(name).find());
+    } catch (PatternSyntaxException e) {
+      throw new BadInputException(
+          "Invalid setting",
+          config.own("ignore_patterns").orElseThrow().place(),
+          "\"%s\" is no regular expression: %s.".formatted(e.getPattern(), e.getDescription()));
+    }
   }
 }

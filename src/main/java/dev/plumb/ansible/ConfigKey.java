@@ -158,12 +158,12 @@ record ConfigKey(List<String> keys, List<String> variables, Type type, Use use, 
       defaults.playbook_vars_root PLAYBOOK_VARS_ROOT string fixed top
       defaults.precedence PRECEDENCE string fixed -
       defaults.private_role_vars PRIVATE_ROLE_VARS boolean own private_role_vars
-      defaults.vars_plugins VARS_PLUGINS string fixed -
+      defaults.vars_plugins VARS_PLUGINS search_path own plugins/vars
       defaults.vars_plugins_enabled VARS_ENABLED string fixed (.*\\.)?host_group_vars
       defaults.vault_id_match VAULT_ID_MATCH boolean fixed false
       defaults.yaml_valid_extensions YAML_FILENAME_EXT string fixed -
-      inventory.ignore_extensions,defaults.inventory_ignore_extensions INVENTORY_IGNORE string fixed -
-      inventory.ignore_patterns,defaults.inventory_ignore_patterns INVENTORY_IGNORE_REGEX string fixed -
+      inventory.ignore_extensions,defaults.inventory_ignore_extensions INVENTORY_IGNORE strings own ignore_extensions
+      inventory.ignore_patterns,defaults.inventory_ignore_patterns INVENTORY_IGNORE_REGEX strings own ignore_patterns
       privilege_escalation.become_allow_same_user BECOME_ALLOW_SAME_USER boolean fixed false
       """;
 

@@ -2,9 +2,6 @@ package dev.plumb.ansible;
 
 import dev.plumb.remote.Command;
 import dev.plumb.state.Probe;
-import dev.plumb.value.Value;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /** Runs one of Ansible's modules on the host. Its check mode is the probe. */
 final class HostModule extends PluginModule {
@@ -39,9 +36,8 @@ final class HostModule extends PluginModule {
 
   @Override
   Command command(Spec spec, boolean check) {
-    Map<String, Value> given = new LinkedHashMap<>(spec.arguments().map());
-    given.values().removeIf(Value.Null.class::isInstance);
     String python = spec.ansiblePythonInterpreter().orElse(defaultPython);
-    return program.command(given, python.startsWith("auto") ? "python3" : python, check);
+    String found = spec.followsAnsible() ? "auto" : "python3";
+    return program.command(spec.passed(), python.startsWith("auto") ? found : python, check);
   }
 }

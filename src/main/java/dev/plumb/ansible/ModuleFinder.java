@@ -221,4 +221,24 @@ final class ModuleFinder {
   private static String lastWord(String name) {
     return name.substring(name.lastIndexOf('.') + 1);
   }
+
+  /**
+   * Returns the name to which a plugin has moved.
+   *
+   * @param kind its key in {@code plugin_routing}
+   * @param collection empty for ansible-core
+   */
+  Optional<String> redirect(String kind, Optional<String> collection, String name) {
+    Optional<Path> routing =
+        collection.isPresent()
+            ? collection
+                .flatMap(locations::collection)
+                .map(root -> root.resolve("meta/runtime.yml"))
+            : locations
+                .installation()
+                .map(ansible -> ansible.core().resolve("config/ansible_builtin_runtime.yml"));
+    return routing
+        .flatMap(file -> route(file, "plugin_routing %s %s redirect".formatted(kind, name)))
+        .map(Value::toString);
+  }
 }

@@ -38,11 +38,14 @@ final class ModuleProgram {
   private final String name;
   private final ModuleFinder.Lookup.Program file;
   private final Locations locations;
+  private final ModuleFinder routing;
   private final String text;
   private final Protocol protocol;
   private @Nullable Bytes archive;
 
-  ModuleProgram(String name, ModuleFinder.Lookup.Program file, Locations locations) {
+  ModuleProgram(
+      String name, ModuleFinder.Lookup.Program file, Locations locations, ModuleFinder routing) {
+    this.routing = routing;
     this.name = name;
     this.file = file;
     this.locations = locations;
@@ -85,6 +88,7 @@ final class ModuleProgram {
     // Otherwise the module writes its arguments to the log of the host.
     all.put("_ansible_no_log", Value.bool(true));
     all.put("_ansible_module_name", Value.text(name));
+    all.put("_ansible_version", Value.text(AnsibleProject.RELEASE));
     String json = JsonWriter.write(Value.map(all));
     String arguments =
         switch (protocol) {
@@ -110,7 +114,7 @@ final class ModuleProgram {
 
   private synchronized Bytes archive() {
     if (archive == null) {
-      archive = PythonArchive.of(file, locations);
+      archive = PythonArchive.of(file, locations, routing);
     }
     return archive;
   }

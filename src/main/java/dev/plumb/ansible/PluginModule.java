@@ -4,6 +4,8 @@ import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.json.JsonReader;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.module.Arg;
@@ -14,6 +16,7 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Content;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
@@ -44,7 +47,19 @@ abstract class PluginModule implements OpaqueModule<PluginModule.Spec, PluginMod
       @Arg(doc = "The arguments of the module.", example = "{name: a}", rest = true)
           Value.Entries arguments,
       @Arg(doc = "The Python on the host.", example = "/usr/bin/python3", orVariable = true)
-          Optional<String> ansiblePythonInterpreter) {}
+          Optional<String> ansiblePythonInterpreter,
+      @Canonical.Added @Canonical.Omitted Language language) {
+    boolean followsAnsible() {
+      return AnsibleRule.PLUGIN_MODULE_CALLS.appliesTo(language);
+    }
+
+    /** In FreeMarker, an omitted argument is null. */
+    Map<String, Value> passed() {
+      Map<String, Value> given = new LinkedHashMap<>(arguments.map());
+      given.values().removeIf(value -> value instanceof Value.Null && !followsAnsible());
+      return given;
+    }
+  }
 
   /** What the module has printed. */
   record Answer(Verdict verdict, Value.Entries result) {}

@@ -11,8 +11,10 @@ import java.time.LocalDateTime;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -29,6 +31,14 @@ final class PythonArchive {
           "(?m)(?:^|[;:])[ \\t]*from[ \\t]+([\\w.]+)[ \\t]+import[ \\t]*(\\([^)]*\\)|(?:\\\\\\n|[^\\n#])*+)");
   private static final Pattern IMPORT =
       Pattern.compile("(?m)^[ \\t]*import[ \\t]+(ansible[\\w.]+)");
+
+  /**
+   * Without {@code six}, whose parts have no files, and would make each module read the redirects.
+   */
+  private static final Pattern UTILITY =
+      Pattern.compile(
+          "(?:ansible|ansible_collections\\.(\\w+\\.\\w+)\\.plugins)\\.module_utils\\.(?!six\\b)(.+)");
+
   private static final Pattern WORD = Pattern.compile("\\w+");
 
   /** Since Ansible 2.19, these are imported by computed names. */
@@ -45,16 +55,18 @@ final class PythonArchive {
       """;
 
   private final Locations locations;
+  private final ModuleFinder routing;
   private final Map<String, byte[]> files = new TreeMap<>();
   private final Set<String> seen = new HashSet<>();
 
-  private PythonArchive(Locations locations) {
+  private PythonArchive(Locations locations, ModuleFinder routing) {
+    this.routing = routing;
     this.locations = locations;
   }
 
   /** Returns the same bytes for the same files. */
-  static Bytes of(ModuleFinder.Lookup.Program module, Locations locations) {
-    PythonArchive archive = new PythonArchive(locations);
+  static Bytes of(ModuleFinder.Lookup.Program module, Locations locations, ModuleFinder routing) {
+    PythonArchive archive = new PythonArchive(locations, routing);
     archive.files.put(
         "__main__.py", MAIN.replace("NAME", module.pythonName()).getBytes(StandardCharsets.UTF_8));
     archive.add(module.pythonName(), module.file(), false);
@@ -105,13 +117,16 @@ final class PythonArchive {
   }
 
   private void add(String name, Path file, boolean isPackage) {
-    files.put(
-        name.replace('.', '/') + (isPackage ? "/__init__.py" : ".py"), SourceFiles.bytes(file));
+    add(name, SourceFiles.bytes(file), isPackage);
+  }
+
+  private void add(String name, byte[] source, boolean isPackage) {
+    files.put(name.replace('.', '/') + (isPackage ? "/__init__.py" : ".py"), source);
     for (String outer = parent(name); !outer.isEmpty(); outer = parent(outer)) {
       files.putIfAbsent(outer.replace('.', '/') + "/__init__.py", new byte[0]);
       require(outer);
     }
-    String text = SourceFiles.text(file);
+    String text = new String(source, StandardCharsets.UTF_8);
     IMPORT.matcher(text).results().forEach(found -> requireWithParents(found.group(1)));
     FROM.matcher(text)
         .results()
@@ -130,6 +145,27 @@ final class PythonArchive {
     for (String each = name; !each.isEmpty(); each = parent(each)) {
       require(each);
     }
+    Matcher utility = UTILITY.matcher(name);
+    if (utility.matches()
+        && !files.containsKey(name.replace('.', '/') + ".py")
+        && candidates(name).stream().noneMatch(Files::isDirectory)) {
+      routing
+          .redirect("module_utils", Optional.ofNullable(utility.group(1)), utility.group(2))
+          .ifPresent(target -> addAlias(name, target));
+    }
+  }
+
+  private void addAlias(String name, String written) {
+    String target =
+        written.startsWith(COLLECTIONS)
+            ? written
+            : written.replaceFirst("^\\w+\\.\\w+", COLLECTIONS + ".$0.plugins.module_utils");
+    add(
+        name,
+        Bytes.utf8(
+                "import sys\nimport %s as moved\nsys.modules[__name__] = moved\n".formatted(target))
+            .toArray(),
+        false);
   }
 
   private static String absolute(String imported, String fromPackage) {

@@ -12,10 +12,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -32,12 +34,14 @@ final class PythonPlugins implements JinjaPlugins {
   private final Locations locations;
   private final ProjectLookups lookups;
   private final boolean enabled;
+  private final ModuleFinder routing;
   private @Nullable Process process;
 
   /**
    * @param enabled whether they may run; otherwise errors only name them
    */
-  PythonPlugins(Locations locations, AnsibleConfig config, boolean enabled) {
+  PythonPlugins(Locations locations, ModuleFinder routing, AnsibleConfig config, boolean enabled) {
+    this.routing = routing;
     this.lookups = new ProjectLookups(locations, config);
     this.locations = locations;
     this.enabled = enabled;
@@ -112,8 +116,10 @@ final class PythonPlugins implements JinjaPlugins {
 
   /** Returns what the process needs for a call; empty if no plugin that may run has the name. */
   private Optional<Value.Entries> request(
-      Kind kind, String name, List<Value> args, Map<String, Value> named) {
-    List<Path> files = enabled ? files(kind, name) : List.of();
+      Kind kind, String written, List<Value> args, Map<String, Value> named) {
+    List<Path> own = enabled ? files(kind, written) : List.of();
+    String name = enabled && own.isEmpty() ? redirected(kind, written) : written;
+    List<Path> files = name.equals(written) ? own : files(kind, name);
     List<String> paths = files.stream().map(file -> file.toAbsolutePath().toString()).toList();
     return files.isEmpty()
         ? Optional.empty()
@@ -142,7 +148,7 @@ final class PythonPlugins implements JinjaPlugins {
   @Override
   public boolean mayHave(Kind kind, String name) {
     return (kind == Kind.LOOKUP && ProjectLookups.has(name))
-        || (enabled && !files(kind, name).isEmpty());
+        || request(kind, name, List.of(), Map.of()).isPresent();
   }
 
   @Override
@@ -253,5 +259,14 @@ final class PythonPlugins implements JinjaPlugins {
   private static boolean mayDefine(String source, String name) {
     return source.contains(name)
         || source.matches("(?s).*def (filters|tests)\\(self\\):\\s*return [\\w.]+\\(\\).*");
+  }
+
+  private String redirected(Kind kind, String written) {
+    String name = written;
+    Set<String> seen = new HashSet<>();
+    while (seen.add(name)) {
+      name = routing.redirect(kind.word(), collection(name), shortName(name)).orElse(name);
+    }
+    return name;
   }
 }

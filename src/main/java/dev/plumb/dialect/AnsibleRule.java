@@ -26,6 +26,13 @@ public enum AnsibleRule {
   IMPORTS_BESIDE_ENTRY_FILE(
       "an import in the file of `tasks_from`",
       "is searched next to that file first, not in `tasks/`"),
+  PLUGIN_MODULE_CALLS(
+      "a module of Ansible",
+      "gets null arguments, and runs with the newest Python that Ansible would discover instead of `python3`"),
+  FILES_OF_PARENT_ROLES(
+      "the files, templates and included variables of a role",
+      "are also searched in the roles that include or require it"),
+  FACTS_ALWAYS_DEFINED("`ansible_facts`", "is empty, not undefined, before facts are gathered"),
   LOOPS_ARE_LOOKUPS("`with_NAME`", "is the lookup of that name, and works for every lookup"),
   FATAL_ERRORS_RUN_RESCUE(
       "`any_errors_fatal`",

@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * Reads inventories, with the {@code group_vars} and {@code host_vars} beside them and beside the
@@ -123,16 +124,21 @@ public final class InventoryLoader {
       BiConsumer<HostName, List<Map<String, Value>>> layers) {
     List<Path> playbooksOnly = new ArrayList<>(playbookFolders);
     playbooksOnly.removeAll(inventoryFolders);
-    List<VarsFolder> inventoryGroups = folders(inventoryFolders, "group_vars", problems);
-    List<VarsFolder> playbookGroups = folders(playbooksOnly, "group_vars", problems);
-    List<VarsFolder> hostFiles = folders(inventoryFolders, "host_vars", problems);
-    hostFiles.addAll(folders(playbooksOnly, "host_vars", problems));
-
     // First, because it limits the depth of the groups.
     List<GroupTree.Group> weakestFirst = tree.byPrecedence();
     SortedMap<String, List<HostName>> groups = new TreeMap<>();
     tree.names().forEach(name -> groups.put(name, tree.members(name)));
 
+    List<PluginLayer> plugins =
+        rules.pluginLayers(inventoryFolders, playbookFolders, groups, tree::host);
+    List<VarsSource> ofGroups = new ArrayList<>();
+    List<VarsSource> ofHosts = new ArrayList<>();
+    for (List<Path> beside : List.of(inventoryFolders, playbooksOnly)) {
+      List<PluginLayer> own =
+          plugins.stream().filter(layer -> beside.contains(layer.folder())).toList();
+      ofGroups.addAll(sources(folders(beside, "group_vars", problems), own, PluginLayer::groups));
+      ofHosts.addAll(sources(folders(beside, "host_vars", problems), own, PluginLayer::hosts));
+    }
     Map<HostName, Map<String, Value>> vars = new LinkedHashMap<>();
     tree.hosts().forEach(host -> vars.put(host, new LinkedHashMap<>()));
     List<GroupTree.Group> all = weakestFirst.subList(0, 1);
@@ -147,16 +153,17 @@ public final class InventoryLoader {
         },
         layers);
     for (List<GroupTree.Group> some : List.of(all, others)) {
-      setVars(
-          vars, groups, some, (group, files) -> read(inventoryGroups, group.name, files), layers);
-      setVars(
-          vars, groups, some, (group, files) -> read(playbookGroups, group.name, files), layers);
+      for (VarsSource source : ofGroups) {
+        setVars(vars, groups, some, (group, files) -> source.vars(group.name, files), layers);
+      }
     }
     vars.forEach(
         (host, set) -> {
           rules.override(set, tree.host(host));
           List<Map<String, Value>> files = new ArrayList<>(List.of(tree.host(host)));
-          rules.override(set, read(hostFiles, host.value(), files));
+          for (VarsSource source : ofHosts) {
+            rules.override(set, source.vars(host.value(), files));
+          }
           layers.accept(host, files);
         });
     vars.computeIfAbsent(HostPattern.LOCALHOST, InventoryLoader::implicitLocalhost);
@@ -205,5 +212,26 @@ public final class InventoryLoader {
   private static List<Path> normalized(List<Path> folders) {
     // "./a" and "a" are the same folder; messages use the short form.
     return folders.stream().map(Path::normalize).distinct().toList();
+  }
+
+  /** Returns the variables of a group or host, and adds them to a list by their origin. */
+  private interface VarsSource {
+    Map<String, Value> vars(String name, List<Map<String, Value>> files);
+  }
+
+  /** Returns the weakest first. */
+  private List<VarsSource> sources(
+      List<VarsFolder> folders,
+      List<PluginLayer> plugins,
+      Function<PluginLayer, Value.Entries> part) {
+    List<VarsSource> all = new ArrayList<>();
+    all.add((name, files) -> read(folders, name, files));
+    int weaker = 0;
+    for (PluginLayer layer : plugins) {
+      all.add(
+          layer.overridesFiles() ? all.size() : weaker++,
+          (name, files) -> PluginLayer.vars(part.apply(layer), name, files));
+    }
+    return all;
   }
 }

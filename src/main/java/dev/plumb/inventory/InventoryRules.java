@@ -3,10 +3,12 @@ package dev.plumb.inventory;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** How the inventories of a project are read. Thread-safe. */
 public interface InventoryRules {
@@ -47,5 +49,27 @@ public interface InventoryRules {
         "Inventory plugin",
         place,
         "This file configures an inventory plugin of Ansible. To run it with the installed Ansible, add the option:\n    --ansible-plugins");
+  }
+
+  /**
+   * Returns whether an entry of an inventory's directory is left out.
+   *
+   * @param byDefault whether its suffix is one of the usual ones
+   */
+  default boolean ignores(String name, boolean byDefault) {
+    return byDefault;
+  }
+
+  /**
+   * Runs the vars plugins; returns their variables, the weakest first.
+   *
+   * @param hostVars the variables that the inventory itself gives to a host
+   */
+  default List<PluginLayer> pluginLayers(
+      List<Path> inventoryFolders,
+      List<Path> playbookFolders,
+      Map<String, List<HostName>> groups,
+      Function<HostName, Map<String, Value>> hostVars) {
+    return List.of();
   }
 }

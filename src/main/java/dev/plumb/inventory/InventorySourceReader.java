@@ -162,7 +162,9 @@ final class InventorySourceReader {
         String name = String.valueOf(entry.getFileName());
         if (!name.startsWith(".")
             && !IGNORED_NAMES.contains(name)
-            && (IGNORED_SUFFIXES.stream().noneMatch(name::endsWith) || isIniOfAnsible(entry))) {
+            && !rules.ignores(
+                name,
+                IGNORED_SUFFIXES.stream().anyMatch(name::endsWith) && !isIniOfAnsible(entry))) {
           found.add(entry);
         }
       }

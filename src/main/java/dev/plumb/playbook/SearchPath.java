@@ -1,5 +1,7 @@
 package dev.plumb.playbook;
 
+import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -20,16 +22,30 @@ public final class SearchPath {
     this.folders = folders;
   }
 
-  public static SearchPath of(Optional<Role> role, String taskFolder, String playbookFile) {
+  /**
+   * @param roles the innermost first
+   */
+  public static SearchPath of(List<Role> roles, String taskFolder, String playbookFile) {
     List<Path> folders = new ArrayList<>();
-    role.ifPresent(r -> folders.add(Path.of(r.folder())));
+    roles.forEach(role -> folders.add(Path.of(role.folder())));
     folders.add(Path.of(taskFolder));
     folders.add(Path.of(parentFolder(Path.of(playbookFile))));
     return new SearchPath(folders);
   }
 
   public static SearchPath of(Task task, String playbookFile) {
-    return of(task.location().role(), task.location().folder(), playbookFile);
+    return of(
+        roles(task.location().role(), task.language()), task.location().folder(), playbookFile);
+  }
+
+  /** Returns the roles in which the files of a role's task are searched. */
+  public static List<Role> roles(Optional<Role> role, Language language) {
+    return role.map(
+            own ->
+                AnsibleRule.FILES_OF_PARENT_ROLES.appliesTo(language)
+                    ? own.withParents().toList()
+                    : List.of(own))
+        .orElse(List.of());
   }
 
   /** Returns the folders, in order. */

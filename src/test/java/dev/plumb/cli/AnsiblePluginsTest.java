@@ -343,4 +343,66 @@ class AnsiblePluginsTest {
     - assert: {that: ["'wanted' | flag", "not 'other' | flag", "lookup('data', 'data.yml').a == 1"]}
     """);
   }
+
+  @Test
+  void ordersVarsPluginsAroundTheFilesAndRendersOnlyTrustedValues() {
+    requireAnsible();
+    String plugin =
+        """
+      from ansible.plugins.vars import BaseVarsPlugin
+      from ansible.utils.unsafe_proxy import wrap_var
+      from ansible import template
+      trust = getattr(template, "trust_as_template", str)
+      class VarsModule(BaseVarsPlugin):
+          def get_vars(self, loader, path, entities):
+              return %s if entities[0].name == "all" else {"last": type(entities[0]).__name__}
+      """;
+    project.write(
+        "vars_plugins/weak.py",
+        plugin.formatted(
+            "dict(a=1, b=1, c=1, sum=trust('{{ a + b }}'), data=wrap_var('{{ a }}'), ports={80: None})"));
+    project.write(
+        "collections/ansible_collections/acme/tools/plugins/vars/strong.py",
+        plugin.formatted("dict(c=3)"));
+    project.write("group_vars/all.yml", "{b: 2, c: 2}");
+    project.write(
+        "ansible.cfg", "[defaults]\nvars_plugins_enabled = host_group_vars, acme.tools.strong\n");
+
+    succeeds(
+        "apply",
+        "- assert: {that: \"[a, b, c, sum, data | length, ports | list, last] == [1, 2, 3, 3, 7, [80], 'Host']\"}\n");
+    assertThat(project.output()).doesNotContain("Warning");
+
+    project.write("vars_plugins/weak.py", plugin.formatted("1 / 0"));
+    assertThat(project.run("apply", "- ping:\n", OPTIONS)).isEqualTo(5);
+    assertThat(project.output()).contains("Vars plugin failed", "ZeroDivisionError");
+  }
+
+  @Test
+  void followsRedirectsOfUtilitiesAndFiltersAndPassesNull() {
+    requireAnsible();
+    String collection = "collections/ansible_collections/acme/tools/";
+    project.write(
+        collection + "meta/runtime.yml",
+        "plugin_routing: {module_utils: {old: {redirect: acme.tools.words}}, filter: {former: {redirect: acme.tools.size}}}");
+    project.write(collection + "plugins/module_utils/words.py", UTILITY);
+    project.write(
+        collection + "plugins/filter/a.py",
+        "class FilterModule:\n    def filters(self):\n        return {'size': len}\n");
+    project.write(
+        collection + "plugins/modules/show.py",
+        """
+      from ansible.module_utils.basic import AnsibleModule
+      from ..module_utils.old import shout
+      module = AnsibleModule({"a": {"default": 1, "type": "raw"}, "b": {"default": "b"}})
+      module.exit_json(seen=[module.params["a"], shout(module.params["b"]), module.ansible_version])
+      """);
+
+    succeeds(
+        "apply",
+        """
+      - {acme.tools.show: {a: null, b: "{{ omit }}"}, register: shown}
+      - assert: {that: ["shown.seen == [none, 'B', ansible_version.full]", "'ab' | acme.tools.former == 2"]}
+      """);
+  }
 }

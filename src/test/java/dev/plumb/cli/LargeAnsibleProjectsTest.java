@@ -81,11 +81,10 @@ class LargeAnsibleProjectsTest {
   @Test
   void stopsAtAMistypedPatternIfTheSettingsAskForIt() {
     project.write("ansible.cfg", "[inventory]\nhost_pattern_mismatch = error\n");
-    project.write("vars_plugins/a.py", "");
     String site = project.write("site.yml", "- {hosts: 'all:!dbb', tasks: [fail: {}]}");
 
     assertThat(project.plumb("apply", "--ansible", site, "-i", "db,", "-c", "local")).isEqualTo(5);
-    assertThat(project.output()).contains("dbb", "vars_plugins");
+    assertThat(project.output()).contains("dbb");
   }
 
   @Test
@@ -199,5 +198,61 @@ class LargeAnsibleProjectsTest {
         .doesNotContain("Warning");
     run(0, "- assert: {that: colour is undefined}", "--ansible-plugins", "--flush-cache");
     run(0, "- assert: {that: ansible_system is undefined}", "--ansible-plugins");
+  }
+
+  @Test
+  void findsFilesInTheRoleThatIncludesAnother() {
+    project.write("roles/outer/tasks/main.yml", "- include_role: {name: inner}");
+    project.write("roles/outer/templates/a.j2", "outer");
+    project.write("roles/outer/vars/more.yml", "word: outer");
+    project.write("templates/a.j2", "playbook");
+    project.write(
+        "roles/inner/tasks/main.yml",
+        """
+      - template: {src: a.j2, dest: "{{ playbook_dir }}/made"}
+      - include_vars: more.yml
+      - assert: {that: "lookup('template', 'a.j2') == word"}
+      """);
+
+    run(0, "- import_role: {name: outer}");
+    assertThat(project.file("made")).hasContent("outer");
+  }
+
+  @Test
+  void hasEmptyFactsUntilTheyAreGathered() {
+    String site =
+        project.write(
+            "site.yml",
+            "- {hosts: all, gather_facts: false, tasks: [{setup: {}, when: not ansible_facts}, assert: {that: ansible_facts.system == 'Linux'}]}");
+
+    assertThat(project.plumb("apply", "--ansible", site, "-i", "a,", "-c", "local"))
+        .as(project::output)
+        .isZero();
+  }
+
+  @Test
+  void leavesOutTheInventoriesThatTheSettingsIgnore() {
+    project.write(
+        "ansible.cfg", "[inventory]\nignore_extensions = .old, .ini\nignore_patterns = ^cred\n");
+    Stream.of("a.old", "b.ini", "credentials", "kept.txt")
+        .forEach(name -> project.write("hosts/" + name, name + "\n"));
+    String site =
+        project.write(
+            "site.yml", "- {hosts: all, tasks: [assert: {that: \"groups.all == ['kept.txt']\"}]}");
+
+    assertThat(
+            project.plumb("apply", "--ansible", site, "-i", project.path("hosts"), "-c", "local"))
+        .as(project::output)
+        .isZero();
+  }
+
+  @Test
+  void namesVarsPluginsThatDoNotRun() {
+    project.write("vars_plugins/a.py", "");
+    project.write("roles/a/vars_plugins/a.py", "");
+    project.write("roles/a/tasks/main.yml", "[]");
+
+    assertThat(run(0, "- import_role: {name: a}"))
+        .contains("plugins in vars_plugins", "roles/a/vars_plugins");
   }
 }

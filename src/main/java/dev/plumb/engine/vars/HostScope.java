@@ -229,6 +229,12 @@ public final class HostScope implements Scope {
         .or(() -> addedFact(name))
         .or(
             () ->
+                name.equals(HostVars.FACTS)
+                        && AnsibleRule.FACTS_ALWAYS_DEFINED.appliesTo(play.place().language())
+                    ? Optional.of(Value.Entries.EMPTY)
+                    : Optional.empty())
+        .or(
+            () ->
                 task.filter(each -> AnsibleRule.ROLE_NAME_VARIABLES.appliesTo(each.language()))
                     .flatMap(t -> RoleNames.variable(name, play, t)))
         .or(() -> name.equals("ansible_host") ? Optional.of(address()) : Optional.empty());

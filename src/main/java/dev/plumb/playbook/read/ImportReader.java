@@ -437,13 +437,15 @@ final class ImportReader {
             && Files.exists(inRole)
             && (AnsibleRule.ROLE_VARS_DIRECTORY_FIRST.appliesTo(loading.layout().language(beside))
                 || isTaskFile(beside));
-    return Stream.of(
-            roleFirst ? inRole : beside,
-            beside,
-            inRole,
-            role.resolve(name),
-            playbookFolder.resolve(kind).resolve(name),
-            playbookFolder.resolve(name))
+    Stream<Path> roles =
+        SearchPath.roles(
+                around.role().filter(_ -> kind.equals("vars")), loading.layout().language(beside))
+            .stream()
+            .map(each -> Path.of(each.folder()));
+    return Stream.concat(
+            Stream.of(roleFirst ? inRole : beside, beside, inRole, role.resolve(name)),
+            Stream.concat(roles, Stream.of(playbookFolder))
+                .flatMap(base -> Stream.of(base.resolve(kind).resolve(name), base.resolve(name))))
         .map(Path::normalize)
         .filter(Files::exists)
         .findFirst()

@@ -1,5 +1,6 @@
 package dev.plumb.playbook.read;
 
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.value.Value;
 import java.nio.file.Path;
@@ -77,5 +78,10 @@ public interface ProjectLayout {
   /** Returns whether {@code module_defaults} for a group apply to a module. */
   default boolean isInActionGroup(String module, String group) {
     return List.of(module.split("[._]")).contains(group);
+  }
+
+  /** Returns a warning if the directory of a playbook or role has plugins that do not run. */
+  default Optional<Diagnostic> ignoredPlugins(Path folder, boolean isRole) {
+    return Optional.empty();
   }
 }

@@ -109,6 +109,7 @@ final class RoleReader {
       return List.of();
     }
     loading.layout().visit(folder);
+    loading.layout().ignoredPlugins(folder, true).ifPresent(loading.problems()::add);
     Fields meta = meta(folder, asked);
     // As in Ansible, a role does not inherit collections.
     InheritedKeywords around = caller.withCollections(RoleFinder.collections(folder, meta));

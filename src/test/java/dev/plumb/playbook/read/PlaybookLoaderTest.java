@@ -384,7 +384,7 @@ class PlaybookLoaderTest {
             Value.Entries.EMPTY,
             Optional.empty(),
             List.of());
-    assertThat(SearchPath.of(Optional.of(role), "roles/r/tasks", "site.yml").files("a.conf"))
+    assertThat(SearchPath.of(List.of(role), "roles/r/tasks", "site.yml").files("a.conf"))
         .map(Path::toString)
         .containsExactly(
             "roles/r/files/a.conf",
@@ -393,7 +393,7 @@ class PlaybookLoaderTest {
             "roles/r/tasks/a.conf",
             "files/a.conf",
             "a.conf");
-    assertThat(SearchPath.of(Optional.empty(), "sub", "sub/site.yml").templates("/etc/a"))
+    assertThat(SearchPath.of(List.of(), "sub", "sub/site.yml").templates("/etc/a"))
         .map(Path::toString)
         .containsExactly("/etc/a");
   }

@@ -1,0 +1,30 @@
+# commit: 46dbdd3
+# project: kubernetes-sigs.kubespray
+# plumb: --ansible-plugins
+# options: --flush-cache
+# random: etc/ssl/etcd/ssl/.*|usr/local/share/ca-certificates/etcd-ca\.crt|etc/ssl/certs/ca-certificates\.crt
+- hosts: all
+  become: true
+  roles: [kubespray_defaults]
+  tasks:
+    - group_by: {key: "{{ item }}"}
+      loop: [etcd, kube_control_plane, k8s_cluster]
+      changed_when: false
+    - name: pack Debian's programs as a release
+      shell: |
+        set -e; mkdir -p /tmp/releases; cd /tmp/releases
+        apt-get download etcd-server etcd-client; for package in *.deb; do dpkg -x $package .; done
+        cp usr/bin/etcdctl usr/bin/etcdutl; mv usr/bin etcd-v3.4.23-linux-amd64
+        tar -c etcd-v3* | gzip -1 >/tmp/etcd.tar.gz
+      args: {creates: /tmp/etcd.tar.gz}
+    - stat: {path: /tmp/etcd.tar.gz, checksum_algorithm: sha256}
+      register: release
+
+- hosts: etcd
+  become: true
+  vars:
+    is_fedora_coreos: false
+    etcd_version: 3.4.23
+    etcd_download_url: file:///tmp/etcd.tar.gz
+    etcd_binary_checksum: sha256:{{ release.stat.checksum }}
+  roles: [kubespray_defaults, network_facts, etcd]
