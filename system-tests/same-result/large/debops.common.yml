@@ -1,12 +1,11 @@
 # commit: 65b66ff
+# groups: debops_all_hosts
 # plumb: --ansible-plugins
 # The lab's hosts share their clock and kernel, and reach no git server.
 # options: --skip-tags skip::timesyncd,skip::sysctl,skip::proc_hidepid,skip::yadm
 - hosts: all
   gather_facts: false
   tasks:
-    - group_by: {key: debops_all_hosts}
-      changed_when: false
     - set_fact:
         secret: "{{ playbook_dir }}/secret"
         netbase__domain: lab.test

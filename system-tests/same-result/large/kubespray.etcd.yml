@@ -1,5 +1,6 @@
 # commit: 46dbdd3
 # project: kubernetes-sigs.kubespray
+# groups: etcd kube_control_plane k8s_cluster
 # plumb: --ansible-plugins
 # options: --flush-cache
 # random: etc/ssl/etcd/ssl/.*|usr/local/share/ca-certificates/etcd-ca\.crt|etc/ssl/certs/ca-certificates\.crt
@@ -7,9 +8,6 @@
   become: true
   roles: [kubespray_defaults]
   tasks:
-    - group_by: {key: "{{ item }}"}
-      loop: [etcd, kube_control_plane, k8s_cluster]
-      changed_when: false
     - name: pack Debian's programs as a release
       shell: |
         set -e; mkdir -p /tmp/releases; cd /tmp/releases

@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.function.JinjaPlugins;
 import dev.plumb.inventory.InventoryRules;
 import dev.plumb.inventory.PluginLayer;
@@ -250,7 +251,7 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
     return (isRole || !runsVarsPlugins()) && Files.isDirectory(directory)
         ? Optional.of(
             Diagnostic.warning(
-                "Plugins of Ansible not run",
+                ProblemKind.PLUGINS_NOT_RUN.summary(),
                 Place.NONE,
                 "plumb does not run the plugins in %s, so results may differ from Ansible's. With --ansible and --ansible-plugins, it runs those next to the playbook."
                     .formatted(directory)))

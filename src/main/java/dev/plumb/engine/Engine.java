@@ -256,7 +256,8 @@ public final class Engine implements RunExecutor {
             check,
             factNames);
     LocalFiles files = new LocalFiles(hooks.inputs()::read, decryption);
-    Templates templates = this.templates.checkingFiles(files::requireKnown);
+    Templates templates =
+        this.templates.checkingFiles(files::requireKnown).until(interruption::isRequested);
     Preparer preparer =
         new Preparer(
             vars,

@@ -8,6 +8,7 @@ import dev.plumb.function.python.PyRange;
 import dev.plumb.function.python.PyTuple;
 import dev.plumb.function.python.Signatures;
 import dev.plumb.function.python.StringMethods;
+import dev.plumb.value.BoundedRegex;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -103,11 +104,14 @@ final class DataLookups {
   }
 
   private static List<String> names(String regex, Surroundings around) {
+    // Roles ask for hundreds of former names, one by one, among thousands of variables.
+    if (regex.matches("\\^\\w+\\$")
+        && around.variable(regex.substring(1, regex.length() - 1)) == null) {
+      return List.of();
+    }
+    Pattern pattern = RegexFilters.search(regex, "", CallArgs.of(), Matcher::pattern);
     return around.variables().stream()
-        .filter(
-            name ->
-                RegexFilters.search(regex, name, CallArgs.of(), Matcher::find)
-                    && around.variable(name) != null)
+        .filter(name -> BoundedRegex.matcher(pattern, name).find() && around.variable(name) != null)
         .toList();
   }
 

@@ -2,6 +2,8 @@ package dev.plumb.function;
 
 import dev.plumb.function.python.CallArgs;
 import dev.plumb.function.python.Signatures;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Filters, tests or lookups that one class implements. */
 record FunctionFamily(Signatures signatures, Implementation implementation) {
@@ -24,6 +26,12 @@ record FunctionFamily(Signatures signatures, Implementation implementation) {
 
   Object call(String name, CallArgs args, Surroundings around) {
     return signatures.call(
+        name, args, (first, bound) -> implementation.apply(first, bound, around));
+  }
+
+  /** See {@link Signatures#bind}. */
+  Optional<UnaryOperator<Object>> bind(String name, CallArgs args, Surroundings around) {
+    return signatures.bind(
         name, args, (first, bound) -> implementation.apply(first, bound, around));
   }
 }

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Calls filters, tests and lookups by name. A failure is returned as a {@link PyError}. */
 public final class FunctionLibrary {
@@ -116,6 +117,7 @@ public final class FunctionLibrary {
         && !(value instanceof PyRange)
         && !SKIPS_ITEMS.contains(shortName(name))) {
 
+      around.countItems(list);
       error = CallArgs.of(list.toArray()).error();
     }
     return error.orElseGet(() -> derived(all.all(), call(Kind.FILTER, name, all, around), around));
@@ -139,6 +141,35 @@ public final class FunctionLibrary {
     Object result =
         all.error().filter(_ -> !answers).orElseGet(() -> call(Kind.TEST, name, all, around));
     return result instanceof PyError ? result : Py.truth(result);
+  }
+
+  /** Returns a filter or a test for the items of a list. A built-in one is found and bound once. */
+  static UnaryOperator<Object> forItems(
+      Kind kind, String name, CallArgs args, Surroundings around) {
+    UnaryOperator<Object> usual =
+        item ->
+            kind == Kind.TEST ? test(name, item, args, around) : filter(name, item, args, around);
+    Optional<UnaryOperator<Object>> bound =
+        family(kind, shortName(name))
+            .filter(_ -> args.error().isEmpty())
+            .flatMap(family -> family.bind(shortName(name), withInput(Py.NONE, args), around));
+    if (bound.isEmpty() || ValueFilters.acceptsUndefined(shortName(name))) {
+      return usual;
+    }
+    List<Object> inputs = withInput(Py.NONE, args).all();
+    return item -> {
+      if (item instanceof PyError || item instanceof List<?>) {
+        return usual.apply(item);
+      }
+      Object result;
+      try {
+        result = guarded(() -> bound.get().apply(item));
+      } catch (PyError error) {
+        return error.in(kind.word(), name);
+      }
+      inputs.set(0, item);
+      return kind == Kind.TEST ? result : derived(inputs, result, around);
+    };
   }
 
   private static CallArgs withInput(Object value, CallArgs args) {

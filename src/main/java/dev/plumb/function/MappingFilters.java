@@ -2,13 +2,13 @@ package dev.plumb.function;
 
 import dev.plumb.function.python.CallArgs;
 import dev.plumb.function.python.CollectionMethods;
+import dev.plumb.function.python.LazyDict;
 import dev.plumb.function.python.Py;
 import dev.plumb.function.python.PyError;
 import dev.plumb.function.python.PyOperators;
 import dev.plumb.function.python.PyTuple;
 import dev.plumb.function.python.Signatures;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -125,7 +125,7 @@ final class MappingFilters {
       throw PyError.failure(
           "\"list_merge\" must be one of " + String.join(", ", LIST_MERGES) + ".");
     }
-    Map<Object, Object> all = new LinkedHashMap<>(Py.mapping(weak));
+    Map<Object, Object> all = LazyDict.copy(Py.mapping(weak));
     if (!lists.equals("replace") && Py.equal(weak, strong)) {
       return all;
     }

@@ -134,13 +134,21 @@ final class SequenceFilters {
 
   private static List<Object> map(List<Object> items, CallArgs args, Surroundings around) {
     List<Object> mapped = new ArrayList<>();
+    if (items.isEmpty()) {
+      return mapped;
+    }
+    UnaryOperator<Object> function;
+    if (args.list().isEmpty()) {
+      CallArgs bound = args.bind("attribute", "default");
+      function = item -> attributeOrDefault(item, bound);
+    } else {
+      function =
+          FunctionLibrary.forItems(
+              JinjaPlugins.Kind.FILTER, Py.string(args.list().getFirst()), args.from(1), around);
+    }
     for (Object item : items) {
       around.countStep();
-      mapped.add(
-          args.list().isEmpty()
-              ? attributeOrDefault(item, args.bind("attribute", "default"))
-              : FunctionLibrary.filter(
-                  Py.string(args.list().getFirst()), item, args.from(1), around));
+      mapped.add(function.apply(item));
     }
     return mapped;
   }
@@ -152,15 +160,17 @@ final class SequenceFilters {
       throw PyError.failure("It requires the name of an attribute.");
     }
     CallArgs rest = args.from(Math.min(test + 1, args.list().size()));
+    UnaryOperator<Object> answer =
+        args.list().size() == test || items.isEmpty()
+            ? UnaryOperator.identity()
+            : FunctionLibrary.forItems(
+                JinjaPlugins.Kind.TEST, Py.string(args.list().get(test)), rest, around);
+    boolean selects = name.startsWith("select");
     List<Object> selected = new ArrayList<>();
     for (Object item : items) {
       around.countStep();
       Object value = test == 0 ? item : attribute(item, args.list().getFirst());
-      Object answer =
-          args.list().size() == test
-              ? value
-              : FunctionLibrary.test(Py.string(args.list().get(test)), value, rest, around);
-      if (Py.truth(answer) == name.startsWith("select")) {
+      if (Py.truth(answer.apply(value)) == selects) {
         selected.add(item);
       }
     }

@@ -42,4 +42,7 @@ public interface Surroundings {
 
   /** Counts a round of a loop against the limit of work. */
   void countStep();
+
+  /** Counts the items of a value that a function or an operator reads. */
+  void countItems(Object value);
 }

@@ -130,8 +130,12 @@ final class ExpressionEvaluator {
       }
       case Expr.Binary(String operator, Expr left, Expr right) ->
           PyOperators.binary(operator, evaluate(left, in), evaluate(right, in));
-      case Expr.Comparison(String operator, Expr left, Expr right) ->
-          PyOperators.holds(operator, evaluate(left, in), evaluate(right, in));
+      case Expr.Comparison(String operator, Expr left, Expr right) -> {
+        Object first = evaluate(left, in);
+        Object second = evaluate(right, in);
+        host.countItems(second);
+        yield PyOperators.holds(operator, first, second);
+      }
       case Expr.Choice(Expr condition, Expr yes, Optional<Expr> no) ->
           holds(condition, in)
               ? evaluate(yes, in)

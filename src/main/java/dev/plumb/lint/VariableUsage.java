@@ -22,7 +22,9 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -57,6 +59,8 @@ final class VariableUsage {
   private final Set<String> words = new HashSet<>();
   private final Set<Path> files = new HashSet<>();
   private final Set<Path> taskFolders = new HashSet<>();
+  private final Set<Path> includedFiles = new HashSet<>();
+  private final Set<Value> roleVariables = Collections.newSetFromMap(new IdentityHashMap<>());
   private final Set<Path> jinjaFiles = new LinkedHashSet<>();
   private final List<Diagnostic> untranslated = new ArrayList<>();
   private final List<Place> nondeterministic = new ArrayList<>();
@@ -182,7 +186,9 @@ final class VariableUsage {
   }
 
   private void read(Role role, boolean ansible) {
-    Stream.of(role.defaults(), role.vars(), role.params()).forEach(this::templates);
+    Stream.of(role.defaults(), role.vars(), role.params())
+        .filter(roleVariables::add)
+        .forEach(this::templates);
     if (!ansible) {
       folder(Path.of(role.folder(), "templates"));
     }
@@ -231,7 +237,7 @@ final class VariableUsage {
     walk(
         folder,
         file -> {
-          if (INCLUDABLE.matcher(file.toString()).find()) {
+          if (includedFiles.add(file) && INCLUDABLE.matcher(file.toString()).find()) {
             // A key that sets a variable does not use it.
             text(file).map(text -> KEY.matcher(text).replaceAll("")).ifPresent(this::words);
           }

@@ -7,6 +7,7 @@ import dev.plumb.function.ControllerAccess;
 import dev.plumb.function.JinjaPlugins;
 import dev.plumb.function.python.Py;
 import dev.plumb.function.python.PyDateTime;
+import dev.plumb.function.python.PyRange;
 import dev.plumb.jinja.InterpreterHost;
 import dev.plumb.jinja.LoadedTemplate;
 import dev.plumb.jinja.syntax.SyntaxOptions;
@@ -150,5 +151,12 @@ final class JinjaHost implements InterpreterHost {
   @Override
   public void countInclude() {
     rendering.meter().include();
+  }
+
+  @Override
+  public void countItems(Object value) {
+    if (value instanceof List<?> list && !(value instanceof PyRange)) {
+      rendering.meter().visit(list.size());
+    }
   }
 }

@@ -10,6 +10,7 @@ import dev.plumb.function.python.PyError;
 import dev.plumb.function.python.PyValues;
 import dev.plumb.jinja.Interpreter;
 import dev.plumb.jinja.syntax.SyntaxOptions;
+import dev.plumb.value.SharedValues;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.util.Collection;
@@ -98,8 +99,8 @@ final class JinjaVariables {
         origins.put(text.text(), text);
         yield text.text();
       }
-      case Value.Items(List<Value> list, _) ->
-          new LazyList(list.size(), i -> adapt(list.get(i), path + "[" + i + "]"));
+      case Value.Items items ->
+          new LazyList(items, i -> adapt(items.list().get(i), path + "[" + i + "]"));
       case Value.Entries entries -> new LazyDict(new Members(entries, path));
       default -> PyValues.of(value);
     };
@@ -181,7 +182,8 @@ final class JinjaVariables {
    * @throws PyError if a part is undefined or has failed
    */
   Value toValue(Object result, Place place) {
-    rendering.meter().add(1);
+    Value unread = PyValues.shared(result);
+    rendering.meter().add(unread == null ? 1 : SharedValues.weight(unread));
     if (result instanceof String text) {
       rendering.meter().addText(text);
       Value.Text origin = origins.get(text);
@@ -216,6 +218,11 @@ final class JinjaVariables {
     Members(Value.Entries entries, String path) {
       this.entries = entries;
       this.path = path;
+    }
+
+    @Override
+    public Value.@Nullable Entries shared() {
+      return SharedValues.isShared(entries) ? entries : null;
     }
 
     /** Returns plumb's string for a key. A boolean or a float has several spellings. */

@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.function.ControllerAccess;
 import dev.plumb.function.JinjaPlugins;
+import dev.plumb.value.SharedValues;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import freemarker.core.Environment;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -78,8 +80,9 @@ final class Rendering implements TemplateHashModel {
       TemplateCompiler compiler,
       ControllerAccess outside,
       Optional<JinjaPlugins> plugins,
-      Scope scope) {
-    this(compiler, outside, plugins, scope, new WorkMeter());
+      Scope scope,
+      BooleanSupplier interrupted) {
+    this(compiler, outside, plugins, scope, new WorkMeter(scope, interrupted));
   }
 
   private Rendering(
@@ -224,6 +227,10 @@ final class Rendering implements TemplateHashModel {
 
   /** Renders all templates in a value. Reports all problems at once. */
   Value renderDeep(Value value, String path) {
+    if (SharedValues.isShared(value)) {
+      meter.add(SharedValues.weight(value));
+      return value;
+    }
     meter.add(1);
     return switch (value) {
       case Value.Text text when text.template() && path.isEmpty() -> text(text);

@@ -2,6 +2,7 @@ package dev.plumb.template;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.value.SharedValues;
 import dev.plumb.value.Value;
 import freemarker.template.TemplateBooleanModel;
 import freemarker.template.TemplateCollectionModel;
@@ -63,11 +64,18 @@ final class ResultConverter {
       TemplateSequenceModel sequence, TemplateSource written, Rendering rendering)
       throws TemplateModelException {
     rendering.meter().range(sequence.size());
+    if (Sums.left(sequence) instanceof Models.OfItems first
+        && SharedValues.isShared(first.value())) {
+      rendering.meter().add(SharedValues.weight(first.value()) - 1);
+      return SharedValues.plus(
+          first.value(),
+          (Value.Items) items((TemplateSequenceModel) Sums.right(sequence), written, rendering));
+    }
     List<Value> list = new ArrayList<>();
     for (int i = 0; i < sequence.size(); i++) {
       list.add(value(sequence.get(i), written, rendering));
     }
-    return new Value.Items(list, written.place());
+    return SharedValues.share(new Value.Items(list, written.place()));
   }
 
   private static List<Value> all(
@@ -83,11 +91,22 @@ final class ResultConverter {
   private static Value entries(
       TemplateHashModelEx hash, TemplateSource written, Rendering rendering)
       throws TemplateModelException {
+    if (Sums.left(hash) instanceof Models.OfEntries first
+        && SharedValues.isShared(first.value())
+        && first.value().keyPlaces().isEmpty()) {
+      Value.Entries more =
+          (Value.Entries) entries((TemplateHashModelEx) Sums.right(hash), written, rendering);
+      // In a sum, null does not override.
+      if (!more.map().containsValue(Value.nothing())) {
+        rendering.meter().add(SharedValues.weight(first.value()) - 1);
+        return SharedValues.plus(first.value(), more);
+      }
+    }
     Map<String, Value> map = new LinkedHashMap<>();
     for (Value key : all(hash.keys().iterator(), written, rendering)) {
       map.put(key.toString(), value(hash.get(key.toString()), written, rendering));
     }
-    return new Value.Entries(map, Map.of(), false, written.place());
+    return SharedValues.share(new Value.Entries(map, Map.of(), false, written.place()));
   }
 
   /** FreeMarker computes with 12 decimal places; integers stay integers. */

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -39,6 +40,7 @@ public final class Templates {
   private final TemplateCompiler compiler;
   private final Optional<JinjaPlugins> plugins;
   private final ControllerAccess outside;
+  private final BooleanSupplier interrupted;
   private final Function<String, Optional<String>> translation;
 
   /** Creates templates without access to the control machine. */
@@ -54,14 +56,16 @@ public final class Templates {
    * @param translation of a condition that is written in Jinja2, for errors; nothing for others
    */
   public Templates(ControllerAccess outside, Function<String, Optional<String>> translation) {
-    this(new TemplateCompiler(), outside, translation, Optional.empty());
+    this(new TemplateCompiler(), outside, translation, Optional.empty(), () -> false);
   }
 
   private Templates(
       TemplateCompiler compiler,
       ControllerAccess outside,
       Function<String, Optional<String>> translation,
-      Optional<JinjaPlugins> plugins) {
+      Optional<JinjaPlugins> plugins,
+      BooleanSupplier interrupted) {
+    this.interrupted = interrupted;
     this.compiler = compiler;
     this.outside = outside;
     this.translation = translation;
@@ -70,18 +74,23 @@ public final class Templates {
 
   /** Returns templates whose Jinja2 can also call the plugins of a project. */
   public Templates with(JinjaPlugins added) {
-    return new Templates(compiler, outside, translation, Optional.of(added));
+    return new Templates(compiler, outside, translation, Optional.of(added), interrupted);
   }
 
   /**
    * Returns templates that pass each file of the control machine to a check before they read it.
    */
   public Templates checkingFiles(Consumer<Path> check) {
-    return new Templates(compiler, outside.checkingFiles(check), translation, plugins);
+    return new Templates(compiler, outside.checkingFiles(check), translation, plugins, interrupted);
+  }
+
+  /** Returns templates that end with an error soon after a condition holds. */
+  public Templates until(BooleanSupplier stopped) {
+    return new Templates(compiler, outside, translation, plugins, stopped);
   }
 
   private Rendering rendering(Scope scope) {
-    return new Rendering(compiler, outside, plugins, scope);
+    return new Rendering(compiler, outside, plugins, scope, interrupted);
   }
 
   private static boolean isJinja(Place place) {

@@ -1,7 +1,9 @@
 package dev.plumb.template;
 
 import dev.plumb.value.BoundedRegex;
+import dev.plumb.value.SharedValues;
 import freemarker.core.TemplateGuard;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,14 +22,29 @@ final class WorkMeter implements TemplateGuard.Meter {
   /** In one result, with everything that occurs several times counted each time. */
   static final int MAX_VALUES = 5_000_000;
 
-  /** This many characters count as a value. */
-  private static final int CHARACTERS = 64;
+  /** The variable that makes the items of all filters count. Released templates may have more. */
+  private static final String LIMIT_FILTERS = "plumb_limit_filters";
+
+  /**
+   * Steps and filters that may follow an interrupt: the task in progress still evaluates its
+   * result.
+   */
+  private static final int GRACE = 1000;
 
   /** In a longer text, searching at every position may be slow although matching once is fast. */
   private static final int LONG_TEXT = 1000;
 
   private long steps;
   private long values;
+  private long items;
+  private int afterInterrupt;
+  private final Scope scope;
+  private final BooleanSupplier interrupted;
+
+  WorkMeter(Scope scope, BooleanSupplier interrupted) {
+    this.scope = scope;
+    this.interrupted = interrupted;
+  }
 
   /** Ends the whole rendering: searching for further problems would repeat the work. */
   static final class ExceededException extends RuntimeException {
@@ -40,6 +57,7 @@ final class WorkMeter implements TemplateGuard.Meter {
 
   @Override
   public void step() {
+    stopIfInterrupted();
     if (++steps > MAX_STEPS) {
       throw new ExceededException(
           "Its loops run more than 30 million times. A call of a macro counts as 10 times.");
@@ -50,6 +68,26 @@ final class WorkMeter implements TemplateGuard.Meter {
   public void call() {
     steps += CALL - 1;
     step();
+  }
+
+  /** Counts the items that a filter, a test or an operator is given. */
+  void visit(int count) {
+    items += count;
+    stopIfInterrupted();
+    if (items > MAX_STEPS
+        && scope
+            .lookup(LIMIT_FILTERS)
+            .filter(value -> value.toString().matches("(?i)true|yes"))
+            .isPresent()) {
+      throw new ExceededException(
+          "Its filters visit more than 30 million items, and " + LIMIT_FILTERS + " is set.");
+    }
+  }
+
+  private void stopIfInterrupted() {
+    if (interrupted.getAsBoolean() && ++afterInterrupt > GRACE) {
+      throw new ExceededException("The run was interrupted while it was rendered.");
+    }
   }
 
   void include() {
@@ -98,7 +136,7 @@ final class WorkMeter implements TemplateGuard.Meter {
   }
 
   void addText(String text) {
-    add(text.length() / CHARACTERS);
+    add(text.length() / SharedValues.CHARACTERS);
   }
 
   /** Begins another result, and returns the count of the current one for {@link #resume}. */

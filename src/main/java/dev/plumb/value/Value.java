@@ -128,7 +128,7 @@ public sealed interface Value {
   /** A list. */
   record Items(List<Value> list, Place place) implements Value {
     public Items {
-      list = list instanceof TextLines ? list : List.copyOf(list);
+      list = list instanceof TextLines || list instanceof SharedList ? list : List.copyOf(list);
     }
 
     @Override
@@ -157,8 +157,11 @@ public sealed interface Value {
   record Entries(Map<String, Value> map, Map<String, Place> keyPlaces, boolean open, Place place)
       implements Value {
     public Entries {
-      map = map instanceof LazyMap ? map : Collections.unmodifiableMap(new LinkedHashMap<>(map));
-      keyPlaces = Map.copyOf(keyPlaces);
+      map =
+          map instanceof LazyMap || map instanceof SharedMap
+              ? map
+              : Collections.unmodifiableMap(new LinkedHashMap<>(map));
+      keyPlaces = keyPlaces instanceof SharedMap ? keyPlaces : Map.copyOf(keyPlaces);
     }
 
     /** A mapping without keys. */

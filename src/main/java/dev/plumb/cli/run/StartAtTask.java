@@ -39,7 +39,7 @@ public final class StartAtTask {
           }
         }
       }
-      rest.add(new Playbook(playbook.file(), plays));
+      rest.add(new Playbook(playbook.file(), plays, playbook.warnings()));
     }
     if (!found) {
       List<String> known =

@@ -53,7 +53,8 @@ public final class VarsPrompts {
                     playbook.file(),
                     playbook.plays().stream()
                         .map(play -> withAnswers(play, given, answers))
-                        .toList()))
+                        .toList(),
+                    playbook.warnings()))
         .toList();
   }
 

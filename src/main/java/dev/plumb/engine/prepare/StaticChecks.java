@@ -3,6 +3,8 @@ package dev.plumb.engine.prepare;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.DidYouMean;
+import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.vars.ConnectionRules;
 import dev.plumb.engine.vars.RunVars;
@@ -15,7 +17,9 @@ import dev.plumb.playbook.Task;
 import dev.plumb.playbook.WhenCondition;
 import dev.plumb.template.Templates;
 import dev.plumb.value.Value;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +36,9 @@ public final class StaticChecks {
   private final Set<String> playVariables = new HashSet<>();
   private boolean complete = true;
 
+  /** The variables of roles, which all their tasks share. */
+  private final Set<Value> checked = Collections.newSetFromMap(new IdentityHashMap<>());
+
   /**
    * @param all whether to report also what a run may never reach, or may recover from
    */
@@ -44,6 +51,9 @@ public final class StaticChecks {
   /** Returns each problem once, however many hosts and roles share its place. */
   public List<Diagnostic> check(List<Playbook> playbooks) {
     for (Playbook playbook : playbooks) {
+      playbook.warnings().stream()
+          .filter(warning -> !all && ProblemKind.PLUGINS_NOT_RUN.matches(warning))
+          .forEach(found::add);
       playbook.plays().forEach(this::check);
     }
     return List.copyOf(found);
@@ -113,10 +123,13 @@ public final class StaticChecks {
       Stream.concat(expressions(task), entry.get().reader().expressions(task.args()).stream())
           .forEach(value -> problems.addAll(templates.checkExpression(value)));
       if (all || task.inherited().when().stream().allMatch(WhenCondition::isTrue)) {
-        templates(task).forEach(value -> problems.addAll(templates.check(value)));
+        Stream.concat(templates(task), ofRole(task).filter(checked::add))
+            .forEach(value -> problems.addAll(templates.check(value)));
       }
     }
-    templates(task)
+    Stream.concat(
+            templates(task),
+            ofRole(task).filter(vars -> vars.place().language() != Language.JINJA2))
         .flatMap(value -> templates.checkJinja(value, name -> isVariable(name, task)).stream())
         .filter(problem -> all || !problem.isError())
         .forEach(problems::add);
@@ -185,9 +198,7 @@ public final class StaticChecks {
                         Stream.of(Optional.of(loop.over()), loop.label(), loop.pause())
                             .flatMap(Optional::stream)),
             task.inherited().options().delegateTo().stream(),
-            task.inherited().environment().stream(),
-            task.location().role().stream()
-                .flatMap(r -> Stream.of(r.defaults(), r.vars(), r.params())))
+            task.inherited().environment().stream())
         .flatMap(values -> values);
   }
 
@@ -245,5 +256,10 @@ public final class StaticChecks {
         task.location().place(),
         "No handler of this play has the name \"%s\" or listens to it.%s"
             .formatted(name, DidYouMean.suggestion(name, known)));
+  }
+
+  private static Stream<Value> ofRole(Task task) {
+    return task.location().role().stream()
+        .flatMap(role -> Stream.of(role.defaults(), role.vars(), role.params()));
   }
 }

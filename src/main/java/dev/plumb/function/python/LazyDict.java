@@ -1,5 +1,6 @@
 package dev.plumb.function.python;
 
+import dev.plumb.value.Value;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Collection;
@@ -22,6 +23,11 @@ public final class LazyDict extends AbstractMap<Object, Object> {
     boolean has(Object key);
 
     Collection<?> keys();
+
+    /** Returns the value that has these entries, if it is a shared one. */
+    default Value.@Nullable Entries shared() {
+      return null;
+    }
   }
 
   private static final Object UNMADE = new Object();
@@ -83,6 +89,9 @@ public final class LazyDict extends AbstractMap<Object, Object> {
     if (!listed) {
       Map<Object, Object> all = new LinkedHashMap<>();
       original.keys().forEach(key -> all.put(key, entries.getOrDefault(key, UNMADE)));
+      if (original.shared() != null) {
+        all.putAll(entries);
+      }
       entries = all;
       listed = true;
     }
@@ -91,7 +100,7 @@ public final class LazyDict extends AbstractMap<Object, Object> {
 
   @Override
   public @Nullable Object put(Object key, Object value) {
-    Object before = all().put(key, value);
+    Object before = (shared() != null ? entries : all()).put(key, value);
     return before == UNMADE ? null : before;
   }
 
@@ -122,5 +131,30 @@ public final class LazyDict extends AbstractMap<Object, Object> {
         return all().size();
       }
     };
+  }
+
+  /** Returns the shared value that it still consists of, but for the {@link #additions}. */
+  Value.@Nullable Entries shared() {
+    return listed ? null : original.shared();
+  }
+
+  /** Returns the entries that were read or written. */
+  Map<Object, Object> additions() {
+    return entries;
+  }
+
+  /** Returns a shallow copy of a mapping. */
+  public static Map<Object, Object> copy(Map<Object, Object> map) {
+    if (!(map instanceof LazyDict lazy) || lazy.shared() == null) {
+      return new LinkedHashMap<>(map);
+    }
+    LazyDict copy = new LazyDict(lazy.original);
+    copy.entries.putAll(lazy.entries);
+    return copy;
+  }
+
+  @Override
+  public boolean isEmpty() {
+    return shared() == null && all().isEmpty();
   }
 }

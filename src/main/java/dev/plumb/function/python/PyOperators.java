@@ -52,6 +52,9 @@ public final class PyOperators {
         && right instanceof List<?> b
         && (a instanceof PyTuple) == (b instanceof PyTuple)) {
       SizeLimit.items((double) a.size() + b.size());
+      if (a instanceof LazyList lazy && lazy.shared() != null) {
+        return lazy.plus(b);
+      }
       List<Object> all = new ArrayList<>(a);
       all.addAll(b);
       return like(a, all);

@@ -3,6 +3,7 @@ package dev.plumb.function.python;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.MappingKeyType;
+import dev.plumb.value.SharedValues;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.math.BigDecimal;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Converts between plumb's values and Python's. */
 public final class PyValues {
@@ -65,6 +67,10 @@ public final class PyValues {
       case Double number when Double.isFinite(number) -> new Value.Num(number, place);
       case BigInteger number -> new Value.Num(new BigDecimal(number), place);
       case Bytes bytes -> new Value.Text(bytes.text(), false, place);
+      case LazyList list when shared(list) instanceof Value.Items first ->
+          SharedValues.plus(first, (Value.Items) toValue(list.additions(), place, part));
+      case LazyDict map when shared(map) instanceof Value.Entries first ->
+          SharedValues.plus(first, entries(map.additions(), place, part));
       case List<?> _ -> {
         List<Value> list = new ArrayList<>();
         for (Object item : Py.items(value)) {
@@ -72,14 +78,14 @@ public final class PyValues {
             list.add(part.apply(item));
           }
         }
-        yield new Value.Items(list, place);
+        yield SharedValues.share(new Value.Items(list, place));
       }
-      case Map<?, ?> map -> entries(map, place, part);
+      case Map<?, ?> map -> SharedValues.share(entries(map, place, part));
       default -> new Value.Text(Py.str(value), false, place);
     };
   }
 
-  private static Value entries(Map<?, ?> map, Place place, Function<Object, Value> part) {
+  private static Value.Entries entries(Map<?, ?> map, Place place, Function<Object, Value> part) {
     Map<String, Value> entries = new LinkedHashMap<>();
     Map<String, Place> places = new LinkedHashMap<>();
     map.forEach(
@@ -93,5 +99,15 @@ public final class PyValues {
           }
         });
     return new Value.Entries(entries, places, false, place);
+  }
+
+  /** Returns the part of a list or mapping that a conversion takes over unread. */
+  public static @Nullable Value shared(Object value) {
+    return switch (value) {
+      case LazyList list -> list.shared();
+      case LazyDict map when map.shared() != null && !map.additions().containsValue(Py.OMIT) ->
+          map.shared();
+      default -> null;
+    };
   }
 }

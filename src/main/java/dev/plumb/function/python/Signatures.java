@@ -4,8 +4,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -54,5 +56,28 @@ public final class Signatures {
   /** Returns the exception for a declared function that has no implementation. */
   public static IllegalStateException unimplemented(String name) {
     return new IllegalStateException("\"" + name + "\" has no body. This is a bug in plumb.");
+  }
+
+  /**
+   * Returns the call as a function of its first argument, for one thread; empty if that has no
+   * name, or the arguments are wrong.
+   */
+  public Optional<UnaryOperator<Object>> bind(
+      String name, CallArgs args, BiFunction<String, CallArgs, Object> body) {
+    Declared declared = Objects.requireNonNull(byName.get(name), name);
+    try {
+      CallArgs bound = args.bind(declared.parameters());
+      return bound.named().entrySet().stream()
+          .filter(entry -> entry.getKey().equals(declared.parameters().getFirst()))
+          .findFirst()
+          .map(
+              first ->
+                  value -> {
+                    first.setValue(value);
+                    return body.apply(declared.name(), bound);
+                  });
+    } catch (PyError _) {
+      return Optional.empty();
+    }
   }
 }

@@ -54,12 +54,18 @@ final class SharedVariables {
   }
 
   Exported combine(List<Exported> roles) {
-    Value.Entries defaults = Value.Entries.EMPTY;
-    Value.Entries vars = Value.Entries.EMPTY;
-    for (Exported role : roles) {
-      defaults = loading.combine(defaults, role.defaults());
-      vars = loading.combine(vars, role.vars());
+    if (roles.size() < 2) {
+      return roles.isEmpty()
+          ? new Exported(Value.Entries.EMPTY, Value.Entries.EMPTY)
+          : roles.getFirst();
     }
-    return new Exported(defaults, vars);
+    // Halves keep a play of many roles from being quadratic. The merging of nested mappings is not
+    // associative.
+    int middle = loading.layout().mergesMappings() ? roles.size() - 1 : roles.size() / 2;
+    Exported weaker = combine(roles.subList(0, middle));
+    Exported stronger = combine(roles.subList(middle, roles.size()));
+    return new Exported(
+        loading.combine(weaker.defaults(), stronger.defaults()),
+        loading.combine(weaker.vars(), stronger.vars()));
   }
 }

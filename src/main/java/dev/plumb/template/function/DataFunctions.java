@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.SourceText;
 import dev.plumb.json.JsonReader;
 import dev.plumb.playbook.yaml.YamlReader;
 import dev.plumb.playbook.yaml.YamlWriter;
+import dev.plumb.value.SharedValues;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -112,8 +113,18 @@ public final class DataFunctions {
     boolean deep = mappings.getLast() instanceof Value.Bool;
     boolean recursive = deep && mappings.removeLast().equals(Value.bool(true));
     Map<String, Value> all = new LinkedHashMap<>();
+    if (!mappings.isEmpty()
+        && mappings.getFirst() instanceof Value.Entries first
+        && SharedValues.isShared(first)
+        && first.keyPlaces().isEmpty()) {
+      for (Value each : mappings.subList(1, mappings.size())) {
+        Arguments.mapping(each).keySet().forEach(key -> all.computeIfAbsent(key, first.map()::get));
+        putAll(all, Arguments.mapping(each), recursive);
+      }
+      return SharedValues.plus(first, Value.map(all));
+    }
     mappings.forEach(each -> putAll(all, Arguments.mapping(each), recursive));
-    return Value.map(all);
+    return SharedValues.share(Value.map(all));
   }
 
   private static void putAll(Map<String, Value> all, Map<String, Value> more, boolean recursive) {
