@@ -1,5 +1,6 @@
 # commit: 07c0a9d
 # drift: echo >>/etc/motd
+# plumb: --ansible-plugins
 - hosts: all
   become: true
   vars:

@@ -22,5 +22,6 @@
         nullmailer__smtp_srv_rr: [{target: smtp.lab.test, port: 25, dig_srv_src: fallback}]
         rsyslog__syslog_srv_rr: [{target: syslog.lab.test, port: 6514, dig_srv_src: fallback}]
         system_users__default_accounts: []
+        system_users__self_name: root
 
 - import_playbook: debops.debops.common

@@ -205,6 +205,7 @@ public enum AnsibleRule {
   MYSQL_ON_LOCALHOST(
       "the modules of MySQL",
       "ignore `host` and `port` in option files, unless `mysql_db` has `config_overrides_defaults`"),
+  MODE_OF_PUBLIC_KEY("`openssh_keypair`", "gives `mode` to the public key too"),
   CSR_IN_ANY_ORDER(
       "`openssl_csr`",
       "accepts another order of the names and, without `subject_ordered`, of the subject"),

@@ -255,4 +255,17 @@ class LargeAnsibleProjectsTest {
     assertThat(run(0, "- import_role: {name: a}"))
         .contains("plugins in vars_plugins", "roles/a/vars_plugins");
   }
+
+  @Test
+  void givesThePublicKeyItsMode() {
+    run(
+        0,
+        """
+  - openssh_keypair: &key {path: "{{ playbook_dir }}/key", type: ed25519, mode: "0600"}
+  - {file: {path: "{{ playbook_dir }}/key.pub", mode: "0644"}, register: drift}
+  - {openssh_keypair: *key, register: repair}
+  - {openssh_keypair: *key, register: again}
+  - assert: {that: drift is changed and repair is changed and again is not changed}
+  """);
+  }
 }

@@ -2,6 +2,8 @@ package dev.plumb.builtin.crypto;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.files.FileAttributes;
 import dev.plumb.host.files.FileEntry;
 import dev.plumb.host.files.FileErrors;
@@ -74,7 +76,16 @@ public final class OpensshKeypairModule
           @Arg(
               doc = "Accepted for Ansible compatibility; ignored: ssh-keygen makes the keys.",
               example = "opensshbin")
-          Optional<String> backend) {
+          Optional<String> backend,
+      @Canonical.Added @Canonical.Omitted Language language) {
+
+    boolean setsPublicMode() {
+      return access.mode().isPresent() && AnsibleRule.MODE_OF_PUBLIC_KEY.appliesTo(language);
+    }
+
+    RemotePath publicPath() {
+      return RemotePath.of(path + ".pub");
+    }
 
     Spec {
       // Such a key has one size, whatever ssh-keygen is given.
@@ -89,7 +100,17 @@ public final class OpensshKeypairModule
    */
   record Key(int size, String type, String fingerprint, String publicKey) {}
 
-  record Found(FileEntry file, Optional<Key> key) {}
+  /**
+   * @param publicFile empty unless the task sets its mode
+   */
+  record Found(FileEntry file, Optional<Key> key, @Canonical.Added Optional<FileEntry> publicFile) {
+    Found(FileEntry file, Optional<Key> key) {
+      this(file, key, Optional.empty());
+    }
+  }
+
+  private static final FileEntry.Regular NEW_PUBLIC_KEY =
+      new FileEntry.Regular(FileAttributes.ofNewFile(new FileMode(0644)));
 
   private static final Pattern FINGERPRINT = Pattern.compile("(\\d+) (\\S+) .*\\((.+)\\)");
 
@@ -126,11 +147,20 @@ public final class OpensshKeypairModule
         spec.state() == Presence.PRESENT ? PathUse.Access.CREATES : PathUse.Access.REMOVES;
     return spec.access()
         .footprint(PathUse.of(use, spec.path()))
-        .with(PathUse.of(use, RemotePath.of(spec.path() + ".pub")));
+        .with(PathUse.of(use, spec.publicPath()));
   }
 
   @Override
   public Probe<Found> probe(Spec spec) {
+    return spec.setsPublicMode()
+        ? Probe.combine(
+            privateKey(spec),
+            FileEntry.probeFollowingLinks(spec.publicPath().value()),
+            (found, file) -> new Found(found.file(), found.key(), Optional.of(file)))
+        : privateKey(spec);
+  }
+
+  private static Probe<Found> privateKey(Spec spec) {
     return Probe.combine(
         FileEntry.probeFollowingLinks(spec.path().value()),
         Probe.of(Command.shell(QUERY, spec.path().value()), OpensshKeypairModule::parse),
@@ -190,7 +220,7 @@ public final class OpensshKeypairModule
         return new Plan.Action<>(create(spec, describe(key), type), Plan.CheckVerdict.CHANGES);
       }
       if (same || spec.regenerate() == KeyRegeneration.NEVER) {
-        return keep(spec, file, key);
+        return keep(spec, file, key, found);
       }
       if (!spec.regenerate().replaces()) {
         return Plan.failed(
@@ -207,7 +237,7 @@ public final class OpensshKeypairModule
             Optional.of(new Key(spec.size().orElse(0), type, "", "new"))));
   }
 
-  private static Plan<Found> keep(Spec spec, FileEntry.Present file, Key key) {
+  private static Plan<Found> keep(Spec spec, FileEntry.Present file, Key key, Found found) {
     List<Change> changes = new ArrayList<>(spec.access().changes(spec.path(), file));
     if (!changes.isEmpty() && !key.publicKey().isEmpty()) {
       List<Step> steps = new ArrayList<>();
@@ -219,7 +249,7 @@ public final class OpensshKeypairModule
     if (key.publicKey().isEmpty()) {
       FileOptions target =
           new FileOptions(
-              RemotePath.of(spec.path() + ".pub"),
+              spec.publicPath(),
               spec.access(),
               new WriteOptions(false, false),
               Optional.empty(),
@@ -235,13 +265,29 @@ public final class OpensshKeypairModule
       changes.add(Change.of("public key", "absent", "present", new Step.Run(restore)));
       after = new Key(key.size(), key.type(), key.fingerprint(), "new");
     }
+    if (spec.setsPublicMode()) {
+      FileEntry.Present present =
+          key.publicKey().isEmpty()
+              ? NEW_PUBLIC_KEY
+              : found.publicFile().orElse(null) instanceof FileEntry.Present own
+                  ? own
+                  : spec.access().appliedTo(NEW_PUBLIC_KEY);
+      changes.addAll(publicMode(spec, present));
+    }
     return Plan.of(changes, new Found(spec.access().appliedTo(file), Optional.of(after)));
   }
 
   /** It comes before the changes of the private key, because only that one is probed. */
   private static List<Change> publicOwnership(Spec spec, FileEntry.Present privateKey) {
     return new Permissions(Optional.empty(), spec.access().owner(), spec.access().group())
-        .changes(RemotePath.of(spec.path() + ".pub"), privateKey);
+        .changes(spec.publicPath(), privateKey);
+  }
+
+  private static List<Change> publicMode(Spec spec, FileEntry.Present file) {
+    return new Permissions(spec.access().mode(), Optional.empty(), Optional.empty())
+        .changes(spec.publicPath(), file).stream()
+            .map(change -> change.as("mode of the public key", change.steps()))
+            .toList();
   }
 
   private static String describe(Key key) {
@@ -258,6 +304,9 @@ public final class OpensshKeypairModule
     FileEntry.Regular made = new FileEntry.Regular(FileAttributes.ofNewFile(new FileMode(0600)));
     List<Change> changes = new ArrayList<>();
     changes.add(Change.of("key", before, type, new Step.Run(create)));
+    if (spec.setsPublicMode()) {
+      changes.addAll(publicMode(spec, NEW_PUBLIC_KEY));
+    }
     changes.addAll(publicOwnership(spec, made));
     changes.addAll(spec.access().changes(spec.path(), made));
     return changes;
