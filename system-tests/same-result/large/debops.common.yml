@@ -6,6 +6,8 @@
 - hosts: all
   gather_facts: false
   tasks:
+    # apt_install selects this editor even if it installs nothing.
+    - raw: ln -sf /bin/true /usr/bin/vim.basic
     - set_fact:
         secret: "{{ playbook_dir }}/secret"
         netbase__domain: lab.test

@@ -10,4 +10,4 @@
           ${notebook_run_command} 'cat ${cluster_token_file}'
       </#if>
   run_once: true
-  when: "!ansible_check_mode"
+  when: "!ansible_check_mode && intersect(ansible_play_hosts, groups.proxy![])?has_content"

@@ -67,7 +67,7 @@ final class ActionPluginModule extends PluginModule
     try {
       Process python = PythonScript.start("action_process.py", locations);
       try {
-        return serve(python, request(spec, isProbe, services.showsDiff()), services);
+        return serve(python, request(spec, isProbe, services), services);
       } finally {
         // At the end of its input, it removes its temporary files and exits.
         python.getOutputStream().close();
@@ -81,7 +81,7 @@ final class ActionPluginModule extends PluginModule
     }
   }
 
-  private Value request(Spec spec, boolean check, boolean diff) {
+  private Value request(Spec spec, boolean check, Services services) {
     Map<String, Value> plugins = new LinkedHashMap<>();
     for (String kind : List.of("action", "filter", "lookup", "module_utils", "modules", "test")) {
       plugins.put(kind, absolute(locations.plugins(kind).stream()));
@@ -94,7 +94,9 @@ final class ActionPluginModule extends PluginModule
         "check",
         check,
         "diff",
-        diff,
+        services.showsDiff(),
+        "keywords",
+        services.keywords(),
         "plugins",
         plugins,
         "collections",

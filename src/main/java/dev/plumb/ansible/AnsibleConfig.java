@@ -4,7 +4,6 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.InputFile;
 import dev.plumb.diagnostic.Place;
-import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.inventory.FactCache;
 import dev.plumb.value.Value;
@@ -299,7 +298,7 @@ public final class AnsibleConfig {
       if (Files.isDirectory(directory.resolve(kind + "_plugins"))) {
         warnings.add(
             Diagnostic.warning(
-                ProblemKind.PLUGINS_NOT_RUN.summary(),
+                "Plugins of Ansible not run",
                 Place.NONE,
                 "plumb does not run the plugins in %s_plugins, so results may differ from Ansible's."
                     .formatted(kind)));

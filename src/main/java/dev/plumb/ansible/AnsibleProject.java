@@ -5,19 +5,20 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.function.JinjaPlugins;
 import dev.plumb.inventory.InventoryRules;
 import dev.plumb.inventory.PluginLayer;
 import dev.plumb.module.PlumbModule;
 import dev.plumb.playbook.read.ProjectLayout;
-import dev.plumb.value.HostName;
+import dev.plumb.playbook.yaml.Decryption;
 import dev.plumb.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
@@ -234,10 +235,10 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
   public List<PluginLayer> pluginLayers(
       List<Path> inventoryFolders,
       List<Path> playbookFolders,
-      Map<String, List<HostName>> groups,
-      Function<HostName, Map<String, Value>> hostVars) {
+      Supplier<Value> inventory,
+      Decryption decryption) {
     return runsVarsPlugins()
-        ? varsPlugins.run(inventoryFolders, playbookFolders, groups, hostVars)
+        ? varsPlugins.run(inventoryFolders, playbookFolders, inventory, decryption)
         : List.of();
   }
 
@@ -246,16 +247,30 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
   }
 
   @Override
-  public Optional<Diagnostic> ignoredPlugins(Path folder, boolean isRole) {
-    Path directory = folder.resolve(VarsPlugins.DIRECTORY);
-    return (isRole || !runsVarsPlugins()) && Files.isDirectory(directory)
-        ? Optional.of(
-            Diagnostic.warning(
-                ProblemKind.PLUGINS_NOT_RUN.summary(),
-                Place.NONE,
-                "plumb does not run the plugins in %s, so results may differ from Ansible's. With --ansible and --ansible-plugins, it runs those next to the playbook."
-                    .formatted(directory)))
-        : Optional.empty();
+  public List<Diagnostic> ignoredVariables(Path folder, Origin origin) {
+    List<String> ignored =
+        switch (origin) {
+          case PLAYBOOK -> runsVarsPlugins() ? List.of() : List.of(VarsPlugins.DIRECTORY);
+          case IMPORT -> List.of(VarsPlugins.DIRECTORY, "group_vars", "host_vars");
+          case ROLE -> List.of(VarsPlugins.DIRECTORY);
+        };
+    return ignored.stream()
+        .map(folder::resolve)
+        .filter(Files::isDirectory)
+        .filter(directory -> language(directory) == Language.JINJA2)
+        .map(
+            directory ->
+                Diagnostic.warning(
+                    ProblemKind.IGNORED_VARIABLES.summary(),
+                    Place.NONE,
+                    "plumb takes no variables from %s for %s, so results may differ from Ansible's. %s"
+                        .formatted(
+                            directory,
+                            origin == Origin.ROLE ? "its role" : "the plays next to it",
+                            origin == Origin.PLAYBOOK
+                                ? "It needs --ansible and --ansible-plugins."
+                                : "Move it next to the playbook that the command names.")))
+        .toList();
   }
 
   @Override
@@ -271,5 +286,10 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
           config.own("ignore_patterns").orElseThrow().place(),
           "\"%s\" is no regular expression: %s.".formatted(e.getPattern(), e.getDescription()));
     }
+  }
+
+  @Override
+  public boolean localhostHasVariablesOfAll() {
+    return AnsibleRule.LOCALHOST_HAS_VARIABLES.appliesTo(language(Path.of("")));
   }
 }

@@ -3,13 +3,13 @@ package dev.plumb.ansible;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.inventory.PluginLayer;
 import dev.plumb.json.JsonReader;
 import dev.plumb.json.JsonWriter;
 import dev.plumb.playbook.yaml.Decryption;
 import dev.plumb.playbook.yaml.YamlReader;
-import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Runs the vars plugins of a project in a process of the installed Ansible. Thread-safe. */
@@ -39,8 +39,8 @@ final class VarsPlugins {
   synchronized List<PluginLayer> run(
       List<Path> inventoryFolders,
       List<Path> playbookFolders,
-      Map<String, List<HostName>> groups,
-      Function<HostName, Map<String, Value>> hostVars) {
+      Supplier<Value> inventory,
+      Decryption decryption) {
     List<String> enabled =
         config.values(ConfigKey.of("ANSIBLE_VARS_ENABLED")).stream()
             .flatMap(list -> Stream.of(list.split(",")))
@@ -57,10 +57,6 @@ final class VarsPlugins {
     }
     List<Path> folders =
         Stream.concat(inventoryFolders.stream(), playbookFolders.stream()).distinct().toList();
-    Map<String, Object> hosts = new LinkedHashMap<>();
-    groups
-        .getOrDefault("all", List.of())
-        .forEach(host -> hosts.put(host.value(), hostVars.apply(host)));
     Map<String, Object> environment = new LinkedHashMap<>();
     config.file().ifPresent(file -> environment.put("ANSIBLE_CONFIG", file.toAbsolutePath()));
     environment.put(
@@ -83,12 +79,14 @@ final class VarsPlugins {
                 enabled,
                 "folders",
                 absolute(folders.stream()),
-                "groups",
-                groups,
-                "hosts",
-                hosts));
+                "sources",
+                absolute(inventoryFolders.stream()),
+                "base",
+                absolute(playbookFolders.stream().limit(1)),
+                "inventory",
+                inventory.get()));
     if (!request.equals(lastRequest)) {
-      lastAnswer = layers(ask(request), folders);
+      lastAnswer = layers(ask(request, decryption), folders);
       lastRequest = request;
     }
     return lastAnswer;
@@ -98,19 +96,32 @@ final class VarsPlugins {
     return paths.map(path -> path.toAbsolutePath().normalize().toString()).toList();
   }
 
-  private String ask(String request) {
+  private String ask(String request, Decryption decryption) {
     if (locations.installation().isEmpty()) {
       throw failure("There is no ansible-playbook in PATH");
     }
     try {
-      Value.Entries answer =
-          PythonPlugins.exchange(PythonScript.start("vars_process.py", locations), request)
-              .flatMap(JsonReader::readObject)
-              .orElseThrow(() -> failure("Its Python process ended, or did not answer in time"));
-      return answer
-          .get("value")
-          .orElseThrow(() -> failure(answer.get("error").orElseThrow().toString()))
-          .toString();
+      Process python = PythonScript.start("vars_process.py", locations);
+      try {
+        String line = request;
+        while (true) {
+          Value.Entries answer =
+              PythonPlugins.exchange(python, line)
+                  .flatMap(JsonReader::readObject)
+                  .orElseThrow(
+                      () -> failure("Its Python process ended, or did not answer in time"));
+          Optional<Value> encrypted = answer.get("decrypt");
+          if (encrypted.isEmpty()) {
+            return answer
+                .get("value")
+                .orElseThrow(() -> failure(answer.get("error").orElseThrow().toString()))
+                .toString();
+          }
+          line = JsonWriter.write(Value.text(decrypted(encrypted.get().toString(), decryption)));
+        }
+      } finally {
+        python.destroy();
+      }
     } catch (IOException e) {
       throw failure("Python cannot be started: " + e.getMessage());
     }
@@ -142,5 +153,15 @@ final class VarsPlugins {
                         (Value.Entries) parts.get(2),
                         (Value.Entries) parts.get(3)))
             .toList();
+  }
+
+  /** The text is a single secret, or a file of variables. */
+  private static String decrypted(String encrypted, Decryption decryption) {
+    Diagnostics problems = new Diagnostics();
+    String text = decryption.decryptValue(encrypted, Place.NONE, problems).toString();
+    problems.throwIfErrors();
+    YamlReader.readData(SourceText.hidden("a file of a vars plugin", text), problems)
+        .ifPresent(decryption::registerSecrets);
+    return text;
   }
 }

@@ -13,7 +13,7 @@ public enum ProblemKind {
   UNDEFINED_VARIABLE("Undefined variable"),
   FILE_NOT_FOUND("File not found"),
   DIRECTORY_NOT_FOUND("Directory not found"),
-  PLUGINS_NOT_RUN("Plugins of Ansible not run"),
+  IGNORED_VARIABLES("Variables of Ansible not read"),
   HOME_NOT_FOUND("Home directory not found"),
   /** A template cannot read a file, or the output of a command, on the control machine. */
   LOOKUP_FAILED("Lookup failed"),

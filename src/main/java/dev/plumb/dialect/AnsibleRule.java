@@ -32,6 +32,9 @@ public enum AnsibleRule {
   FILES_OF_PARENT_ROLES(
       "the files, templates and included variables of a role",
       "are also searched in the roles that include or require it"),
+  LOCALHOST_HAS_VARIABLES(
+      "a `localhost` that no inventory lists",
+      "has the variables of the group `all`, except those of SSH, and its `host_vars`"),
   FACTS_ALWAYS_DEFINED("`ansible_facts`", "is empty, not undefined, before facts are gathered"),
   LOOPS_ARE_LOOKUPS("`with_NAME`", "is the lookup of that name, and works for every lookup"),
   FATAL_ERRORS_RUN_RESCUE(

@@ -190,4 +190,24 @@ final class GroupTree {
       group(name).children.forEach(child -> computeDepths(child, depth + 1, depths));
     }
   }
+
+  /**
+   * Returns {@code groups}, each with {@code children}, {@code hosts} and {@code vars}, and the
+   * variables of the {@code hosts}.
+   */
+  Value asValue() {
+    Map<String, Value> all = new LinkedHashMap<>();
+    groups.forEach(
+        (name, group) ->
+            all.put(
+                name,
+                Value.object(
+                    "children",
+                    List.copyOf(group.children),
+                    "hosts",
+                    List.copyOf(group.hosts),
+                    "vars",
+                    group.vars)));
+    return Value.object("groups", all, "hosts", hosts);
+  }
 }

@@ -130,7 +130,7 @@ public final class InventoryLoader {
     tree.names().forEach(name -> groups.put(name, tree.members(name)));
 
     List<PluginLayer> plugins =
-        rules.pluginLayers(inventoryFolders, playbookFolders, groups, tree::host);
+        rules.pluginLayers(inventoryFolders, playbookFolders, tree::asValue, decryption);
     List<VarsSource> ofGroups = new ArrayList<>();
     List<VarsSource> ofHosts = new ArrayList<>();
     for (List<Path> beside : List.of(inventoryFolders, playbooksOnly)) {
@@ -166,7 +166,28 @@ public final class InventoryLoader {
           }
           layers.accept(host, files);
         });
-    vars.computeIfAbsent(HostPattern.LOCALHOST, InventoryLoader::implicitLocalhost);
+    if (!tree.hasHost(HostPattern.LOCALHOST)) {
+      Map<String, Value> local = new LinkedHashMap<>();
+      if (rules.localhostHasVariablesOfAll()) {
+        local.putAll(all.getFirst().vars);
+        for (VarsSource source : ofGroups) {
+          rules.override(local, source.vars(GroupTree.ALL, new ArrayList<>()));
+        }
+        // Ansible sets the interpreter itself, and renders no login for a local connection.
+        local
+            .keySet()
+            .removeIf(
+                name ->
+                    name.matches(
+                        "ansible_(python_interpreter|ssh_.*|port|password|private_key_file)"));
+        local.putAll(implicitLocalhost(HostPattern.LOCALHOST));
+        for (VarsSource source : ofHosts) {
+          rules.override(local, source.vars(HostPattern.LOCALHOST.value(), new ArrayList<>()));
+        }
+      }
+      implicitLocalhost(HostPattern.LOCALHOST).forEach(local::putIfAbsent);
+      vars.put(HostPattern.LOCALHOST, local);
+    }
     return new Inventory(tree.hosts(), groups, vars);
   }
 

@@ -3,12 +3,12 @@ package dev.plumb.inventory;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
-import dev.plumb.value.HostName;
+import dev.plumb.playbook.yaml.Decryption;
 import dev.plumb.value.Value;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** How the inventories of a project are read. Thread-safe. */
 public interface InventoryRules {
@@ -63,13 +63,21 @@ public interface InventoryRules {
   /**
    * Runs the vars plugins; returns their variables, the weakest first.
    *
-   * @param hostVars the variables that the inventory itself gives to a host
+   * @param inventory its groups and hosts with their own variables
    */
   default List<PluginLayer> pluginLayers(
       List<Path> inventoryFolders,
       List<Path> playbookFolders,
-      Map<String, List<HostName>> groups,
-      Function<HostName, Map<String, Value>> hostVars) {
+      Supplier<Value> inventory,
+      Decryption decryption) {
     return List.of();
+  }
+
+  /**
+   * Returns whether a localhost that no inventory lists gets the variables of {@code all} and its
+   * {@code host_vars}.
+   */
+  default boolean localhostHasVariablesOfAll() {
+    return false;
   }
 }

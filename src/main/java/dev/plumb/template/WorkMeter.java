@@ -26,10 +26,10 @@ final class WorkMeter implements TemplateGuard.Meter {
   private static final String LIMIT_FILTERS = "plumb_limit_filters";
 
   /**
-   * Steps and filters that may follow an interrupt: the task in progress still evaluates its
+   * So much work is finished after an interrupt too: the task in progress still evaluates its
    * result.
    */
-  private static final int GRACE = 1000;
+  private static final int GRACE = 1_000_000;
 
   /** In a longer text, searching at every position may be slow although matching once is fast. */
   private static final int LONG_TEXT = 1000;
@@ -37,7 +37,6 @@ final class WorkMeter implements TemplateGuard.Meter {
   private long steps;
   private long values;
   private long items;
-  private int afterInterrupt;
   private final Scope scope;
   private final BooleanSupplier interrupted;
 
@@ -85,7 +84,7 @@ final class WorkMeter implements TemplateGuard.Meter {
   }
 
   private void stopIfInterrupted() {
-    if (interrupted.getAsBoolean() && ++afterInterrupt > GRACE) {
+    if (steps + items > GRACE && interrupted.getAsBoolean()) {
       throw new ExceededException("The run was interrupted while it was rendered.");
     }
   }

@@ -75,6 +75,7 @@ def task_of(request: Any, variables: Any) -> Any:
     methods = {"get_search_path": lambda _: list(variables["ansible_search_path"])}
     task = type("Task", (ansible("playbook.task").Task,), methods)()
     task.action, task.args = request["name"], as_data(request["args"])
+    task.name, task.delegate_to = request["keywords"]["name"], request["keywords"]["delegate_to"]
     task.check_mode, task.diff = request["check"], request["diff"]
     if "role_path" in variables:
         task._role = SimpleNamespace(_role_path=variables["role_path"], get_name=lambda **_: variables["role_name"])

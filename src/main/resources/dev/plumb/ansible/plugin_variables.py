@@ -6,7 +6,7 @@ from typing import Any
 
 
 class Variables(Mapping):  # type: ignore[type-arg]  # Python 3.8 cannot subscript it.
-    """The source takes a question and a path. It answers "value" with a list of at most one item, and "names" with the keys."""
+    """The source takes a question and a path. It answers "value" with a list of at most one item, or None for a mapping that must be read by key, and "names" with the keys."""
 
     def __init__(self, source: Any, *path: str) -> None:
         self.source, self.path = source, path
@@ -27,7 +27,8 @@ class Variables(Mapping):  # type: ignore[type-arg]  # Python 3.8 cannot subscri
             return [Variables(self.source, *path)]
         if self.path == ("hostvars",):
             return [Variables(self.source, *path) for _ in self.source("value", [*path, "inventory_hostname"])]
-        return self.source("value", path)
+        found = self.source("value", path)
+        return [Variables(self.source, *path)] if found is None else found
 
     def __iter__(self) -> Any:
         return iter(self.source("names", self.path))

@@ -405,4 +405,67 @@ class AnsiblePluginsTest {
       - assert: {that: ["shown.seen == [none, 'B', ansible_version.full]", "'ab' | acme.tools.former == 2"]}
       """);
   }
+
+  @Test
+  void givesAVarsPluginTheGroupsAndEncryptedFiles() {
+    requireAnsible();
+    String password = "--vault-password-file=" + project.write("password", "open sesame");
+    assertThat(
+            project.plumb(
+                "vault",
+                "encrypt",
+                password,
+                project.write("stage.yml", "prod: {word: swordfish, small: 1.0e-7}")))
+        .isZero();
+    project.write(
+        "vars_plugins/a.py",
+        """
+  from ansible.plugins.vars import BaseVarsPlugin
+  class VarsModule(BaseVarsPlugin):
+      def get_vars(self, loader, path, entities):
+          own = entities[0]
+          return loader.load_from_file("stage.yml")[own.vars["stage"]] if getattr(own, "depth", 0) == 2 else {}
+  """);
+    String hosts =
+        project.write("hosts", "[web]\na\n[zone:children]\nweb\n[web:vars]\nstage=prod\n");
+    String site =
+        project.write(
+            "site.yml",
+            "- {hosts: all, tasks: [debug: {var: word}, assert: {that: word | length == 9 and small < 1}]}");
+
+    assertThat(
+            project.plumb(
+                "apply",
+                "--ansible",
+                "--ansible-plugins",
+                password,
+                site,
+                "-i",
+                hosts,
+                "-c",
+                "local"))
+        .as(project::output)
+        .isZero();
+    assertThat(project.output()).doesNotContain("swordfish");
+  }
+
+  @Test
+  void letsAnActionPluginReadBesideAnUndefinedMember() {
+    requireAnsible();
+    project.write(
+        "action_plugins/peek.py",
+        """
+  from ansible.plugins.action import ActionBase
+  class ActionModule(ActionBase):
+      def run(self, task_vars):
+          return {"seen": [task_vars["svc"]["api"]["port"], self._task.name, self._task.delegate_to]}
+  """);
+
+    succeeds(
+        "apply",
+        """
+  - {name: ask, peek: {}, delegate_to: localhost, register: r, vars: {svc: {api: {port: 1}, other: "{{ not_set }}"}}}
+  - assert: {that: "r.seen == [1, 'ask', 'localhost']"}
+  """);
+  }
 }

@@ -253,7 +253,19 @@ class LargeAnsibleProjectsTest {
     project.write("roles/a/tasks/main.yml", "[]");
 
     assertThat(run(0, "- import_role: {name: a}"))
-        .contains("plugins in vars_plugins", "roles/a/vars_plugins");
+        .contains("from vars_plugins", "roles/a/vars_plugins");
+
+    project.write("sub/group_vars/all.yml", "a: 1");
+    project.write("sub/p.yml", "- {hosts: all, tasks: []}");
+    project.plumb(
+        "apply",
+        "--ansible",
+        project.write("top.yml", "- import_playbook: sub/p.yml"),
+        "-i",
+        "a,",
+        "-c",
+        "local");
+    assertThat(project.output()).contains("sub/group_vars");
   }
 
   @Test
@@ -267,5 +279,24 @@ class LargeAnsibleProjectsTest {
   - {openssh_keypair: *key, register: again}
   - assert: {that: drift is changed and repair is changed and again is not changed}
   """);
+  }
+
+  @Test
+  void givesTheImplicitLocalhostTheVariablesOfAll() {
+    project.write(
+        "group_vars/all.yml",
+        "{a: 1, b: 1, ansible_connection: ssh, ansible_user: nobody, ansible_port: '{{ of_others }}', ansible_ssh_common_args: '{{ of_others }}'}");
+    project.write("host_vars/localhost.yml", "b: 2");
+    String site =
+        project.write(
+            "site.yml",
+            """
+  - hosts: localhost
+    tasks:
+      - {command: id -un, register: id}
+      - assert: {that: a + b == 3 and id.stdout != 'nobody'}
+  """);
+
+    assertThat(project.plumb("apply", "--ansible", site, "-i", "a,")).as(project::output).isZero();
   }
 }

@@ -99,6 +99,10 @@ class LongLoopsTest {
         "{% set _ = v.update({'y' ~ i: 1, 'k1': 2}) %}{{ v }}",
         "{% set _ = v.k0.update(x=i) %}{{ v | combine({}) }}",
         "{% set c = v | combine({'w' ~ i: 1}) %}{% set _ = c.pop('k' ~ i, 0) %}{{ c }}",
+        "{{ v | combine({(100 + i % 2) | string: [i]}) }}",
+        "{% set _ = v.get(100) %}{{ v | combine({'n': v | length}) }}",
+        "{% set _ = v.get(101) %}{{ v }}",
+        "{% set _ = (v | combine({})).k0.a.append(i) %}{{ v }}",
         "${combine(v, {'k' + i: {'b': 2}}, {'x': i}, true)}");
   }
 
@@ -142,9 +146,9 @@ class LongLoopsTest {
   void stopsAfterAnInterrupt() {
     templates = templates.until(() -> true);
 
-    assertThat(render("{{ [1, 2] | sum }}")).isEqualTo(Value.number(3));
+    assertThat(render("{{ range(9999) | select | first }}")).isEqualTo(Value.number(1));
     for (String template :
-        List.of("<#list 1..99999 as i>${i}</#list>", "{{ range(99999) | select | list }}")) {
+        List.of("<#list 1..1100000 as i></#list>", "{{ range(1100000) | select | list }}")) {
       assertThatThrownBy(() -> render(template)).hasMessageContaining("interrupted");
     }
   }

@@ -52,7 +52,7 @@ public final class StaticChecks {
   public List<Diagnostic> check(List<Playbook> playbooks) {
     for (Playbook playbook : playbooks) {
       playbook.warnings().stream()
-          .filter(warning -> !all && ProblemKind.PLUGINS_NOT_RUN.matches(warning))
+          .filter(warning -> !all && ProblemKind.IGNORED_VARIABLES.matches(warning))
           .forEach(found::add);
       playbook.plays().forEach(this::check);
     }

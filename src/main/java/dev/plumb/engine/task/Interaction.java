@@ -1,5 +1,6 @@
 package dev.plumb.engine.task;
 
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
@@ -51,7 +52,14 @@ record Interaction(HostCall<?, ?> onHost, boolean isProbe) implements Interactiv
 
   @Override
   public Value variable(Value path) {
-    return render("{{ [X] if X is defined else [] }}", path);
+    try {
+      return render("{{ [X] if X is defined else [] }}", path);
+    } catch (BadInputException e) {
+      if (render("{{ X is mapping }}", path).equals(Value.bool(true))) {
+        return Value.nothing();
+      }
+      throw e;
+    }
   }
 
   @Override
@@ -82,5 +90,15 @@ record Interaction(HostCall<?, ?> onHost, boolean isProbe) implements Interactiv
   @Override
   public boolean showsDiff() {
     return onHost.task().context().mode().diffs(onHost.call().instance());
+  }
+
+  @Override
+  public Value.Entries keywords() {
+    ModuleCall<?, ?> call = onHost.call();
+    return Value.object(
+        "name",
+        onHost.task().context().expressions().name(call.instance(), onHost.task().host().vars()),
+        "delegate_to",
+        call.delegate());
   }
 }

@@ -4,6 +4,7 @@ import dev.plumb.value.Value;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,11 +34,26 @@ public final class LazyDict extends AbstractMap<Object, Object> {
   private static final Object UNMADE = new Object();
 
   private final Original original;
+
+  /** The values of the original that were read. A copy has the same ones. */
+  private final Map<Object, Object> made;
+
+  /** Whether it is a copy, in which the number 1 no longer finds the key "1". */
+  private final boolean exactKeys;
+
+  /** All entries once they are listed, and before that those that were written. */
   private Map<Object, Object> entries = new LinkedHashMap<>();
+
   private boolean listed;
 
   public LazyDict(Original original) {
+    this(original, new HashMap<>(), false);
+  }
+
+  private LazyDict(Original original, Map<Object, Object> made, boolean exactKeys) {
     this.original = original;
+    this.made = made;
+    this.exactKeys = exactKeys;
   }
 
   /** Returns a value whose changes do not reach the given one. */
@@ -71,10 +87,13 @@ public final class LazyDict extends AbstractMap<Object, Object> {
   @Override
   public @Nullable Object get(@Nullable Object key) {
     Object value = entries.get(key);
-    if (key != null && (value == UNMADE || (value == null && !listed))) {
-      value = original.get(key);
+    if (key != null && (value == UNMADE || (value == null && isUnlisted(key)))) {
+      value = made.get(key);
+      if (value == null) {
+        value = original.get(key);
+      }
       if (value != null) {
-        entries.put(key, value);
+        made.put(key, value);
       }
     }
     return value;
@@ -82,16 +101,14 @@ public final class LazyDict extends AbstractMap<Object, Object> {
 
   @Override
   public boolean containsKey(@Nullable Object key) {
-    return entries.containsKey(key) || (key != null && !listed && original.has(key));
+    return entries.containsKey(key) || (key != null && isUnlisted(key) && original.has(key));
   }
 
   private Map<Object, Object> all() {
     if (!listed) {
       Map<Object, Object> all = new LinkedHashMap<>();
-      original.keys().forEach(key -> all.put(key, entries.getOrDefault(key, UNMADE)));
-      if (original.shared() != null) {
-        all.putAll(entries);
-      }
+      original.keys().forEach(key -> all.put(key, UNMADE));
+      all.putAll(entries);
       entries = all;
       listed = true;
     }
@@ -101,7 +118,7 @@ public final class LazyDict extends AbstractMap<Object, Object> {
   @Override
   public @Nullable Object put(Object key, Object value) {
     Object before = (shared() != null ? entries : all()).put(key, value);
-    return before == UNMADE ? null : before;
+    return before == UNMADE ? made.get(key) : before;
   }
 
   @Override
@@ -138,9 +155,23 @@ public final class LazyDict extends AbstractMap<Object, Object> {
     return listed ? null : original.shared();
   }
 
-  /** Returns the entries that were read or written. */
+  /** Returns the entries that were written, and those whose values a reader may have changed. */
   Map<Object, Object> additions() {
-    return entries;
+    Map<Object, Object> all = new LinkedHashMap<>(made);
+    all.entrySet().removeIf(entry -> Py.isHashable(entry.getValue()) || !isExact(entry.getKey()));
+    all.putAll(entries);
+    return all;
+  }
+
+  private boolean isUnlisted(Object key) {
+    return !listed && (!exactKeys || isExact(key));
+  }
+
+  private boolean isExact(Object key) {
+    return key.equals(
+        PyValues.key(
+            Objects.requireNonNull(original.shared()),
+            key instanceof Boolean ? key.toString() : Py.str(key)));
   }
 
   /** Returns a shallow copy of a mapping. */
@@ -148,7 +179,7 @@ public final class LazyDict extends AbstractMap<Object, Object> {
     if (!(map instanceof LazyDict lazy) || lazy.shared() == null) {
       return new LinkedHashMap<>(map);
     }
-    LazyDict copy = new LazyDict(lazy.original);
+    LazyDict copy = new LazyDict(lazy.original, lazy.made, true);
     copy.entries.putAll(lazy.entries);
     return copy;
   }

@@ -15,13 +15,19 @@ public interface Interactive<S extends Record, T> extends OpaqueModule<S, T> {
   interface Services {
     Exec run(Command command);
 
-    /** Returns a list with the rendered variable at a path, or an empty one. */
+    /**
+     * Returns a list with the rendered variable at a path, or an empty one; null for a mapping with
+     * a member that cannot be rendered.
+     */
     Value variable(Value path);
 
     /** Returns the keys of the mapping at a path. */
     Value names(Value path);
 
     boolean showsDiff();
+
+    /** Returns the rendered {@code name} and {@code delegate_to} of the task. */
+    Value.Entries keywords();
   }
 
   /**

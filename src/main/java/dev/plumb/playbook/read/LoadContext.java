@@ -282,4 +282,10 @@ final class LoadContext {
     Path current = Path.of("").toAbsolutePath();
     return absolute.startsWith(current) ? current.relativize(absolute) : absolute;
   }
+
+  /** Returns whether the outermost file that is being read is in a directory. */
+  boolean isFirstFolder(Path folder) {
+    return openFiles.isEmpty()
+        || folder.toAbsolutePath().normalize().equals(openFiles.getLast().getParent());
+  }
 }

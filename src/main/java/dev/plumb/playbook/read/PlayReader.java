@@ -69,7 +69,16 @@ final class PlayReader {
             .withoutVars();
     Path folder = Path.of(SearchPath.parentFolder(file)).normalize();
     loading.layout().visit(folder);
-    loading.layout().ignoredPlugins(folder, false).ifPresent(loading.problems()::add);
+    loading
+        .problems()
+        .addAll(
+            loading
+                .layout()
+                .ignoredVariables(
+                    folder,
+                    loading.isFirstFolder(folder)
+                        ? ProjectLayout.Origin.PLAYBOOK
+                        : ProjectLayout.Origin.IMPORT));
     TaskListReader lists = new TaskListReader(loading, folder);
     // As in Ansible, those of imported roles come after those of the play, and replace them.
     Handlers handlers = new Handlers();

@@ -80,8 +80,15 @@ public interface ProjectLayout {
     return List.of(module.split("[._]")).contains(group);
   }
 
-  /** Returns a warning if the directory of a playbook or role has plugins that do not run. */
-  default Optional<Diagnostic> ignoredPlugins(Path folder, boolean isRole) {
-    return Optional.empty();
+  /** What a directory belongs to. An import is a playbook in another directory than the first. */
+  enum Origin {
+    PLAYBOOK,
+    IMPORT,
+    ROLE
+  }
+
+  /** Returns a warning for each source of variables in a directory that only Ansible reads. */
+  default List<Diagnostic> ignoredVariables(Path folder, Origin origin) {
+    return List.of();
   }
 }

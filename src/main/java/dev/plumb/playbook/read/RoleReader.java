@@ -109,7 +109,7 @@ final class RoleReader {
       return List.of();
     }
     loading.layout().visit(folder);
-    loading.layout().ignoredPlugins(folder, true).ifPresent(loading.problems()::add);
+    loading.problems().addAll(loading.layout().ignoredVariables(folder, ProjectLayout.Origin.ROLE));
     Fields meta = meta(folder, asked);
     // As in Ansible, a role does not inherit collections.
     InheritedKeywords around = caller.withCollections(RoleFinder.collections(folder, meta));
