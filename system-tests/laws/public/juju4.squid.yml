@@ -1,5 +1,7 @@
 # commit: a1362c6
 # drift: echo >>/etc/squid/squid.conf
+# The role starts squid by hand in a container.
+# options: -e {\"is_container\":false}
 - hosts: all
   become: true
   vars:

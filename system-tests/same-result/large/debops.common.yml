@@ -1,5 +1,7 @@
 # commit: 65b66ff
 # groups: debops_all_hosts
+# random: etc/(pki/.*\.(pem|sig)|pki/.*/gnutls\.conf|ssl/certs/ca-certificates\.crt|shadow|hosts|crontab|default/atd|ansible/facts\.d/(atd|cron)\.fact)
+# random: root/\.(gnupg/.*|ssh/id_.*)
 # plumb: --ansible-plugins
 # The lab's hosts share their clock and kernel, and reach no git server.
 # options: --skip-tags skip::timesyncd,skip::sysctl,skip::proc_hidepid,skip::yadm
@@ -7,7 +9,7 @@
   gather_facts: false
   tasks:
     # apt_install selects this editor even if it installs nothing.
-    - raw: ln -sf /bin/true /usr/bin/vim.basic
+    - raw: ln -sf /bin/true /usr/bin/vim.basic && update-alternatives --install /usr/bin/editor editor /usr/bin/vim.basic 30
     - set_fact:
         secret: "{{ playbook_dir }}/secret"
         netbase__domain: lab.test

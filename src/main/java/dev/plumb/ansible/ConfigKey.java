@@ -121,6 +121,7 @@ record ConfigKey(List<String> keys, List<String> variables, Type type, Use use, 
       paramiko_connection.proxy_command PARAMIKO_PROXY_COMMAND string engine ansible_paramiko_proxy_command
       paramiko_connection.remote_user PARAMIKO_REMOTE_USER string engine ansible_paramiko_user
       paramiko_connection.host_key_checking PARAMIKO_HOST_KEY_CHECKING string engine ansible_paramiko_host_key_checking
+      defaults.interpreter_python PYTHON_INTERPRETER string engine interpreter_python
       inventory.host_pattern_mismatch HOST_PATTERN_MISMATCH string engine host_pattern_mismatch
       defaults.allow_embedded_templates ALLOW_EMBEDDED_TEMPLATES boolean fixed true
       defaults.become_plugins BECOME_PLUGINS string fixed -

@@ -35,6 +35,9 @@ public enum AnsibleRule {
   LOCALHOST_HAS_VARIABLES(
       "a `localhost` that no inventory lists",
       "has the variables of the group `all`, except those of SSH, and its `host_vars`"),
+  PYTHON_EXECUTABLE(
+      "`ansible_python.executable`",
+      "is the path in `ansible_python_interpreter`, or else the name of `python3` with its version"),
   FACTS_ALWAYS_DEFINED("`ansible_facts`", "is empty, not undefined, before facts are gathered"),
   LOOPS_ARE_LOOKUPS("`with_NAME`", "is the lookup of that name, and works for every lookup"),
   FATAL_ERRORS_RUN_RESCUE(
@@ -208,6 +211,8 @@ public enum AnsibleRule {
   MYSQL_ON_LOCALHOST(
       "the modules of MySQL",
       "ignore `host` and `port` in option files, unless `mysql_db` has `config_overrides_defaults`"),
+  KEY_OF_USER(
+      "a new SSH key of `user`", "has Ansible's comment, and a public key with the mode 0644"),
   MODE_OF_PUBLIC_KEY("`openssh_keypair`", "gives `mode` to the public key too"),
   CSR_IN_ANY_ORDER(
       "`openssl_csr`",

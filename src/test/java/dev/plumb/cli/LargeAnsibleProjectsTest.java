@@ -299,4 +299,23 @@ class LargeAnsibleProjectsTest {
 
     assertThat(project.plumb("apply", "--ansible", site, "-i", "a,")).as(project::output).isZero();
   }
+
+  @Test
+  void namesTheSelectedPythonInTheFacts() {
+    String site =
+        project.write(
+            "site.yml",
+            """
+  - hosts: all
+    vars: {ansible_python_interpreter: /opt/python}
+    tasks:
+      - assert: {that: ansible_python.executable == '/opt/python'}
+      - setup:
+      - assert: {that: ansible_facts.python.executable == '/opt/python'}
+  """);
+
+    assertThat(project.plumb("apply", "--ansible", site, "-i", "a,", "-c", "local"))
+        .as(project::output)
+        .isZero();
+  }
 }

@@ -91,7 +91,8 @@ record HostFacts(Map<String, Value> facts, AnsibleDistribution distribution) {
     return new HostFacts(
         facts,
         new AnsibleDistribution(
-            release(host), host.only("centos", "redhat", "lsb-release", "marks")));
+            release(host),
+            host.only("centos", "redhat", "lsb-release", "marks", "versioned python")));
   }
 
   private static void virtualization(FactSections host, Map<String, Value> facts) {

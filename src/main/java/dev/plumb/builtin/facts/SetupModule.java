@@ -144,6 +144,10 @@ public final class SetupModule implements ReadOnlyModule<SetupModule.Spec, HostF
     Map<String, Value> kept = new LinkedHashMap<>(state.facts());
     if (AnsibleRule.FACT_VALUES.appliesTo(spec.language())) {
       VirtualizationNames.useAnsibles(kept);
+      String discovered = state.distribution().host().first("versioned python");
+      if (!discovered.isEmpty() && kept.get("ansible_python") instanceof Value.Entries python) {
+        kept.put("ansible_python", python.overriddenBy(Value.object("executable", discovered)));
+      }
       kept.replaceAll((_, fact) -> NetworkFacts.withoutZeroMacAddress(fact));
     }
     if (AnsibleRule.DISTRIBUTION_FACTS.appliesTo(spec.language())) {

@@ -1,5 +1,7 @@
 package dev.plumb.builtin.system;
 
+import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
@@ -33,7 +35,8 @@ record SshKeyOptions(
         Optional<String> sshKeyComment,
     @Canonical.Added
         @Arg(doc = "The passphrase of a new key. Default: none.", example = "${key_passphrase}")
-        Optional<Secret> sshKeyPassphrase) {
+        Optional<Secret> sshKeyPassphrase,
+    @Canonical.Added @Canonical.Omitted Language language) {
 
   /** The key, as it is reported: its public part may be missing. */
   record Key(String file, String publicKey, String fingerprint) {}
@@ -85,6 +88,8 @@ record SshKeyOptions(
                 Map.of(
                     "KEY",
                     file(),
+                    "AS_ANSIBLE",
+                    AnsibleRule.KEY_OF_USER.appliesTo(language) ? "yes" : "",
                     "TYPE",
                     sshKeyType,
                     "PASSPHRASE",

@@ -3,6 +3,7 @@ package dev.plumb.engine.prepare;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.engine.vars.HostScope;
 import dev.plumb.engine.vars.HostVars;
+import dev.plumb.engine.vars.PythonFact;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.template.Templates;
@@ -63,5 +64,11 @@ public record TaskExpressions(RunVars run, Templates templates) {
   private HostScope scope(TaskInstance instance, HostVars host, Map<String, Value> local) {
     return new HostScope(
         run, host, instance.play(), Optional.of(instance.task()), local, _ -> false, false);
+  }
+
+  /** See {@link PythonFact#select}. */
+  public Map<String, Value> withSelectedPython(
+      Map<String, Value> facts, TaskInstance instance, HostVars host) {
+    return PythonFact.select(facts, run, host, instance.play());
   }
 }

@@ -10,6 +10,7 @@ import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.HostSessions;
 import dev.plumb.engine.vars.HostScope;
 import dev.plumb.engine.vars.HostVars;
+import dev.plumb.engine.vars.PythonFact;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.TaskModule;
 import dev.plumb.playbook.Play;
@@ -131,7 +132,8 @@ public final class FactsGatherer implements RunVars.FactsSource {
     S spec = spec(gatherer, play.place());
     HostSessions.FactsAccess access = sessions.forFacts(host.host(), play);
     return switch (access.session().query(Cause.FACTS, access.as(), gatherer.probe(spec))) {
-      case Reading.Observed<T>(T state) -> gatherer.facts(spec, state);
+      case Reading.Observed<T>(T state) ->
+          PythonFact.select(gatherer.facts(spec, state), vars, host, play);
       case Reading.Unreadable<T>(String why) ->
           throw new BadInputException(
               "Facts not gathered", "The facts of " + host.host() + " cannot be read: " + why);

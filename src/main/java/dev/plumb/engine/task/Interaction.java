@@ -99,6 +99,11 @@ record Interaction(HostCall<?, ?> onHost, boolean isProbe) implements Interactiv
         "name",
         onHost.task().context().expressions().name(call.instance(), onHost.task().host().vars()),
         "delegate_to",
-        call.delegate());
+        call.instance()
+            .task()
+            .inherited()
+            .options()
+            .delegateTo()
+            .map(_ -> call.delegate().orElse(onHost.task().host().vars().host())));
   }
 }

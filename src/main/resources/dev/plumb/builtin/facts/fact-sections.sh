@@ -96,5 +96,10 @@ for file in /usr/lib*/libselinux.so.1 /usr/lib/*/libselinux.so.1; do [ ! -e "$fi
 section selinux /sys/fs/selinux/enforce
 section selinux-config /etc/selinux/config
 marker python; python=$(command -v python3 || command -v python) && echo "$python" && "$python" -V 2>&1
+marker 'versioned python'
+for minor in 14 13 12 11 10 9; do
+  # shellcheck disable=SC3013 # every sh has -ef
+  [ ! "$python.$minor" -ef "$python" ] || echo "$python.$minor"
+done
 marker names; getent hosts "$(uname -n)"
 exit 0

@@ -26,6 +26,8 @@ if [ -e "$KEY" ] && [ ! -e "$KEY.pub" ] && [ -e "$new.pub" ]; then exec mv -- "$
 # A new user can get a home directory that has keys.
 if [ -e "$KEY" ] || [ -e "$KEY.pub" ]; then exit 0; fi
 rm -f -- "$new" "$new.pub"
+# ssh-keygen protects the private key by itself.
+[ -z "$AS_ANSIBLE" ] || { umask 022; COMMENT=${COMMENT:-ansible-generated on $(uname -n)}; }
 set -- -q -t "$TYPE" -f "$new"
 [ -z "$BITS" ] || set -- "$@" -b "$BITS"
 [ -z "$COMMENT" ] || set -- "$@" -C "$COMMENT"
