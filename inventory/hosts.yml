@@ -76,4 +76,5 @@ cluster:
 
     # A drop-in that overrides a unit of the cluster fails an apply, and a drained node of the swarm is activated again.
     cluster_refuse_drop_ins: true
+    etcd_refuse_other_members: true
     swarm_availability: active

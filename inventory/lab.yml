@@ -72,6 +72,7 @@ cluster:
     cluster_allow_public: false
     ssh_containers: true
     cluster_refuse_drop_ins: true
+    etcd_refuse_other_members: true
     swarm_availability: active
     # For the command that a run prints at its end.
     notebook_run_command: plumb lab ssh node0

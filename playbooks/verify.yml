@@ -17,3 +17,10 @@
     - import_role: {name: notebook, tasks_from: kernel}
       when: group_names?seq_contains("docker")
     - import_role: {name: notebook, tasks_from: addresses}
+
+# Last, because it must not prevent the repair of anything else.
+- name: verify the members of etcd
+  hosts: ~etcd$
+  gather_facts: false
+  tasks:
+    - import_role: {name: etcd, tasks_from: other_members}

@@ -61,6 +61,7 @@ $(for host in "${hosts[@]}"; do printf '    %s:\n      ansible_host: %s\n' "$hos
     cluster_allow_public: false
     ssh_containers: true
     cluster_refuse_drop_ins: true
+    etcd_refuse_other_members: true
     swarm_availability: active
     # For the command that a run prints at its end.
     notebook_run_command: $lab_command ssh ${hosts[0]}

@@ -1,7 +1,7 @@
 # commit: 65b66ff
 # groups: debops_all_hosts
 # random: etc/(pki/.*\.(pem|sig)|pki/.*/gnutls\.conf|ssl/certs/ca-certificates\.crt|shadow|hosts|crontab|default/atd|ansible/facts\.d/(atd|cron)\.fact)
-# random: root/\.(gnupg/.*|ssh/id_.*)
+# random: root/\.(gnupg/.*|ssh/id_.*)|usr/local/share/ca-certificates/pki/.*|etc/apt/apt\.conf\.d/50unattended-upgrades
 # plumb: --ansible-plugins
 # The lab's hosts share their clock and kernel, and reach no git server.
 # options: --skip-tags skip::timesyncd,skip::sysctl,skip::proc_hidepid,skip::yadm

@@ -1,5 +1,5 @@
 # commit: 46dbdd3
-# It requires ansible-core 2.18: with later ones, its macro does not count the names of a certificate.
+# It requires an ansible-core before 2.19: with later ones, its macro does not count the names of a certificate.
 # project: kubernetes-sigs.kubespray
 # groups: etcd kube_control_plane k8s_cluster
 # plumb: --ansible-plugins

@@ -20,6 +20,8 @@ etcd_data_dir: /var/lib/etcd/cluster
 etcd_state: present
 # Whether members that are not in the inventory are removed as well.
 etcd_prune: false
+# Whether such a member fails the run at its end. Otherwise one that does not run causes a warning.
+etcd_refuse_other_members: false
 
 # Additional etcd settings as environment variables, for example {ETCD_AUTO_COMPACTION_RETENTION: 1h}.
 etcd_settings: {}

@@ -32,6 +32,7 @@
     allow_single: ${etcd_allow_single}
     recover_from: ${etcd_recover_from}
     accept_data_loss: ${etcd_accept_data_loss}
+  register: etcd_membership
 
 # The CA's key stays while another member on the same machine uses it.
 - name: remove the keys of a removed member

@@ -10,6 +10,7 @@ import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Manages the membership of an etcd cluster and keeps its members healthy. */
 public final class EtcdMemberModule implements ClusterModule<EtcdSpec, HostState> {
@@ -68,6 +69,8 @@ public final class EtcdMemberModule implements ClusterModule<EtcdSpec, HostState
 
   @Override
   public List<Diagnostic> warnings(Map<HostName, EtcdSpec> specs, Map<HostName, HostState> states) {
-    return MemberRepair.warnings(new ClusterView(specs, states));
+    ClusterView view = new ClusterView(specs, states);
+    return Stream.concat(MemberRepair.warnings(view).stream(), MemberRemoval.warnings(view))
+        .toList();
   }
 }

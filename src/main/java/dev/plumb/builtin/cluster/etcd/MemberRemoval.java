@@ -2,9 +2,12 @@ package dev.plumb.builtin.cluster.etcd;
 
 import dev.plumb.builtin.cluster.etcd.HostState.Member;
 import dev.plumb.change.ClusterPlan;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.value.HostName;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Removes members, one at a time, or dissolves the whole cluster. */
 final class MemberRemoval {
@@ -163,5 +166,23 @@ final class MemberRemoval {
     hosts.forEach(host -> round.stop(host).disable(host));
     hosts.forEach(round::moveDataAside);
     return Optional.of(round.plan().orElseGet(ClusterPlan.InSync::new));
+  }
+
+  /** Names the members that stay although no host is declared for them, and that do not run. */
+  static Stream<Diagnostic> warnings(ClusterView view) {
+    return view.members().stream()
+        .filter(
+            member ->
+                view.hasQuorum()
+                    && !view.isWanted(member)
+                    && !view.isSurplus(member)
+                    && !(member.started() && view.alive(member)))
+        .map(
+            member ->
+                Diagnostic.warning(
+                    "Unlisted member does not run",
+                    Place.NONE,
+                    "etcd has the member %s, which does not answer. To remove it, set:\n    prune: true (in the cluster's playbooks: -e etcd_prune=true)"
+                        .formatted(member.displayName())));
   }
 }

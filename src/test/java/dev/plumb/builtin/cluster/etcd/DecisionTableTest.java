@@ -311,6 +311,20 @@ class DecisionTableTest {
   }
 
   @Test
+  void warnsOfAnUnlistedMemberThatDoesNotRun() {
+    cluster(1, 2, 3);
+    wanted("", 1, 2, 3);
+    hosts.hasMember(Specs.spec(9, ""), false, false);
+    Map<HostName, HostState> states = new TreeMap<>(hosts.look());
+    states.keySet().retainAll(hosts.specs.keySet());
+
+    assertThat(new EtcdMemberModule().warnings(hosts.specs, states))
+        .singleElement()
+        .asString()
+        .contains("http://10.0.0.9:2380");
+  }
+
+  @Test
   void removesAnUnwantedLearner() {
     cluster(1, 2, 3);
     wanted("prune: true", 1, 2, 3);

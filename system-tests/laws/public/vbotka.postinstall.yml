@@ -1,0 +1,14 @@
+# commit: dce2105
+# drift: userdel shop
+# plumb: --ansible-plugins
+- hosts: all
+  become: true
+  vars:
+    lp_flavors_enable: false
+    lp_groups: [{name: crew}]
+    lp_users: [{name: shop, shell: /bin/bash, groups: [crew]}]
+    lp_cron_tab: [{name: tidy, state: present, user: shop, minute: 5, hour: 3, day: "*", month: "*", weekday: "*", command: /bin/true}]
+  pre_tasks:
+    - apt: {name: cron}
+  roles:
+    - vbotka.ansible-linux-postinstall
