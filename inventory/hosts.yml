@@ -74,7 +74,7 @@ cluster:
     # Each host runs a container to which the notebook can log in: ssh ssh-node0
     ssh_containers: true
 
-    # A drop-in that overrides a unit of the cluster fails an apply, and a drained node of the swarm is activated again.
+    # A drop-in that overrides a unit of the cluster, or a further member of etcd, fails an apply. A drained node of the swarm is activated again.
     cluster_refuse_drop_ins: true
     etcd_refuse_other_members: true
     swarm_availability: active

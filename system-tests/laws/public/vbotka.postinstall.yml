@@ -1,6 +1,7 @@
 # commit: dce2105
 # drift: userdel shop
 # plumb: --ansible-plugins
+# It imports vbotka.linux_lib and vbotka.ansible_lib.
 - hosts: all
   become: true
   vars:

@@ -247,7 +247,7 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
   }
 
   @Override
-  public List<Diagnostic> ignoredVariables(Path folder, Origin origin) {
+  public List<Diagnostic> ignoredVariables(Path folder, FolderUse origin) {
     List<String> ignored =
         switch (origin) {
           case PLAYBOOK -> runsVarsPlugins() ? List.of() : List.of(VarsPlugins.DIRECTORY);
@@ -266,8 +266,8 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
                     "plumb takes no variables from %s for %s, so results may differ from Ansible's. %s"
                         .formatted(
                             directory,
-                            origin == Origin.ROLE ? "its role" : "the plays next to it",
-                            origin == Origin.PLAYBOOK
+                            origin == FolderUse.ROLE ? "its role" : "the plays next to it",
+                            origin == FolderUse.PLAYBOOK
                                 ? "It needs --ansible and --ansible-plugins."
                                 : "Move it next to the playbook that the command names.")))
         .toList();

@@ -3,7 +3,6 @@ package dev.plumb.engine.prepare;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.DidYouMean;
-import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.vars.ConnectionRules;
@@ -127,9 +126,7 @@ public final class StaticChecks {
             .forEach(value -> problems.addAll(templates.check(value)));
       }
     }
-    Stream.concat(
-            templates(task),
-            ofRole(task).filter(vars -> vars.place().language() != Language.JINJA2))
+    Stream.concat(templates(task), ofRole(task))
         .flatMap(value -> templates.checkJinja(value, name -> isVariable(name, task)).stream())
         .filter(problem -> all || !problem.isError())
         .forEach(problems::add);

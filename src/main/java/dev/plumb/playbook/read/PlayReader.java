@@ -77,8 +77,8 @@ final class PlayReader {
                 .ignoredVariables(
                     folder,
                     loading.isFirstFolder(folder)
-                        ? ProjectLayout.Origin.PLAYBOOK
-                        : ProjectLayout.Origin.IMPORT));
+                        ? ProjectLayout.FolderUse.PLAYBOOK
+                        : ProjectLayout.FolderUse.IMPORT));
     TaskListReader lists = new TaskListReader(loading, folder);
     // As in Ansible, those of imported roles come after those of the play, and replace them.
     Handlers handlers = new Handlers();

@@ -81,14 +81,14 @@ public interface ProjectLayout {
   }
 
   /** What a directory belongs to. An import is a playbook in another directory than the first. */
-  enum Origin {
+  enum FolderUse {
     PLAYBOOK,
     IMPORT,
     ROLE
   }
 
   /** Returns a warning for each source of variables in a directory that only Ansible reads. */
-  default List<Diagnostic> ignoredVariables(Path folder, Origin origin) {
+  default List<Diagnostic> ignoredVariables(Path folder, FolderUse origin) {
     return List.of();
   }
 }

@@ -109,7 +109,9 @@ final class RoleReader {
       return List.of();
     }
     loading.layout().visit(folder);
-    loading.problems().addAll(loading.layout().ignoredVariables(folder, ProjectLayout.Origin.ROLE));
+    loading
+        .problems()
+        .addAll(loading.layout().ignoredVariables(folder, ProjectLayout.FolderUse.ROLE));
     Fields meta = meta(folder, asked);
     // As in Ansible, a role does not inherit collections.
     InheritedKeywords around = caller.withCollections(RoleFinder.collections(folder, meta));
