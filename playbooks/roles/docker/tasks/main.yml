@@ -34,6 +34,9 @@
     - {path: /usr/bin/docker, mode: '0755'}
     - {path: /etc/default/docker, mode: '0644'}
 
+- name: create the group of docker's socket
+  group: {name: docker, system: true}
+
 - name: verify docker's own files
   docker_state_files: {}
 

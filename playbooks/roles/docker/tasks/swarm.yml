@@ -19,6 +19,10 @@
 - name: verify the files of docker
   package_files: {name: '${docker_packages + ["docker-cli", "containerd", "runc"]}'}
 
+- name: create the group of docker's socket
+  group: {name: docker, system: true}
+  when: docker_source.stdout != "other"
+
 - name: verify docker's own files
   docker_state_files: {}
 

@@ -211,6 +211,9 @@ public enum AnsibleRule {
   MYSQL_ON_LOCALHOST(
       "the modules of MySQL",
       "ignore `host` and `port` in option files, unless `mysql_db` has `config_overrides_defaults`"),
+  INIT_SCRIPTS_BESIDE_UNITS(
+      "`service_facts` with systemd",
+      "also lists the scripts of `/etc/init.d`, such as `ssh` beside `ssh.service`, and gives an alias the state of its unit"),
   KEY_OF_USER(
       "a new SSH key of `user`", "has Ansible's comment, and a public key with the mode 0644"),
   MODE_OF_PUBLIC_KEY("`openssh_keypair`", "gives `mode` to the public key too"),

@@ -1,5 +1,7 @@
 package dev.plumb.builtin.facts;
 
+import dev.plumb.diagnostic.Language;
+import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.init.InitSystem;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -8,16 +10,38 @@ import dev.plumb.module.ReadOnlyModule;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Reads the states of services as facts. */
 public final class ServiceFactsModule
     implements ReadOnlyModule<ServiceFactsModule.Spec, Map<String, Value>> {
 
-  record Spec() {}
+  record Spec(@Canonical.Added @Canonical.Omitted Language language) {}
+
+  private static final String STATUS_OF_ALL =
+      "# service --status-all\n"
+          + InitSystem.DETECT
+          + """
+  [ -z "$init" ] || exit 0
+  systemctl list-unit-files --type=service --no-legend --no-pager | while read -r name status _; do
+    case $name:$status in
+      *@.service:*) echo "unit $name unknown" ;;
+      *:alias) echo "unit $name $(systemctl is-active -- "$name")" ;;
+    esac
+  done
+  [ -d /etc/init.d ] && command -v service >/dev/null && ! command -v chkconfig >/dev/null || exit 0
+  service --status-all
+  """;
+
+  /** An alias or a template, which systemd does not list among its units. */
+  private static final Pattern UNLISTED = Pattern.compile("(?m)^unit (\\S+) (\\S+)$");
+
+  private static final Pattern STATUS = Pattern.compile("(?m)^ *\\[ ([+-]) ] +(.+)$");
 
   private static final String SYSTEMCTL =
       "# systemctl\n" + InitSystem.DETECT + "[ \"$init\" ] || exec systemctl \"$@\"";
@@ -59,6 +83,41 @@ public final class ServiceFactsModule
 
   @Override
   public Probe<Map<String, Value>> probe(Spec spec) {
+    return AnsibleRule.INIT_SCRIPTS_BESIDE_UNITS.appliesTo(spec.language())
+        ? ofInitSystem()
+            .and(Probe.output(Command.shell(STATUS_OF_ALL)), ServiceFactsModule::withScripts)
+        : ofInitSystem();
+  }
+
+  static Map<String, Value> withScripts(Map<String, Value> units, String statuses) {
+    Map<String, Value> all = new LinkedHashMap<>();
+    STATUS
+        .matcher(statuses)
+        .results()
+        .forEach(
+            line ->
+                all.put(
+                    line.group(2),
+                    Value.object(
+                        "name",
+                        line.group(2),
+                        "state",
+                        line.group(1).equals("+") ? "running" : "stopped",
+                        "source",
+                        "sysv")));
+    all.putAll(units);
+    UNLISTED
+        .matcher(statuses)
+        .results()
+        .forEach(
+            line ->
+                all.computeIfPresent(
+                    line.group(1),
+                    (_, unit) -> Value.Entries.merge(unit, Value.object("state", line.group(2)))));
+    return all;
+  }
+
+  private static Probe<Map<String, Value>> ofInitSystem() {
     return Probe.combine(
         systemctl("list-units", "--all", "--type=service", "--plain", "--no-legend", "--no-pager"),
         systemctl("list-unit-files", "--type=service", "--no-legend", "--no-pager"),

@@ -136,4 +136,17 @@ class FactModulesTest {
     assertThat(ping.module().result(ping.read("{}"), "node0", List.of()))
         .isEqualTo(Map.of("ping", Value.text("pong")));
   }
+
+  @Test
+  void listsInitScriptsBesideUnits() {
+    Map<String, Value> all =
+        ServiceFactsModule.withScripts(
+            Map.of("ssh.service", Value.object("state", "inactive")),
+            "unit ssh.service active\n [ - ]  hwclock.sh\n [ + ]  ssh\n [ ? ]  odd\n");
+
+    assertThat(all)
+        .containsOnlyKeys("hwclock.sh", "ssh", "ssh.service")
+        .containsEntry("ssh.service", Value.object("state", "active"))
+        .containsEntry("ssh", Value.object("name", "ssh", "state", "running", "source", "sysv"));
+  }
 }
