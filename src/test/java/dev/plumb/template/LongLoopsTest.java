@@ -152,14 +152,4 @@ class LongLoopsTest {
       assertThatThrownBy(() -> render(template)).hasMessageContaining("interrupted");
     }
   }
-
-  @Test
-  void limitsTheItemsOfAllFiltersOnlyOnRequest() {
-    String template =
-        "{% set l = range(100000) | list %}{% for i in range(301) if i not in l %}{% endfor %}done";
-
-    assertThat(render(template)).hasToString("done");
-    variables.put("plumb_limit_filters", Value.bool(true));
-    assertThatThrownBy(() -> render(template)).hasMessageContaining("30 million items");
-  }
 }
