@@ -24,6 +24,16 @@
     state: absent
   when: docker_look.stdout == "answers" && calico_answers.stdout == "yes"
 
+- name: find the program that releases addresses
+  stat: {path: "${calico_addresses_program}"}
+  register: calico_releaser
+
+- name: release the addresses of hosts that are gone
+  calico_addresses: {program: "${calico_addresses_program}", addresses: [all], node: "${calico_name}", of: lost}
+  environment: ${calico_addresses_environment}
+  run_once: true
+  when: docker_look.stdout == "answers" && calico_answers.stdout == "yes" && calico_releaser.stat.exists
+
 - name: remove the profile
   calico_profile:
     name: ${container_network}
