@@ -28,15 +28,13 @@ final class VarsPlugins {
 
   private final Locations locations;
   private final AnsibleConfig config;
-  private String lastRequest = "";
-  private List<PluginLayer> lastAnswer = List.of();
 
   VarsPlugins(Locations locations, AnsibleConfig config) {
     this.locations = locations;
     this.config = config;
   }
 
-  synchronized List<PluginLayer> run(
+  List<PluginLayer> run(
       List<Path> inventoryFolders,
       List<Path> playbookFolders,
       Supplier<Value> inventory,
@@ -85,11 +83,7 @@ final class VarsPlugins {
                 absolute(playbookFolders.stream().limit(1)),
                 "inventory",
                 inventory.get()));
-    if (!request.equals(lastRequest)) {
-      lastAnswer = layers(ask(request, decryption), folders);
-      lastRequest = request;
-    }
-    return lastAnswer;
+    return layers(ask(request, decryption), folders);
   }
 
   private static List<String> absolute(Stream<Path> paths) {

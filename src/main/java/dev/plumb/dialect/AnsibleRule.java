@@ -28,7 +28,7 @@ public enum AnsibleRule {
       "is searched next to that file first, not in `tasks/`"),
   PLUGIN_MODULE_CALLS(
       "a module of Ansible",
-      "gets null arguments, and runs with the newest Python that Ansible would discover instead of `python3`"),
+      "gets null arguments, and runs with the Python that Ansible would discover if `python3` is missing or older than 3.9"),
   FILES_OF_PARENT_ROLES(
       "the files, templates and included variables of a role",
       "are also searched in the roles that include or require it"),

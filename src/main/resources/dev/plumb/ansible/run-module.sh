@@ -8,6 +8,10 @@
 
 arguments_in=$1
 shift
+# The libraries of a host are usually those of its python3.
+if [ "${1-}" = auto ]; then
+  case $(python3 -V </dev/null 2>/dev/null) in 'Python 3.9.'* | 'Python 3.'[1-9][0-9].*) set -- python3 ;; esac
+fi
 if [ "${1-}" = auto ]; then
   # The order of Ansible's INTERPRETER_PYTHON_FALLBACK. A version manager has wrappers that do not run.
   for python in python3.14 python3.13 python3.12 python3.11 python3.10 python3.9 /usr/bin/python3 python3; do

@@ -266,6 +266,8 @@ class LargeAnsibleProjectsTest {
         "-c",
         "local");
     assertThat(project.output()).contains("sub/group_vars");
+    var top = project.write("top.yml", "- import_playbook: sub/p.yml");
+    assertThat(project.plumb("lint", "--ansible", "--strict", top, "-i", "a,")).isZero();
   }
 
   @Test

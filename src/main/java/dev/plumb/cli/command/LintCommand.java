@@ -14,6 +14,7 @@ import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.diagnostic.Severity;
 import dev.plumb.engine.Engine;
 import dev.plumb.engine.RunOptions;
@@ -298,7 +299,7 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
   private static boolean failsFor(Diagnostic warning, Options options) {
     return LintRule.of(warning)
         .map(rule -> options.failing().contains(rule) || (options.strict() && rule.isStrict()))
-        .orElse(options.strict());
+        .orElse(options.strict() && !ProblemKind.IGNORED_VARIABLES.matches(warning));
   }
 
   private static LintRule rule(String id) {
