@@ -28,7 +28,7 @@ public enum AnsibleRule {
       "is searched next to that file first, not in `tasks/`"),
   PLUGIN_MODULE_CALLS(
       "a module of Ansible",
-      "gets null arguments, and runs with the Python that Ansible would discover if `python3` is missing or older than 3.9"),
+      "gets null arguments, and runs with the Python that Ansible would discover if `python3` is missing or too old for the module"),
   FILES_OF_PARENT_ROLES(
       "the files, templates and included variables of a role",
       "are also searched in the roles that include or require it"),

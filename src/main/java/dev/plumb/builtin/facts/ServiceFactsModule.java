@@ -1,25 +1,34 @@
 package dev.plumb.builtin.facts;
 
+import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Language;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.init.InitSystem;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.ReadOnlyModule;
+import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Reads the states of services as facts. */
 public final class ServiceFactsModule
-    implements ReadOnlyModule<ServiceFactsModule.Spec, Map<String, Value>> {
+    implements ReadOnlyModule<ServiceFactsModule.Spec, ServiceFactsModule.Found>,
+        Warns<ServiceFactsModule.Spec, ServiceFactsModule.Found> {
+
+  /** The services, and why init scripts may be missing among them. */
+  record Found(Map<String, Value> services, Optional<String> failure) {}
 
   record Spec(@Canonical.Added @Canonical.Omitted Language language) {}
 
@@ -82,11 +91,30 @@ public final class ServiceFactsModule
   }
 
   @Override
-  public Probe<Map<String, Value>> probe(Spec spec) {
+  public Probe<Found> probe(Spec spec) {
     return AnsibleRule.INIT_SCRIPTS_BESIDE_UNITS.appliesTo(spec.language())
         ? ofInitSystem()
-            .and(Probe.output(Command.shell(STATUS_OF_ALL)), ServiceFactsModule::withScripts)
-        : ofInitSystem();
+            .and(
+                Probe.<Exec.Exited>of(Command.shell(STATUS_OF_ALL), Reading::of),
+                (units, listed) ->
+                    new Found(
+                        withScripts(units, listed.out()),
+                        Optional.of(listed.err().strip()).filter(_ -> !listed.succeeded())))
+        : ofInitSystem().map(services -> new Found(services, Optional.empty()));
+  }
+
+  @Override
+  public List<Diagnostic> warnings(Spec spec, Found found) {
+    return found.failure().stream()
+        .map(
+            why ->
+                Diagnostic.warning(
+                    "Init scripts not listed",
+                    Place.NONE,
+                    ("\"service --status-all\" failed, so the facts may have only the units of systemd. "
+                            + why)
+                        .strip()))
+        .toList();
   }
 
   static Map<String, Value> withScripts(Map<String, Value> units, String statuses) {
@@ -174,12 +202,12 @@ public final class ServiceFactsModule
   }
 
   @Override
-  public Map<String, Value> result(Spec spec, Map<String, Value> services, List<Exec> ran) {
-    return facts(spec, services);
+  public Map<String, Value> result(Spec spec, Found found, List<Exec> ran) {
+    return facts(spec, found);
   }
 
   @Override
-  public Map<String, Value> facts(Spec spec, Map<String, Value> services) {
-    return Map.of("ansible_facts", Value.map(Map.of("services", Value.map(services))));
+  public Map<String, Value> facts(Spec spec, Found found) {
+    return Map.of("ansible_facts", Value.map(Map.of("services", Value.map(found.services()))));
   }
 }

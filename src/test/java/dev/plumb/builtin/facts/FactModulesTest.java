@@ -2,6 +2,8 @@ package dev.plumb.builtin.facts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.module.ModuleHarness;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Reading;
@@ -9,6 +11,7 @@ import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class FactModulesTest {
@@ -87,7 +90,7 @@ class FactModulesTest {
   @Test
   void readsServices() {
     var services = ModuleHarness.of(new ServiceFactsModule());
-    Reading<Map<String, Value>> found =
+    Reading<ServiceFactsModule.Found> found =
         services
             .module()
             .probe(services.read("{}"))
@@ -113,11 +116,17 @@ class FactModulesTest {
     assertThat(found)
         .isEqualTo(
             Reading.of(
-                Map.of(
-                    "cron.service", service("cron.service", "running", "enabled"),
-                    "broken.service", service("broken.service", "stopped", "failed"),
-                    "gone.service", service("gone.service", "stopped", "not-found"),
-                    "rsync.service", service("rsync.service", "inactive", "disabled"))));
+                new ServiceFactsModule.Found(
+                    Map.of(
+                        "cron.service",
+                        service("cron.service", "running", "enabled"),
+                        "broken.service",
+                        service("broken.service", "stopped", "failed"),
+                        "gone.service",
+                        service("gone.service", "stopped", "not-found"),
+                        "rsync.service",
+                        service("rsync.service", "inactive", "disabled")),
+                    Optional.empty())));
   }
 
   private static Value service(String name, String state, String status) {
@@ -148,5 +157,31 @@ class FactModulesTest {
         .containsOnlyKeys("hwclock.sh", "ssh", "ssh.service")
         .containsEntry("ssh.service", Value.object("state", "active"))
         .containsEntry("ssh", Value.object("name", "ssh", "state", "running", "source", "sysv"));
+  }
+
+  @Test
+  void keepsTheUnitsAndWarnsIfInitScriptsCannotBeListed() {
+    var module = new ServiceFactsModule();
+    var spec = new ServiceFactsModule.Spec(Language.JINJA2);
+    Exec empty = Exec.Exited.of(0, "", "");
+
+    var reading =
+        module
+            .probe(spec)
+            .read(
+                List.of(
+                    empty,
+                    Exec.Exited.of(0, "a.service enabled\n", ""),
+                    empty,
+                    Exec.Exited.of(1, "", "broken")));
+
+    var found =
+        new ServiceFactsModule.Found(
+            Map.of("a.service", service("a.service", "inactive", "enabled")),
+            Optional.of("broken"));
+    assertThat(reading).isEqualTo(Reading.of(found));
+    assertThat(module.warnings(spec, found))
+        .extracting(Diagnostic::summary)
+        .containsExactly("Init scripts not listed");
   }
 }
