@@ -334,6 +334,7 @@ class ArchitectureTest {
           row(
               "engine.drift",
               "What was last applied on each host",
+              "openssl",
               "reversal",
               "engine.hook",
               "engine.session",

@@ -51,6 +51,9 @@ public final class LateQuestions implements QuestionMemory {
   /** Hosts mostly have the same questions. Empty for one that must not be stored. */
   private final Map<Question, Optional<Question>> shared = new HashMap<>();
 
+  /** Whether a word has a URL. Hundreds of questions can have the same long script. */
+  private final Map<String, Boolean> urls = new HashMap<>();
+
   private LateQuestions(
       Path file, Predicate<PlumbModule<?, ?>> inert, ProcessEnvironment environment) {
     this.file = file;
@@ -115,27 +118,31 @@ public final class LateQuestions implements QuestionMemory {
     for (Question question : questions) {
       if (known.size() < MAX_PER_HOST) {
         shared
-            .computeIfAbsent(question, _ -> Optional.of(question).filter(LateQuestions::isLocal))
+            .computeIfAbsent(question, _ -> Optional.of(question).filter(this::isLocal))
             .ifPresent(known::add);
       }
     }
   }
 
   /** Input may be secret, and an address may be contacted. */
-  private static boolean isLocal(Question question) {
+  private boolean isLocal(Question question) {
     return question.command().input().size() == 0
-        && question.command().words().stream().noneMatch(word -> URL.matcher(word).find());
+        && question.command().words().stream()
+            .noneMatch(word -> urls.computeIfAbsent(word, _ -> URL.matcher(word).find()));
   }
 
   /** Stores the questions of this run. Hosts that it did not have keep theirs. */
   public synchronized void save() {
     // Only now are all secrets of the run known.
     Set<Question> secret = new HashSet<>(shared.keySet());
+    Map<String, Boolean> searched = new HashMap<>();
     secret.removeIf(
         question ->
-            !environment
-                .redaction()
-                .hasSecret(question.command().words() + " " + question.command().environment()));
+            Stream.concat(
+                    question.command().words().stream(),
+                    Stream.of(question.command().environment().toString()))
+                .noneMatch(
+                    word -> searched.computeIfAbsent(word, environment.redaction()::hasSecret)));
     Map<HostName, List<Question>> all = new TreeMap<>(last);
     next.forEach(
         (host, questions) ->

@@ -32,6 +32,11 @@ public final class OpenSsl {
     return ifAvailable(() -> new AesGcm(key, encrypts));
   }
 
+  /** Returns a key of so many bytes, by PBKDF2 with HMAC-SHA256. */
+  public static Optional<byte[]> pbkdf2(byte[] password, byte[] salt, int iterations, int length) {
+    return ifAvailable(() -> Pbkdf2.derive(password, salt, iterations, length)).flatMap(key -> key);
+  }
+
   /** Returns X25519 and Ed25519. */
   public static Optional<Curve25519> curve25519() {
     try {

@@ -96,7 +96,7 @@ final class Excerpt {
         levels.add(level);
       }
       if (column == level) {
-        if (NO_LOG.matcher(lines.get(i)).find()) {
+        if (hasNoLog(lines.get(i))) {
           return true;
         }
         // The first key of an item: what is above belongs to another one.
@@ -111,7 +111,7 @@ final class Excerpt {
       if (enclosing == levels.size()) {
         break;
       }
-      if (column(i) == levels.get(enclosing) && NO_LOG.matcher(lines.get(i)).find()) {
+      if (column(i) == levels.get(enclosing) && hasNoLog(lines.get(i))) {
         return true;
       }
     }
@@ -135,5 +135,9 @@ final class Excerpt {
       }
     }
     return column;
+  }
+
+  private static boolean hasNoLog(String line) {
+    return line.contains("no_log") && NO_LOG.matcher(line).find();
   }
 }

@@ -148,8 +148,9 @@ public final class Redaction {
 
   /** Returns whether the text contains a secret. */
   public boolean hasSecret(String text) {
-    for (int i = 0; !off && !lines.isEmpty() && i < text.length(); i++) {
-      if (endOfSecret(text, i) > 0) {
+    long known = keys.get();
+    for (int i = 0; !off && known != 0 && i < text.length(); i++) {
+      if ((known & (1L << key(text.charAt(i)))) != 0 && endOfSecret(text, i) > 0) {
         return true;
       }
     }

@@ -1,6 +1,7 @@
 package dev.plumb.engine.drift;
 
 import dev.plumb.diagnostic.Place;
+import dev.plumb.openssl.OpenSsl;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RecordComponents;
@@ -22,6 +23,7 @@ final class Digests {
   static final String SLOW = "s";
 
   private static final int ITERATIONS = 20_000;
+  private static final int LENGTH = 10;
 
   /** Hosts often have the same declarations. */
   private final Map<String, String> stretched = new ConcurrentHashMap<>();
@@ -35,16 +37,20 @@ final class Digests {
     return stretched.computeIfAbsent(key + salt, _ -> stretch(key, salt));
   }
 
-  private static String stretch(String key, String salt) {
+  private String stretch(String key, String text) {
+    byte[] salt = Bytes.utf8(text).toArray();
+    // Linking OpenSSL takes as long as the JDK needs for one digest.
+    Optional<byte[]> fast =
+        stretched.isEmpty()
+            ? Optional.empty()
+            : OpenSsl.pbkdf2(Bytes.utf8(key).toArray(), salt, ITERATIONS, LENGTH);
+    return SLOW + HexFormat.of().formatHex(fast.orElseGet(() -> byJdk(key, salt)));
+  }
+
+  private static byte[] byJdk(String key, byte[] salt) {
     try {
-      PBEKeySpec spec =
-          new PBEKeySpec(key.toCharArray(), Bytes.utf8(salt).toArray(), ITERATIONS, 80);
-      return SLOW
-          + HexFormat.of()
-              .formatHex(
-                  SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
-                      .generateSecret(spec)
-                      .getEncoded());
+      PBEKeySpec spec = new PBEKeySpec(key.toCharArray(), salt, ITERATIONS, LENGTH * Byte.SIZE);
+      return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256").generateSecret(spec).getEncoded();
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
     }

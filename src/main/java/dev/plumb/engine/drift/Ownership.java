@@ -146,7 +146,7 @@ public final class Ownership {
                               result.changes().isEmpty()
                                   ? old
                                   : updated(old, was, now, result, slow));
-          put(result, declaration, ledger, id, now, made);
+          put(result, declaration, ledger, id, known, now, made);
         });
   }
 
@@ -208,13 +208,13 @@ public final class Ownership {
       Declaration declaration,
       Ledger ledger,
       String id,
+      Map<String, LedgerEntry> known,
       Thing thing,
       Optional<Thing> made) {
     // A delegated task of any host keeps the thing, and none removes it.
     List<String> own =
         result.call().delegate().isPresent() ? List.of("delegated") : owners(result.host());
     String key = id + "." + own.getFirst();
-    Map<String, LedgerEntry> known = ledger.of(id);
     List<TaskUse> uses = new ArrayList<>();
     known.forEach(
         (other, entry) -> {

@@ -56,6 +56,7 @@ filters() {
       table) table="$second $third" ;;
       chain) chain=$second ;;
     esac
+    case $rest in *'policy drop'*) ;; *) continue ;; esac
     echo "$table" | grep -qEx 'ip6? (filter|mangle)' && echo "$chain" | grep -qEx 'INPUT|FORWARD' && continue
     echo "$third $rest" | grep -qE '^hook (input|forward) .*policy drop' &&
       echo "filter - the policy of the chain $chain in the nftables table $table is drop"

@@ -7,6 +7,8 @@ command -v openssl >/dev/null || exit 0
 dir=$1 unit=$2 data=$3 seconds=$4
 shift 4
 echo openssl
+# "openssl x509" would parse all CAs of the system at each start, which is most of its time.
+export SSL_CERT_FILE=/dev/null
 present() {
   exists "$dir/$1" || return 1
   cat -- "$dir/$1" >/dev/null || exit 3
