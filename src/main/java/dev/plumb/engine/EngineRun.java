@@ -107,8 +107,7 @@ final class EngineRun {
   private Event.RunEnded run(List<Diagnostic> found, Consumer<LeftoverSearch> atEnd) {
     List<PlayTargets.PlayTarget> resolved = resolve(found);
     List<Diagnostic> early =
-        preRender(
-            resolved, found, (host, task, notYetSet) -> host.prepared().ahead(task, notYetSet));
+        preRender(resolved, found, (host, task, moment) -> host.prepared().prepare(task, moment));
     plays.addAll(plays(resolved));
     FailureUndo failures = new FailureUndo(restorations, options.records());
     return report(

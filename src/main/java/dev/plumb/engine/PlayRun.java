@@ -16,6 +16,7 @@ import dev.plumb.playbook.TaskFlag;
 import dev.plumb.value.HostName;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -142,12 +143,16 @@ final class PlayRun {
 
   /** Does what a task asks of the play. */
   private void follow(TaskInstance instance, TaskRunner.Requests requests) {
+    Map<HostRun, List<TaskInstance>> included =
+        instance.isHandler() ? Map.of() : TaskInclusion.byHost(requests.inclusions());
+    included.forEach((host, tasks) -> host.upcoming().enter(instance, tasks));
     for (TaskInclusion inclusion : requests.inclusions()) {
       handlers.addIncluded(inclusion.included().handlers());
       runAll(inclusion.included().instances(), _ -> inclusion.hosts());
       // The next item of a loop may include the same use of a role again.
       inclusion.hosts().forEach(host -> host.leaveInclude(instance));
     }
+    included.keySet().forEach(host -> host.upcoming().leave());
     requests.actions().forEach((action, on) -> control(action, on, instance));
     isStopped |= failures.stopPlay(List.of(instance));
   }

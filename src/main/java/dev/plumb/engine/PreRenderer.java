@@ -13,6 +13,7 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostExecutor;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.vars.HostVars;
+import dev.plumb.engine.vars.Moment;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.HostName;
@@ -44,9 +45,9 @@ final class PreRenderer {
   private final Set<PlayTargets.PlayTarget> localPlays =
       Collections.newSetFromMap(new IdentityHashMap<>());
 
-  /** Renders a task for a host, with variables that earlier tasks set but have not set yet. */
+  /** Renders a task for a host. */
   interface TaskRenderer {
-    PreparedTask render(HostRun host, TaskInstance instance, Set<String> notYetSet);
+    PreparedTask render(HostRun host, TaskInstance instance, Moment moment);
   }
 
   PreRenderer(
@@ -153,7 +154,8 @@ final class PreRenderer {
           mayHaveWrittenFiles
               && (instance.play().varsFiles().isPresent()
                   || !instance.task().location().includes().isEmpty());
-      for (PreparedTask.Item item : tasks.render(host, instance, setBefore).items()) {
+      for (PreparedTask.Item item :
+          tasks.render(host, instance, Moment.ahead(setBefore, isCertain(instance))).items()) {
         switch (item) {
           case PreparedTask.Item.Invalid wrong -> report(instance, wrong.problems());
           case PreparedTask.Item.Ready(ModuleCall<?, ?> call)
@@ -206,7 +208,7 @@ final class PreRenderer {
             .forEach(
                 cause -> problems.add(CertainFailures.of(cause.withContext(context(instance)))));
       }
-      if (!hasUnknownVariables && !mayHaveEnded && !instance.task().isGuarded()) {
+      if (isCertain(instance)) {
         wrong.stream()
             .filter(
                 problem ->
@@ -221,6 +223,10 @@ final class PreRenderer {
                         : problem)
             .forEach(problems::add);
       }
+    }
+
+    private boolean isCertain(TaskInstance instance) {
+      return !hasUnknownVariables && !mayHaveEnded && !instance.task().isGuarded();
     }
 
     private String context(TaskInstance instance) {

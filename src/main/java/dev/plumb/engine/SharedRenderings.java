@@ -3,9 +3,9 @@ package dev.plumb.engine;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.task.HostRun;
+import dev.plumb.engine.vars.Moment;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -19,25 +19,23 @@ final class SharedRenderings {
   /** With more kinds of hosts, comparing them could take longer than rendering. */
   private static final int MOST_KINDS = 20;
 
-  private record Rendered(HostRun host, PreparedTask task) {}
+  private record Rendered(HostRun host, PreparedTask task, boolean isReported) {}
 
   private final Map<TaskInstance, List<Rendered>> known = new ConcurrentHashMap<>();
 
-  /**
-   * @param notYetSet variables that earlier tasks set but have not set yet
-   */
-  PreparedTask render(HostRun host, TaskInstance instance, Set<String> notYetSet) {
+  PreparedTask render(HostRun host, TaskInstance instance, Moment moment) {
     List<Rendered> kinds = known.computeIfAbsent(instance, _ -> new CopyOnWriteArrayList<>());
     // Neighbours in an inventory tend to be alike.
     for (int i = kinds.size() - 1; i >= 0; i--) {
       Rendered each = kinds.get(i);
-      if (each.task.dependence().isMetBy(each.host.vars(), host.vars())) {
+      if (each.isReported == moment.isReported()
+          && each.task.dependence().isMetBy(each.host.vars(), host.vars())) {
         return each.task;
       }
     }
-    PreparedTask rendered = host.prepared().ahead(instance, notYetSet);
+    PreparedTask rendered = host.prepared().prepare(instance, moment);
     if (kinds.size() < MOST_KINDS) {
-      kinds.add(new Rendered(host, rendered));
+      kinds.add(new Rendered(host, rendered, moment.isReported()));
     }
     return rendered;
   }

@@ -64,8 +64,7 @@ final class AnsibleTests {
       case "nan" -> PyNumbers.isNan(value);
       case "uri", "url", "urn" -> value instanceof String text && isUri(name, text, args);
       case "abs" -> Py.string(value).startsWith("/");
-      case "vault_encrypted" ->
-          value instanceof String text && around.controller().redaction().isSecret(text);
+      case "vault_encrypted" -> value instanceof String text && around.redaction().isSecret(text);
       case "ip", "ipv4", "ipv6", "ip_address", "ipv4_address", "ipv6_address", "in_network" ->
           AddressFilters.test(name, args);
       default -> isFile(name, Py.string(value), args, around.controller());

@@ -172,7 +172,7 @@ final class EncodingFilters {
         new Vault(List.of(password))
             .decrypt(text, Place.NONE, new Diagnostics())
             .orElseThrow(() -> PyError.failure("The secret does not decrypt the string."));
-    around.controller().redaction().register(Secret.of(plain));
+    around.redaction().register(Secret.of(plain));
     return plain;
   }
 

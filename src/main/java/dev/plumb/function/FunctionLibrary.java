@@ -273,7 +273,7 @@ public final class FunctionLibrary {
 
   /** Returns a result, which is a secret from now on if it was made of one. */
   public static Object derived(List<Object> inputs, Object result, Surroundings around) {
-    Redaction redaction = around.controller().redaction();
+    Redaction redaction = around.redaction();
     for (Object input : inputs) {
       if ((input instanceof String text && redaction.isSecret(text))
           || (input instanceof Bytes bytes && redaction.isSecret(bytes.text()))) {

@@ -54,7 +54,7 @@ final class PasswordLookup {
     if (!stored.matches()) {
       throw new IllegalStateException("The pattern matches any text. This is a bug in plumb.");
     }
-    around.controller().redaction().register(Secret.of(stored.group(1)));
+    around.redaction().register(Secret.of(stored.group(1)));
     if (algorithm.isEmpty()) {
       return stored.group(1);
     }

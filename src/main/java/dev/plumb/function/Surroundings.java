@@ -1,6 +1,7 @@
 package dev.plumb.function;
 
 import dev.plumb.jinja.syntax.SyntaxOptions;
+import dev.plumb.value.Redaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,8 @@ public interface Surroundings {
   Set<String> variables();
 
   ControllerAccess controller();
+
+  Redaction redaction();
 
   /** Returns the base of relative paths: the playbook's directory. */
   String folder();

@@ -159,7 +159,7 @@ final class ExpressionEvaluator {
         : PyError.undefined(
             () ->
                 "The variable '%s' is undefined.%s\nSet it, or specify a default:\n    %s | default('...')"
-                    .formatted(name, DidYouMean.suggestion(name, host.variables()), name));
+                    .formatted(name, DidYouMean.suggestion(name, host.suggestions()), name));
   }
 
   private Object bound(Optional<Expr> bound, LocalVariables in) {

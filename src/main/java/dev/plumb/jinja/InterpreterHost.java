@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.function.Surroundings;
 import dev.plumb.jinja.syntax.SyntaxOptions;
 import java.util.Optional;
+import java.util.Set;
 
 /** What the statements of a template need in addition to what its functions need. */
 public interface InterpreterHost extends Surroundings {
@@ -19,4 +20,7 @@ public interface InterpreterHost extends Surroundings {
 
   /** Counts the use of another file against the limit of work. */
   void countInclude();
+
+  /** Returns the names to suggest for an undefined variable. */
+  Set<String> suggestions();
 }

@@ -116,7 +116,7 @@ public final class Functions {
       }
       try {
         Value result = function.body().call(args, this);
-        Redaction redaction = controller().redaction();
+        Redaction redaction = rendering.redaction();
         if (args.stream()
             .anyMatch(arg -> arg instanceof Value.Text && redaction.isSecret(arg.toString()))) {
           registerTexts(result, redaction);

@@ -11,6 +11,7 @@ import dev.plumb.function.python.PyRange;
 import dev.plumb.jinja.InterpreterHost;
 import dev.plumb.jinja.LoadedTemplate;
 import dev.plumb.jinja.syntax.SyntaxOptions;
+import dev.plumb.value.Redaction;
 import dev.plumb.value.Value;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -49,6 +50,16 @@ final class JinjaHost implements InterpreterHost {
   @Override
   public Set<String> variables() {
     return rendering.scope().names();
+  }
+
+  @Override
+  public Set<String> suggestions() {
+    return rendering.scope().suggestions();
+  }
+
+  @Override
+  public Redaction redaction() {
+    return rendering.redaction();
   }
 
   @Override

@@ -95,7 +95,7 @@ final class JinjaVariables {
     return switch (value) {
       case Value.Text text when text.template() -> LazyDict.isolated(variable(text, path));
       case Value.Text text -> {
-        rendering.controller().redaction().registerByName(path, text);
+        rendering.redaction().registerByName(path, text);
         origins.put(text.text(), text);
         yield text.text();
       }
@@ -117,7 +117,7 @@ final class JinjaVariables {
     try {
       Object value = render(text, path);
       if (value instanceof String string) {
-        rendering.controller().redaction().registerByName(path, Value.text(string));
+        rendering.redaction().registerByName(path, Value.text(string));
       }
       rendered.put(path, value);
       return value;

@@ -156,7 +156,7 @@ final class RenderErrors {
       return Diagnostic.error(
           summary,
           place,
-          noSuchVariable(blamed, written, rendering.scope().names()) + filterHint(written));
+          noSuchVariable(blamed, written, rendering.scope().suggestions()) + filterHint(written));
     }
     Matcher member = MEMBER.matcher(blamed);
     if (member.matches()) {

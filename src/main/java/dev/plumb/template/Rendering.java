@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.function.ControllerAccess;
 import dev.plumb.function.JinjaPlugins;
+import dev.plumb.value.Redaction;
 import dev.plumb.value.SharedValues;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
@@ -99,7 +100,12 @@ final class Rendering implements TemplateHashModel {
   }
 
   ControllerAccess controller() {
+    scope.refuseIfSpeculative();
     return controller;
+  }
+
+  Redaction redaction() {
+    return controller.redaction();
   }
 
   TemplateCompiler compiler() {
@@ -107,6 +113,7 @@ final class Rendering implements TemplateHashModel {
   }
 
   Optional<JinjaPlugins> plugins() {
+    scope.refuseIfSpeculative();
     return plugins;
   }
 

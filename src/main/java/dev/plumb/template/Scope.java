@@ -53,6 +53,18 @@ public interface Scope {
     throw new IllegalArgumentException("The inventory is not available here.");
   }
 
-  /** Returns all names, for suggestions. */
   Set<String> names();
+
+  /** Returns the names to suggest for an undefined variable. */
+  default Set<String> suggestions() {
+    return names();
+  }
+
+  /**
+   * Called before anything outside the variables is used: a file, a command, a plugin.
+   *
+   * @throws UnknownValueException if the variables are only expected, so that the run may never get
+   *     here
+   */
+  default void refuseIfSpeculative() {}
 }

@@ -20,7 +20,7 @@ final class ReadOnlyCommands {
           [ a2query basename cat cmp cut df dirname dpkg-query echo egrep false fgrep findmnt
           getenforce getent getfacl grep groups head id ls lsattr
           lsb_release lsblk lsmod md5sum nproc pidof ps readlink
-          realpath sha1sum sha256sum sha512sum stat systemd-detect-virt tail test tr true uname wc
+          realpath sha1sum sha256sum sha512sum stat systemd-detect-virt test tr true uname wc
           which whoami
           arch du free getcap getconf lscpu mountpoint pgrep printenv pwd tac uptime"""
               .split("\\s"));
@@ -106,6 +106,8 @@ final class ReadOnlyCommands {
                   + "( (-[pq]|--(all|no-legend|no-pager|property=[^ ]*|quiet|state=\\w+|type=\\w+|value)"
                   + "|[^- ][^ ]*))*"),
           entry("systemd-analyze", " (calendar|timespan)" + OPERANDS),
+          // With -f it waits, and outdates what was probed before it.
+          entry("tail", "( (-[^-fF ]*(-\\d+)?|--(?!f)[^ ]*|[^- ][^ ]*))*"),
           entry("timedatectl", "( (status|show)( (-p \\w+|--property=\\w+|--value))*)?"),
           entry("ufw", " (status( (numbered|verbose))?|version)"),
           entry("uniq", "( -[cdiu]+)*"),

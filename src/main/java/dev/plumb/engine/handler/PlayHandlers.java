@@ -69,6 +69,11 @@ public final class PlayHandlers {
         && !AnsibleRule.HANDLER_ERRORS_AT_RUN_TIME.appliesTo(cause.task().language())) {
       throw new BadInputException(unknown);
     }
+    if (!notified.isEmpty()) {
+      // The user of a task that was deferred at the start is known only now.
+      HandlerMarkers.owner(call)
+          .ifPresent(as -> host.session().piggyback(as, HandlerMarkers.probe()));
+    }
     return new Notification(notified, unknown.stream().findFirst(), call, host);
   }
 

@@ -3,17 +3,18 @@ package dev.plumb.engine.lookahead;
 import dev.plumb.change.Plan;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
+import dev.plumb.engine.prepare.Query;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.Batch;
 import dev.plumb.engine.session.CallSteps;
 import dev.plumb.engine.session.HostSession;
-import dev.plumb.engine.session.LookaheadWindow;
 import dev.plumb.engine.vars.ConnectionVars;
 import dev.plumb.module.TaskModule;
 import dev.plumb.remote.RunAs;
 import dev.plumb.state.Reading;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
@@ -36,16 +37,21 @@ public record Lookahead(
 
   /** Returns the state of the call, from the cache or probed together with upcoming calls. */
   public <S extends Record, T> Reading<T> probe(ModuleCall<S, T> call) {
-    return session.takeKnown(call).orElseGet(() -> session.probe(call, uncachedCalls()));
+    return session.takeKnown(call).orElseGet(() -> session.probe(call, uncachedCalls(call)));
   }
 
   /** Returns the state of the call after its steps. Usually their batch has probed it. */
   public <S extends Record, T> Reading<T> reprobe(ModuleCall<S, T> call) {
-    return session.takeReprobed(call).orElseGet(() -> session.probe(call, uncachedCalls()));
+    return session.takeReprobed(call).orElseGet(() -> session.probe(call, uncachedCalls(call)));
   }
 
-  private List<ModuleCall<?, ?>> uncachedCalls() {
-    return calls(session.lookaheadSize(), _ -> true, session::isCached);
+  private List<ModuleCall<?, ?>> uncachedCalls(ModuleCall<?, ?> call) {
+    Speculation speculation = new Speculation(session, upcoming, current);
+    return calls(
+        session.lookaheadSize(),
+        _ -> true,
+        session::isCached,
+        (next, items) -> speculation.pass(next, items, call.runAs()));
   }
 
   /**
@@ -61,9 +67,10 @@ public record Lookahead(
     // A request has one user, and its steps invalidate the whole cache.
     List<ModuleCall<?, ?>> following =
         calls(
-            LookaheadWindow.sizeAfterChange(group.changes().size()),
+            session.lookaheadSizeAfter(call, group.changes().size()),
             call.runAs()::equals,
-            _ -> false);
+            _ -> false,
+            (_, _) -> List.of());
     probes.addAll(group.changes().isEmpty() ? following : upToNextGroup(following, group));
     return new Batch(call, steps, group, probes);
   }
@@ -106,9 +113,13 @@ public record Lookahead(
    * Returns the upcoming calls that are worth probing now.
    *
    * @param users the search ends at the first call of another user
+   * @param probable returns the calls that a deferred task will probably have
    */
   private List<ModuleCall<?, ?>> calls(
-      int most, Predicate<RunAs> users, Predicate<ModuleCall<?, ?>> isCached) {
+      int most,
+      Predicate<RunAs> users,
+      Predicate<ModuleCall<?, ?>> isCached,
+      BiFunction<TaskInstance, List<PreparedTask.Item>, List<ModuleCall<?, ?>>> probable) {
     List<ModuleCall<?, ?>> calls = new ArrayList<>();
     if (current.task().inherited().options().delegateTo().isPresent()) {
       return calls;
@@ -135,12 +146,17 @@ public record Lookahead(
               // Calls on other machines are probed when they run.
               if (call.delegate().isEmpty()
                   && !call.query().waitsForTurn()
+                  && (call.query() != Query.IN_TURN || next == current)
                   && call.hasQuestions()
                   && !isCached.test(call)) {
                 calls.add(call);
               }
             }
           }
+          probable.apply(next, items).stream()
+              .filter(isCached.negate())
+              .limit((long) most - calls.size())
+              .forEach(calls::add);
           return true;
         });
     return calls;

@@ -5,12 +5,17 @@ import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.PreparedTasks;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TaskInstance;
-import java.util.ArrayList;
+import dev.plumb.engine.vars.Moment;
+import dev.plumb.module.ModuleTrait;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The tasks that are still to run on a host. Not thread-safe. */
 public final class UpcomingTasks {
@@ -19,8 +24,33 @@ public final class UpcomingTasks {
   private final Predicate<TaskInstance> runs;
   private final Preparer preparer;
   private boolean isAlone = true;
-  private List<TaskInstance> tasks = List.of();
   private boolean runsOnceTasks = true;
+
+  /** The running includes, innermost first, and then the plays. */
+  private final Deque<Level> levels = new ArrayDeque<>();
+
+  /** The tasks of a running include, or of the plays. */
+  private static final class Level {
+    private final @Nullable TaskInstance include;
+    private final List<TaskInstance> tasks;
+    private int position;
+
+    private Level(@Nullable TaskInstance include, List<TaskInstance> tasks) {
+      this.include = include;
+      this.tasks = tasks;
+    }
+
+    /** Returns the tasks after one. The search continues where the last one ended. */
+    private Optional<List<TaskInstance>> after(@Nullable TaskInstance current) {
+      for (int i = position; i < tasks.size(); i++) {
+        if (tasks.get(i) == current) {
+          position = i;
+          return Optional.of(tasks.subList(i + 1, tasks.size()));
+        }
+      }
+      return Optional.empty();
+    }
+  }
 
   /**
    * @param runs whether a task runs on the host, given its failures so far
@@ -39,8 +69,19 @@ public final class UpcomingTasks {
    */
   public void set(List<TaskInstance> instances, boolean forAll, boolean alone) {
     isAlone = alone;
-    tasks = instances;
+    levels.clear();
+    levels.push(new Level(null, instances));
     runsOnceTasks = forAll;
+  }
+
+  /** Begins what a task has included on this host, for all items of its loop. */
+  public void enter(TaskInstance include, List<TaskInstance> included) {
+    levels.push(new Level(include, included));
+  }
+
+  /** Ends the last {@link #enter}. */
+  public void leave() {
+    levels.pop();
   }
 
   /**
@@ -51,44 +92,66 @@ public final class UpcomingTasks {
    */
   void visitAfter(
       TaskInstance current, BiPredicate<TaskInstance, List<PreparedTask.Item>> visitor) {
-    Set<String> notYetSet = new HashSet<>(current.variablesSet());
-    boolean past = false;
-    for (TaskInstance instance : withIncluded(tasks, notYetSet)) {
-      if (past
-          && runs.test(instance)
-          && (isOutdated(instance) || !visitor.test(instance, items(instance, notYetSet)))) {
+    Walk walk = new Walk(current, visitor);
+    TaskInstance at = current;
+    for (Level level : levels) {
+      if (level.after(at).filter(walk::visit).isEmpty()) {
         return;
       }
-      if (past) {
+      at = level.include;
+    }
+  }
+
+  /** Prepares no more tasks than the visitor takes. */
+  private final class Walk {
+    private final TaskInstance current;
+    private final BiPredicate<TaskInstance, List<PreparedTask.Item>> visitor;
+    private final Set<String> notYetSet;
+
+    private Walk(TaskInstance current, BiPredicate<TaskInstance, List<PreparedTask.Item>> visitor) {
+      this.current = current;
+      this.visitor = visitor;
+      this.notYetSet = new HashSet<>(current.variablesSet());
+    }
+
+    /** Returns whether to continue. */
+    private boolean visit(List<TaskInstance> tasks) {
+      for (TaskInstance instance : tasks) {
+        if (runs.test(instance)
+            && (isOutdated(instance) || !visitor.test(instance, items(instance)))) {
+          return false;
+        }
         notYetSet.addAll(instance.variablesSet());
-      }
-      past |= instance == current;
-    }
-  }
-
-  private List<PreparedTask.Item> items(TaskInstance instance, Set<String> notYetSet) {
-    return runsOnceTasks || !instance.task().inherited().options().runOnce()
-        ? prepared.ahead(instance, notYetSet).items()
-        : List.of();
-  }
-
-  /** Adds the tasks that are already included on this host. */
-  private List<TaskInstance> withIncluded(List<TaskInstance> instances, Set<String> notYetSet) {
-    if (instances.stream().allMatch(instance -> instance.task().include().isEmpty())) {
-      return instances;
-    }
-    List<TaskInstance> all = new ArrayList<>();
-    for (TaskInstance instance : instances) {
-      all.add(instance);
-      if (instance.task().include().isPresent()) {
-        for (PreparedTask.Item item : prepared.ahead(instance, notYetSet).items()) {
-          if (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)) {
-            instance.included(call).forEach(more -> all.addAll(withIncluded(more, notYetSet)));
-          }
+        if (instance.task().include().isPresent() && !visitIncluded(instance)) {
+          return false;
         }
       }
+      return true;
     }
-    return all;
+
+    private List<PreparedTask.Item> items(TaskInstance instance) {
+      return runsOnceTasks || !instance.task().inherited().options().runOnce()
+          ? prepared.ahead(instance, notYetSet).items()
+          : List.of();
+    }
+
+    /** Visits what was read before its turn. */
+    private boolean visitIncluded(TaskInstance include) {
+      for (PreparedTask.Item item : prepared.ahead(include, current.variablesSet()).items()) {
+        if (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
+            && !include.included(call).stream().allMatch(this::visit)) {
+          return false;
+        }
+      }
+      return true;
+    }
+  }
+
+  /** Prepares a task with expected variables, if its probe can do no harm. */
+  Optional<List<PreparedTask.Item>> speculate(TaskInstance instance, Moment moment) {
+    return preparer.hasInertProbe(instance) || instance.task().has(ModuleTrait.SETS_VARIABLES)
+        ? Optional.of(prepared.prepare(instance, moment).items())
+        : Optional.empty();
   }
 
   boolean areVisible() {

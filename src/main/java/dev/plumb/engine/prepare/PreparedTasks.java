@@ -2,6 +2,7 @@ package dev.plumb.engine.prepare;
 
 import dev.plumb.engine.vars.HostDependence;
 import dev.plumb.engine.vars.HostVars;
+import dev.plumb.engine.vars.Moment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ public final class PreparedTasks {
   private final Map<TaskInstance, PreparedTask> provided = new HashMap<>();
   private int inputsVersion;
 
-  private record Cached(PreparedTask task, int hostVarsVersion) {}
+  private record Cached(PreparedTask task, int hostVarsVersion, boolean lacksSuggestion) {}
 
   public PreparedTasks(Preparer preparer, HostVars host) {
     this.preparer = preparer;
@@ -27,7 +28,7 @@ public final class PreparedTasks {
 
   /** Prepares the task that runs now. */
   public PreparedTask now(TaskInstance instance) {
-    return prepare(instance, Set.of(), false);
+    return prepare(instance, Moment.NOW);
   }
 
   /**
@@ -36,16 +37,19 @@ public final class PreparedTasks {
    * @param notYetSet the variables that the tasks before it will set, which are unknown too
    */
   public PreparedTask ahead(TaskInstance instance, Set<String> notYetSet) {
-    return prepare(instance, notYetSet, true);
+    return prepare(instance, Moment.ahead(notYetSet, false));
   }
 
   public void clear() {
     cache.clear();
   }
 
-  private PreparedTask prepare(TaskInstance instance, Set<String> notYetSet, boolean ahead) {
+  public PreparedTask prepare(TaskInstance instance, Moment moment) {
     if (provided.containsKey(instance)) {
       return provided.get(instance);
+    }
+    if (moment.expected().isPresent()) {
+      return preparer.prepare(instance, host, moment);
     }
     if (inputsVersion != preparer.inputs().version()) {
       inputsVersion = preparer.inputs().version();
@@ -55,12 +59,20 @@ public final class PreparedTasks {
     int hostVarsVersion = preparer.inputs().hostVarsVersion();
     Cached known = cache.get(instance);
     if (known != null
+        && !(known.lacksSuggestion() && moment.isReported())
         && (!known.task().usesHostVars() || known.hostVarsVersion() == hostVarsVersion)) {
       return known.task();
     }
-    PreparedTask prepared = preparer.prepare(instance, host, notYetSet::contains, ahead);
+    PreparedTask prepared = preparer.prepare(instance, host, moment);
     if (prepared.cacheable() && preparer.looksAhead()) {
-      cache.put(instance, new Cached(prepared, hostVarsVersion));
+      cache.put(
+          instance,
+          new Cached(
+              prepared,
+              hostVarsVersion,
+              !moment.isReported()
+                  && prepared.items().stream()
+                      .anyMatch(PreparedTask.Item.Invalid.class::isInstance)));
     }
     return prepared;
   }

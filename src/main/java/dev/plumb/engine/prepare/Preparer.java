@@ -8,6 +8,7 @@ import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.engine.vars.HostDependence;
 import dev.plumb.engine.vars.HostScope;
 import dev.plumb.engine.vars.HostVars;
+import dev.plumb.engine.vars.Moment;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleRegistry;
@@ -32,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -88,13 +88,8 @@ public final class Preparer {
     this.tags = tags;
   }
 
-  /**
-   * @param notYetSet variables that earlier tasks set but have not set yet
-   * @param ahead whether the task's turn has not come
-   */
-  public PreparedTask prepare(
-      TaskInstance instance, HostVars host, Predicate<String> notYetSet, boolean ahead) {
-    return new Preparation(instance, host, notYetSet, ahead).prepare();
+  public PreparedTask prepare(TaskInstance instance, HostVars host, Moment moment) {
+    return new Preparation(instance, host, moment).prepare();
   }
 
   /**
@@ -114,7 +109,7 @@ public final class Preparer {
             || instance.task().has(ModuleTrait.SETS_VARIABLES))) {
       return early;
     }
-    return new Preparation(instance, host, _ -> false, false)
+    return new Preparation(instance, host, Moment.NOW)
         .loopItem(
             index,
             early.item(),
@@ -123,7 +118,7 @@ public final class Preparer {
 
   /** Prepares a task as if its unknown conditions held. */
   public PreparedTask prepareAsIfReached(TaskInstance instance, HostVars host) {
-    Preparation preparation = new Preparation(instance, host, _ -> false, false);
+    Preparation preparation = new Preparation(instance, host, Moment.NOW);
     preparation.assumesConditions = true;
     return preparation.prepare();
   }
@@ -176,6 +171,14 @@ public final class Preparer {
         .isPresent();
   }
 
+  /** Returns whether the probe of a task's module is harmless even if the task does not run. */
+  public boolean hasInertProbe(TaskInstance instance) {
+    return modules
+        .find(instance.task().module())
+        .filter(entry -> entry.module().hasInertProbe())
+        .isPresent();
+  }
+
   /** Returns the task's module if it is a cluster module. */
   public Optional<ClusterModule<?, ?>> clusterModule(TaskInstance instance) {
     return modules
@@ -193,9 +196,7 @@ public final class Preparer {
     private final TaskInstance instance;
     private final Task task;
     private final HostVars host;
-    private final Predicate<String> notYetSet;
-
-    private final boolean ahead;
+    private final Moment moment;
     private final HostDependence dependence = new HostDependence();
     private boolean cacheable = true;
     private boolean usesHostVars;
@@ -203,13 +204,11 @@ public final class Preparer {
     private boolean usedEarlierItem;
     private boolean assumesConditions;
 
-    private Preparation(
-        TaskInstance instance, HostVars host, Predicate<String> notYetSet, boolean ahead) {
-      this.ahead = ahead;
+    private Preparation(TaskInstance instance, HostVars host, Moment moment) {
+      this.moment = moment;
       this.instance = instance;
       this.task = instance.task();
       this.host = host;
-      this.notYetSet = notYetSet;
     }
 
     private PreparedTask prepare() {
@@ -268,7 +267,7 @@ public final class Preparer {
 
     private boolean isNotYetSet(String name) {
       usedEarlierItem |= setByEarlierItems.contains(name);
-      return setByEarlierItems.contains(name) || notYetSet.test(name);
+      return setByEarlierItems.contains(name) || moment.notYetSet().test(name);
     }
 
     private PreparedTask.Item item(int index, Optional<Value> item, Map<String, Value> local) {
@@ -372,7 +371,7 @@ public final class Preparer {
         return Probe.constant(opaque.unprobed());
       }
       return query != Query.NONE
-          ? alone.probePromisedReadOnly(spec)
+          ? query.limited(alone.probePromisedReadOnly(spec))
           : task.readsResult() ? alone.probe(spec) : alone.probeWithoutResult(spec);
     }
 
@@ -430,7 +429,12 @@ public final class Preparer {
 
     private HostScope scope(Map<String, Value> local) {
       return new HostScope(
-          run, host, instance.play(), Optional.of(task), local, this::isNotYetSet, ahead);
+          run,
+          host,
+          instance.play(),
+          Optional.of(task),
+          local,
+          moment.withNotYetSet(this::isNotYetSet));
     }
 
     private static String reason(UnknownValueException e) {

@@ -87,7 +87,7 @@ record RenderedArgs(
 
   @Override
   public Content template(String name, Place place) {
-    SourceText file = files.template(local(name), instance.task(), instance.play(), place);
+    SourceText file = files.template(inHome(name), instance.task(), instance.play(), place);
     return Content.utf8(
         templates.renderFile(name, file.in(place.language()), taskArgs(place), scope));
   }
@@ -106,6 +106,12 @@ record RenderedArgs(
 
   /** Expands {@code ~} in a path of the control machine. */
   private String local(String written) {
+    // Unlike a template, it may be a large file or a whole tree.
+    scope.refuseIfSpeculative();
+    return inHome(written);
+  }
+
+  private String inHome(String written) {
     return written.equals("~") || written.startsWith("~/")
         ? render(new Value.Text("${env('HOME')}", true, Place.NONE)) + written.substring(1)
         : written;
@@ -128,7 +134,7 @@ record RenderedArgs(
   @Override
   public FileMode templateMode(String name, Place place) {
     return files.mode(
-        Path.of(files.template(local(name), instance.task(), instance.play(), place).name()),
+        Path.of(files.template(inHome(name), instance.task(), instance.play(), place).name()),
         place);
   }
 

@@ -53,6 +53,7 @@ public final class HostSession {
   private final OutsideChanges.View outside;
   private final Map<RunAs, Reading<?>> firstReadings = new HashMap<>();
   private final Set<RunAs> firstAsked = new HashSet<>();
+  private int probedSinceSteps;
   private Optional<Probe<?>> firstProbe = Optional.empty();
 
   /**
@@ -214,6 +215,18 @@ public final class HostSession {
     return cached.window();
   }
 
+  /**
+   * Returns how many upcoming calls to probe after the steps of a call.
+   *
+   * @param early how many changes of upcoming tasks are sent with them
+   */
+  public synchronized int lookaheadSizeAfter(ModuleCall<?, ?> call, int early) {
+    // Such a task also runs on a host in sync, so it is no sign of further changes. The limit keeps
+    // the probes that are wasted in proportion to those that were used.
+    return LookaheadWindow.sizeAfterChange(early)
+        + (call.instance().task().neverChanges() ? 2 * probedSinceSteps : 0);
+  }
+
   /** Returns a number that changes whenever the cached states become invalid. */
   public synchronized int cacheVersion() {
     return cached.version();
@@ -232,6 +245,7 @@ public final class HostSession {
     if (!call.hasQuestions()) {
       return Optional.of(call.probe().read(List.of()));
     }
+    probedSinceSteps++;
     Optional<Object> planned = early.plannedState(call);
     if (planned.isPresent()) {
       return Optional.of(Reading.of((T) planned.get()));
@@ -369,6 +383,8 @@ public final class HostSession {
             ? whole
             : new Batch.Frame(whole.before(), List.of());
     cached.invalidate(group.size());
+    cached.widen(lookaheadSizeAfter(call, group.size()));
+    probedSinceSteps = 0;
     prefetched.invalidate();
     List<CallSteps> ofCalls = new ArrayList<>(List.of(batch.steps()));
     group.forEach(change -> ofCalls.add(change.steps()));
@@ -483,6 +499,7 @@ public final class HostSession {
   /** Sends a probe of plumb itself, unless it was sent ahead. */
   public synchronized <T> Reading<T> query(Cause cause, RunAs as, Probe<T> probe) {
     List<Command> questions = probe.questions();
+    int epoch = prefetched.epoch();
     boolean wasCertain = prefetched.isCertain(as, questions);
     List<Exec> answers =
         prefetched
@@ -493,6 +510,20 @@ public final class HostSession {
         && (cause == Cause.FACTS || cause == Cause.PATH || cause == Cause.HANDLER_MARKERS)) {
       prefetched.remember(as, questions);
     }
+    if (cause == Cause.PATH) {
+      prefetched.keep(as, questions, answers, epoch);
+    }
     return probe.read(answers);
+  }
+
+  /** Returns the reading of a part of an earlier lookup of a path, until the next step or wait. */
+  public synchronized <T> Optional<Reading<T>> known(RunAs as, Probe<T> probe) {
+    return prefetched
+        .find(as, probe.questions())
+        .map(
+            answers -> {
+              prefetched.remember(as, probe.questions());
+              return probe.read(results(answers));
+            });
   }
 }

@@ -35,4 +35,8 @@ public final class LookaheadWindow {
   public void grow() {
     size = size > Integer.MAX_VALUE / 2 ? Integer.MAX_VALUE : size * 2;
   }
+
+  void widen(int least) {
+    size = Math.max(size, least);
+  }
 }

@@ -82,6 +82,23 @@ final class PrefetchedAnswers {
     }
   }
 
+  /** Keeps answers that were just received, as if they were guesses. */
+  void keep(RunAs as, List<Command> commands, List<Exec> results, int since) {
+    expireGuesses();
+    for (int i = 0; since == asOf && i < commands.size(); i++) {
+      put(new Question(as, commands.get(i)), new Answer(results.get(i), Duration.ZERO));
+    }
+  }
+
+  /** Returns a number that changes with each step and each wait on any host. */
+  int epoch() {
+    return epoch.getAsInt();
+  }
+
+  Optional<List<Answer>> find(RunAs as, List<Command> commands) {
+    return find(questions(as, commands));
+  }
+
   /** Returns the answers to the probe of a call, if all of them are here. */
   Optional<List<Answer>> find(ModuleCall<?, ?> call) {
     return answers.isEmpty() || !isGuessable(call)

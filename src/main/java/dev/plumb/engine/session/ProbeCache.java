@@ -89,4 +89,8 @@ public final class ProbeCache<Q> {
       window.shrink(0);
     }
   }
+
+  void widen(int size) {
+    window.widen(size);
+  }
 }

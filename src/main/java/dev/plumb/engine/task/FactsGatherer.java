@@ -15,6 +15,7 @@ import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.TaskModule;
 import dev.plumb.playbook.Play;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
 import dev.plumb.remote.PlacementFunctions;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.ShellScript;
@@ -26,10 +27,35 @@ import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Gathers the facts of hosts when a variable uses one. Any thread may call it. */
 public final class FactsGatherer implements RunVars.FactsSource {
+
+  /**
+   * Roles look into the home of each user. Without names, getent would list a whole directory
+   * service. A user whom this misses is looked up alone.
+   */
+  private static final Probe<Map<String, String>> LOCAL_HOMES =
+      new Probe<>(
+          List.of(
+              Command.shell(
+                  "# home directories\nset -f; getent passwd root $(grep -o '^[a-zA-Z_][^:]*' /etc/passwd | head -n 500) | cut -d: -f1,6")),
+          answers ->
+              Reading.of(
+                  answers.getFirst() instanceof Exec.Exited listed
+                      ? listed
+                          .out()
+                          .lines()
+                          .map(line -> line.split(":", 2))
+                          .filter(fields -> fields.length == 2)
+                          .collect(
+                              Collectors.toMap(
+                                  fields -> fields[0],
+                                  fields -> fields[1].strip(),
+                                  (first, _) -> first))
+                      : Map.of()));
 
   private final TaskModule<?, ?> module;
   private final RunVars vars;
@@ -75,11 +101,16 @@ public final class FactsGatherer implements RunVars.FactsSource {
             ? Command.of("pwd")
             : Command.of("sh", "-c", "getent passwd \"${1:-$(id -u)}\" | cut -d: -f6", "sh", user);
     HostSession session = sessions.session(host.host(), play);
-    Reading<String> home =
-        session.query(
-            Cause.PATH,
-            RunAs.LOGIN,
-            Probe.of(question, answer -> Reading.of(answer.out().strip())));
+    Probe<String> probe = Probe.of(question, answer -> Reading.of(answer.out().strip()));
+    if (session.known(RunAs.LOGIN, LOCAL_HOMES).orElse(null)
+        instanceof Reading.Observed<Map<String, String>>(var homes)) {
+      if (homes.getOrDefault(user, "").startsWith("/")) {
+        return homes.getOrDefault(user, "");
+      }
+    } else if (!user.isEmpty() && !user.equals(HostScope.WORKING_DIRECTORY)) {
+      probe = probe.and(LOCAL_HOMES, (own, _) -> own);
+    }
+    Reading<String> home = session.query(Cause.PATH, RunAs.LOGIN, probe);
     if (home instanceof Reading.Observed<String>(String path) && path.startsWith("/")) {
       return path;
     }

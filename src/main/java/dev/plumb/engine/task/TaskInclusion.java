@@ -33,4 +33,17 @@ public record TaskInclusion(TaskInstance.Included included, List<HostRun> hosts)
         .map(entry -> new TaskInclusion(entry.getKey(), entry.getValue()))
         .toList();
   }
+
+  /** Returns the tasks of each host, in their order. */
+  public static Map<HostRun, List<TaskInstance>> byHost(List<TaskInclusion> inclusions) {
+    Map<HostRun, List<TaskInstance>> tasks = new LinkedHashMap<>();
+    for (TaskInclusion each : inclusions) {
+      each.hosts.forEach(
+          host ->
+              tasks
+                  .computeIfAbsent(host, _ -> new ArrayList<>())
+                  .addAll(each.included.instances()));
+    }
+    return tasks;
+  }
 }

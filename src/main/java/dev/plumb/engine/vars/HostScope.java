@@ -70,6 +70,7 @@ public final class HostScope implements Scope {
   private final Map<String, Value> local;
   private final Predicate<String> notYetSet;
   private final boolean ahead;
+  private final Moment moment;
 
   private final HostDependence dependence = new HostDependence();
   private Optional<HostName> delegate = Optional.empty();
@@ -91,13 +92,24 @@ public final class HostScope implements Scope {
       Map<String, Value> local,
       Predicate<String> notYetSet,
       boolean ahead) {
+    this(run, host, play, task, local, new Moment(ahead, notYetSet, true, Optional.empty()));
+  }
+
+  public HostScope(
+      RunVars run,
+      HostVars host,
+      Play play,
+      Optional<Task> task,
+      Map<String, Value> local,
+      Moment moment) {
+    this.moment = moment;
     this.run = run;
     this.host = host;
     this.play = play;
     this.task = task;
     this.local = local;
-    this.notYetSet = notYetSet;
-    this.ahead = ahead;
+    this.notYetSet = moment.notYetSet();
+    this.ahead = moment.ahead();
   }
 
   /** Returns the host whose variables these are, also if the task is delegated. */
@@ -182,6 +194,7 @@ public final class HostScope implements Scope {
       }
       usedTaskResults |= OF_THE_PLAY.contains(name) || run.isSetByTask(name);
       if (name.equals("hostvars")) {
+        refuseIfSpeculative();
         usedHostVars = true;
         usedTaskResults |= run.awaitsVariables(notYetSet);
       }
@@ -215,6 +228,7 @@ public final class HostScope implements Scope {
       }
     }
     return role.flatMap(r -> r.find(Role::params, name))
+        .or(() -> moment.expected().flatMap(values -> pick(values, name)))
         .or(() -> pick(host.set(), name))
         .or(() -> task.flatMap(t -> pick(t.inherited().vars().map(), name)))
         .or(() -> role.flatMap(r -> r.find(Role::vars, name)))
@@ -411,8 +425,7 @@ public final class HostScope implements Scope {
         // What the other scope uses is not recorded here.
         usedTaskResults = true;
         Map<String, Value> own = run.varsOf(other.get(), notYetSet).map();
-        return Optional.of(
-            new HostScope(run, other.get(), play, Optional.empty(), own, notYetSet, ahead));
+        return Optional.of(new HostScope(run, other.get(), play, Optional.empty(), own, moment));
       }
     }
     return Optional.empty();
@@ -460,6 +473,18 @@ public final class HostScope implements Scope {
     }
     names.addAll(host.inventory().keySet());
     return names;
+  }
+
+  @Override
+  public Set<String> suggestions() {
+    return moment.isReported() ? names() : Set.of();
+  }
+
+  @Override
+  public void refuseIfSpeculative() {
+    if (moment.expected().isPresent()) {
+      throw new UnknownValueException("it uses more than variables");
+    }
   }
 
   PluginVariables pluginVariables() {

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,12 @@ final class LoadContext {
   private final EarlyTemplates templates;
   private Diagnostics problems = new Diagnostics();
   private final Map<Path, Optional<Value>> files = new HashMap<>();
+
+  /** Shared with the contexts of includes, which a loop reads for each item. */
+  private Map<Path, Parsed> parsed = new ConcurrentHashMap<>();
+
+  private record Parsed(Object state, Optional<Value> value) {}
+
   private final Deque<Path> openFiles = new ArrayDeque<>();
   private Map<String, Value> playVars = Map.of();
   private int tasks;
@@ -64,7 +71,11 @@ final class LoadContext {
   /** Returns a source of contexts like this one, for what is read during the run. */
   Supplier<LoadContext> later() {
     EarlyTemplates known = templates();
-    return () -> new LoadContext(modules, layout, decryption, known);
+    return () -> {
+      LoadContext context = new LoadContext(modules, layout, decryption, known);
+      context.parsed = parsed;
+      return context;
+    };
   }
 
   /** Returns a context for an include that is read now only to find its errors. */
@@ -187,11 +198,19 @@ final class LoadContext {
     track(key);
     Optional<Value> known = files.get(key);
     if (known == null) {
+      Object state = EarlyRead.state(key);
+      Parsed earlier = parsed.get(file);
+      if (earlier != null && earlier.state().equals(state)) {
+        return earlier.value();
+      }
       Diagnostics found = new Diagnostics();
       known =
           YamlReader.readFile(
               file, file.toString(), asked, found, decryption, layout.language(file));
       problems.addAll(found.all());
+      if (found.all().isEmpty()) {
+        parsed.put(file, new Parsed(state, known));
+      }
       // Each attempt that needs a broken file must fail.
       if (!found.hasErrors()) {
         files.put(key, known);
