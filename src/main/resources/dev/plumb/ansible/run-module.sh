@@ -23,7 +23,8 @@ run() {
 # Whether the module has not begun, because python3 is missing or too old for its code.
 needs_other_python() {
   case $(python3 -V </dev/null 2>/dev/null) in
-    'Python 3.'[0-8].*) grep -qE '^SyntaxError: |"(Ansible requires|ansible-core requires a minimum of) Python' "$_tmp/errors" "$_tmp/result" ;;
+    'Python 3.'[0-8].*) ! grep -q ', in main$' "$_tmp/errors" &&
+      grep -qE '^SyntaxError: |"(Ansible requires|ansible-core requires a minimum of) Python' "$_tmp/errors" "$_tmp/result" ;;
     'Python '*) return 1 ;;
   esac
 }

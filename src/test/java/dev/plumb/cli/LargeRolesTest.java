@@ -84,14 +84,14 @@ class LargeRolesTest {
   }
 
   @Test
-  void sendsTheQueriesOfALoopTogether() throws IOException {
+  void sendsTheQueriesOfALoopTogetherAndRunsEach() throws IOException {
     String tasks =
         """
-        - {command: "echo {{ item }}", loop: [a, b, c, d], changed_when: false, register: all}
-        - debug: {msg: "{{ all.results | map(attribute='stdout') | join }}"}
+        - {command: cat /proc/sys/kernel/random/uuid, loop: [a, b, c, d], changed_when: false, check_mode: false, register: all}
+        - debug: {msg: "{{ all.results | map(attribute='stdout') | unique | length }} values"}
         """;
 
-    assertThat(run("apply", tasks)).contains("abcd", ", 1 round trip").endsWith("exit 0");
+    assertThat(run("apply", tasks)).contains("4 values", ", 1 round trip").endsWith("exit 0");
   }
 
   @Test
@@ -99,7 +99,7 @@ class LargeRolesTest {
     String tasks =
         """
         - shell: (sleep 1; touch DIR/ready; while [ ! -e DIR/end ] && echo up >>DIR/log; do sleep 0.1; done) >/dev/null 2>&1 &
-        - {shell: tail -F DIR/log | grep -q up, changed_when: false}
+        - {shell: tail -F DIR/log | grep -q up, changed_when: false, check_mode: false}
         - {stat: {path: DIR/ready}, register: ready}
         - shell: touch DIR/end
         - assert: {that: ready.stat.exists}
@@ -141,5 +141,18 @@ class LargeRolesTest {
                 "- {debug: {msg: '{{ colour }}'}, vars: {color: red}, ignore_errors: true}",
                 "-v"))
         .contains("Did you mean \"color\"?");
+  }
+
+  @Test
+  void expectsNothingAfterATaskThatMayEndThePlay() throws IOException {
+    String tasks =
+        """
+        - {stat: {path: DIR}, register: found}
+        - set_fact: {name: unreached}
+        - {meta: end_host, when: found.stat.exists}
+        - stat: {path: "DIR/{{ name }}"}
+        """;
+
+    assertThat(run("check", tasks, "-vv")).doesNotContain("/unreached").endsWith("exit 0");
   }
 }

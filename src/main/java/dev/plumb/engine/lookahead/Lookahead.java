@@ -3,7 +3,6 @@ package dev.plumb.engine.lookahead;
 import dev.plumb.change.Plan;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
-import dev.plumb.engine.prepare.Query;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.Batch;
 import dev.plumb.engine.session.CallSteps;
@@ -146,7 +145,6 @@ public record Lookahead(
               // Calls on other machines are probed when they run.
               if (call.delegate().isEmpty()
                   && !call.query().waitsForTurn()
-                  && (call.query() != Query.IN_TURN || next == current)
                   && call.hasQuestions()
                   && !isCached.test(call)) {
                 calls.add(call);

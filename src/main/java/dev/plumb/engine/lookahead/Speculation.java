@@ -33,6 +33,7 @@ final class Speculation {
   private final TaskInstance current;
   private final Set<String> notYetSet;
   private final Map<String, Value> expected = new HashMap<>();
+  private boolean mayHaveEnded;
 
   Speculation(HostSession session, UpcomingTasks upcoming, TaskInstance current) {
     this.session = session;
@@ -47,7 +48,8 @@ final class Speculation {
    * @param user a guess never starts the shell of another user
    */
   List<ModuleCall<?, ?>> pass(TaskInstance next, List<PreparedTask.Item> items, RunAs user) {
-    if (next == current) {
+    mayHaveEnded |= mayEndPlay(next, items);
+    if (next == current || mayHaveEnded) {
       return List.of();
     }
     Optional<List<PreparedTask.Item>> probable =
@@ -70,6 +72,20 @@ final class Speculation {
       }
     }
     return calls;
+  }
+
+  /** Such a task guards the following ones, whose probes may be slow. */
+  private static boolean mayEndPlay(TaskInstance next, List<PreparedTask.Item> items) {
+    String module = "." + next.task().module();
+    return (next.task().has(ModuleTrait.CONTROLS_PLAY)
+            || module.endsWith(".fail")
+            || module.endsWith(".assert"))
+        && items.stream()
+            .anyMatch(
+                item ->
+                    item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
+                        ? call.endsPlay()
+                        : !(item instanceof PreparedTask.Item.Skipped));
   }
 
   private void expect(TaskInstance task, List<PreparedTask.Item> items) {

@@ -371,7 +371,7 @@ public final class Preparer {
         return Probe.constant(opaque.unprobed());
       }
       return query != Query.NONE
-          ? query.limited(alone.probePromisedReadOnly(spec))
+          ? alone.probePromisedReadOnly(spec)
           : task.readsResult() ? alone.probe(spec) : alone.probeWithoutResult(spec);
     }
 

@@ -3,9 +3,6 @@ package dev.plumb.engine.prepare;
 import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.TaskModule;
 import dev.plumb.playbook.Task;
-import dev.plumb.playbook.TaskFlag;
-import dev.plumb.state.Probe;
-import java.time.Duration;
 
 /** Whether the command of a call runs as its probe, and who vouches that it only reads. */
 public enum Query {
@@ -13,31 +10,12 @@ public enum Query {
   NONE,
   /** The module knows the command. */
   RECOGNIZED,
-  /**
-   * The module knows the command, but nothing needs it before its turn. It may be slow, so it is
-   * sent once, with the rest of its loop.
-   */
-  IN_TURN,
   /** The playbook promises that it may run at any time, and several times. */
   PROMISED,
   /** Ansible content lets it run in a check, which promises nothing about order and count. */
   ALLOWED,
   /** The {@link ProbeOptions} name it. */
   DECLARED;
-
-  /** The default timeout of a step. */
-  static final Duration AS_A_STEP = Duration.ofMinutes(30);
-
-  /** A command that could as well be a step keeps the timeout of a step. */
-  <T> Probe<T> limited(Probe<T> probe) {
-    return this != IN_TURN
-        ? probe
-        : new Probe<>(
-            probe.questions().stream()
-                .map(each -> each.withTimeout(each.timeout().orElse(AS_A_STEP)))
-                .toList(),
-            probe.reader());
-  }
 
   /** Returns whether it must not run before its turn. */
   public boolean waitsForTurn() {
@@ -64,14 +42,6 @@ public enum Query {
         && module.onlyReads(spec)) {
       return RECOGNIZED;
     }
-    if (options.lookahead()
-        && AnsibleRule.KNOWN_QUERIES_RUN_IN_CHECK.appliesTo(task.language())
-        && task.neverChanges()
-        && runsStraightThrough(task)
-        && module.onlyReads(spec)
-        && isPossible(module, spec)) {
-      return IN_TURN;
-    }
     // Without changed_when: false, an action would count as a change that the check did not report.
     return options.declareQuery(task)
             && (checks || !task.neverChanges())
@@ -86,13 +56,5 @@ public enum Query {
   public static <S extends Record> boolean isPossible(TaskModule<S, ?> module, S spec) {
     return module.probe(spec).questions().isEmpty()
         && !module.probePromisedReadOnly(spec).questions().isEmpty();
-  }
-
-  private static boolean runsStraightThrough(Task task) {
-    return task.retry().isEmpty()
-        && !task.has(TaskFlag.RUNS_IN_BACKGROUND)
-        && !task.inherited().options().checkOnly()
-        && task.loop().stream()
-            .allMatch(loop -> loop.pause().isEmpty() && loop.breakWhen().isEmpty());
   }
 }

@@ -87,14 +87,16 @@ final class QuestionMerger {
   private QuestionMerger() {}
 
   static List<MergedQuestion> merge(List<Command> questions) {
-    Map<Command, List<Integer>> places = new LinkedHashMap<>();
+    Map<Object, List<Integer>> places = new LinkedHashMap<>();
     for (int i = 0; i < questions.size(); i++) {
-      places.computeIfAbsent(questions.get(i), _ -> new ArrayList<>()).add(i);
+      Object key = isOfUser(questions.get(i)) ? i : questions.get(i);
+      places.computeIfAbsent(key, _ -> new ArrayList<>()).add(i);
     }
     List<OpenProcess> processes = new ArrayList<>();
     Map<Command, List<OpenProcess>> open = new HashMap<>();
     places.forEach(
-        (command, where) -> {
+        (_, where) -> {
+          Command command = questions.get(where.getFirst());
           String argument = command.words().getLast();
           List<OpenProcess> alike =
               isMergeable(command)
@@ -111,6 +113,15 @@ final class QuestionMerger {
           processes.add(process);
         });
     return processes.stream().map(OpenProcess::merged).toList();
+  }
+
+  /**
+   * A user's command may print something else each time. It has the locale of its task or login.
+   */
+  private static boolean isOfUser(Command command) {
+    return !command.mergeable()
+        && command.environment().containsKey("LC_ALL")
+        && !"".equals(command.environment().get("LANGUAGE"));
   }
 
   private static boolean isMergeable(Command command) {
