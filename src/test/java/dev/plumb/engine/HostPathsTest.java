@@ -21,6 +21,10 @@ class HostPathsTest {
 
   private static final Exec ABSENT = Exec.Exited.of(1, "", "stat: x: No such file or directory");
 
+  private static final Command LOCAL_HOMES =
+      Command.shell(
+          "# home directories\nset -f; getent passwd root $(grep -o '^[a-zA-Z_][^:]*' /etc/passwd | head -n 500) | cut -d: -f1,6");
+
   @TempDir Path folder;
 
   private EngineFixture run;
@@ -36,6 +40,7 @@ class HostPathsTest {
   void beginInTheHomeDirectoryOfTheirUser() {
     node.expect(Command.of("pwd"), is("/home/me\n"));
     node.expect(home(""), is("/home/me\n")).expect(home("app"), is("/srv/app\n"));
+    node.expect(LOCAL_HOMES, is("root:/root\n"));
     RunAs app = RunAs.user(UserName.of("app"));
     expectStat(RunAs.LOGIN, "/home/me/a");
     expectStat(RunAs.LOGIN, "/home/me/b");
@@ -77,7 +82,7 @@ class HostPathsTest {
 
   @Test
   void needAUserThatExists() {
-    node.expect(home("nobody2"), is(""));
+    node.expect(home("nobody2"), is("")).expect(LOCAL_HOMES, is("root:/root\n"));
 
     run.apply(
         """
