@@ -39,7 +39,7 @@ final class Digests {
 
   private String stretch(String key, String text) {
     byte[] salt = Bytes.utf8(text).toArray();
-    // Linking OpenSSL takes as long as the JDK needs for one digest.
+    // A run with a single slow digest does not pay for linking OpenSSL.
     Optional<byte[]> fast =
         stretched.isEmpty()
             ? Optional.empty()

@@ -1,5 +1,6 @@
 package dev.plumb.engine.prepare;
 
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.vars.HostDependence;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.Moment;
@@ -68,11 +69,7 @@ public final class PreparedTasks {
       cache.put(
           instance,
           new Cached(
-              prepared,
-              hostVarsVersion,
-              !moment.isReported()
-                  && prepared.items().stream()
-                      .anyMatch(PreparedTask.Item.Invalid.class::isInstance)));
+              prepared, hostVarsVersion, !moment.isReported() && hasUndefinedVariable(prepared)));
     }
     return prepared;
   }
@@ -80,5 +77,14 @@ public final class PreparedTasks {
   /** Gives a task of plumb itself its calls, which nothing renders. */
   public void provide(TaskInstance instance, List<PreparedTask.Item> calls) {
     provided.put(instance, new PreparedTask(true, calls, true, false, new HostDependence()));
+  }
+
+  private static boolean hasUndefinedVariable(PreparedTask task) {
+    return task.items().stream()
+        .anyMatch(
+            item ->
+                item instanceof PreparedTask.Item.Invalid invalid
+                    && invalid.problems().stream()
+                        .anyMatch(ProblemKind.UNDEFINED_VARIABLE::matches));
   }
 }

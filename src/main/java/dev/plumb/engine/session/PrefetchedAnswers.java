@@ -103,7 +103,7 @@ final class PrefetchedAnswers {
   Optional<List<Answer>> find(ModuleCall<?, ?> call) {
     return answers.isEmpty() || !isGuessable(call)
         ? Optional.empty()
-        : find(questions(call.runAs(), call.probe().questions()));
+        : find(call.runAs(), call.probe().questions());
   }
 
   /** Removes and returns the answers to a probe of plumb itself, which may ask again later. */
