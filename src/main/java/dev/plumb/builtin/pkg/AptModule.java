@@ -306,7 +306,7 @@ public final class AptModule
       if (i == 0) {
         // Lists that are recent enough for the task are not updated.
         if (installs && spec.updateCache() && !spec.limitsListsAge()) {
-          steps.addAll(List.of(AptSteps.update(spec)));
+          steps.addAll(List.of(AptSteps.updateBeforeInstall(spec)));
         }
         steps.add(installs ? AptSteps.install(spec, asked) : AptSteps.remove(spec, ask));
         if (spec.clean()) {
