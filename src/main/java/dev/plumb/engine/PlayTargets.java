@@ -1,5 +1,6 @@
 package dev.plumb.engine;
 
+import dev.plumb.engine.vars.Moment;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
@@ -184,8 +185,7 @@ final class PlayTargets {
         play,
         Optional.empty(),
         Map.of(),
-        _ -> false,
-        true);
+        Moment.EARLY);
   }
 
   private List<HostName> members(Play play, boolean mayChange) {

@@ -1,5 +1,6 @@
 package dev.plumb.engine.prepare;
 
+import dev.plumb.engine.vars.Moment;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.engine.vars.HostScope;
 import dev.plumb.engine.vars.HostVars;
@@ -63,7 +64,7 @@ public record TaskExpressions(RunVars run, Templates templates) {
 
   private HostScope scope(TaskInstance instance, HostVars host, Map<String, Value> local) {
     return new HostScope(
-        run, host, instance.play(), Optional.of(instance.task()), local, _ -> false, false);
+        run, host, instance.play(), Optional.of(instance.task()), local, Moment.NOW);
   }
 
   /** See {@link PythonFact#select}. */

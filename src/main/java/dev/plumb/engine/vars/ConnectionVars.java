@@ -84,7 +84,7 @@ public final class ConnectionVars {
     if (!AnsibleRule.FACTS_WITH_BECOME.appliesTo(play.place().language())) {
       return RunAs.LOGIN;
     }
-    HostScope scope = new HostScope(run, host, play, Optional.empty(), Map.of(), _ -> false, true);
+    HostScope scope = new HostScope(run, host, play, Optional.empty(), Map.of(), Moment.EARLY);
     try {
       return new UserVars(options, templates, scope)
           .becomeUser(play.become())
@@ -102,7 +102,7 @@ public final class ConnectionVars {
    * @throws BadInputException when a connection variable is invalid
    */
   public Target target(HostVars host, Play play, Optional<Task> task, Map<String, Value> local) {
-    Reader vars = new Reader(new HostScope(run, host, play, task, local, _ -> false, true));
+    Reader vars = new Reader(new HostScope(run, host, play, task, local, Moment.EARLY));
     String connection =
         PluginVariables.shortName(
             vars.text("ansible_connection").orElse(options.local() ? "local" : "ssh"));

@@ -81,20 +81,7 @@ public final class HostScope implements Scope {
 
   /**
    * @param local the loop's variables and, in conditions on results, the registered result
-   * @param notYetSet names that earlier tasks set but have not set yet
-   * @param ahead whether the task's turn has not come, so that facts are not gathered for it
    */
-  public HostScope(
-      RunVars run,
-      HostVars host,
-      Play play,
-      Optional<Task> task,
-      Map<String, Value> local,
-      Predicate<String> notYetSet,
-      boolean ahead) {
-    this(run, host, play, task, local, new Moment(ahead, notYetSet, true, Optional.empty()));
-  }
-
   public HostScope(
       RunVars run,
       HostVars host,

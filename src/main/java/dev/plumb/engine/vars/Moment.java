@@ -23,6 +23,9 @@ public record Moment(
 
   public static final Moment NOW = new Moment(false, _ -> false, true, Optional.empty());
 
+  /** With the variables that are set so far, and without gathering facts. */
+  public static final Moment EARLY = new Moment(true, _ -> false, true, Optional.empty());
+
   public static Moment ahead(Set<String> notYetSet, boolean isReported) {
     return new Moment(true, notYetSet::contains, isReported, Optional.empty());
   }

@@ -25,7 +25,7 @@ public final class PythonFact {
       return facts;
     }
     Optional<String> selected =
-        new HostScope(run, host, play, Optional.empty(), Map.of(), _ -> false, true)
+        new HostScope(run, host, play, Optional.empty(), Map.of(), Moment.EARLY)
             .lookup("ansible_python_interpreter")
             .or(() -> run.setting("interpreter_python"))
             .map(Value::toString)

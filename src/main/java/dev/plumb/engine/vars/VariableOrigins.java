@@ -82,7 +82,7 @@ public record VariableOrigins(
                                 .computeIfAbsent(name, _ -> new ArrayList<>())
                                 .add(each.location().place())));
     setters.keySet().forEach(name -> all.putIfAbsent(name, List.of()));
-    HostScope scope = new HostScope(run, host, play, task, Map.of(), _ -> false, true);
+    HostScope scope = new HostScope(run, host, play, task, Map.of(), Moment.EARLY);
     return all.entrySet().stream()
         .map(
             each ->

@@ -57,8 +57,7 @@ class HostVarsGrowthTest {
             playbook.plays().getFirst(),
             Optional.empty(),
             Map.of(),
-            name -> name.equals("registered") && built.incrementAndGet() < 0,
-            false);
+            Moment.NOW.withNotYetSet(name -> name.equals("registered") && built.incrementAndGet() < 0));
 
     String text = new Templates().renderFile(new SourceText("t.ftl", template), scope);
 
