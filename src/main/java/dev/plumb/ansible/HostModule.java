@@ -20,13 +20,13 @@ final class HostModule extends PluginModule {
   @Override
   public Probe<Answer> probe(Spec spec) {
     return program.hasCheckMode()
-        ? Probe.of(command(spec, true), this::read)
+        ? Probe.of(command(spec, true).unshared(), this::read)
         : Probe.constant(unprobed());
   }
 
   @Override
   public Probe<Answer> probePromisedReadOnly(Spec spec) {
-    return Probe.of(command(spec, false), this::read)
+    return Probe.of(command(spec, false).unshared(), this::read)
         .map(
             answer ->
                 answer.verdict() == Verdict.FAILED

@@ -46,6 +46,9 @@ public record Command(
 
   private static final String TITLE = "PLUMB_TITLE";
 
+  /** The variable that marks a command as {@link #unshared}. Its process does not get it. */
+  public static final String UNSHARED = "PLUMB_UNSHARED";
+
   private static final Map<String, String> ENGLISH =
       SortedVariables.of(Map.of("LC_ALL", "C", "LANG", "C", "LANGUAGE", ""));
 
@@ -110,6 +113,17 @@ public record Command(
 
   public boolean isUninterrupted() {
     return environment.containsKey(UNINTERRUPTED);
+  }
+
+  /**
+   * Returns a question whose answer may differ each time, so that an equal question must not get it.
+   */
+  public Command unshared() {
+    return withEnvironment(Map.of(UNSHARED, "yes"));
+  }
+
+  public boolean isUnshared() {
+    return environment.containsKey(UNSHARED);
   }
 
   /** Returns a command that reports show by a title, which is in no argument of a process. */

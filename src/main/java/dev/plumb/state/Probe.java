@@ -181,4 +181,9 @@ public record Probe<T>(List<Command> questions, Function<List<Exec>, Reading<T>>
                   questions.stream().map(Command::toString).collect(Collectors.joining("\n    "))));
     }
   }
+
+  /** Returns the probe with {@linkplain Command#unshared unshared} questions. */
+  public Probe<T> unshared() {
+    return new Probe<>(questions.stream().map(Command::unshared).toList(), reader);
+  }
 }

@@ -155,4 +155,17 @@ class LargeRolesTest {
 
     assertThat(run("check", tasks, "-vv")).doesNotContain("/unreached").endsWith("exit 0");
   }
+
+  @Test
+  void runsACommandThatWaitsForALogInACheck() throws IOException {
+    write("log", "up");
+    // No process has this id, so tail ends.
+    String tasks =
+        """
+        - {command: tail -f --pid=4194305 DIR/log, changed_when: false, register: log}
+        - assert: {that: log.stdout == 'up'}
+        """;
+
+    assertThat(run("check", tasks)).contains("ok=2").endsWith("exit 0");
+  }
 }

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.command;
 
+import dev.plumb.module.internal.MayWait;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.text.QuotedWords;
@@ -48,7 +49,7 @@ public final class CommandModule implements InvocationModule<CommandModule.Spec>
               example = "/bin/bash")
           Optional<String> executable,
       CommandOptions options,
-      @Canonical.Added Language language) {
+      @Canonical.Added Language language) implements MayWait {
 
     Spec {
       if (cmd.isPresent() != argv.isEmpty()) {
@@ -59,6 +60,10 @@ public final class CommandModule implements InvocationModule<CommandModule.Spec>
       }
       cmd.ifPresent(CommandOptions::rejectInlineArguments);
     }
+
+ List<String> words() { return cmd.map(QuotedWords::split).orElse(argv); }
+
+ @Override public boolean mayWait() { return ReadOnlyCommands.waits(words()); }
   }
 
   @Override
@@ -69,7 +74,7 @@ public final class CommandModule implements InvocationModule<CommandModule.Spec>
 
   @Override
   public CommandInvocation invocation(Spec spec) {
-    List<String> words = spec.cmd().map(QuotedWords::split).orElse(spec.argv());
+    List<String> words = spec.words();
     Command command =
         spec.expandArgumentVars().orElse(true) ? WordVariables.expand(words) : Command.of(words);
     return new CommandInvocation(command, spec.options(), Value.texts(words));
@@ -78,14 +83,14 @@ public final class CommandModule implements InvocationModule<CommandModule.Spec>
   @Override
   public boolean onlyReads(Spec spec) {
     return !spec.options().hasGuards()
-        && ReadOnlyCommands.includes(spec.cmd().map(QuotedWords::split).orElse(spec.argv()));
+        && ReadOnlyCommands.includes(spec.words());
   }
 
   /** Ansible starts the program without a shell, and reports the error number of a missing one. */
   @Override
   public Map<String, Value> result(Spec spec, CommandState state, List<Exec> ran) {
     Map<String, Value> result = InvocationModule.super.result(spec, state, ran);
-    String program = spec.cmd().map(QuotedWords::split).orElse(spec.argv()).getFirst();
+    String program = spec.words().getFirst();
     if (AnsibleRule.MISSING_PROGRAM_STATUS.appliesTo(spec.language())
         && Value.number(NOT_FOUND).equals(result.get("rc"))
         && String.valueOf(result.get("stderr"))

@@ -1,5 +1,6 @@
 package dev.plumb.builtin.command;
 
+import java.util.Optional;
 import static java.util.Map.entry;
 
 import dev.plumb.host.text.QuotedWords;
@@ -20,7 +21,7 @@ final class ReadOnlyCommands {
           [ a2query basename cat cmp cut df dirname dpkg-query echo egrep false fgrep findmnt
           getenforce getent getfacl grep groups head id ls lsattr
           lsb_release lsblk lsmod md5sum nproc pidof ps readlink
-          realpath sha1sum sha256sum sha512sum stat systemd-detect-virt test tr true uname wc
+          realpath sha1sum sha256sum sha512sum stat systemd-detect-virt tail test tr true uname wc
           which whoami
           arch du free getcap getconf lscpu mountpoint pgrep printenv pwd tac uptime"""
               .split("\\s"));
@@ -106,8 +107,6 @@ final class ReadOnlyCommands {
                   + "( (-[pq]|--(all|no-legend|no-pager|property=[^ ]*|quiet|state=\\w+|type=\\w+|value)"
                   + "|[^- ][^ ]*))*"),
           entry("systemd-analyze", " (calendar|timespan)" + OPERANDS),
-          // With -f it waits, and outdates what was probed before it.
-          entry("tail", "( (-[^-fF ]*(-\\d+)?|--(?!f)[^ ]*|[^- ][^ ]*))*"),
           entry("timedatectl", "( (status|show)( (-p \\w+|--property=\\w+|--value))*)?"),
           entry("ufw", " (status( (numbered|verbose))?|version)"),
           entry("uniq", "( -[cdiu]+)*"),
@@ -151,24 +150,38 @@ final class ReadOnlyCommands {
 
   /** Returns whether a line for a POSIX shell consists of commands that only read. */
   static boolean includesLine(String line) {
+    return commands(line).filter(all -> all.stream().allMatch(ReadOnlyCommands::includes)).isPresent();
+  }
+
+  /** Returns whether a command follows a file as it grows. */
+  static boolean waits(List<String> words) {
+    return ("/" + words.getFirst()).endsWith("/tail")
+        && words.stream().anyMatch(word -> word.matches("([-+][^-]*[fF]|--f).*"));
+  }
+
+  static boolean lineWaits(String line) {
+    return commands(line).orElse(List.of()).stream().anyMatch(ReadOnlyCommands::waits);
+  }
+
+  /** Returns the words of each command; empty if the line has more than simple commands. */
+  private static Optional<List<List<String>>> commands(String line) {
     String text = line.strip() + "\n";
     if (text.length() > LONGEST) {
-      return false;
+      return Optional.empty();
     }
     Matcher token = TOKEN.matcher(text);
+    List<List<String>> commands = new ArrayList<>();
     List<String> words = new ArrayList<>();
     int end = 0;
     while (token.find()) {
       end = token.end();
       if (token.group("word") != null) {
         words.addAll(QuotedWords.split(token.group("word")));
-      } else if (token.group("separator") != null) {
-        if (!words.isEmpty() && !includes(words)) {
-          return false;
-        }
+      } else if (token.group("separator") != null && !words.isEmpty()) {
+        commands.add(List.copyOf(words));
         words.clear();
       }
     }
-    return end == text.length() && words.isEmpty();
+    return end == text.length() && words.isEmpty() ? Optional.of(commands) : Optional.empty();
   }
 }

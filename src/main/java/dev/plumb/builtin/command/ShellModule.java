@@ -1,5 +1,6 @@
 package dev.plumb.builtin.command;
 
+import dev.plumb.module.internal.MayWait;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
@@ -23,7 +24,7 @@ public final class ShellModule implements InvocationModule<ShellModule.Spec> {
               example = "/bin/bash",
               defaultValue = "/bin/sh")
           Program executable,
-      CommandOptions options) {
+      CommandOptions options) implements MayWait {
 
     Spec {
       if (cmd.isBlank()) {
@@ -31,6 +32,8 @@ public final class ShellModule implements InvocationModule<ShellModule.Spec> {
       }
       CommandOptions.rejectInlineArguments(cmd);
     }
+
+ @Override public boolean mayWait() { return ReadOnlyCommands.lineWaits(cmd); }
   }
 
   /**

@@ -298,7 +298,7 @@ public final class UriModule
   public Probe<UriState> probePromisedReadOnly(Spec spec) {
     return spec.isQuestion()
         ? Probe.of(
-            CurlCommand.question(spec),
+            CurlCommand.question(spec).unshared(),
             answer -> UriState.parse(answer, spec.http().decompresses()))
         : probeGuards(spec);
   }

@@ -1,5 +1,6 @@
 package dev.plumb.engine.prepare;
 
+import dev.plumb.module.internal.MayWait;
 import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.TaskModule;
 import dev.plumb.playbook.Task;
@@ -12,7 +13,7 @@ public enum Query {
   RECOGNIZED,
   /** The playbook promises that it may run at any time, and several times. */
   PROMISED,
-  /** Ansible content lets it run in a check, which promises nothing about order and count. */
+  /** A check of Ansible content may run it, but its order and count may matter. */
   ALLOWED,
   /** The {@link ProbeOptions} name it. */
   DECLARED;
@@ -29,7 +30,7 @@ public enum Query {
       Task task, TaskModule<S, ?> module, S spec, ProbeOptions options, boolean checks) {
     if (task.declaredReadOnly()) {
       if (!AnsibleRule.QUERIES_RUN_IN_TURN.appliesTo(task.language())
-          || module.onlyReads(spec)
+          || (module.onlyReads(spec) && !mayWait(spec))
           || module.hasInertProbe()) {
         return PROMISED;
       }
@@ -40,7 +41,7 @@ public enum Query {
         && AnsibleRule.KNOWN_QUERIES_RUN_IN_CHECK.appliesTo(task.language())
         && task.changedWhen().isPresent()
         && module.onlyReads(spec)) {
-      return RECOGNIZED;
+      return mayWait(spec) ? ALLOWED : RECOGNIZED;
     }
     // Without changed_when: false, an action would count as a change that the check did not report.
     return options.declareQuery(task)
@@ -57,4 +58,6 @@ public enum Query {
     return module.probe(spec).questions().isEmpty()
         && !module.probePromisedReadOnly(spec).questions().isEmpty();
   }
+
+private static boolean mayWait(Record spec) { return spec instanceof MayWait command && command.mayWait(); }
 }

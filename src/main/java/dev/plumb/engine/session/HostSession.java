@@ -53,7 +53,6 @@ public final class HostSession {
   private final OutsideChanges.View outside;
   private final Map<RunAs, Reading<?>> firstReadings = new HashMap<>();
   private final Set<RunAs> firstAsked = new HashSet<>();
-  private int probedSinceSteps;
   private Optional<Probe<?>> firstProbe = Optional.empty();
 
   /**
@@ -212,7 +211,7 @@ public final class HostSession {
 
   /** Returns how many upcoming calls to probe together with the next one. */
   public synchronized int lookaheadSize() {
-    return cached.window();
+    return cached.window().size();
   }
 
   /**
@@ -221,10 +220,7 @@ public final class HostSession {
    * @param early how many changes of upcoming tasks are sent with them
    */
   public synchronized int lookaheadSizeAfter(ModuleCall<?, ?> call, int early) {
-    // Such a task also runs on a host in sync, so it is no sign of further changes. The limit keeps
-    // the probes that are wasted in proportion to those that were used.
-    return LookaheadWindow.sizeAfterChange(early)
-        + (call.instance().task().neverChanges() ? 2 * probedSinceSteps : 0);
+return cached.window().sizeAfterSteps(early, call.instance().task().neverChanges());
   }
 
   /** Returns a number that changes whenever the cached states become invalid. */
@@ -245,7 +241,7 @@ public final class HostSession {
     if (!call.hasQuestions()) {
       return Optional.of(call.probe().read(List.of()));
     }
-    probedSinceSteps++;
+    cached.window().countProbe();
     Optional<Object> planned = early.plannedState(call);
     if (planned.isPresent()) {
       return Optional.of(Reading.of((T) planned.get()));
@@ -258,8 +254,7 @@ public final class HostSession {
         .find(call)
         .map(
             answers -> {
-              prefetched.remember(call);
-              remote.answeredAhead(
+              prefetched.used(call); remote.answeredAhead(
                   call,
                   results(answers),
                   answers.stream().map(PrefetchedAnswers.Answer::time).toList());
@@ -383,8 +378,7 @@ public final class HostSession {
             ? whole
             : new Batch.Frame(whole.before(), List.of());
     cached.invalidate(group.size());
-    cached.widen(lookaheadSizeAfter(call, group.size()));
-    probedSinceSteps = 0;
+    cached.window().resizeAfterSteps(group.size(), call.instance().task().neverChanges());
     prefetched.invalidate();
     List<CallSteps> ofCalls = new ArrayList<>(List.of(batch.steps()));
     group.forEach(change -> ofCalls.add(change.steps()));

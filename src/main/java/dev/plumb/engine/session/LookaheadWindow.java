@@ -10,6 +10,7 @@ public final class LookaheadWindow {
   private static final int SIZE_AFTER_CHANGE = 2;
 
   private int size = Integer.MAX_VALUE;
+ private int probedSinceSteps;
 
   /** Returns how many calls to probe beside the current one. */
   public int size() {
@@ -27,7 +28,7 @@ public final class LookaheadWindow {
   }
 
   /** Returns the size that {@link #shrink} sets. */
-  public static int sizeAfterChange(int early) {
+  private static int sizeAfterChange(int early) {
     return SIZE_AFTER_CHANGE + 4 * early;
   }
 
@@ -36,7 +37,20 @@ public final class LookaheadWindow {
     size = size > Integer.MAX_VALUE / 2 ? Integer.MAX_VALUE : size * 2;
   }
 
-  void widen(int least) {
-    size = Math.max(size, least);
+  /** Counts a call that has needed its probe. */
+  void countProbe() { probedSinceSteps++; }
+
+  /**
+   * Returns the size that {@link #resizeAfterSteps} sets.
+   *
+   * @param neverChanges such a task also runs on a host in sync, so it is no sign of further changes. The size keeps the probes that are wasted in proportion to those that were used.
+   */
+  int sizeAfterSteps(int early, boolean neverChanges) {
+    return sizeAfterChange(early) + (neverChanges ? 2 * probedSinceSteps : 0);
+  }
+
+  void resizeAfterSteps(int early, boolean neverChanges) {
+    size = sizeAfterSteps(early, neverChanges);
+    probedSinceSteps = 0;
   }
 }

@@ -143,6 +143,17 @@ final class PrefetchedAnswers {
     hasChanged = true;
   }
 
+  /** Notes that a call has got its answers. */
+  void used(ModuleCall<?, ?> call) {
+    List<Command> commands = call.probe().questions();
+    remember(call.runAs(), commands);
+    for (Command command : commands) {
+      if (command.isUnshared()) {
+        answers.remove(new Question(call.runAs(), command));
+      }
+    }
+  }
+
   /** Remembers the probe of a call that the first request could not have without a guess. */
   void remember(ModuleCall<?, ?> call) {
     if (isGuessable(call)) {

@@ -61,10 +61,8 @@ public final class ProbeCache<Q> {
     return Optional.of(kept.reading());
   }
 
-  /** Returns how many calls to probe ahead. */
-  public int window() {
-    return window.size();
-  }
+  /** Returns what decides how many calls to probe ahead. */
+  public LookaheadWindow window() { return window; }
 
   /**
    * Discards everything, after steps on the host.
@@ -88,9 +86,5 @@ public final class ProbeCache<Q> {
       version++;
       window.shrink(0);
     }
-  }
-
-  void widen(int size) {
-    window.widen(size);
   }
 }

@@ -89,7 +89,7 @@ final class QuestionMerger {
   static List<MergedQuestion> merge(List<Command> questions) {
     Map<Object, List<Integer>> places = new LinkedHashMap<>();
     for (int i = 0; i < questions.size(); i++) {
-      Object key = isOfUser(questions.get(i)) ? i : questions.get(i);
+      Object key = questions.get(i).isUnshared() ? i : questions.get(i);
       places.computeIfAbsent(key, _ -> new ArrayList<>()).add(i);
     }
     List<OpenProcess> processes = new ArrayList<>();
@@ -113,15 +113,6 @@ final class QuestionMerger {
           processes.add(process);
         });
     return processes.stream().map(OpenProcess::merged).toList();
-  }
-
-  /**
-   * A user's command may print something else each time. It has the locale of its task or login.
-   */
-  private static boolean isOfUser(Command command) {
-    return !command.mergeable()
-        && command.environment().containsKey("LC_ALL")
-        && !"".equals(command.environment().get("LANGUAGE"));
   }
 
   private static boolean isMergeable(Command command) {

@@ -66,11 +66,11 @@ final class Subshell {
             (name, value) -> {
               if (value.equals(Command.LOCALE_OF_THE_LOGIN.get(name))) {
                 text.append("unset LC_ALL; [ -z \"$_locale\" ] || export LC_ALL=\"$_locale\"; ");
-              } else if (isIdentifier(name)) {
+              } else if (!isIdentifier(name)) {
+ oddNames.put(name, value);
+ } else if (!name.equals(Command.UNSHARED)) {
                 text.append("export ").append(name).append('=').append(ShellQuote.word(value));
                 text.append("; ");
-              } else {
-                oddNames.put(name, value);
               }
             });
     // exec runs the program, not a shell builtin of the same name.

@@ -30,23 +30,23 @@ class ProbeCacheTest {
 
   @Test
   void looksAheadWithoutLimitWhileNothingChanges() {
-    assertThat(answers.window()).isEqualTo(Integer.MAX_VALUE);
+    assertThat(answers.window().size()).isEqualTo(Integer.MAX_VALUE);
   }
 
   @Test
   void shrinksTheWindowAfterAChangeAndDoublesItWhenUsed() {
     answers.invalidate(0);
-    assertThat(answers.window()).isEqualTo(2);
+    assertThat(answers.window().size()).isEqualTo(2);
 
     answers.put("a", Reading.of(1), 0);
     answers.put("b", Reading.of(2), 0);
     answers.take("a", 0);
-    assertThat(answers.window()).isEqualTo(2);
+    assertThat(answers.window().size()).isEqualTo(2);
     answers.take("b", 0);
-    assertThat(answers.window()).isEqualTo(4);
+    assertThat(answers.window().size()).isEqualTo(4);
 
     answers.invalidate(0);
-    assertThat(answers.window()).isEqualTo(2);
+    assertThat(answers.window().size()).isEqualTo(2);
   }
 
   @Test
@@ -56,6 +56,6 @@ class ProbeCacheTest {
       answers.put("a", Reading.of(i), 0);
       answers.take("a", 0);
     }
-    assertThat(answers.window()).isEqualTo(Integer.MAX_VALUE);
+    assertThat(answers.window().size()).isEqualTo(Integer.MAX_VALUE);
   }
 }

@@ -41,7 +41,8 @@ public final class SlurpModule implements TaskModule<SlurpModule.Spec, TextFile>
 
   @Override
   public Probe<TextFile> probe(Spec spec) {
-    return TextFile.probe(spec.src());
+    // Some files of the kernel have a new content for each reader.
+ return TextFile.probe(spec.src()).unshared();
   }
 
   @Override
