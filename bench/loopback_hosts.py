@@ -29,8 +29,8 @@ TASKS = """- hosts: all
 """
 
 
-def servers(folder: pathlib.Path, stack: contextlib.ExitStack, settings: Sequence[str] = ()) -> None:
-    """Starts SSH servers of this user, which need no privileges. The settings are lines of sshd_config."""
+def servers(folder: pathlib.Path, stack: contextlib.ExitStack, settings: Sequence[str] = (), wrapper: Sequence[str] = ()) -> None:
+    """Starts SSH servers of this user, which need no privileges. The settings are lines of sshd_config. The wrapper executes each server."""
     for name in ("host", "user"):
         subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", folder / name], check=True)
     shutil.copy(folder / "user.pub", folder / "authorized_keys")
@@ -39,7 +39,7 @@ def servers(folder: pathlib.Path, stack: contextlib.ExitStack, settings: Sequenc
         pathlib.Path("/run/sshd").mkdir(exist_ok=True)
     for port in range(FIRST_PORT, FIRST_PORT + SERVERS):
         server = subprocess.Popen(
-            [sshd, "-D", "-q", "-f", "/dev/null", "-h", folder / "host", "-p", str(port), "-o", "ListenAddress=0.0.0.0",
+            [*wrapper, sshd, "-D", "-q", "-f", "/dev/null", "-h", folder / "host", "-p", str(port), "-o", "ListenAddress=0.0.0.0",
              "-o", f"AuthorizedKeysFile={folder}/authorized_keys", "-o", "StrictModes=no", "-o", "UsePAM=no", "-o", "PidFile=none",
              "-o", f"SetEnv=HOME={folder}",  # without the start-up files of this user's shell, which may take longer than the tasks
              *(word for setting in settings for word in ("-o", setting))])
