@@ -278,6 +278,7 @@ public final class Engine implements RunExecutor {
             new Event.RunStarted(EngineRun.runId(began), check ? "check" : "apply", began),
             hooks.repair().isPresent(),
             options.records().findsLeftovers(),
+            vars.inventorySize(),
             redaction);
     UndoRecorder undo = new UndoRecorder(applied, redaction, options.records().keepUndo(), began);
     if (!check

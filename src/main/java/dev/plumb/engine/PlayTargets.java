@@ -1,6 +1,5 @@
 package dev.plumb.engine;
 
-import dev.plumb.engine.vars.Moment;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
@@ -15,6 +14,7 @@ import dev.plumb.engine.task.RunHosts;
 import dev.plumb.engine.vars.HostScope;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.InventoryChanges;
+import dev.plumb.engine.vars.Moment;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.playbook.Play;

@@ -116,7 +116,8 @@ public record Command(
   }
 
   /**
-   * Returns a question whose answer may differ each time, so that an equal question must not get it.
+   * Returns a question whose answer may differ each time, so that an equal question must not get
+   * it.
    */
   public Command unshared() {
     return withEnvironment(Map.of(UNSHARED, "yes"));

@@ -65,12 +65,12 @@ record DeclaredModule(
 
   @Override
   public Probe<DeclaredState> probe(DeclaredSpec spec) {
- return probeWithoutResult(spec).unshared();
- }
+    return probeWithoutResult(spec).unshared();
+  }
 
- /** Calls that only compare a state share their answers, so a slow program runs once for all. */
- @Override
- public Probe<DeclaredState> probeWithoutResult(DeclaredSpec spec) {
+  /** Calls that only compare a state share their answers, so a slow program runs once for all. */
+  @Override
+  public Probe<DeclaredState> probeWithoutResult(DeclaredSpec spec) {
     // An argument that makes the footprint invalid must fail an apply as it fails a check.
     footprint(spec);
     Environment environment = environment(spec);

@@ -29,7 +29,8 @@ record CommandInvocation(Command command, CommandOptions options, Value shown) {
 
   Probe<CommandState> probePromisedReadOnly() {
     Probe<CommandState> itself =
-        new Probe<>(List.of(command.unshared()), endings -> readResult(command, endings.getFirst()));
+        new Probe<>(
+            List.of(command.unshared()), endings -> readResult(command, endings.getFirst()));
     // Both are sent together; as the command changes nothing, running it does no harm even if the
     // guards then report that it is not due.
     return Probe.combine(

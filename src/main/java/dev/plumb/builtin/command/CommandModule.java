@@ -1,12 +1,12 @@
 package dev.plumb.builtin.command;
 
-import dev.plumb.module.internal.MayWait;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.text.QuotedWords;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.internal.MayWait;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.value.Canonical;
@@ -49,7 +49,8 @@ public final class CommandModule implements InvocationModule<CommandModule.Spec>
               example = "/bin/bash")
           Optional<String> executable,
       CommandOptions options,
-      @Canonical.Added Language language) implements MayWait {
+      @Canonical.Added Language language)
+      implements MayWait {
 
     Spec {
       if (cmd.isPresent() != argv.isEmpty()) {
@@ -61,9 +62,14 @@ public final class CommandModule implements InvocationModule<CommandModule.Spec>
       cmd.ifPresent(CommandOptions::rejectInlineArguments);
     }
 
- List<String> words() { return cmd.map(QuotedWords::split).orElse(argv); }
+    List<String> words() {
+      return cmd.map(QuotedWords::split).orElse(argv);
+    }
 
- @Override public boolean mayWait() { return ReadOnlyCommands.waits(words()); }
+    @Override
+    public boolean mayWait() {
+      return ReadOnlyCommands.waits(words());
+    }
   }
 
   @Override
@@ -82,8 +88,7 @@ public final class CommandModule implements InvocationModule<CommandModule.Spec>
 
   @Override
   public boolean onlyReads(Spec spec) {
-    return !spec.options().hasGuards()
-        && ReadOnlyCommands.includes(spec.words());
+    return !spec.options().hasGuards() && ReadOnlyCommands.includes(spec.words());
   }
 
   /** Ansible starts the program without a shell, and reports the error number of a missing one. */

@@ -1,12 +1,12 @@
 package dev.plumb.builtin.command;
 
-import java.util.Optional;
 import static java.util.Map.entry;
 
 import dev.plumb.host.text.QuotedWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -150,7 +150,9 @@ final class ReadOnlyCommands {
 
   /** Returns whether a line for a POSIX shell consists of commands that only read. */
   static boolean includesLine(String line) {
-    return commands(line).filter(all -> all.stream().allMatch(ReadOnlyCommands::includes)).isPresent();
+    return commands(line)
+        .filter(all -> all.stream().allMatch(ReadOnlyCommands::includes))
+        .isPresent();
   }
 
   /** Returns whether a command follows a file as it grows. */

@@ -1,9 +1,9 @@
 package dev.plumb.builtin.command;
 
-import dev.plumb.module.internal.MayWait;
 import dev.plumb.module.Arg;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.internal.MayWait;
 import dev.plumb.remote.Command;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RemotePath;
@@ -24,7 +24,8 @@ public final class ShellModule implements InvocationModule<ShellModule.Spec> {
               example = "/bin/bash",
               defaultValue = "/bin/sh")
           Program executable,
-      CommandOptions options) implements MayWait {
+      CommandOptions options)
+      implements MayWait {
 
     Spec {
       if (cmd.isBlank()) {
@@ -33,7 +34,10 @@ public final class ShellModule implements InvocationModule<ShellModule.Spec> {
       CommandOptions.rejectInlineArguments(cmd);
     }
 
- @Override public boolean mayWait() { return ReadOnlyCommands.lineWaits(cmd); }
+    @Override
+    public boolean mayWait() {
+      return ReadOnlyCommands.lineWaits(cmd);
+    }
   }
 
   /**

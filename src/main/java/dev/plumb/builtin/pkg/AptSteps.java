@@ -72,12 +72,16 @@ final class AptSteps {
   private static final Map<String, String> IN_MEMORY = Map.of("TMPDIR", "/dev/shm");
 
   /**
- * An update rebuilds apt's binary cache even if no list has changed, which takes seconds. The installation that follows rebuilds it only if it is outdated.
- */
- static Step[] updateBeforeInstall(AptSpec spec) { return update(spec, "-o", "pkgCacheFile::Generate=false"); }
+   * An update rebuilds apt's binary cache even if no list has changed, which takes seconds. The
+   * installation that follows rebuilds it only if it is outdated.
+   */
+  static Step[] updateBeforeInstall(AptSpec spec) {
+    return update(spec, "-o", "pkgCacheFile::Generate=false");
+  }
 
- static Step[] update(AptSpec spec, String... options) { List<String> words = new ArrayList<>(spec.overrides().forUpdate());
- words.addAll(List.of(options));
+  static Step[] update(AptSpec spec, String... options) {
+    List<String> words = new ArrayList<>(spec.overrides().forUpdate());
+    words.addAll(List.of(options));
     words.addAll(List.of("-q", "-o", STRICT, "update"));
     Command update = command(spec, APT_GET.text(), words);
     return new Step[] {

@@ -62,6 +62,7 @@ public final class AppliedTasks {
   private final boolean findsLeftovers;
   private final Optional<Ownership> ownership;
   private final Map<List<Object>, Ledger> ledgers = new ConcurrentHashMap<>();
+  private final RecordReader reader;
   private final Declarations declarations;
   private final Event.RunStarted run;
   private final Map<Owner, RecordWriter> records = new ConcurrentHashMap<>();
@@ -109,7 +110,9 @@ public final class AppliedTasks {
       Event.RunStarted run,
       boolean repairs,
       boolean findsLeftovers,
+      int hosts,
       Redaction redaction) {
+    this.reader = new RecordReader(hosts);
     this.checkout = checkout;
     this.run = run;
     this.writes = checkout.isPresent() && !run.isCheck() && !repairs;
@@ -121,7 +124,7 @@ public final class AppliedTasks {
   /** Lets the run read the records together with its first probes. */
   public void expect(HostSession session) {
     if (writes || findsLeftovers) {
-      session.readWithFirstProbes(StoredRecord.PROBE);
+      session.readWithFirstProbes(reader.firstProbe());
     }
   }
 
@@ -146,7 +149,7 @@ public final class AppliedTasks {
 
   private RecordWriter writer(Owner owner) {
     return records.computeIfAbsent(
-        owner, _ -> new RecordWriter(owner.session(), owner.as(), ledgers));
+        owner, _ -> new RecordWriter(owner.session(), owner.as(), reader, ledgers));
   }
 
   public synchronized LastApplied author() {

@@ -7,7 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
  * The part of a host's record that lists who declares each thing, and whether plumb has made it. A
@@ -17,15 +21,40 @@ public final class Ledger {
   private static final String KIND = " thing ";
   private static final String GONE = "-";
 
-  /** Entries are parsed only when needed: a check in sync needs none. */
-  private final NavigableMap<String, String> entries = new TreeMap<>();
+  /** The entries that a record had. Each is parsed only when needed: a check in sync needs none. */
+  static final class Stored {
+    private final NavigableMap<String, String> entries;
+    private final Map<String, List<String>> keysByOwner;
 
+    /** The things of several owners, each of which may ask for all their entries. */
+    private final Map<String, SortedMap<String, LedgerEntry>> common = new ConcurrentHashMap<>();
+
+    /** Reads the lines of things among those of a record. {@link RecordFile} finds damage. */
+    Stored(String record) {
+      entries = new TreeMap<>(lines(record));
+      keysByOwner = entries.keySet().stream().collect(Collectors.groupingBy(Ledger::ownerOf));
+    }
+
+    private SortedMap<String, LedgerEntry> of(String thing) {
+      SortedMap<String, LedgerEntry> found = common.get(thing);
+      if (found == null) {
+        found = overlaid(new TreeMap<>(), entries, thing);
+        if (found.size() > 1) {
+          common.put(thing, found);
+        }
+      }
+      return found;
+    }
+  }
+
+  /** Other hosts may share it, so it never changes. */
+  private final Stored stored;
+
+  private final NavigableMap<String, String> changed = new TreeMap<>();
   private final Set<String> unwritten = new LinkedHashSet<>();
 
-  /** Reads the lines of things among those of a record. {@link RecordFile} finds damage. */
-  Ledger(String record) {
-    entries.putAll(lines(record));
-    entries.values().removeIf(GONE::equals);
+  Ledger(Stored stored) {
+    this.stored = stored;
   }
 
   private static Map<String, String> lines(String record) {
@@ -50,27 +79,55 @@ public final class Ledger {
   }
 
   public synchronized List<String> keys() {
-    return List.copyOf(entries.keySet());
+    return present(stored.entries.keySet(), changed.keySet());
+  }
+
+  public synchronized List<String> keysOf(List<String> owners) {
+    return present(
+        owners.stream()
+            .flatMap(owner -> stored.keysByOwner.getOrDefault(owner, List.of()).stream())
+            .toList(),
+        changed.keySet().stream().filter(key -> owners.contains(ownerOf(key))).toList());
+  }
+
+  private List<String> present(Collection<String> storedKeys, Collection<String> changedKeys) {
+    Set<String> keys = new TreeSet<>(storedKeys);
+    keys.addAll(changedKeys);
+    keys.removeIf(key -> text(key).equals(GONE));
+    return List.copyOf(keys);
+  }
+
+  private String text(String key) {
+    return changed.getOrDefault(key, stored.entries.getOrDefault(key, GONE));
   }
 
   /** Returns the entries of a thing by their keys. */
   public synchronized Map<String, LedgerEntry> of(String thing) {
-    Map<String, LedgerEntry> found = new TreeMap<>();
-    entries
+    return overlaid(stored.of(thing), changed, thing);
+  }
+
+  private static SortedMap<String, LedgerEntry> overlaid(
+      SortedMap<String, LedgerEntry> base, NavigableMap<String, String> texts, String thing) {
+    SortedMap<String, LedgerEntry> found = new TreeMap<>(base);
+    texts
         .subMap(thing + ".", thing + "/")
-        .forEach((key, text) -> found.put(key, LedgerEntry.read(text)));
+        .forEach(
+            (key, text) ->
+                found.compute(key, (_, _) -> text.equals(GONE) ? null : LedgerEntry.read(text)));
     return found;
   }
 
-  synchronized void put(String key, LedgerEntry entry) {
-    String text = entry.stored();
-    if (!text.equals(entries.put(key, text))) {
-      unwritten.add(key);
-    }
+  void put(String key, LedgerEntry entry) {
+    set(key, entry.stored());
   }
 
-  public synchronized void remove(String key) {
-    if (entries.remove(key) != null) {
+  public void remove(String key) {
+    set(key, GONE);
+  }
+
+  private synchronized void set(String key, String text) {
+    if (!text.equals(text(key))) {
+      changed.put(key, text);
       unwritten.add(key);
     }
   }
@@ -78,17 +135,16 @@ public final class Ledger {
   /** Returns the lines that give these keys their present entries again. */
   public synchronized String linesOf(Collection<String> keys) {
     StringBuilder lines = new StringBuilder();
-    keys.forEach(key -> lines.append(RecordFile.thing(key, entries.getOrDefault(key, GONE))));
+    keys.forEach(key -> lines.append(RecordFile.thing(key, text(key))));
     return lines.toString();
   }
 
   /** Applies lines, and returns those that take them back. */
   synchronized String amend(String lines) {
-    Map<String, String> changed = lines(lines);
-    String former = linesOf(changed.keySet());
-    entries.putAll(changed);
-    entries.values().removeIf(GONE::equals);
-    unwritten.addAll(changed.keySet());
+    Map<String, String> amended = lines(lines);
+    String former = linesOf(amended.keySet());
+    changed.putAll(amended);
+    unwritten.addAll(amended.keySet());
     return former;
   }
 

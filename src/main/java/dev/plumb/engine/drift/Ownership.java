@@ -219,7 +219,9 @@ public final class Ownership {
     known.forEach(
         (other, entry) -> {
           if (!own.contains(Ledger.ownerOf(other))) {
-            ledger.put(other, entry.with(made));
+            if (!entry.made().equals(made)) {
+              ledger.put(other, entry.with(made));
+            }
           } else {
             uses.addAll(entry.uses());
             if (!other.equals(key)) {

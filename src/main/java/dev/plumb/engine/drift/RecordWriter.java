@@ -10,7 +10,6 @@ import dev.plumb.remote.RunAs;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
-import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,16 +26,13 @@ final class RecordWriter {
 
   private static final ShellScript WRITE = ShellScript.of(RecordWriter.class, "write-record.sh");
 
-  /** In bytes. A smaller file is not worth a process. */
-  private static final int COMPACT_ABOVE = 16 * 1024;
-
   private final HostSession session;
   private final RunAs as;
   private final List<String> unwritten = new ArrayList<>();
   private final Map<List<Object>, Ledger> ledgers;
-  private @Nullable Reading<?> reading;
+  private final RecordReader reader;
+  private @Nullable RecordSnapshot snapshot;
   private @Nullable Ledger ledger;
-  private @Nullable StoredRecord stored;
   private @Nullable String ownBatch;
   private final Set<String> added = new HashSet<>();
   private boolean isOutdated;
@@ -44,33 +40,31 @@ final class RecordWriter {
   /**
    * @param ledgers by session and directory: the login user may be the one that tasks become
    */
-  RecordWriter(HostSession session, RunAs as, Map<List<Object>, Ledger> ledgers) {
+  RecordWriter(
+      HostSession session, RunAs as, RecordReader reader, Map<List<Object>, Ledger> ledgers) {
+    this.reader = reader;
     this.ledgers = ledgers;
     this.session = session;
     this.as = as;
   }
 
-  synchronized StoredRecord stored() {
-    if (stored == null) {
-      stored = StoredRecord.of(reading());
-    }
-    return stored;
+  StoredRecord stored() {
+    return snapshot().stored();
   }
 
-  private Reading<?> reading() {
-    if (reading == null) {
-      reading = session.firstReading(Cause.LAST_APPLIED, as, StoredRecord.PROBE);
+  private synchronized RecordSnapshot snapshot() {
+    if (snapshot == null) {
+      snapshot = reader.read(session, as);
     }
-    return reading;
+    return snapshot;
   }
 
   synchronized Ledger ledger() {
     if (ledger == null) {
-      String text = reading() instanceof Reading.Observed<?>(String files) ? files : "";
       ledger =
           ledgers.computeIfAbsent(
-              List.of(session, text.lines().findFirst().orElse(as.toString())),
-              _ -> new Ledger(text));
+              List.of(session, snapshot().heading().orElse(as.toString())),
+              _ -> new Ledger(snapshot().ledger()));
     }
     return ledger;
   }
@@ -95,8 +89,7 @@ final class RecordWriter {
   }
 
   synchronized void readAgain() {
-    reading = session.queryNow(Cause.LAST_APPLIED, as, StoredRecord.PROBE);
-    stored = null;
+    snapshot = new RecordSnapshot(session.queryNow(Cause.LAST_APPLIED, as, StoredRecord.PROBE));
   }
 
   synchronized void addOnce(Declaration declaration) {
@@ -121,14 +114,14 @@ final class RecordWriter {
   synchronized StepResults send(
       Batch batch, Batch.Frame inner, List<Declaration> begun, LastApplied by, boolean completes) {
     String id = newBatch();
+    reader.appending(id, snapshot());
     StringBuilder lines = new StringBuilder();
     begun.forEach(
         each ->
             lines.append(
                 RecordFile.call(Applied.State.BEGUN, RecordFile.NOW, each.withFound(Map.of()))));
     List<Step> before = new ArrayList<>();
-    // Compacting a damaged record would hide that its ledger is incomplete.
-    if (ownBatch == null && stored().size() > COMPACT_ABOVE && stored().problem().isEmpty()) {
+    if (ownBatch == null && snapshot().takeCompaction()) {
       String compacted = stored().file().compacted() + ledger().linesOf(ledger().keys());
       if (compacted.length() * 3L < stored().size() * 2L) {
         before.add(

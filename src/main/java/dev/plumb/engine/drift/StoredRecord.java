@@ -31,8 +31,8 @@ record StoredRecord(
     boolean hasNewerNotes,
     Optional<Diagnostic> problem) {
 
-  static final Probe<String> PROBE =
-      Probe.output(ShellScript.of(StoredRecord.class, "read-record.sh").command());
+  static final ShellScript READ = ShellScript.of(StoredRecord.class, "read-record.sh");
+  static final Probe<String> PROBE = Probe.output(READ.command());
 
   static StoredRecord of(Reading<?> reading) {
     if (!(reading instanceof Reading.Observed<?>(String text))) {

@@ -99,8 +99,8 @@ public record HostSurvey(
   }
 
   private List<String> undeclared(Ledger ledger) {
-    return ledger.keys().stream()
-        .filter(key -> !coverage.things.contains(Ledger.thingOf(key)) && isOwn(key))
+    return ledger.keysOf(applied.ownership().owners(host)).stream()
+        .filter(key -> !coverage.things.contains(Ledger.thingOf(key)))
         .toList();
   }
 

@@ -1,8 +1,8 @@
 package dev.plumb.engine.prepare;
 
-import dev.plumb.module.internal.MayWait;
 import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.MayWait;
 import dev.plumb.playbook.Task;
 
 /** Whether the command of a call runs as its probe, and who vouches that it only reads. */
@@ -59,5 +59,7 @@ public enum Query {
         && !module.probePromisedReadOnly(spec).questions().isEmpty();
   }
 
-private static boolean mayWait(Record spec) { return spec instanceof MayWait command && command.mayWait(); }
+  private static boolean mayWait(Record spec) {
+    return spec instanceof MayWait command && command.mayWait();
+  }
 }

@@ -1,9 +1,9 @@
 package dev.plumb.engine.prepare;
 
-import dev.plumb.engine.vars.Moment;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.engine.vars.HostScope;
 import dev.plumb.engine.vars.HostVars;
+import dev.plumb.engine.vars.Moment;
 import dev.plumb.engine.vars.PythonFact;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.remote.UnreachableException;

@@ -220,7 +220,7 @@ public final class HostSession {
    * @param early how many changes of upcoming tasks are sent with them
    */
   public synchronized int lookaheadSizeAfter(ModuleCall<?, ?> call, int early) {
-return cached.window().sizeAfterSteps(early, call.instance().task().neverChanges());
+    return cached.window().sizeAfterSteps(early, call.instance().task().neverChanges());
   }
 
   /** Returns a number that changes whenever the cached states become invalid. */
@@ -254,7 +254,8 @@ return cached.window().sizeAfterSteps(early, call.instance().task().neverChanges
         .find(call)
         .map(
             answers -> {
-              prefetched.used(call); remote.answeredAhead(
+              prefetched.used(call);
+              remote.answeredAhead(
                   call,
                   results(answers),
                   answers.stream().map(PrefetchedAnswers.Answer::time).toList());

@@ -10,7 +10,7 @@ public final class LookaheadWindow {
   private static final int SIZE_AFTER_CHANGE = 2;
 
   private int size = Integer.MAX_VALUE;
- private int probedSinceSteps;
+  private int probedSinceSteps;
 
   /** Returns how many calls to probe beside the current one. */
   public int size() {
@@ -38,12 +38,15 @@ public final class LookaheadWindow {
   }
 
   /** Counts a call that has needed its probe. */
-  void countProbe() { probedSinceSteps++; }
+  void countProbe() {
+    probedSinceSteps++;
+  }
 
   /**
    * Returns the size that {@link #resizeAfterSteps} sets.
    *
-   * @param neverChanges such a task also runs on a host in sync, so it is no sign of further changes. The size keeps the probes that are wasted in proportion to those that were used.
+   * @param neverChanges such a task also runs on a host in sync, so it is no sign of further
+   *     changes. The size keeps the probes that are wasted in proportion to those that were used.
    */
   int sizeAfterSteps(int early, boolean neverChanges) {
     return sizeAfterChange(early) + (neverChanges ? 2 * probedSinceSteps : 0);

@@ -62,7 +62,9 @@ public final class ProbeCache<Q> {
   }
 
   /** Returns what decides how many calls to probe ahead. */
-  public LookaheadWindow window() { return window; }
+  public LookaheadWindow window() {
+    return window;
+  }
 
   /**
    * Discards everything, after steps on the host.

@@ -67,8 +67,8 @@ final class Subshell {
               if (value.equals(Command.LOCALE_OF_THE_LOGIN.get(name))) {
                 text.append("unset LC_ALL; [ -z \"$_locale\" ] || export LC_ALL=\"$_locale\"; ");
               } else if (!isIdentifier(name)) {
- oddNames.put(name, value);
- } else if (!name.equals(Command.UNSHARED)) {
+                oddNames.put(name, value);
+              } else if (!name.equals(Command.UNSHARED)) {
                 text.append("export ").append(name).append('=').append(ShellQuote.word(value));
                 text.append("; ");
               }

@@ -57,7 +57,8 @@ class HostVarsGrowthTest {
             playbook.plays().getFirst(),
             Optional.empty(),
             Map.of(),
-            Moment.NOW.withNotYetSet(name -> name.equals("registered") && built.incrementAndGet() < 0));
+            Moment.NOW.withNotYetSet(
+                name -> name.equals("registered") && built.incrementAndGet() < 0));
 
     String text = new Templates().renderFile(new SourceText("t.ftl", template), scope);
 

@@ -42,7 +42,7 @@ public final class SlurpModule implements TaskModule<SlurpModule.Spec, TextFile>
   @Override
   public Probe<TextFile> probe(Spec spec) {
     // Some files of the kernel have a new content for each reader.
- return TextFile.probe(spec.src()).unshared();
+    return TextFile.probe(spec.src()).unshared();
   }
 
   @Override

@@ -1,0 +1,73 @@
+package dev.plumb.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Hosts of a large inventory that are one machine, and so have one record. */
+class SharedRecordTest {
+  @TempDir private Path root;
+  private LocalCheckout checkout;
+
+  @BeforeEach
+  void declareFiles() throws IOException {
+    checkout = new LocalCheckout(root);
+    Files.writeString(root.resolve("hosts"), "h[1:4000]\n");
+    declare("a, b, c");
+  }
+
+  private void declare(String items) throws IOException {
+    checkout.declare(
+        "{copy: {dest: '%s/${inventory_hostname}.${item}', content: x}, loop: [%s]}"
+            .formatted(root, items));
+  }
+
+  private int run(String command, String... more) {
+    return checkout.run(
+        command,
+        Stream.concat(
+                Stream.of("-i", root + "/hosts", "--limit", "~^h[1-8]$", "-f", "1", "-vv"),
+                Stream.of(more))
+            .toArray(String[]::new));
+  }
+
+  private long wholeReadings() {
+    return Pattern.compile("read the last-applied state.*\n.*\n.*\\(\\d{4,} bytes")
+        .matcher(checkout.output())
+        .results()
+        .count();
+  }
+
+  @Test
+  void readsItOnceForAllHosts() throws IOException {
+    assertThat(run("apply")).as(checkout::output).isZero();
+    declare("a, b, c, d");
+
+    // Each host finds what the one before it has appended.
+    assertThat(run("apply")).isZero();
+    assertThat(wholeReadings()).isOne();
+    assertThat(run("check")).isZero();
+    assertThat(wholeReadings()).isOne();
+  }
+
+  @Test
+  void keepsTheDriftAndLeftoversOfHostsApart() throws IOException {
+    assertThat(run("apply")).as(checkout::output).isZero();
+    Files.writeString(root.resolve("h7.a"), "edited");
+    Files.writeString(root.resolve("h5.c"), "edited");
+    declare("a, b");
+
+    assertThat(run("check")).isEqualTo(2);
+    assertThat(checkout.output()).containsOnlyOnce("(drift)").doesNotContain("(pending)");
+    assertThat(run("prune", "--yes")).as(checkout::output).isZero();
+    assertThat(root.toFile().list((_, name) -> name.endsWith(".c"))).containsExactly("h5.c");
+    assertThat(root.toFile().list((_, name) -> name.endsWith(".b"))).hasSize(8);
+  }
+}
