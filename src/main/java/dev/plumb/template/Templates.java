@@ -1,5 +1,6 @@
 package dev.plumb.template;
 
+import dev.plumb.value.Heap;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
@@ -241,7 +242,10 @@ public final class Templates {
       excess = String.valueOf(e.getMessage());
     } catch (StackOverflowError _) {
       excess = "It is nested too deeply. Divide it into several variables.";
-    } catch (OutOfMemoryError _) {
+    } catch (OutOfMemoryError e) {
+ if (Heap.isMostlyUsed()) {
+ // This template is not the cause, and each further item of its task would fail as slowly.
+ throw e; }
       excess = "Its result does not fit into memory.";
     }
     throw new BadInputException("Template too large", place, excess);

@@ -1,5 +1,6 @@
 package dev.plumb.transport;
 
+import dev.plumb.value.Heap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
@@ -53,7 +54,7 @@ public final class OutputMemory {
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
-      return acquired && isFree((long) COPIES * bytes);
+      return acquired && !Heap.hasLessThan((long) COPIES * bytes);
     }
 
     @Override
@@ -63,18 +64,5 @@ public final class OutputMemory {
         large.release();
       }
     }
-  }
-
-  private static boolean isFree(long bytes) {
-    if (free() >= bytes) {
-      return true;
-    }
-    System.gc();
-    return free() >= bytes;
-  }
-
-  private static long free() {
-    Runtime vm = Runtime.getRuntime();
-    return vm.maxMemory() - vm.totalMemory() + vm.freeMemory();
   }
 }

@@ -1,5 +1,6 @@
 package dev.plumb.engine.prepare;
 
+import dev.plumb.value.Heap;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.dialect.AnsibleRule;
@@ -89,7 +90,8 @@ public final class Preparer {
   }
 
   public PreparedTask prepare(TaskInstance instance, HostVars host, Moment moment) {
-    return new Preparation(instance, host, moment).prepare();
+    try { return new Preparation(instance, host, moment).prepare(); } catch (OutOfMemoryError _) {
+ throw new BadInputException("Out of memory", instance.task().location().place(), "The arguments of the task \"%s\" do not fit into the memory that is left. Use fewer items or smaller values, or fewer hosts with --limit.".formatted(instance.task().name())); }
   }
 
   /**
@@ -270,10 +272,7 @@ public final class Preparer {
       return setByEarlierItems.contains(name) || moment.notYetSet().test(name);
     }
 
-    private PreparedTask.Item item(int index, Optional<Value> item, Map<String, Value> local) {
-      HostScope scope = scope(local);
-      try {
-        Optional<PreparedTask.Item> skipped = skipped(scope, item);
+    private PreparedTask.Item item(int index, Optional<Value> item, Map<String, Value> local) { Heap.requireRoom(); HostScope scope = scope(local); try { Optional<PreparedTask.Item> skipped = skipped(scope, item);
         if (skipped.isPresent()) {
           return skipped.get();
         }

@@ -43,8 +43,7 @@ public record Outcome(
       failed(
           Diagnostic.error(
               "Out of memory",
-              "The task needs more memory than plumb has, for example for a large file or"
-                  + " output."));
+              "The task needs more memory than plumb has, for example for a large file or" + " output, or for the values that a loop collects."));
 
   public Outcome {
     changes = List.copyOf(changes);

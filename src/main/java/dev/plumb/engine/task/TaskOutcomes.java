@@ -28,7 +28,7 @@ public final class TaskOutcomes {
   private final List<String> unknownCalls = new ArrayList<>();
 
   private boolean hidden;
-  private boolean hasUnknownItem;
+  private boolean hasUnknownItem; private boolean hasReportedItem;
 
   public TaskOutcomes(TaskOnHost on) {
     this.on = on;
@@ -73,7 +73,7 @@ public final class TaskOutcomes {
               on.context().mode().check() && !outcome.changes().isEmpty());
     }
     events.declared(item);
-    if (prepared.looped()) {
+    if (prepared.looped()) { hasReportedItem = true;
       events.itemEnded(
           outcome, LoopOutcome.label(on, items.size() - 1, item), hidden || hidesItem(item));
       if (outcome.status() != Status.SKIPPED || outcome.isUnknown()) {
@@ -138,7 +138,11 @@ public final class TaskOutcomes {
               on.task().inherited().options().ignoreUnreachable() ? Excuse.IGNORED : Excuse.NONE;
           case OK, CHANGED, UNKNOWN, SKIPPED, LOCKED -> Excuse.NONE;
         };
-    events.ended(end, excuse, hidden);
+    // Reports show only the items of a loop, so what ends it between them counts as one more.
+if (hasReportedItem && end.problem().isPresent() && items.stream().noneMatch(item -> item.problem().equals(end.problem()))) {
+ events.itemEnded(end, Optional.empty(), hidden);
+}
+events.ended(end, excuse, hidden);
     on.host().count(end.status(), excuse);
     if (end.status() != Status.SKIPPED && end.status() != Status.UNREACHABLE) {
       on.host().startedRoles().add(on.task());

@@ -1,5 +1,6 @@
 package dev.plumb.engine.task;
 
+import dev.plumb.value.Heap;
 import static java.util.Objects.requireNonNull;
 
 import dev.plumb.diagnostic.Diagnostic;
@@ -51,7 +52,7 @@ public final class TaskRun {
     for (int i = 0;
         i < items.size() && task.host().mayBegin(task.instance(), context.interruption());
         i++) {
-      task.retries().pauseBeforeItem(i);
+      Heap.requireRoom(); task.retries().pauseBeforeItem(i);
       PreparedTask.Item item =
           context
               .preparer()
