@@ -1,6 +1,5 @@
 package dev.plumb.template;
 
-import dev.plumb.value.Heap;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
@@ -10,6 +9,7 @@ import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.function.ControllerAccess;
 import dev.plumb.function.JinjaPlugins;
+import dev.plumb.value.Heap;
 import dev.plumb.value.JinjaExpression;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
@@ -243,9 +243,10 @@ public final class Templates {
     } catch (StackOverflowError _) {
       excess = "It is nested too deeply. Divide it into several variables.";
     } catch (OutOfMemoryError e) {
- if (Heap.isMostlyUsed()) {
- // This template is not the cause, and each further item of its task would fail as slowly.
- throw e; }
+      if (Heap.isMostlyUsed()) {
+        // This template is not the cause, and each further item of its task would fail as slowly.
+        throw e;
+      }
       excess = "Its result does not fit into memory.";
     }
     throw new BadInputException("Template too large", place, excess);

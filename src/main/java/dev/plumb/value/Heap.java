@@ -25,11 +25,15 @@ public final class Heap {
     }
   }
 
-  public static boolean isMostlyUsed() { return hasLessThan(SIZE / 2); }
+  public static boolean isMostlyUsed() {
+    return hasLessThan(SIZE / 2);
+  }
 
   /** Returns whether fewer bytes are free even after a collection. */
-public static boolean hasLessThan(long bytes) {
-    if (free() < bytes) { System.gc(); }
+  public static boolean hasLessThan(long bytes) {
+    if (free() < bytes) {
+      System.gc();
+    }
     return free() < bytes;
   }
 }

@@ -185,12 +185,19 @@ public final class AppliedTasks {
   /** Also records which things the call declares and has made. */
   public void succeeded(Call call, Ownership.Result result) {
     if (writes && call.call().module() instanceof RestoreModule) {
-      ownership().edited(result.changes(), writer(call).ledger());
+      update(call, ledger -> ownership().edited(result.changes(), ledger));
     }
     succeeded(
         call,
         result.changes(),
-        declaration -> ownership().record(result, declaration, writer(call).ledger()));
+        declaration -> update(call, ledger -> ownership().record(result, declaration, ledger)));
+  }
+
+  private void update(Call call, Consumer<Ledger> change) {
+    Ledger ledger = writer(call).ledger();
+    synchronized (ledger) {
+      change.accept(ledger);
+    }
   }
 
   private void succeeded(Call call, List<Change> changes, Consumer<Declaration> recorded) {

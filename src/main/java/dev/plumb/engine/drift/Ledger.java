@@ -2,12 +2,13 @@ package dev.plumb.engine.drift;
 
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 /**
  * The part of a host's record that lists who declares each thing, and whether plumb has made it. A
  * key is the thing's identity, a dot, and a digest of project, playbook and host. Thread-safe.
+ * Hosts on one machine can share it, so a change that depends on a reading holds its monitor.
  */
 public final class Ledger {
   private static final String KIND = " thing ";
@@ -26,24 +28,13 @@ public final class Ledger {
     private final NavigableMap<String, String> entries;
     private final Map<String, List<String>> keysByOwner;
 
-    /** The things of several owners, each of which may ask for all their entries. */
-    private final Map<String, SortedMap<String, LedgerEntry>> common = new ConcurrentHashMap<>();
+    /** By their texts, the entries of things with several owners, each of which asks for all. */
+    private final Map<String, LedgerEntry> common = new ConcurrentHashMap<>();
 
     /** Reads the lines of things among those of a record. {@link RecordFile} finds damage. */
     Stored(String record) {
       entries = new TreeMap<>(lines(record));
       keysByOwner = entries.keySet().stream().collect(Collectors.groupingBy(Ledger::ownerOf));
-    }
-
-    private SortedMap<String, LedgerEntry> of(String thing) {
-      SortedMap<String, LedgerEntry> found = common.get(thing);
-      if (found == null) {
-        found = overlaid(new TreeMap<>(), entries, thing);
-        if (found.size() > 1) {
-          common.put(thing, found);
-        }
-      }
-      return found;
     }
   }
 
@@ -51,6 +42,7 @@ public final class Ledger {
   private final Stored stored;
 
   private final NavigableMap<String, String> changed = new TreeMap<>();
+  private final Map<String, Set<String>> changedByOwner = new HashMap<>();
   private final Set<String> unwritten = new LinkedHashSet<>();
 
   Ledger(Stored stored) {
@@ -87,7 +79,9 @@ public final class Ledger {
         owners.stream()
             .flatMap(owner -> stored.keysByOwner.getOrDefault(owner, List.of()).stream())
             .toList(),
-        changed.keySet().stream().filter(key -> owners.contains(ownerOf(key))).toList());
+        owners.stream()
+            .flatMap(owner -> changedByOwner.getOrDefault(owner, Set.of()).stream())
+            .toList());
   }
 
   private List<String> present(Collection<String> storedKeys, Collection<String> changedKeys) {
@@ -103,17 +97,18 @@ public final class Ledger {
 
   /** Returns the entries of a thing by their keys. */
   public synchronized Map<String, LedgerEntry> of(String thing) {
-    return overlaid(stored.of(thing), changed, thing);
-  }
-
-  private static SortedMap<String, LedgerEntry> overlaid(
-      SortedMap<String, LedgerEntry> base, NavigableMap<String, String> texts, String thing) {
-    SortedMap<String, LedgerEntry> found = new TreeMap<>(base);
-    texts
-        .subMap(thing + ".", thing + "/")
-        .forEach(
-            (key, text) ->
-                found.compute(key, (_, _) -> text.equals(GONE) ? null : LedgerEntry.read(text)));
+    Map<String, String> texts =
+        new LinkedHashMap<>(stored.entries.subMap(thing + ".", thing + "/"));
+    texts.putAll(changed.subMap(thing + ".", thing + "/"));
+    texts.values().removeIf(GONE::equals);
+    Map<String, LedgerEntry> found = LinkedHashMap.newLinkedHashMap(texts.size());
+    texts.forEach(
+        (key, text) ->
+            found.put(
+                key,
+                texts.size() > 1
+                    ? stored.common.computeIfAbsent(text, LedgerEntry::read)
+                    : LedgerEntry.read(text)));
     return found;
   }
 
@@ -128,6 +123,7 @@ public final class Ledger {
   private synchronized void set(String key, String text) {
     if (!text.equals(text(key))) {
       changed.put(key, text);
+      changedByOwner.computeIfAbsent(ownerOf(key), _ -> new HashSet<>()).add(key);
       unwritten.add(key);
     }
   }
@@ -143,20 +139,26 @@ public final class Ledger {
   synchronized String amend(String lines) {
     Map<String, String> amended = lines(lines);
     String former = linesOf(amended.keySet());
-    changed.putAll(amended);
+    amended.forEach(this::set);
     unwritten.addAll(amended.keySet());
     return former;
   }
 
-  synchronized boolean hasUnwritten() {
-    return !unwritten.isEmpty();
-  }
-
-  synchronized String unwritten() {
-    return linesOf(unwritten);
-  }
-
-  synchronized void markWritten() {
+  /** Returns the entries that a write must add, to one of the hosts that share the ledger. */
+  synchronized Map<String, String> beginWrite() {
+    Map<String, String> texts = new LinkedHashMap<>();
+    unwritten.forEach(key -> texts.put(key, text(key)));
     unwritten.clear();
+    return texts;
+  }
+
+  /** An entry that has changed meanwhile is written again: this write may have arrived last. */
+  synchronized void endWrite(Map<String, String> texts, boolean succeeded) {
+    texts.forEach(
+        (key, text) -> {
+          if (!succeeded || !text.equals(text(key))) {
+            unwritten.add(key);
+          }
+        });
   }
 }

@@ -7,6 +7,7 @@ import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,12 @@ final class RecordReader {
   private final Probe<String> firstProbe;
   private final boolean usesStamps;
   private final Map<String, Stamped> byStamp = new ConcurrentHashMap<>();
-  private final Map<String, RecordSnapshot> byOwnBatch = new ConcurrentHashMap<>();
+  private final Map<String, Found> byOwnBatch = new ConcurrentHashMap<>();
+
+  /**
+   * @param ledger that of another host of this run, which has written to the same record
+   */
+  record Found(RecordSnapshot snapshot, Optional<Ledger> ledger) {}
 
   RecordReader(int hosts) {
     usesStamps = hosts > FEW_HOSTS;
@@ -41,21 +47,22 @@ final class RecordReader {
   }
 
   /** Returns the record as it was at some time of this run, before the host's first change. */
-  RecordSnapshot read(HostSession session, RunAs as) {
+  Found read(HostSession session, RunAs as) {
     Reading<?> first = session.firstReading(Cause.LAST_APPLIED, as, firstProbe);
     if (!(first instanceof Reading.Observed<?>(String stamp)) || !stamp.startsWith("stamp ")) {
-      return new RecordSnapshot(first);
+      return new Found(new RecordSnapshot(first), Optional.empty());
     }
-    RecordSnapshot earlier = byOwnBatch.get(stamp.split(" ", 3)[1]);
+    Found earlier = byOwnBatch.get(stamp.split(" ", 3)[1]);
     return earlier != null
         ? earlier
-        : byStamp.computeIfAbsent(stamp, Stamped::new).read(session, as);
+        : new Found(
+            byStamp.computeIfAbsent(stamp, Stamped::new).read(session, as), Optional.empty());
   }
 
   /** Notes a write. Whoever finds its batch has the same record, and need not read it again. */
-  void appending(String batch, RecordSnapshot to) {
+  void appending(String batch, RecordSnapshot to, Ledger ledger) {
     if (usesStamps && to.heading().isPresent()) {
-      byOwnBatch.put(batch, to);
+      byOwnBatch.put(batch, new Found(to, Optional.of(ledger)));
     }
   }
 

@@ -9,6 +9,7 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
+import dev.plumb.remote.Target;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.value.Bytes;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ final class RecordWriter {
   private boolean isOutdated;
 
   /**
-   * @param ledgers by session and directory: the login user may be the one that tasks become
+   * @param ledgers by machine and directory: the login user may be the one that tasks become
    */
   RecordWriter(
       HostSession session, RunAs as, RecordReader reader, Map<List<Object>, Ledger> ledgers) {
@@ -54,19 +55,25 @@ final class RecordWriter {
 
   private synchronized RecordSnapshot snapshot() {
     if (snapshot == null) {
-      snapshot = reader.read(session, as);
+      RecordReader.Found found = reader.read(session, as);
+      snapshot = found.snapshot();
+      found.ledger().ifPresent(shared -> ledgers.putIfAbsent(ledgerKey(), shared));
     }
     return snapshot;
   }
 
   synchronized Ledger ledger() {
     if (ledger == null) {
-      ledger =
-          ledgers.computeIfAbsent(
-              List.of(session, snapshot().heading().orElse(as.toString())),
-              _ -> new Ledger(snapshot().ledger()));
+      ledger = ledgers.computeIfAbsent(ledgerKey(), _ -> new Ledger(snapshot().ledger()));
     }
     return ledger;
+  }
+
+  /** Equal addresses would prove nothing: several machines can have one in turn. */
+  private List<Object> ledgerKey() {
+    return List.of(
+        session.isLocal() ? Target.Kind.LOCAL : session,
+        snapshot().heading().orElse(as.toString()));
   }
 
   /** Adds lines that an earlier run has prepared, and returns those that take them back. */
@@ -114,7 +121,7 @@ final class RecordWriter {
   synchronized StepResults send(
       Batch batch, Batch.Frame inner, List<Declaration> begun, LastApplied by, boolean completes) {
     String id = newBatch();
-    reader.appending(id, snapshot());
+    reader.appending(id, snapshot(), ledger());
     StringBuilder lines = new StringBuilder();
     begun.forEach(
         each ->
@@ -131,26 +138,32 @@ final class RecordWriter {
                     .withInput(Bytes.utf8(compacted))));
       }
     }
-    before.add(append(id, by, lines.toString()));
+    Map<String, String> things = ledger().beginWrite();
+    before.add(append(id, by, things, lines.toString()));
     List<Step> after =
         completes ? List.of(new Step.Run(WRITE.command("line", RecordFile.done(id)))) : List.of();
-    StepResults results = session.send(batch, new Batch.Frame(before, after).around(inner));
-    ownBatch = id;
-    isOutdated = true;
-    if (!results.isLost()) {
-      unwritten.clear();
-      ledger().markWritten();
+    boolean isWritten = false;
+    try {
+      StepResults results = session.send(batch, new Batch.Frame(before, after).around(inner));
+      ownBatch = id;
+      isOutdated = true;
+      isWritten = !results.isLost();
+      if (isWritten) {
+        unwritten.clear();
+      }
+      return results;
+    } finally {
+      ledger().endWrite(things, isWritten);
     }
-    return results;
   }
 
   /** Writes the remaining entries, unless the record has them all. */
   synchronized void save(Supplier<LastApplied> by, List<Step> more) {
     List<Step> steps = new ArrayList<>();
-    if ((isOutdated && !unwritten.isEmpty()) || (ledger != null && ledger.hasUnwritten())) {
-      steps.add(append(newBatch(), by.get(), ""));
+    Map<String, String> things = ledger == null ? Map.of() : ledger.beginWrite();
+    if ((isOutdated && !unwritten.isEmpty()) || !things.isEmpty()) {
+      steps.add(append(newBatch(), by.get(), things, ""));
       unwritten.clear();
-      ledger().markWritten();
     }
     steps.addAll(more);
     try {
@@ -162,18 +175,17 @@ final class RecordWriter {
     } catch (UnreachableException _) {
       // The changes are recorded. The next apply records what was in sync.
     }
+    if (ledger != null) {
+      ledger.endWrite(things, true);
+    }
   }
 
-  private Step append(String id, LastApplied by, String more) {
+  private Step append(String id, LastApplied by, Map<String, String> things, String more) {
+    StringBuilder lines = new StringBuilder(RecordFile.run(id, by));
+    unwritten.forEach(lines::append);
+    things.forEach((key, entry) -> lines.append(RecordFile.thing(key, entry)));
     return new Step.Run(
-        WRITE
-            .command("append", RecordFile.older())
-            .withInput(
-                Bytes.utf8(
-                    RecordFile.run(id, by)
-                        + String.join("", unwritten)
-                        + ledger().unwritten()
-                        + more)));
+        WRITE.command("append", RecordFile.older()).withInput(Bytes.utf8(lines + more)));
   }
 
   private static String newBatch() {

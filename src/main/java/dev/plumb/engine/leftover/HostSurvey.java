@@ -114,21 +114,20 @@ public record HostSurvey(
   /** Gives up the things that the playbook no longer declares, if they are not its to remove. */
   public void release(Supplier<Tasks> tasks) {
     unreached(tasks)
-        .ifPresent(
-            unreached ->
-                ledgers()
-                    .keySet()
-                    .forEach(
-                        ledger -> {
-                          for (String key : undeclared(ledger)) {
-                            Map<String, LedgerEntry> all = ledger.of(Ledger.thingOf(key));
-                            LedgerEntry own = Objects.requireNonNull(all.get(key));
-                            if ((own.made().isEmpty() || all.size() > 1)
-                                && unreached.of(own) == UnreachedTasks.Verdict.DROPPED) {
-                              ledger.remove(key);
-                            }
-                          }
-                        }));
+        .ifPresent(unreached -> ledgers().keySet().forEach(ledger -> release(ledger, unreached)));
+  }
+
+  private void release(Ledger ledger, UnreachedTasks unreached) {
+    synchronized (ledger) {
+      for (String key : undeclared(ledger)) {
+        Map<String, LedgerEntry> all = ledger.of(Ledger.thingOf(key));
+        LedgerEntry own = Objects.requireNonNull(all.get(key));
+        if ((own.made().isEmpty() || all.size() > 1)
+            && unreached.of(own) == UnreachedTasks.Verdict.DROPPED) {
+          ledger.remove(key);
+        }
+      }
+    }
   }
 
   /** Returns the leftovers in the order of their removal, also those that are gone already. */

@@ -1,6 +1,5 @@
 package dev.plumb.engine.prepare;
 
-import dev.plumb.value.Heap;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.dialect.AnsibleRule;
@@ -25,6 +24,7 @@ import dev.plumb.playbook.WhenCondition;
 import dev.plumb.remote.RunAs;
 import dev.plumb.state.Probe;
 import dev.plumb.template.Templates;
+import dev.plumb.value.Heap;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.UnknownValueException;
@@ -90,8 +90,15 @@ public final class Preparer {
   }
 
   public PreparedTask prepare(TaskInstance instance, HostVars host, Moment moment) {
-    try { return new Preparation(instance, host, moment).prepare(); } catch (OutOfMemoryError _) {
- throw new BadInputException("Out of memory", instance.task().location().place(), "The arguments of the task \"%s\" do not fit into the memory that is left. Use fewer items or smaller values, or fewer hosts with --limit.".formatted(instance.task().name())); }
+    try {
+      return new Preparation(instance, host, moment).prepare();
+    } catch (OutOfMemoryError _) {
+      throw new BadInputException(
+          "Out of memory",
+          instance.task().location().place(),
+          "The arguments of the task \"%s\" do not fit into the memory that is left. Use fewer items or smaller values, or fewer hosts with --limit."
+              .formatted(instance.task().name()));
+    }
   }
 
   /**
@@ -272,7 +279,11 @@ public final class Preparer {
       return setByEarlierItems.contains(name) || moment.notYetSet().test(name);
     }
 
-    private PreparedTask.Item item(int index, Optional<Value> item, Map<String, Value> local) { Heap.requireRoom(); HostScope scope = scope(local); try { Optional<PreparedTask.Item> skipped = skipped(scope, item);
+    private PreparedTask.Item item(int index, Optional<Value> item, Map<String, Value> local) {
+      Heap.requireRoom();
+      HostScope scope = scope(local);
+      try {
+        Optional<PreparedTask.Item> skipped = skipped(scope, item);
         if (skipped.isPresent()) {
           return skipped.get();
         }

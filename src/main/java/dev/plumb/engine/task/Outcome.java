@@ -43,7 +43,8 @@ public record Outcome(
       failed(
           Diagnostic.error(
               "Out of memory",
-              "The task needs more memory than plumb has, for example for a large file or" + " output, or for the values that a loop collects."));
+              "The task needs more memory than plumb has, for example for a large file or"
+                  + " output, or for the values that a loop collects."));
 
   public Outcome {
     changes = List.copyOf(changes);

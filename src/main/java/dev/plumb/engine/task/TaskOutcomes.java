@@ -28,7 +28,8 @@ public final class TaskOutcomes {
   private final List<String> unknownCalls = new ArrayList<>();
 
   private boolean hidden;
-  private boolean hasUnknownItem; private boolean hasReportedItem;
+  private boolean hasUnknownItem;
+  private boolean hasReportedItem;
 
   public TaskOutcomes(TaskOnHost on) {
     this.on = on;
@@ -73,7 +74,8 @@ public final class TaskOutcomes {
               on.context().mode().check() && !outcome.changes().isEmpty());
     }
     events.declared(item);
-    if (prepared.looped()) { hasReportedItem = true;
+    if (prepared.looped()) {
+      hasReportedItem = true;
       events.itemEnded(
           outcome, LoopOutcome.label(on, items.size() - 1, item), hidden || hidesItem(item));
       if (outcome.status() != Status.SKIPPED || outcome.isUnknown()) {
@@ -139,10 +141,12 @@ public final class TaskOutcomes {
           case OK, CHANGED, UNKNOWN, SKIPPED, LOCKED -> Excuse.NONE;
         };
     // Reports show only the items of a loop, so what ends it between them counts as one more.
-if (hasReportedItem && end.problem().isPresent() && items.stream().noneMatch(item -> item.problem().equals(end.problem()))) {
- events.itemEnded(end, Optional.empty(), hidden);
-}
-events.ended(end, excuse, hidden);
+    if (hasReportedItem
+        && end.problem().isPresent()
+        && items.stream().noneMatch(item -> item.problem().equals(end.problem()))) {
+      events.itemEnded(end, Optional.empty(), hidden);
+    }
+    events.ended(end, excuse, hidden);
     on.host().count(end.status(), excuse);
     if (end.status() != Status.SKIPPED && end.status() != Status.UNREACHABLE) {
       on.host().startedRoles().add(on.task());

@@ -1,6 +1,5 @@
 package dev.plumb.engine.task;
 
-import dev.plumb.value.Heap;
 import static java.util.Objects.requireNonNull;
 
 import dev.plumb.diagnostic.Diagnostic;
@@ -18,6 +17,7 @@ import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.TimedResult;
 import dev.plumb.playbook.Task;
 import dev.plumb.playbook.TaskFlag;
+import dev.plumb.value.Heap;
 import dev.plumb.value.Value;
 import java.time.LocalDateTime;
 import java.util.LinkedHashMap;
@@ -52,7 +52,8 @@ public final class TaskRun {
     for (int i = 0;
         i < items.size() && task.host().mayBegin(task.instance(), context.interruption());
         i++) {
-      Heap.requireRoom(); task.retries().pauseBeforeItem(i);
+      Heap.requireRoom();
+      task.retries().pauseBeforeItem(i);
       PreparedTask.Item item =
           context
               .preparer()

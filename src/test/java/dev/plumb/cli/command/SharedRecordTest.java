@@ -70,4 +70,26 @@ class SharedRecordTest {
     assertThat(root.toFile().list((_, name) -> name.endsWith(".c"))).containsExactly("h5.c");
     assertThat(root.toFile().list((_, name) -> name.endsWith(".b"))).hasSize(8);
   }
+
+  @Test
+  void prunesWhatSeveralHostsHaveDeclaredButNothingThatExistedBefore() throws IOException {
+    String own = "copy: {dest: '%s/${inventory_hostname}.z', content: x}".formatted(root);
+    String common = "copy: {dest: " + root + "/common, content: %s}";
+    Files.writeString(root.resolve("foreign"), "mine");
+    checkout.declare(common.formatted("first"), own);
+    assertThat(run("apply")).isZero();
+    checkout.declare(
+        common.formatted("second"),
+        "{file: {path: %s/foreign, state: absent}, when: 'inventory_hostname == \"h1\"'}"
+            .formatted(root),
+        "{copy: {dest: %s/foreign, content: x}, when: 'inventory_hostname == \"h3\"'}"
+            .formatted(root));
+    assertThat(run("apply")).isZero();
+    checkout.declare(own);
+    assertThat(run("apply")).isZero();
+
+    assertThat(run("prune", "--yes")).as(checkout::output).isZero();
+
+    assertThat(root.toFile().list()).contains("foreign").doesNotContain("common");
+  }
 }
