@@ -145,8 +145,10 @@ class AptModuleTest {
 
     @Test
     void updatesListsOnlyBeforeInstalling() {
+      String update = UPDATE.replace("apt-get", "apt-get -o pkgCacheFile::Generate=false");
+
       apt.plan("{name: etcd, update_cache: true}", seen("etcd", ABSENT))
-          .needs("etcd: absent -> installed\n" + UPDATE + "  run " + APT + "install -- etcd");
+          .needs("etcd: absent -> installed\n" + update + "  run " + APT + "install -- etcd");
     }
 
     @Test
