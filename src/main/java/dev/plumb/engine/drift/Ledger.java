@@ -138,6 +138,7 @@ public final class Ledger {
   /** Applies lines, and returns those that take them back. */
   synchronized String amend(String lines) {
     Map<String, String> amended = lines(lines);
+    inheritedSince(amended).forEach(key -> amended.put(key, GONE));
     String former = linesOf(amended.keySet());
     amended.forEach(this::set);
     unwritten.addAll(amended.keySet());
@@ -160,5 +161,27 @@ public final class Ledger {
             unwritten.add(key);
           }
         });
+  }
+
+  /**
+   * Returns the other keys that call a thing plumb's own, if it is not by these earlier entries.
+   */
+  private List<String> inheritedSince(Map<String, String> earlier) {
+    Set<String> things =
+        earlier.keySet().stream()
+            .map(Ledger::thingOf)
+            .collect(Collectors.toCollection(HashSet::new));
+    earlier.forEach(
+        (key, text) -> {
+          if (!text.equals(GONE) && LedgerEntry.read(text).made().isPresent()) {
+            things.remove(thingOf(key));
+          }
+        });
+    return things.stream()
+        .flatMap(thing -> of(thing).entrySet().stream())
+        .filter(
+            entry -> entry.getValue().made().isPresent() && !earlier.containsKey(entry.getKey()))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 }

@@ -37,7 +37,11 @@ record LocalCheckout(Path directory, ByteArrayOutputStream out) {
   }
 
   int run(String command, String... options) {
-    return new Cli(environment()).run(words(command, options).toArray(String[]::new));
+    return plumb(words(command, options).toArray(String[]::new));
+  }
+
+  int plumb(String... words) {
+    return new Cli(environment()).run(words);
   }
 
   void repair() throws InterruptedException {

@@ -92,4 +92,26 @@ class SharedRecordTest {
 
     assertThat(root.toFile().list()).contains("foreign").doesNotContain("common");
   }
+
+  @Test
+  void forgetsForAllHostsThatAnUndoneRunMadeAFile() throws IOException {
+    String own = "copy: {dest: '%s/${inventory_hostname}.z', content: x}".formatted(root);
+    String onHost =
+        "{copy: {dest: " + root + "/common, content: x}, when: 'inventory_hostname == \"%s\"'}";
+    checkout.declare(onHost.formatted("h1"), onHost.formatted("h2"));
+    assertThat(run("apply", "--keep-undo", "9")).isZero();
+    assertThat(
+            checkout.plumb("undo", "last", "-i", root + "/hosts", "--limit", "h1", "-c", "local"))
+        .as(checkout::output)
+        .isZero();
+    assertThat(root.resolve("common")).doesNotExist();
+    Files.writeString(root.resolve("common"), "mine");
+    assertThat(run("apply")).isZero();
+    checkout.declare(own);
+    assertThat(run("apply")).isZero();
+
+    assertThat(run("prune", "--yes")).as(checkout::output).isZero();
+
+    assertThat(root.resolve("common")).exists();
+  }
 }
