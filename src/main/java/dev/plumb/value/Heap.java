@@ -16,11 +16,14 @@ public final class Heap {
   }
 
   /**
+   * @param item the index of a task's item. The first needs less, so that rescue and always can run
+   *     after a loop has failed.
    * @throws OutOfMemoryError if little more than the reserve is left
    */
-  public static void requireRoom() {
+  public static void requireRoom(int item) {
+    long reserve = item == 0 ? RESERVE / 8 : RESERVE;
     // The gap between both limits keeps collections apart.
-    if (free() < RESERVE && hasLessThan(2 * RESERVE)) {
+    if (free() < reserve && hasLessThan(2 * reserve)) {
       throw new OutOfMemoryError("The heap is nearly full.");
     }
   }

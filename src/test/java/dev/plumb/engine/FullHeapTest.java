@@ -33,7 +33,8 @@ class FullHeapTest {
         - hosts: all
           gather_facts: false
           tasks:
-            - {name: collect, set_fact: {%s}, loop: "{{ range(200) | list }}"}
+            - block: [{name: collect, set_fact: {%s}, loop: "{{ range(200) | list }}"}]
+              always: [debug: {msg: this needs little memory}]
         """
             .formatted(fact));
     Process run =

@@ -193,7 +193,7 @@ class LookaheadTest {
 
   @Test
   void asksACommandThatPromisesToChangeNothingTogetherWithTheRest() {
-    node.expect(get("a"), is("1")).expect(Command.of("version"), is("7\n"));
+    node.expect(get("a"), is("1")).expect(Command.of("version").unshared(), is("7\n"));
     node.expect(get("7"), is("1"));
 
     run.check(

@@ -280,7 +280,7 @@ public final class Preparer {
     }
 
     private PreparedTask.Item item(int index, Optional<Value> item, Map<String, Value> local) {
-      Heap.requireRoom();
+      Heap.requireRoom(index);
       HostScope scope = scope(local);
       try {
         Optional<PreparedTask.Item> skipped = skipped(scope, item);

@@ -142,6 +142,7 @@ public final class TaskOutcomes {
         };
     // Reports show only the items of a loop, so what ends it between them counts as one more.
     if (hasReportedItem
+        && excuse == Excuse.NONE
         && end.problem().isPresent()
         && items.stream().noneMatch(item -> item.problem().equals(end.problem()))) {
       events.itemEnded(end, Optional.empty(), hidden);

@@ -52,7 +52,7 @@ public final class TaskRun {
     for (int i = 0;
         i < items.size() && task.host().mayBegin(task.instance(), context.interruption());
         i++) {
-      Heap.requireRoom();
+      Heap.requireRoom(i);
       task.retries().pauseBeforeItem(i);
       PreparedTask.Item item =
           context
