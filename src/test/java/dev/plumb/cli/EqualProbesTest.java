@@ -100,4 +100,14 @@ class EqualProbesTest {
       server.stop(0);
     }
   }
+
+  @Test
+  void runsTheGuardOfEachItem() {
+    String task =
+        "- {command: {cmd: 'false', unless: 'echo >>%s'}, loop: [a, b, c]}"
+            .formatted(project.path("count"));
+
+    assertThat(project.run("check", task)).as(project::output).isZero();
+    assertThat(project.file("count")).hasSize(3);
+  }
 }

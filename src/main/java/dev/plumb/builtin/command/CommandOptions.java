@@ -153,7 +153,8 @@ record CommandOptions(
 
   /** The user wrote the line, and defines that its status is the answer, whatever it prints. */
   private Probe<Boolean> status(String line) {
-    return Probe.of(inDirectory(Command.shell(line)), answer -> Reading.of(answer.succeeded()));
+    return Probe.of(
+        inDirectory(Command.shell(line)).unshared(), answer -> Reading.of(answer.succeeded()));
   }
 
   private static CommandState notDue(String why) {
