@@ -129,7 +129,9 @@ final class RecordWriter {
                 RecordFile.call(Applied.State.BEGUN, RecordFile.NOW, each.withFound(Map.of()))));
     List<Step> before = new ArrayList<>();
     if (ownBatch == null && snapshot().takeCompaction()) {
-      String compacted = stored().file().compacted() + ledger().linesOf(ledger().keys());
+      // A shared ledger may come from an earlier reading, and lack what another run has added.
+      Ledger read = new Ledger(snapshot().ledger());
+      String compacted = stored().file().compacted() + read.linesOf(read.keys());
       if (compacted.length() * 3L < stored().size() * 2L) {
         before.add(
             new Step.Run(
@@ -166,17 +168,24 @@ final class RecordWriter {
       unwritten.clear();
     }
     steps.addAll(more);
+    boolean isWritten = steps.isEmpty() || write(steps);
+    if (ledger != null) {
+      ledger.endWrite(things, isWritten);
+    }
+  }
+
+  /** Returns whether the steps have reached the host. */
+  private boolean write(List<Step> steps) {
     try {
-      if (!steps.isEmpty()
-          && session.executeWithoutLock(Cause.LAST_APPLIED, as, steps) instanceof Exec.Lost) {
+      Exec last = session.executeWithoutLock(Cause.LAST_APPLIED, as, steps);
+      if (last instanceof Exec.Lost) {
         // The connection may have ended since the last task. A repeated line does no harm.
-        Exec _ = session.executeWithoutLock(Cause.LAST_APPLIED, as, steps);
+        last = session.executeWithoutLock(Cause.LAST_APPLIED, as, steps);
       }
+      return !(last instanceof Exec.Lost);
     } catch (UnreachableException _) {
       // The changes are recorded. The next apply records what was in sync.
-    }
-    if (ledger != null) {
-      ledger.endWrite(things, true);
+      return false;
     }
   }
 

@@ -114,4 +114,28 @@ class SharedRecordTest {
 
     assertThat(root.resolve("common")).exists();
   }
+
+  @Test
+  void compactsWithoutLosingWhatAnotherRunAddedBetweenTwoHosts() throws IOException {
+    Path record = LocalCheckout.STATE.resolve("managed");
+    assertThat(run("apply")).isZero();
+    String before = Files.readString(record);
+    LocalCheckout other = new LocalCheckout(root.resolve("other"));
+    other.declare("copy: {dest: %s/theirs, content: x}".formatted(root));
+    assertThat(other.run("apply")).isZero();
+    // Repeated lines make it worth compacting.
+    Path later = Files.writeString(root.resolve("later"), Files.readString(record).repeat(3));
+    Files.writeString(record, before);
+    checkout.declare(
+        "{copy: {dest: %s/h1.a, content: x}, when: 'inventory_hostname == \"h1\"'}".formatted(root),
+        "{command: cp %s %s, changed_when: false, run_once: true}".formatted(later, record),
+        "{copy: {dest: %s/new, content: x}, when: 'inventory_hostname == \"h2\"'}".formatted(root));
+
+    assertThat(run("apply")).isZero();
+
+    assertThat(Files.size(record)).isLessThan(Files.size(later));
+    other.declare("copy: {dest: %s/h1.a, content: x}".formatted(root));
+    assertThat(other.run("check")).isZero();
+    assertThat(other.output()).contains("leftover", "theirs");
+  }
 }
