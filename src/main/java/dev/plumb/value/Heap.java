@@ -4,7 +4,10 @@ package dev.plumb.value;
 public final class Heap {
   private static final long SIZE = Runtime.getRuntime().maxMemory();
 
-  /** In bytes: enough to report a failure and end the run. */
+  /**
+   * In bytes: enough to report a failure and end the run. The launcher adds twice as much to the
+   * 2,000 MiB that values may take.
+   */
   private static final long RESERVE = Math.min(SIZE / 16, 20L << 20);
 
   private Heap() {}
@@ -34,9 +37,10 @@ public final class Heap {
 
   /** Returns whether fewer bytes are free even after a collection. */
   public static boolean hasLessThan(long bytes) {
-    if (free() < bytes) {
-      System.gc();
+    if (free() >= bytes) {
+      return false;
     }
+    System.gc();
     return free() < bytes;
   }
 }
