@@ -12,9 +12,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("process")
 class FullHeapTest {
+  @TempDir private Path folder;
+
   /** The first fills the heap before the run, the second between its items. */
   @ParameterizedTest
   @CsvSource(
@@ -25,10 +28,9 @@ class FullHeapTest {
       5; "v{{ item }}": "{{ (item | string) * 300000 }}"
       3; all: "{{ all | default([]) + [(item | string) * 300000] }}"
       """)
-  void endsALoopWithOneMessageThatNamesItsTask(int status, String fact, @TempDir Path folder)
-      throws Exception {
-    Files.writeString(
-        folder.resolve("site.yml"),
+  void endsALoopWithOneMessageThatNamesItsTask(int status, String fact) throws Exception {
+    assertCollectFails(
+        status,
         """
         - hosts: all
           gather_facts: false
@@ -37,6 +39,36 @@ class FullHeapTest {
               always: [debug: {msg: this needs little memory}]
         """
             .formatted(fact));
+  }
+
+  /** The probe and the flush both look at later tasks. */
+  @ParameterizedTest
+  @ValueSource(strings = {"stat: {path: /}", "meta: flush_handlers"})
+  void failsATaskOnlyAtItsTurnOnceTheRunHasBegun(String earlier) throws Exception {
+    String output =
+        assertCollectFails(
+            3,
+            """
+            - hosts: all
+              gather_facts: false
+              tasks:
+                - set_fact: {size: 300000}
+                - %s
+                - debug: {msg: "reached {{ size }}"}
+                - name: collect
+                  debug: {msg: "{{ (item | string) * size }}"}
+                  loop: "{{ range(200) | list }}"
+                  notify: later
+              handlers:
+                - {name: later, debug: {msg: later}}
+            """
+                .formatted(earlier));
+
+    assertThat(output).contains("reached 300000");
+  }
+
+  private String assertCollectFails(int status, String playbook) throws Exception {
+    Files.writeString(folder.resolve("site.yml"), playbook);
     Process run =
         PlumbProcess.of(
                 Main.class,
@@ -50,9 +82,11 @@ class FullHeapTest {
                 "-c",
                 "local")
             .start();
+
     String output = new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
     assertThat(output).containsOnlyOnce("Error:").contains("Out of memory", "task \"collect\"");
     assertThat(run.waitFor()).as(output).isEqualTo(status);
+    return output;
   }
 }

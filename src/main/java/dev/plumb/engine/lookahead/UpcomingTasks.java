@@ -150,7 +150,7 @@ public final class UpcomingTasks {
   /** Prepares a task with expected variables, if its probe can do no harm. */
   Optional<List<PreparedTask.Item>> speculate(TaskInstance instance, Moment moment) {
     return preparer.hasInertProbe(instance) || instance.task().has(ModuleTrait.SETS_VARIABLES)
-        ? Optional.of(prepared.prepare(instance, moment).items())
+        ? Optional.of(prepared.duringRun(instance, moment).items())
         : Optional.empty();
   }
 

@@ -1,5 +1,6 @@
 package dev.plumb.engine.prepare;
 
+import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.vars.HostDependence;
 import dev.plumb.engine.vars.HostVars;
@@ -7,6 +8,7 @@ import dev.plumb.engine.vars.Moment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -18,6 +20,10 @@ public final class PreparedTasks {
   private final HostVars host;
   private final Map<TaskInstance, Cached> cache = new HashMap<>();
   private final Map<TaskInstance, PreparedTask> provided = new HashMap<>();
+
+  /** Each earlier task would otherwise fill the heap again. */
+  private final Map<TaskInstance, PreparedTask> tooLarge = new HashMap<>();
+
   private int inputsVersion;
 
   private record Cached(PreparedTask task, int hostVarsVersion, boolean lacksSuggestion) {}
@@ -29,7 +35,7 @@ public final class PreparedTasks {
 
   /** Prepares the task that runs now. */
   public PreparedTask now(TaskInstance instance) {
-    return prepare(instance, Moment.NOW);
+    return duringRun(instance, Moment.NOW);
   }
 
   /**
@@ -38,13 +44,32 @@ public final class PreparedTasks {
    * @param notYetSet the variables that the tasks before it will set, which are unknown too
    */
   public PreparedTask ahead(TaskInstance instance, Set<String> notYetSet) {
-    return prepare(instance, Moment.ahead(notYetSet, false));
+    return duringRun(instance, Moment.ahead(notYetSet, false));
+  }
+
+  /** A task that is too large is invalid, so that it fails at its turn and only on this host. */
+  public PreparedTask duringRun(TaskInstance instance, Moment moment) {
+    if (moment.ahead() && tooLarge.containsKey(instance)) {
+      return tooLarge.get(instance);
+    }
+    try {
+      return prepare(instance, moment);
+    } catch (BadInputException e) {
+      PreparedTask.Item item = new PreparedTask.Item.Invalid(Optional.empty(), e.diagnostics());
+      PreparedTask invalid =
+          new PreparedTask(false, List.of(item), false, false, new HostDependence());
+      tooLarge.put(instance, invalid);
+      return invalid;
+    }
   }
 
   public void clear() {
     cache.clear();
   }
 
+  /**
+   * @throws BadInputException if its arguments do not fit into memory
+   */
   public PreparedTask prepare(TaskInstance instance, Moment moment) {
     if (provided.containsKey(instance)) {
       return provided.get(instance);

@@ -12,10 +12,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs work for hosts on the calling thread, and on helper threads once that thread has to wait. A
  * task whose hosts are all answered from the probe cache wakes no other thread.
+ *
+ * <p>If the work throws, the caller gets the exception of the first such item, whichever thread ran
+ * it. Later items may be left out.
  */
 public final class HostExecutor {
 
@@ -84,6 +88,8 @@ public final class HostExecutor {
     private final Consumer<H> work;
     private final AtomicInteger next = new AtomicInteger();
     private final List<Helper> started = new ArrayList<>();
+    private @Nullable Throwable failure;
+    private int failedItem = Integer.MAX_VALUE;
 
     /**
      * Another thread's share of the work.
@@ -113,6 +119,7 @@ public final class HostExecutor {
         onBlock.set(outer);
         started.forEach(SharedWork::join);
       }
+      throwFailure();
     }
 
     /** Submits the remaining items to helpers, one helper per item up to the parallelism. */
@@ -134,10 +141,31 @@ public final class HostExecutor {
 
     private void drain() {
       for (int i = next.getAndIncrement(); i < items.size(); i = next.getAndIncrement()) {
-        work.accept(items.get(i));
+        try {
+          work.accept(items.get(i));
+        } catch (RuntimeException | Error e) {
+          fail(i, e);
+          return;
+        }
         if (items.size() >= MANY_HOSTS) {
           heap.collectIfGrown();
         }
+      }
+    }
+
+    private synchronized void fail(int item, Throwable cause) {
+      if (item < failedItem) {
+        failedItem = item;
+        failure = cause;
+      }
+    }
+
+    private synchronized void throwFailure() {
+      if (failure instanceof RuntimeException exception) {
+        throw exception;
+      }
+      if (failure instanceof Error error) {
+        throw error;
       }
     }
 
@@ -149,7 +177,6 @@ public final class HostExecutor {
       try {
         helper.work().get();
       } catch (ExecutionException e) {
-        // Only a bug ends a helper with an exception: expected failures are outcomes.
         throw new IllegalStateException(e.getCause());
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();

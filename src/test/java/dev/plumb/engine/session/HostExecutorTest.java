@@ -3,6 +3,7 @@ package dev.plumb.engine.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.plumb.diagnostic.BadInputException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -12,9 +13,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @Timeout(20)
 class HostExecutorTest {
@@ -89,20 +94,47 @@ class HostExecutorTest {
     assertThat(done).containsExactlyElementsOf(TEN);
   }
 
-  @Test
-  void propagatesExceptionsOfHelpers() {
-    assertThatThrownBy(
-            () ->
-                executor(2)
-                    .runConcurrently(
-                        List.of(1, 2),
-                        number -> {
-                          if (number == 2) {
-                            throw new IllegalArgumentException("bug");
-                          }
-                          pause();
-                        }))
-        .hasStackTraceContaining("bug");
+  static List<Throwable> failures() {
+    return List.of(new BadInputException("Wrong", "Correct it."), new OutOfMemoryError());
+  }
+
+  @ParameterizedTest
+  @MethodSource("failures")
+  void throwsTheFailureOfAHelperUnchanged(Throwable failure) {
+    Thread caller = Thread.currentThread();
+    Phaser both = new Phaser(2);
+    Consumer<Integer> work =
+        _ -> {
+          both.arriveAndAwaitAdvance();
+          if (!Thread.currentThread().equals(caller)) {
+            if (failure instanceof Error error) {
+              throw error;
+            }
+            throw (RuntimeException) failure;
+          }
+        };
+
+    assertThatThrownBy(() -> executor(2).runConcurrently(List.of(1, 2), work)).isSameAs(failure);
+  }
+
+  @RepeatedTest(10)
+  void waitsForAllAndThrowsTheFailureOfTheFirstItem() {
+    Phaser all = new Phaser(TEN.size());
+    AtomicInteger ended = new AtomicInteger();
+    Consumer<Integer> work =
+        number -> {
+          all.arriveAndAwaitAdvance();
+          if (number % 2 == 1) {
+            pause();
+          }
+          ended.incrementAndGet();
+          if (number > 0) {
+            throw new IllegalArgumentException("item " + number);
+          }
+        };
+
+    assertThatThrownBy(() -> executor(TEN.size()).runConcurrently(TEN, work)).hasMessage("item 1");
+    assertThat(ended).hasValue(TEN.size());
   }
 
   private static HostExecutor executor(int parallelism) {
