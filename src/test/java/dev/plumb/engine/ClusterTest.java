@@ -1,5 +1,7 @@
 package dev.plumb.engine;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static dev.plumb.engine.RingModule.State.IN;
 import static dev.plumb.engine.RingModule.State.IN_ANOTHER;
 import static dev.plumb.engine.RingModule.State.JOINING;
@@ -296,6 +298,26 @@ class ClusterTest {
         .startsWith(
             "The task's arguments on a are unknown: it is excluded from the rest of this run,"
                 + " and: ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void planNoItemWhenTheLoopOfAHostIsUnknown(boolean staysInPlay) {
+    a.expect(get("x"), Exec.Exited.of(2, "", "broken"));
+    for (ScriptedHost host : List.of(b, c)) {
+      host.expect(get("x"), ThingModule.is("r"));
+    }
+
+    run.apply(
+        """
+        - hosts: all
+          tasks:
+            - {name: x, thing: {name: x, value: r}, register: x, ignore_errors: %s}
+            - {name: ring, ring: {name: '${item}'}, loop: ['${x.value}', second]}
+        """.formatted(staysInPlay));
+
+    assertThat(run.statuses()).contains("b ring failed", "c ring failed");
+    assertThat(roundTrips()).containsExactly(1, 1, 1);
   }
 
   @Test

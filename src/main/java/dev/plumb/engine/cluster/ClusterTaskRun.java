@@ -248,7 +248,7 @@ public final class ClusterTaskRun {
     }
     // An unknown loop represents any number of items.
     return items.stream()
-        .filter(item -> prepared.looped() && item.item().isEmpty())
+        .filter(item -> item.item().isEmpty())
         .filter(item -> !(item instanceof PreparedTask.Item.Skipped))
         .findFirst();
   }
