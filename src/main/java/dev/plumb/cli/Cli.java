@@ -31,6 +31,7 @@ import dev.plumb.cli.fleet.WorkerCommand;
 import dev.plumb.cli.startup.TrainCommand;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.DidYouMean;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.process.ColorMode;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
@@ -125,7 +126,8 @@ public final class Cli {
       environment.printError(
           printer ->
               printer.print(
-                  JinjaProblems.condensed(e.diagnostics()), "Nothing was sent to any host."));
+                  JinjaProblems.condensed(e.diagnostics()),
+                  ProblemKind.consequence(e.diagnostics())));
       return ExitStatus.BAD_INPUT.number();
     } catch (RefusedException e) {
       environment.printError(

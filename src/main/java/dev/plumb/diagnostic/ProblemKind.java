@@ -40,6 +40,8 @@ public enum ProblemKind {
   /** Ends the detail about braces that YAML has read as a mapping. */
   public static final String JINJA_BRACES = " instead of Ansible's \"{{ name }}\".";
 
+  private static final String DURING_RUN = "\nThis has ended the run after its start.";
+
   private final String summary;
 
   ProblemKind(String summary) {
@@ -90,5 +92,17 @@ public enum ProblemKind {
         || problem
             .detail()
             .matches("(?s).*(There is no (filter|test|lookup) |does not support ).*");
+  }
+
+  /** Marks a problem that ends a run for all hosts after tasks may have run. */
+  public static Diagnostic duringRun(Diagnostic problem) {
+    return problem.withDetail(problem.detail() + DURING_RUN);
+  }
+
+  /** Returns what the problems that have ended a command mean for its hosts. */
+  public static String consequence(List<Diagnostic> problems) {
+    return problems.stream().anyMatch(problem -> problem.detail().endsWith(DURING_RUN))
+        ? "Any earlier changes remain."
+        : "Nothing was sent to any host.";
   }
 }

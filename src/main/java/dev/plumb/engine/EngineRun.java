@@ -105,7 +105,7 @@ final class EngineRun {
   }
 
   private Event.RunEnded run(List<Diagnostic> found, Consumer<LeftoverSearch> atEnd) {
-    List<PlayTargets.PlayTarget> resolved = resolve(found);
+    List<PlayTargets.PlayTarget> resolved = resolve(found, false);
     List<Diagnostic> early =
         preRender(resolved, found, (host, task, moment) -> host.prepared().prepare(task, moment));
     plays.addAll(plays(resolved));
@@ -117,7 +117,7 @@ final class EngineRun {
               .forEach(context.events()::warn);
           Stream.concat(found.stream(), targets.warnings().stream())
               .forEach(context.events()::warn);
-          if (runPlays(failures)
+          if (runPlaysOrEnd(failures)
               && context.applied().findsLeftovers()
               && !context.interruption().isRequested()) {
             atEnd.accept(
@@ -126,6 +126,14 @@ final class EngineRun {
           }
         },
         failures::end);
+  }
+
+  private boolean runPlaysOrEnd(FailureUndo failures) {
+    try {
+      return runPlays(failures);
+    } catch (BadInputException e) {
+      throw new BadInputException(e.diagnostics().stream().map(ProblemKind::duringRun).toList());
+    }
   }
 
   /** Returns whether the run has reached its end. */
@@ -217,19 +225,19 @@ final class EngineRun {
    * @throws BadInputException with them and everything else that is wrong, if there is an error
    */
   List<PlayTargets.PlayTarget> prepare(List<Diagnostic> found, PreRenderer.TaskRenderer tasks) {
-    List<PlayTargets.PlayTarget> resolved = resolve(found);
+    List<PlayTargets.PlayTarget> resolved = resolve(found, false);
     preRender(resolved, found, tasks);
     return resolved;
   }
 
   /** As {@link #prepare}, but returns the warnings. */
   List<Diagnostic> problems(List<Diagnostic> found, PreRenderer.TaskRenderer tasks) {
-    return preRender(resolve(found), found, tasks);
+    return preRender(resolve(found, true), found, tasks);
   }
 
-  private List<PlayTargets.PlayTarget> resolve(List<Diagnostic> found) {
+  private List<PlayTargets.PlayTarget> resolve(List<Diagnostic> found, boolean forLint) {
     try {
-      return targets.resolveAll(playbooks);
+      return targets.resolveAll(playbooks, forLint);
     } catch (BadInputException e) {
       throw new BadInputException(
           Stream.concat(found.stream(), e.diagnostics().stream()).distinct().toList());
@@ -291,7 +299,8 @@ final class EngineRun {
             Stream.concat(
                     others.map(play -> new Playbook("", List.of(play))).stream(),
                     playbooks.stream())
-                .toList())
+                .toList(),
+            false)
         .forEach(target -> target.hosts().forEach(host -> last.put(host, target.play())));
     last.forEach((host, play) -> host.begin(play, context.sessions()));
     return last.entrySet().stream()
@@ -300,7 +309,7 @@ final class EngineRun {
   }
 
   List<PlayRun> resolvePlays() {
-    return plays(resolve(List.of()));
+    return plays(resolve(List.of(), false));
   }
 
   /** Returns the plays that it has run, or would have. */

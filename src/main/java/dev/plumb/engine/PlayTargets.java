@@ -22,6 +22,7 @@ import dev.plumb.playbook.Playbook;
 import dev.plumb.playbook.Rollout;
 import dev.plumb.template.Templates;
 import dev.plumb.value.HostName;
+import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.math.BigDecimal;
 import java.time.Clock;
@@ -88,9 +89,11 @@ final class PlayTargets {
   }
 
   /**
+   * @param forLint lint runs no lookups, so an unknown value is no mistake there
    * @throws BadInputException with the problems of all plays
+   * @throws UnknownValueException only for lint
    */
-  List<PlayTarget> resolveAll(List<Playbook> playbooks) {
+  List<PlayTarget> resolveAll(List<Playbook> playbooks, boolean forLint) {
     Diagnostics problems = new Diagnostics();
     List<PlayTarget> targets = new ArrayList<>();
     boolean mayChange = false;
@@ -100,6 +103,11 @@ final class PlayTargets {
           targets.add(resolve(play, taskInstances(play), mayChange));
         } catch (BadInputException e) {
           problems.addAll(e.diagnostics());
+        } catch (UnknownValueException e) {
+          if (forLint) {
+            throw e;
+          }
+          problems.add(notKnown(play, e));
         }
         mayChange |= InventoryChanges.arePossibleIn(play);
       }
@@ -131,7 +139,23 @@ final class PlayTargets {
   /** Resolves the hosts of plays again, with the same task instances. */
   List<PlayTarget> resolveAgain(List<PlayTarget> targets) {
     hasBegun = true;
-    return targets.stream().map(target -> resolve(target.play(), target.tasks(), true)).toList();
+    return targets.stream().map(this::resolveAgain).toList();
+  }
+
+  private PlayTarget resolveAgain(PlayTarget target) {
+    try {
+      return resolve(target.play(), target.tasks(), true);
+    } catch (UnknownValueException e) {
+      throw new BadInputException(notKnown(target.play(), e));
+    }
+  }
+
+  private static Diagnostic notKnown(Play play, UnknownValueException why) {
+    return Diagnostic.error(
+        "Value not known yet",
+        play.place(),
+        "The play's hosts, their connections, serial and max_fail_percentage are determined before its turn, but %s. Use variables of the inventory or of -e, or fill a group with add_host or group_by."
+            .formatted(why.getMessage()));
   }
 
   /**

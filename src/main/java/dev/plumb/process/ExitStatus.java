@@ -18,7 +18,7 @@ public enum ExitStatus {
   TASK_FAILED(3),
   /** A host was unreachable, or its host key was rejected. */
   UNREACHABLE(4),
-  /** Invalid usage, playbook, inventory or variable; nothing was sent to any host. */
+  /** Invalid usage, playbook, inventory or variable. */
   BAD_INPUT(5),
   /** A change was refused because it would endanger quorum or data. */
   REFUSED(6),

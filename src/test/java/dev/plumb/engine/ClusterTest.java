@@ -1,7 +1,5 @@
 package dev.plumb.engine;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static dev.plumb.engine.RingModule.State.IN;
 import static dev.plumb.engine.RingModule.State.IN_ANOTHER;
 import static dev.plumb.engine.RingModule.State.JOINING;
@@ -35,6 +33,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tasks that are planned for all their hosts at once. */
 class ClusterTest {
@@ -314,7 +314,8 @@ class ClusterTest {
           tasks:
             - {name: x, thing: {name: x, value: r}, register: x, ignore_errors: %s}
             - {name: ring, ring: {name: '${item}'}, loop: ['${x.value}', second]}
-        """.formatted(staysInPlay));
+        """
+            .formatted(staysInPlay));
 
     assertThat(run.statuses()).contains("b ring failed", "c ring failed");
     assertThat(roundTrips()).containsExactly(1, 1, 1);

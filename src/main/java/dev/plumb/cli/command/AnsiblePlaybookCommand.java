@@ -6,6 +6,7 @@ import dev.plumb.cli.run.RunModules;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.prepare.CertainFailures;
 import dev.plumb.function.ControllerAccess;
 import dev.plumb.module.ModuleRegistry;
@@ -86,7 +87,7 @@ public record AnsiblePlaybookCommand(Function<List<String>, ParseResult> parser)
       return apply(asApply(given), environment.withPrompter(new AnsiblePrompts(environment)));
     } catch (BadInputException e) {
       environment.printError(
-          printer -> printer.print(e.diagnostics(), "Nothing was sent to any host."));
+          printer -> printer.print(e.diagnostics(), ProblemKind.consequence(e.diagnostics())));
       return e.diagnostics().stream().anyMatch(each -> each.isError() && each.place().known())
           ? UNREACHABLE_OR_UNPARSED
           : ERROR;
