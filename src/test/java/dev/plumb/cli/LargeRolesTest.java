@@ -98,10 +98,10 @@ class LargeRolesTest {
   void probesAgainAfterACommandThatWaitsForALog() throws IOException {
     String tasks =
         """
-        - shell: (sleep 1; touch DIR/ready; while [ ! -e DIR/end ] && echo up >>DIR/log; do sleep 0.1; done) >/dev/null 2>&1 &
+        - shell: (sleep 1; touch DIR/ready; while [ -e DIR/ready ] && echo up; do sleep 0.1; done >DIR/log) >/dev/null 2>&1 &
         - {shell: tail -F DIR/log | grep -q up, changed_when: false, check_mode: false}
         - {stat: {path: DIR/ready}, register: ready}
-        - shell: touch DIR/end
+        - shell: rm DIR/ready
         - assert: {that: ready.stat.exists}
         """;
 

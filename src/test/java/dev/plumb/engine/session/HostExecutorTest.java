@@ -65,17 +65,16 @@ class HostExecutorTest {
     HostExecutor executor = executor(3);
     AtomicInteger now = new AtomicInteger();
     AtomicInteger most = new AtomicInteger();
+    CountDownLatch three = new CountDownLatch(3);
 
     executor.runConcurrently(
         TEN,
         _ -> {
           most.accumulateAndGet(now.incrementAndGet(), Math::max);
-          executor.beforeBlocking();
-          pause();
-          now.decrementAndGet();
+          executor.beforeBlocking(); three.countDown(); await(three); pause(); now.decrementAndGet();
         });
 
-    assertThat(most.get()).isBetween(2, 3);
+    assertThat(most.get()).isEqualTo(3);
     assertThat(now.get()).isZero();
   }
 
