@@ -181,6 +181,11 @@ final class EngineRun {
             .forEach(notAttempted::add);
         return false;
       }
+      if (i + 1 < plays.size() && isProvisional(plays.get(i + 1), play)) {
+        PlayTargets.PlayTarget next = plays.get(i + 1).target();
+        plays.removeIf(batch -> batch.target().equals(next));
+        plays.addAll(i + 1, plays(List.of(resolveAgain(next))));
+      }
     }
     return true;
   }
@@ -337,7 +342,16 @@ final class EngineRun {
     List<PlayRun> rest = plays.subList(later, plays.size());
     List<PlayTargets.PlayTarget> remaining = rest.stream().map(PlayRun::target).distinct().toList();
     rest.clear();
-    plays.addAll(plays(targets.resolveAgain(remaining)));
+    plays.addAll(plays(remaining.stream().map(this::resolveAgain).toList()));
+  }
+
+  private PlayTargets.PlayTarget resolveAgain(PlayTargets.PlayTarget target) {
+    return targets.resolveAgain(target, context.events()::warn);
+  }
+
+  /** Returns whether a batch belongs to a later play, whose hosts are known only at its turn. */
+  private static boolean isProvisional(PlayRun batch, PlayRun current) {
+    return batch.target().usesHostVars() && !batch.target().equals(current.target());
   }
 
   static List<HostName> names(List<HostRun> hosts) {
@@ -348,7 +362,8 @@ final class EngineRun {
   private static List<TaskInstance> upcoming(List<PlayRun> plays) {
     List<TaskInstance> instances = new ArrayList<>();
     for (PlayRun play : plays) {
-      if (!play.hosts().equals(plays.getFirst().hosts())
+      if (isProvisional(play, plays.getFirst())
+          || !play.hosts().equals(plays.getFirst().hosts())
           || !play.target().sessions().equals(plays.getFirst().target().sessions())) {
         break;
       }

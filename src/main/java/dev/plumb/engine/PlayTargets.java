@@ -5,6 +5,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
+import dev.plumb.engine.RunOptions.Mode;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostSession;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -59,6 +61,7 @@ final class PlayTargets {
    * @param outsideLimit the play's other hosts, which the limit excludes; there may be thousands,
    *     and few tasks need them
    * @param sessions those of the hosts, as far as they are known before the play
+   * @param usesHostVars whether earlier plays can change its hosts or batches by setting variables
    */
   record PlayTarget(
       Play play,
@@ -67,7 +70,8 @@ final class PlayTargets {
       List<List<HostRun>> batches,
       Optional<BigDecimal> maxFailPercentage,
       List<TaskInstance> tasks,
-      List<HostSession> sessions) {}
+      List<HostSession> sessions,
+      boolean usesHostVars) {}
 
   PlayTargets(
       LiveInventory inventory,
@@ -136,17 +140,22 @@ final class PlayTargets {
     return targets;
   }
 
-  /** Resolves the hosts of plays again, with the same task instances. */
-  List<PlayTarget> resolveAgain(List<PlayTarget> targets) {
+  /** Resolves the hosts of a play again, with the same task instances. */
+  PlayTarget resolveAgain(PlayTarget target, Consumer<Diagnostic> warn) {
     hasBegun = true;
-    return targets.stream().map(this::resolveAgain).toList();
-  }
-
-  private PlayTarget resolveAgain(PlayTarget target) {
     try {
       return resolve(target.play(), target.tasks(), true);
     } catch (UnknownValueException e) {
-      throw new BadInputException(notKnown(target.play(), e));
+      if (options.mode() != Mode.CHECK) {
+        throw new BadInputException(notKnown(target.play(), e));
+      }
+      warn.accept(
+          Diagnostic.warning(
+              "Hosts known after apply",
+              target.play().place(),
+              "An apply may run this play on other hosts, or in other batches, than this check: %s."
+                  .formatted(e.getMessage())));
+      return target;
     }
   }
 
@@ -162,7 +171,8 @@ final class PlayTargets {
    * @param mayChange whether tasks may have changed the inventory, or may change it
    */
   private PlayTarget resolve(Play play, List<TaskInstance> instances, boolean mayChange) {
-    List<HostName> all = members(play, mayChange);
+    HostScope scope = scopeOf(play);
+    List<HostName> all = members(play, scope, mayChange);
     List<HostName> limited = applyLimit(all);
     List<HostRun> members = limited.stream().map(name -> host(name, play)).toList();
     Supplier<List<HostRun>> leftOut =
@@ -174,7 +184,6 @@ final class PlayTargets {
     Rollout rollout = play.rollout();
     List<HostRun> ordered =
         Batches.order(members, rollout.order(), new Random(clock.instant().toEpochMilli()));
-    HostScope scope = scopeOf(play);
     List<Value> sizes =
         rollout.serial().stream().map(size -> templates.render(size, scope)).toList();
     return new PlayTarget(
@@ -186,7 +195,8 @@ final class PlayTargets {
             .maxFailPercentage()
             .map(most -> Batches.percentage(templates.render(most, scope), most.place())),
         instances,
-        ordered.stream().map(host -> expectedSession(host.name(), play)).toList());
+        ordered.stream().map(host -> expectedSession(host.name(), play)).toList(),
+        scope.usedHostVars());
   }
 
   /** Connection variables of a later play may use what an earlier one sets. */
@@ -212,8 +222,7 @@ final class PlayTargets {
         Moment.EARLY);
   }
 
-  private List<HostName> members(Play play, boolean mayChange) {
-    HostScope scope = scopeOf(play);
+  private List<HostName> members(Play play, HostScope scope, boolean mayChange) {
     return inventory
         .current()
         .match(

@@ -205,7 +205,7 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules) {
     hosts.forEach(host -> host.upcoming().set(tasks, true, hosts.size() == 1));
     return new PlayRun(
         new PlayTargets.PlayTarget(
-            play, hosts, List::of, List.of(hosts), Optional.empty(), tasks, List.of()),
+            play, hosts, List::of, List.of(hosts), Optional.empty(), tasks, List.of(), false),
         hosts,
         shared);
   }

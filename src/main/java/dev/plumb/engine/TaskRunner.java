@@ -85,7 +85,7 @@ final class TaskRunner {
               instance,
               clusterModule.get(),
               on.stream().map(host -> task(instance, host)).toList(),
-              hostsNotProbed(instance),
+              hostsNotProbed(instance, Set.copyOf(on)),
               shared.hosts(),
               context)
           .run();
@@ -303,9 +303,9 @@ final class TaskRunner {
    * Returns the hosts that have a cluster task but are not probed: failed hosts, hosts of other
    * batches, and hosts outside the limit. Without them a plan would take them for removed.
    */
-  private List<HostRun> hostsNotProbed(TaskInstance instance) {
+  private List<HostRun> hostsNotProbed(TaskInstance instance, Set<HostRun> probed) {
     return Stream.of(
-            hosts.stream().filter(host -> host.isSkippedByFailure(instance)),
+            hosts.stream().filter(host -> !probed.contains(host) && host.misses(instance)),
             target.hosts().stream().filter(host -> !hosts.contains(host)),
             target.outsideLimit().get().stream())
         .flatMap(each -> each)

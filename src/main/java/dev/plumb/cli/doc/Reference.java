@@ -149,7 +149,7 @@ public final class Reference {
       case TASK_FAILED -> "A task failed on a host.";
       case UNREACHABLE -> "A host was unreachable, or its host key was rejected.";
       case BAD_INPUT ->
-          "Invalid usage, playbook, inventory or variable. Nothing was sent to any host, unless a task changed the inventory and thereby made a later play invalid.";
+          "Invalid usage, playbook, inventory or variable. Nothing was sent to any host, unless the error says that the run had started.";
       case REFUSED ->
           "A change was refused: it would endanger quorum, data or the login, the host is unsuitable, or a saved plan lacks it or is outdated, used or altered.";
       case LOCKED -> "Another run holds the lock of a host.";

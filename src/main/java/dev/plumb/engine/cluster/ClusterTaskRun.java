@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,7 @@ public final class ClusterTaskRun {
   private final List<HostRun> out;
   private final RunHosts hosts;
   private final TaskContext context;
+  private boolean hasWarned;
 
   /** The task on one host. */
   private static final class HostPart {
@@ -200,9 +202,34 @@ public final class ClusterTaskRun {
       }
     }
     for (HostRun host : out) {
-      collectCallWithoutProbing(host.name(), itemAt(host.prepared().now(instance), index), asked);
+      PreparedTask prepared = host.prepared().now(instance);
+      Optional<PreparedTask.Item> item = itemAt(prepared, index);
+      collectCallWithoutProbing(host.name(), item, asked);
+      if (!asked.attempts().isEmpty()
+          && item.map(PreparedTask.Item.Skipped.class::isInstance).orElse(true)) {
+        warnIfVariableIsMissing(host, prepared);
+      }
     }
     return asked;
+  }
+
+  /** Not an error: the task that sets the variable may be skipped on that host anyway. */
+  private void warnIfVariableIsMissing(HostRun leftOut, PreparedTask prepared) {
+    for (String name : new TreeSet<>(prepared.dependence().taskVars())) {
+      if (!hasWarned
+          && !leftOut.vars().isSet(name)
+          && parts.stream().anyMatch(part -> part.task.host().vars().isSet(name))) {
+        hasWarned = true;
+        context
+            .events()
+            .warn(
+                Diagnostic.warning(
+                    "Host left out of the cluster",
+                    instance.task().location().place(),
+                    "%s plans as if %s were no member. That depends on \"%s\", which no task has set there, perhaps because of --limit, serial or a failure. Choose the members by variables of the inventory."
+                        .formatted(module.name(), leftOut.name(), name)));
+      }
+    }
   }
 
   private static void collectCalls(

@@ -119,6 +119,11 @@ final class BlockState {
     return continues();
   }
 
+  /** Returns whether a task has failed in one of the sections around a position. */
+  boolean hasFailureAround(List<Block.Position> place) {
+    return place.stream().anyMatch(each -> failedIn(each.block(), each.part()));
+  }
+
   /** Returns whether a position is inside a rescue. */
   static boolean isRescue(List<Block.Position> place) {
     return place.stream().anyMatch(each -> each.part() == Block.Part.RESCUE);

@@ -203,11 +203,16 @@ public final class HostRun implements HandlerHost {
     return !interruption.isRequested() || session.hasEarlyChange(instance);
   }
 
-  /** Returns whether a task is skipped on this host only because of an earlier failure. */
-  public boolean isSkippedByFailure(TaskInstance instance) {
-    return isFailed()
-        && !shouldRun(instance)
-        && !BlockState.isRescue(instance.task().location().blocks());
+  /**
+   * Returns whether a task that does not run on this host is meant for it nevertheless: a failure
+   * skips it, rescued or not, or it is a handler whose flush has left this host out.
+   */
+  public boolean misses(TaskInstance instance) {
+    List<Block.Position> place = instance.task().location().blocks();
+    return !BlockState.isRescue(place)
+        && (shouldRun(instance)
+            ? instance.isHandler() && instance.depth() == 0
+            : isFailed() || blockState.hasFailureAround(place));
   }
 
   public void enter(TaskInstance instance) {

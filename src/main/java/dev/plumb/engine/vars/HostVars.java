@@ -89,6 +89,11 @@ public final class HostVars {
     return set;
   }
 
+  /** Returns whether a task has set or registered a variable. */
+  public boolean isSet(String name) {
+    return set.containsKey(name);
+  }
+
   public void set(String name, Value value) {
     set.put(name, value);
     changed();

@@ -71,7 +71,11 @@ class HostExecutorTest {
         TEN,
         _ -> {
           most.accumulateAndGet(now.incrementAndGet(), Math::max);
-          executor.beforeBlocking(); three.countDown(); await(three); pause(); now.decrementAndGet();
+          executor.beforeBlocking();
+          three.countDown();
+          await(three);
+          pause();
+          now.decrementAndGet();
         });
 
     assertThat(most.get()).isEqualTo(3);

@@ -1,0 +1,77 @@
+package dev.plumb.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Host a has the cluster's secret, and does not run the task that b runs. */
+class AbsentClusterHostsTest {
+  private static final String SECRET =
+      "cluster_secret: {path: '{{ playbook_dir }}/secret-{{ inventory_hostname }}'}";
+
+  @TempDir private Path folder;
+  private Project project;
+
+  @BeforeEach
+  void secretOnA() {
+    project = new Project(folder);
+    project.write("secret-a", "original\n");
+    project.write("secret.yml", "- " + SECRET);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {SECRET, "include_tasks: '{{ file }}'", "meta: flush_handlers"})
+  void countsAHostThatAwaitsItsRescue(String task) {
+    apply(
+        """
+        tasks:
+          - set_fact: {file: secret.yml}
+          - {command: "true", notify: share}
+          - block:
+              - {fail: {msg: broken}, when: inventory_hostname == 'a'}
+              - %s
+            rescue: [fail: {msg: ends the host}]
+        handlers: [{name: share, %s}]
+        """
+            .formatted(task, SECRET));
+
+    assertThat(project.output()).contains("Secret may exist on other hosts");
+    assertThat(project.file("secret-b")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"member | default(false), true", "inventory_hostname == 'b', false"})
+  void warnsIfAVariableThatAHostLacksLeavesItOut(String condition, boolean warns) {
+    int status =
+        apply(
+            """
+            tasks:
+              - set_fact: {member: true}
+              - {%s, when: "%s"}
+            """
+                .formatted(SECRET, condition),
+            "--limit",
+            "b");
+
+    assertThat(status).as(project.output()).isZero();
+    assertThat(project.output().contains("Host left out of the cluster")).isEqualTo(warns);
+  }
+
+  private int apply(String play, String... options) {
+    String site =
+        project.write("site.yml", "- hosts: all\n  gather_facts: false\n" + play.indent(2));
+    List<String> words =
+        new ArrayList<>(
+            List.of(
+                "apply", site, "--ansible", "-i", "a,b,", "-c", "local", "--lock-timeout", "600"));
+    words.addAll(List.of(options));
+    return project.plumb(words.toArray(String[]::new));
+  }
+}
