@@ -6,6 +6,8 @@ import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.RunOptions.Mode;
+import dev.plumb.engine.event.Excuse;
+import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostSession;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -104,7 +107,7 @@ final class PlayTargets {
     for (Playbook playbook : playbooks) {
       for (Play play : playbook.plays()) {
         try {
-          targets.add(resolve(play, taskInstances(play), mayChange));
+          targets.add(resolve(play, taskInstances(play), mayChange ? _ -> {} : warnings::add));
         } catch (BadInputException e) {
           problems.addAll(e.diagnostics());
         } catch (UnknownValueException e) {
@@ -144,9 +147,10 @@ final class PlayTargets {
   PlayTarget resolveAgain(PlayTarget target, Consumer<Diagnostic> warn) {
     hasBegun = true;
     try {
-      return resolve(target.play(), target.tasks(), true);
+      return resolve(target.play(), target.tasks(), target.usesHostVars() ? warn : _ -> {});
     } catch (UnknownValueException e) {
-      if (options.mode() != Mode.CHECK) {
+      // A repair checks most tasks, and restores only what an apply has recorded on a host.
+      if (options.mode() != Mode.CHECK && !preparer.repairs()) {
         throw new BadInputException(notKnown(target.play(), e));
       }
       warn.accept(
@@ -155,7 +159,21 @@ final class PlayTargets {
               target.play().place(),
               "An apply may run this play on other hosts, or in other batches, than this check: %s."
                   .formatted(e.getMessage())));
+      if (!hasSameHosts(target)) {
+        hosts.all().stream()
+            .filter(host -> !host.isFailed())
+            .forEach(host -> host.count(Status.UNKNOWN, Excuse.NONE));
+      }
       return target;
+    }
+  }
+
+  private boolean hasSameHosts(PlayTarget target) {
+    try {
+      return Set.copyOf(applyLimit(members(target.play(), scopeOf(target.play()), _ -> {})))
+          .equals(Set.copyOf(EngineRun.names(target.hosts())));
+    } catch (UnknownValueException _) {
+      return false;
     }
   }
 
@@ -168,11 +186,12 @@ final class PlayTargets {
   }
 
   /**
-   * @param mayChange whether tasks may have changed the inventory, or may change it
+   * @param unmatched receives what the play names and the inventory does not have
    */
-  private PlayTarget resolve(Play play, List<TaskInstance> instances, boolean mayChange) {
+  private PlayTarget resolve(
+      Play play, List<TaskInstance> instances, Consumer<Diagnostic> unmatched) {
     HostScope scope = scopeOf(play);
-    List<HostName> all = members(play, scope, mayChange);
+    List<HostName> all = members(play, scope, unmatched);
     List<HostName> limited = applyLimit(all);
     List<HostRun> members = limited.stream().map(name -> host(name, play)).toList();
     Supplier<List<HostRun>> leftOut =
@@ -222,13 +241,10 @@ final class PlayTargets {
         Moment.EARLY);
   }
 
-  private List<HostName> members(Play play, HostScope scope, boolean mayChange) {
+  private List<HostName> members(Play play, HostScope scope, Consumer<Diagnostic> unmatched) {
     return inventory
         .current()
-        .match(
-            pattern(templates.render(play.hosts(), scope)),
-            play.hosts().place(),
-            mayChange ? _ -> {} : warnings::add);
+        .match(pattern(templates.render(play.hosts(), scope)), play.hosts().place(), unmatched);
   }
 
   private static String pattern(Value hosts) {

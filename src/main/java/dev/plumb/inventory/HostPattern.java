@@ -80,7 +80,8 @@ final class HostPattern {
         in.addAll(matchTerm(term, pattern));
       }
     }
-    if (!anyIn) {
+    // An empty limit restricts nothing, but a play whose list is empty must not run everywhere.
+    if (!anyIn && !(warnings.isPresent() && terms(pattern).isEmpty())) {
       in.addAll(inventory.hosts());
     }
     also.forEach(in::retainAll);

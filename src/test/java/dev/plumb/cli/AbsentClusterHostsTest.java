@@ -64,6 +64,24 @@ class AbsentClusterHostsTest {
     assertThat(project.output().contains("Host left out of the cluster")).isEqualTo(warns);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "include_role: {name: '{{ inventory_hostname }}'}",
+        "{block: [{fail: {}, when: inventory_hostname == 'a'}, include_tasks: '{{ inventory_hostname }}.yml'], rescue: [debug: {}]}"
+      })
+  void doesNotCountAHostThatIncludesSomethingElse(String task) {
+    project.write("a.yml", "- debug: {}");
+    project.write("b.yml", "- " + SECRET);
+    project.write("roles/a/tasks/main.yml", "- debug: {}");
+    project.write(
+        "roles/b/tasks/main.yml", "- {command: 'true', notify: share}\n- meta: flush_handlers");
+    project.write("roles/b/handlers/main.yml", "- name: share\n  " + SECRET);
+
+    assertThat(apply("tasks: [" + task + "]")).as(project.output()).isZero();
+    assertThat(project.file("secret-b")).exists();
+  }
+
   private int apply(String play, String... options) {
     String site =
         project.write("site.yml", "- hosts: all\n  gather_facts: false\n" + play.indent(2));

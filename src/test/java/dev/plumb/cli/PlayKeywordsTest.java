@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PlayKeywordsTest {
@@ -83,6 +84,46 @@ class PlayKeywordsTest {
         """;
 
     assertThat(run("apply", playbook, 0)).containsOnlyOnce("batch ").contains("batch a+b");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"[]", "''", "hostvars.a.chosen | default('b')", "hostvars.a.typo | default('b')"})
+  void warnsAndRunsNowhereIfTheHostsAreEmptyOrMisspelled(String hosts) {
+    String playbook =
+        """
+        - {hosts: a, gather_facts: false, tasks: [set_fact: {chosen: [], typo: bb}]}
+        - hosts: "{{ %s }}"
+          gather_facts: false
+          tasks: [fail: {msg: reached}]
+        """
+            .formatted(hosts);
+
+    assertThat(run("apply", playbook, 0)).contains("Warning: ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"hosts, 2", "'hosts: a, serial', 0"})
+  void isNotInSyncWhileTheHostsAreUnknown(String keyword, int status) {
+    String playbook =
+        """
+        - hosts: a
+          gather_facts: false
+          tasks: [{command: perl -e 1, register: r, changed_when: false}]
+        - {%s: "{{ hostvars.a.r.stdout | default(1) }}", gather_facts: false, tasks: []}
+        """
+            .formatted(keyword);
+
+    assertThat(run("check", playbook, status)).contains("known after apply");
+  }
+
+  @Test
+  void listsNoHostsForAnEmptyList() {
+    Project project = new Project(folder);
+    String site = project.write("site.yml", "- {hosts: '${[]}', tasks: []}");
+
+    assertThat(project.plumb("apply", site, "-i", "a,b,", "--list-hosts")).isZero();
+    assertThat(project.output()).contains("(0)");
   }
 
   private String refusal(String playbook) {

@@ -32,7 +32,10 @@ public final class PlaybookListing {
       for (Play play : playbook.plays()) {
         List<HostName> hosts = List.of();
         try {
-          hosts = inventory.match(pattern(play, options, templates), play.hosts().place());
+          String pattern = pattern(play, options, templates);
+          if (!pattern.replace(",", "").isBlank()) {
+            hosts = inventory.match(pattern, play.hosts().place());
+          }
         } catch (BadInputException e) {
           if (!mayChange) {
             throw e;

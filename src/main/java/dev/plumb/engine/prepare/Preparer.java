@@ -137,6 +137,11 @@ public final class Preparer {
     return probes.lookahead();
   }
 
+  /** Returns whether the run applies only the tasks that have drifted. */
+  public boolean repairs() {
+    return repairs;
+  }
+
   public RunInputs inputs() {
     return inputs;
   }

@@ -33,6 +33,7 @@ final class BlockState {
   private final boolean forced;
 
   private final Predicate<Task> selected;
+  private List<Block.Position> lastPlace = List.of();
 
   /** Other hosts read it in ansible_play_hosts. */
   private volatile boolean failedUnrescued;
@@ -119,9 +120,9 @@ final class BlockState {
     return continues();
   }
 
-  /** Returns whether a task has failed in one of the sections around a position. */
-  boolean hasFailureAround(List<Block.Position> place) {
-    return place.stream().anyMatch(each -> failedIn(each.block(), each.part()));
+  /** Returns whether the rest of a section around the last task is skipped after a failure. */
+  boolean isLeavingBlock() {
+    return lastPlace.stream().anyMatch(each -> failedIn(each.block(), each.part()));
   }
 
   /** Returns whether a position is inside a rescue. */
@@ -131,6 +132,7 @@ final class BlockState {
 
   /** Records that a task at this position runs. */
   void enter(List<Block.Position> place) {
+    lastPlace = place;
     place.forEach(each -> entered.add(each.block()));
   }
 
@@ -146,6 +148,7 @@ final class BlockState {
    * @return whether a rescue handles it
    */
   boolean recordFailure(List<Block.Position> place, boolean rescuable) {
+    lastPlace = place;
     for (Block.Position each : place.reversed()) {
       failed.computeIfAbsent(each.block(), _ -> new HashSet<>()).add(each.part());
       if (each.part() == Block.Part.BLOCK && each.block().rescues(selected)) {

@@ -9,6 +9,7 @@ import dev.plumb.engine.leftover.Coverage;
 import dev.plumb.engine.login.LoginGuard;
 import dev.plumb.engine.lookahead.UpcomingTasks;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.PreparedTasks;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -203,16 +204,28 @@ public final class HostRun implements HandlerHost {
     return !interruption.isRequested() || session.hasEarlyChange(instance);
   }
 
-  /**
-   * Returns whether a task that does not run on this host is meant for it nevertheless: a failure
-   * skips it, rescued or not, or it is a handler whose flush has left this host out.
-   */
-  public boolean misses(TaskInstance instance) {
-    List<Block.Position> place = instance.task().location().blocks();
-    return !BlockState.isRescue(place)
-        && (shouldRun(instance)
-            ? instance.isHandler() && instance.depth() == 0
-            : isFailed() || blockState.hasFailureAround(place));
+  /** Returns whether this host misses a task only because of a failure, rescued or not. */
+  public boolean isSkippedByFailure(TaskInstance instance) {
+    if (BlockState.isRescue(instance.task().location().blocks())) {
+      return false;
+    }
+    return isFailed()
+        ? !shouldRun(instance)
+        : blockState.isLeavingBlock()
+            && (instance.isHandler() || !shouldRun(instance))
+            && instance.includes().allMatch(include -> mayInclude(include, instance));
+  }
+
+  private boolean mayInclude(TaskInstance include, TaskInstance task) {
+    return prepared.ahead(include, Set.of()).items().stream()
+        .anyMatch(
+            item ->
+                item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
+                    ? include.included(call).stream()
+                        .flatMap(List::stream)
+                        .flatMap(TaskInstance::withIncluded)
+                        .anyMatch(task::equals)
+                    : !(item instanceof PreparedTask.Item.Skipped));
   }
 
   public void enter(TaskInstance instance) {

@@ -124,6 +124,25 @@ class WatchCommandTest {
   }
 
   @Test
+  void repairsAPlayWhoseBatchesOnlyAnApplyShows() throws Exception {
+    write(
+        "site.yml",
+        """
+        - hosts: all
+          tasks: [{command: perl -e 'print 1', register: size, changed_when: false}]
+        - hosts: all
+          serial: ${(hostvars.localhost.size.stdout)!1}
+          tasks: [copy: {dest: '${playbook_dir}/one', content: page}]
+        """);
+    apply();
+    Files.delete(folder.resolve("one"));
+
+    watcher("--repair").round();
+
+    assertThat(folder.resolve("one")).as(output()).exists();
+  }
+
+  @Test
   void leavesATaskThatTheCheckRejects() throws Exception {
     write(
         "site.yml",
