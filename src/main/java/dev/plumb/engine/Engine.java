@@ -55,6 +55,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Runs playbooks on hosts. One run at a time; {@link #interrupt()} may be called by any thread. */
@@ -141,7 +142,7 @@ public final class Engine implements RunExecutor {
       RunOptions options,
       Consumer<HostLogs> found) {
     EngineRun run = newRun(playbooks, inventory, options, RunHooks.NONE);
-    List<Restorations.Work> hosts = run.work(Optional.of(others));
+    List<Restorations.Work> hosts = run.work(others);
     return run.report(
         () ->
             run.restorations()
@@ -178,6 +179,12 @@ public final class Engine implements RunExecutor {
       }
     }
     return all;
+  }
+
+  /** Returns what renders the {@code hosts} of a play as at the start of a run. Asks no host. */
+  public Function<Play, String> hostPatterns(
+      List<Playbook> playbooks, LiveInventory inventory, RunOptions options) {
+    return newRun(playbooks, inventory, options, RunHooks.NONE)::hostPattern;
   }
 
   /** Everything that can be found wrong in playbooks without a host. */

@@ -101,6 +101,7 @@ final class EngineRun {
   SortedMap<HostName, List<Candidate>> leftovers(List<Diagnostic> found, Reversal.Prune prune) {
     SortedMap<HostName, List<Candidate>> leftovers = new TreeMap<>();
     Event.RunEnded _ = run(found, search -> leftovers.putAll(search.find(Optional.of(prune))));
+    targets.requireKnownHosts();
     return leftovers;
   }
 
@@ -143,6 +144,7 @@ final class EngineRun {
     }
     for (int i = 0; i < plays.size(); i++) {
       PlayRun play = plays.get(i);
+      targets.reportUnmatched(play.target(), context.events()::warn);
       int inventoryChanges = shared.inventory().changeCount();
       vars.playHosts(
           names(play.target().hosts()),
@@ -297,20 +299,29 @@ final class EngineRun {
   /**
    * Returns nothing to do yet for each host of the playbooks, with the connection of its last play.
    */
-  List<Restorations.Work> work(Optional<Play> others) {
-    Map<HostRun, Play> last = new LinkedHashMap<>();
-    targets
-        .resolveAll(
-            Stream.concat(
-                    others.map(play -> new Playbook("", List.of(play))).stream(),
-                    playbooks.stream())
+  List<Restorations.Work> work(Play others) {
+    return work(
+        targets.resolveAll(
+            Stream.concat(Stream.of(new Playbook("", List.of(others))), playbooks.stream())
                 .toList(),
-            false)
-        .forEach(target -> target.hosts().forEach(host -> last.put(host, target.play())));
+            false));
+  }
+
+  /** Returns nothing to do yet for each host of these plays, which can be those of another run. */
+  List<Restorations.Work> work(List<PlayTargets.PlayTarget> resolved) {
+    Map<HostRun, Play> last = new LinkedHashMap<>();
+    for (PlayTargets.PlayTarget target : resolved) {
+      names(target.hosts())
+          .forEach(name -> last.put(targets.adopt(name, target.play()), target.play()));
+    }
     last.forEach((host, play) -> host.begin(play, context.sessions()));
     return last.entrySet().stream()
         .map(each -> new Restorations.Work(each.getKey(), each.getValue()))
         .toList();
+  }
+
+  String hostPattern(Play play) {
+    return targets.patternOf(play);
   }
 
   List<PlayRun> resolvePlays() {

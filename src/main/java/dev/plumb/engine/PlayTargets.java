@@ -31,6 +31,7 @@ import java.math.BigDecimal;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,12 @@ final class PlayTargets {
   private final RunOptions options;
   private final RunHosts hosts;
   private final List<Diagnostic> warnings = new ArrayList<>();
+
+  /** What does not match so far, of plays whose hosts earlier plays can change. */
+  private final IdentityHashMap<Play, List<Diagnostic>> unmatchedUntilTurn =
+      new IdentityHashMap<>();
+
+  private final Diagnostics unknownHosts = new Diagnostics();
 
   /** From then on, a host with invalid variables is unreachable; before, it stops the run. */
   private boolean hasBegun;
@@ -107,7 +114,15 @@ final class PlayTargets {
     for (Playbook playbook : playbooks) {
       for (Play play : playbook.plays()) {
         try {
-          targets.add(resolve(play, taskInstances(play), mayChange ? _ -> {} : warnings::add));
+          boolean followsHosts = !hosts.all().isEmpty();
+          List<Diagnostic> unmatched = new ArrayList<>();
+          PlayTarget target = resolve(play, taskInstances(play), unmatched::add);
+          targets.add(target);
+          if (mayChange || (followsHosts && target.usesHostVars())) {
+            unmatchedUntilTurn.put(play, unmatched);
+          } else {
+            warnings.addAll(unmatched);
+          }
         } catch (BadInputException e) {
           problems.addAll(e.diagnostics());
         } catch (UnknownValueException e) {
@@ -119,10 +134,8 @@ final class PlayTargets {
         mayChange |= InventoryChanges.arePossibleIn(play);
       }
     }
-    if (Value.text("error").equals(options.variables().settings().get("host_pattern_mismatch"))) {
-      warnings.stream()
-          .filter(warning -> !ProblemKind.PLAY_WITHOUT_HOSTS.matches(warning))
-          .forEach(each -> problems.addError(each.summary(), each.place(), each.detail()));
+    if (refusesUnknownNames()) {
+      problems.addAll(unknownNames(warnings));
     }
     problems.throwIfErrors();
     if (hosts.all().isEmpty() && !targets.isEmpty()) {
@@ -134,20 +147,48 @@ final class PlayTargets {
                     "No hosts matched", "The limit \"" + limit + "\" matches no host of any play.");
               });
       // A run that does nothing because of an unknown name is a typing mistake.
-      warnings.stream()
-          .filter(warning -> !ProblemKind.PLAY_WITHOUT_HOSTS.matches(warning))
-          .map(each -> Diagnostic.error(each.summary(), each.place(), each.detail()))
-          .forEach(problems::add);
+      problems.addAll(unknownNames(warnings));
       problems.throwIfErrors();
     }
     return targets;
   }
 
+  private boolean refusesUnknownNames() {
+    return Value.text("error").equals(options.variables().settings().get("host_pattern_mismatch"));
+  }
+
+  private static List<Diagnostic> unknownNames(List<Diagnostic> unmatched) {
+    return unmatched.stream()
+        .filter(warning -> !ProblemKind.PLAY_WITHOUT_HOSTS.matches(warning))
+        .map(each -> Diagnostic.error(each.summary(), each.place(), each.detail()))
+        .toList();
+  }
+
+  /** Reports what a play names and the inventory still lacks at its turn. */
+  void reportUnmatched(PlayTarget target, Consumer<Diagnostic> warn) {
+    List<Diagnostic> unmatched = unmatchedUntilTurn.remove(target.play());
+    if (unmatched == null) {
+      return;
+    }
+    // A task whose result is unknown in a check may add the name.
+    if (refusesUnknownNames()
+        && !unknownNames(unmatched).isEmpty()
+        && hosts.all().stream().allMatch(host -> host.summary().unknown() == 0)) {
+      throw new BadInputException(unknownNames(unmatched));
+    }
+    // A group of group_by is often missing by design.
+    if (target.usesHostVars()) {
+      unmatched.forEach(warn);
+    }
+  }
+
   /** Resolves the hosts of a play again, with the same task instances. */
   PlayTarget resolveAgain(PlayTarget target, Consumer<Diagnostic> warn) {
     hasBegun = true;
+    List<Diagnostic> unmatched = new ArrayList<>();
+    unmatchedUntilTurn.put(target.play(), unmatched);
     try {
-      return resolve(target.play(), target.tasks(), target.usesHostVars() ? warn : _ -> {});
+      return resolve(target.play(), target.tasks(), unmatched::add);
     } catch (UnknownValueException e) {
       // A repair checks most tasks, and restores only what an apply has recorded on a host.
       if (options.mode() != Mode.CHECK && !preparer.repairs()) {
@@ -159,6 +200,7 @@ final class PlayTargets {
               target.play().place(),
               "An apply may run this play on other hosts, or in other batches, than this check: %s."
                   .formatted(e.getMessage())));
+      unknownHosts.add(notKnown(target.play(), e));
       if (!hasSameHosts(target)) {
         hosts.all().stream()
             .filter(host -> !host.isFailed())
@@ -166,6 +208,11 @@ final class PlayTargets {
       }
       return target;
     }
+  }
+
+  /** Refuses to continue if a check has had to guess the hosts or batches of a play. */
+  void requireKnownHosts() {
+    unknownHosts.throwIfErrors();
   }
 
   private boolean hasSameHosts(PlayTarget target) {
@@ -247,6 +294,15 @@ final class PlayTargets {
         .match(pattern(templates.render(play.hosts(), scope)), play.hosts().place(), unmatched);
   }
 
+  /** Returns the host pattern of a play, as far as it is known before the run. */
+  String patternOf(Play play) {
+    try {
+      return pattern(templates.render(play.hosts(), scopeOf(play)));
+    } catch (UnknownValueException e) {
+      throw new BadInputException(notKnown(play, e));
+    }
+  }
+
   private static String pattern(Value hosts) {
     return hosts instanceof Value.Items items
         ? items.list().stream().map(PlayTargets::pattern).collect(Collectors.joining(","))
@@ -268,6 +324,12 @@ final class PlayTargets {
 
   private List<TaskInstance> taskInstances(Play play) {
     return TaskInstance.of(play, play.tasks().stream().filter(preparer::isSelected).toList());
+  }
+
+  /** Takes over a host that another run has resolved. It may have invalid variables by now. */
+  HostRun adopt(HostName name, Play play) {
+    hasBegun = true;
+    return host(name, play);
   }
 
   HostRun host(HostName name, Play play) {

@@ -42,6 +42,7 @@ record ReversalRun(EngineRun run, Function<EventSink, EngineRun> checks) {
   }
 
   private void adoptVariables(EngineRun check) {
+    context().preparer().inputs().setInventory(check.vars().inventory());
     for (HostRun host : check.restorations().shared().hosts().all()) {
       context()
           .preparer()
@@ -51,7 +52,7 @@ record ReversalRun(EngineRun run, Function<EventSink, EngineRun> checks) {
   }
 
   Event.RunEnded undo(Reversal.Undo undo) {
-    List<Restorations.Work> work = run.work(Optional.of(undo.hosts()));
+    List<Restorations.Work> work = run.work(undo.hosts());
     AtomicBoolean finished = new AtomicBoolean();
     boolean isCheck = context().mode().check();
     return run.report(
@@ -137,7 +138,8 @@ record ReversalRun(EngineRun run, Function<EventSink, EngineRun> checks) {
       }
     }
     adoptVariables(check);
-    List<Restorations.Work> work = run.work(Optional.empty());
+    List<Restorations.Work> work =
+        run.work(check.plays().stream().map(PlayRun::target).distinct().toList());
     return run.report(
         () -> {
           trouble.forEach(context().events()::publish);

@@ -27,7 +27,14 @@ class AbsentClusterHostsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {SECRET, "include_tasks: '{{ file }}'", "meta: flush_handlers"})
+  @ValueSource(
+      strings = {
+        SECRET,
+        "include_tasks: '{{ file }}'",
+        "{include_tasks: '{{ file }}', when: late is defined}",
+        "{include_tasks: '{{ file }}', loop: '{{ late | default([]) }}'}",
+        "meta: flush_handlers"
+      })
   void countsAHostThatAwaitsItsRescue(String task) {
     apply(
         """
@@ -36,6 +43,7 @@ class AbsentClusterHostsTest {
           - {command: "true", notify: share}
           - block:
               - {fail: {msg: broken}, when: inventory_hostname == 'a'}
+              - set_fact: {late: [1]}
               - %s
             rescue: [fail: {msg: ends the host}]
         handlers: [{name: share, %s}]

@@ -314,7 +314,13 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
     Inventories.requireSources(read.second(), read.first());
     Inventories.refuseJumpHosts(read.second(), hosts, environment);
     if (options.listHosts()) {
-      PlaybookListing.hosts(read.first(), read.second().current(), hosts.run(), environment.out());
+      PlaybookListing.hosts(
+          read.first(),
+          read.second().current(),
+          Wiring.engine(modules, _ -> {}, environment, hosts.vault(), hosts.project())
+              .hostPatterns(read.first(), read.second(), hosts.run()),
+          hosts.run(),
+          environment.out());
       return ExitStatus.DONE.number();
     }
     if (options.confirmTasks()) {

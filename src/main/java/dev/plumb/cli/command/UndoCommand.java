@@ -9,6 +9,7 @@ import dev.plumb.cli.run.SingleTask;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.Reversal;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.event.Event;
@@ -18,6 +19,7 @@ import dev.plumb.engine.undo.SavedRun;
 import dev.plumb.history.GitCheckout;
 import dev.plumb.history.RecordedRun;
 import dev.plumb.history.RunHistory;
+import dev.plumb.inventory.Inventory;
 import dev.plumb.playbook.Play;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
@@ -219,11 +221,37 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
                 .redaction()
                 .apply(
                     (resumed.isPresent() ? "Finishing the undo of " : "Undo of ") + describe(run)));
+    warnOfMissingHosts(run, project.inventory().current(), environment);
     List<Path> files = playbooks(run, checkout);
     return (files.isEmpty() || checkout.playbook().equals(run.by().playbook())
             ? project
             : LoadedProject.of(options.run(), files, environment))
         .reverse(_ -> new Reversal.Undo(run, all, resumed, options.partial()));
+  }
+
+  /** Only the history has the hosts that add_host created, or that have left the inventory. */
+  private static void warnOfMissingHosts(
+      SavedRun run, Inventory inventory, ProcessEnvironment environment) {
+    List<String> missing =
+        new RunHistory(environment)
+            .find(run.id()).flatMap(RecordedRun::end).stream()
+                .flatMap(end -> end.hosts().entrySet().stream())
+                .filter(
+                    host ->
+                        host.getValue().changed() + host.getValue().failed() > 0
+                            && !inventory.vars().containsKey(host.getKey()))
+                .map(host -> host.getKey().value())
+                .filter(name -> !name.equals("localhost"))
+                .toList();
+    if (!missing.isEmpty()) {
+      environment.printProblems(
+          List.of(
+              Diagnostic.warning(
+                  "Hosts not undone",
+                  Place.NONE,
+                  "The run also changed %s, which the inventory lacks. Undo run %s again with an inventory that has them, and select them with --limit."
+                      .formatted(String.join(", ", missing), run.id()))));
+    }
   }
 
   /** Returns the run's playbooks if this project has them. A host must not name other files. */

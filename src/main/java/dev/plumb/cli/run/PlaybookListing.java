@@ -9,14 +9,12 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.playbook.Task;
-import dev.plumb.template.Templates;
 import dev.plumb.value.HostName;
-import dev.plumb.value.Value;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 
 /** Lists the hosts or tasks of a run without connecting to any host. */
 public final class PlaybookListing {
@@ -24,15 +22,18 @@ public final class PlaybookListing {
   private PlaybookListing() {}
 
   public static void hosts(
-      List<Playbook> playbooks, Inventory inventory, RunOptions options, PrintStream out) {
-    Templates templates = new Templates();
+      List<Playbook> playbooks,
+      Inventory inventory,
+      Function<Play, String> patterns,
+      RunOptions options,
+      PrintStream out) {
     boolean mayChange = false;
     for (Playbook playbook : playbooks) {
       out.println(playbook.file());
       for (Play play : playbook.plays()) {
         List<HostName> hosts = List.of();
         try {
-          String pattern = pattern(play, options, templates);
+          String pattern = patterns.apply(play);
           if (!pattern.replace(",", "").isBlank()) {
             hosts = inventory.match(pattern, play.hosts().place());
           }
@@ -84,13 +85,5 @@ public final class PlaybookListing {
         out.println("  play \"" + play.name() + "\"  tags: " + String.join(", ", tags));
       }
     }
-  }
-
-  private static String pattern(Play play, RunOptions options, Templates templates) {
-    return switch (templates.render(play.hosts(), new EarlyVars(options.extraVars()))) {
-      case Value.Items items ->
-          items.list().stream().map(Value::toString).collect(Collectors.joining(","));
-      case Value other -> other.toString();
-    };
   }
 }

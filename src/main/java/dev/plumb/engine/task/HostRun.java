@@ -16,6 +16,7 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.HostSessions;
 import dev.plumb.engine.session.Interruption;
+import dev.plumb.engine.vars.HostDependence;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.Resource;
@@ -217,15 +218,20 @@ public final class HostRun implements HandlerHost {
   }
 
   private boolean mayInclude(TaskInstance include, TaskInstance task) {
-    return prepared.ahead(include, Set.of()).items().stream()
-        .anyMatch(
-            item ->
-                item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
-                    ? include.included(call).stream()
-                        .flatMap(List::stream)
-                        .flatMap(TaskInstance::withIncluded)
-                        .anyMatch(task::equals)
-                    : !(item instanceof PreparedTask.Item.Skipped));
+    PreparedTask ahead = prepared.ahead(include, Set.of());
+    // The failure may have skipped the task that sets a variable of the include.
+    return !ahead.dependence().taskVars().stream()
+            .filter(name -> !name.equals(HostDependence.PLAY_HOSTS))
+            .allMatch(vars::isSet)
+        || ahead.items().stream()
+            .anyMatch(
+                item ->
+                    item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
+                        ? include.included(call).stream()
+                            .flatMap(List::stream)
+                            .flatMap(TaskInstance::withIncluded)
+                            .anyMatch(task::equals)
+                        : !(item instanceof PreparedTask.Item.Skipped));
   }
 
   public void enter(TaskInstance instance) {
