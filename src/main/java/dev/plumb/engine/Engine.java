@@ -119,7 +119,8 @@ public final class Engine implements RunExecutor {
             new ReversalRun(
                 newRun(playbooks, inventory, options, hooks),
                 sink ->
-                    newRun(playbooks, inventory, options.in(RunOptions.Mode.CHECK), hooks, sink));
+                    newRun(playbooks, inventory, options.in(RunOptions.Mode.CHECK), hooks, sink)
+                        .acceptingUnknownNames());
         return switch (reversal) {
           case Reversal.Undo undo -> run.undo(undo);
           case Reversal.Prune prune ->

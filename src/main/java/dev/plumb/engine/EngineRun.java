@@ -292,6 +292,12 @@ final class EngineRun {
     return found;
   }
 
+  /** Lets the check of an undo or a prune pass a group that only a change would fill. */
+  EngineRun acceptingUnknownNames() {
+    targets.acceptUnknownNames();
+    return this;
+  }
+
   Restorations restorations() {
     return restorations;
   }

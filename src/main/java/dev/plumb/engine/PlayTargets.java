@@ -60,6 +60,8 @@ final class PlayTargets {
 
   private final Diagnostics unknownHosts = new Diagnostics();
 
+  private boolean refusesUnknownNames;
+
   /** From then on, a host with invalid variables is unreachable; before, it stops the run. */
   private boolean hasBegun;
 
@@ -100,6 +102,8 @@ final class PlayTargets {
     this.sessions = sessions;
     this.options = options;
     this.hosts = hosts;
+    this.refusesUnknownNames =
+        Value.text("error").equals(options.variables().settings().get("host_pattern_mismatch"));
   }
 
   /**
@@ -134,7 +138,7 @@ final class PlayTargets {
         mayChange |= InventoryChanges.arePossibleIn(play);
       }
     }
-    if (refusesUnknownNames()) {
+    if (refusesUnknownNames) {
       problems.addAll(unknownNames(warnings));
     }
     problems.throwIfErrors();
@@ -153,8 +157,9 @@ final class PlayTargets {
     return targets;
   }
 
-  private boolean refusesUnknownNames() {
-    return Value.text("error").equals(options.variables().settings().get("host_pattern_mismatch"));
+  /** Overrides host_pattern_mismatch. */
+  void acceptUnknownNames() {
+    refusesUnknownNames = false;
   }
 
   private static List<Diagnostic> unknownNames(List<Diagnostic> unmatched) {
@@ -171,7 +176,7 @@ final class PlayTargets {
       return;
     }
     // A task whose result is unknown in a check may add the name.
-    if (refusesUnknownNames()
+    if (refusesUnknownNames
         && !unknownNames(unmatched).isEmpty()
         && hosts.all().stream().allMatch(host -> host.summary().unknown() == 0)) {
       throw new BadInputException(unknownNames(unmatched));

@@ -24,6 +24,7 @@ import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,14 +59,22 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules) {
    * @param plays those that may have the handlers, of this or another run
    */
   void run(String name, List<Work> all, List<PlayRun> plays) {
-    Set<String> existing =
-        plays.stream()
-            .flatMap(play -> play.handlers().all().stream())
-            .map(handler -> HandlerMarkers.name(handler.task()))
-            .collect(Collectors.toSet());
+    Set<String> existing = new HashSet<>();
+    Map<HostName, Set<String>> handlers = new HashMap<>();
+    for (PlayRun play : plays) {
+      List<String> markers =
+          play.handlers().all().stream()
+              .map(handler -> HandlerMarkers.name(handler.task()))
+              .toList();
+      existing.addAll(markers);
+      play.hosts()
+          .forEach(
+              host -> handlers.computeIfAbsent(host.name(), _ -> new HashSet<>()).addAll(markers));
+    }
     for (Work work : all) {
+      Set<String> own = handlers.getOrDefault(work.host().name(), Set.of());
       work.handlers().keySet().stream()
-          .filter(marker -> !existing.contains(marker))
+          .filter(marker -> !own.contains(marker))
           .forEach(
               marker ->
                   shared
@@ -75,8 +84,9 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules) {
                           Diagnostic.warning(
                               "Handler not run",
                               Place.NONE,
-                              "The playbook no longer has the handler \"%s\". Run it by hand if a service must read the change."
-                                  .formatted(marker.replaceFirst("\\.\\w+$", "")))));
+                              "The playbook no longer has the handler \"%s\" for %s. Run it by hand if a service must read the change."
+                                  .formatted(
+                                      marker.replaceFirst("\\.\\w+$", ""), work.host().name()))));
       work.handlers().keySet().retainAll(existing);
       work.host()
           .withdraw(

@@ -306,7 +306,10 @@ final class TaskRunner {
   private List<HostRun> hostsNotProbed(TaskInstance instance, Set<HostRun> probed) {
     return Stream.of(
             hosts.stream()
-                .filter(host -> !probed.contains(host) && host.isSkippedByFailure(instance)),
+                .filter(
+                    host ->
+                        !probed.contains(host)
+                            && host.isSkippedByFailure(instance, target.tasks())),
             target.hosts().stream().filter(host -> !hosts.contains(host)),
             target.outsideLimit().get().stream())
         .flatMap(each -> each)

@@ -90,6 +90,27 @@ class AbsentClusterHostsTest {
     assertThat(project.file("secret-b")).exists();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void doesNotCountAHostThatWouldLackTheVariableAnyway(boolean setBeforeBlock) {
+    String setter = "{set_fact: {member: true}, when: inventory_hostname == 'b'}";
+    apply(
+        """
+        tasks:
+          - set_fact: {file: secret.yml}
+          - %s
+          - block:
+              - {fail: {}, when: inventory_hostname == 'a'}
+              - %s
+              - {include_tasks: '{{ file }}', when: member is defined}
+            rescue: [debug: {}]
+        """
+            .formatted(
+                setBeforeBlock ? setter : "debug: {}", setBeforeBlock ? "debug: {}" : setter));
+
+    assertThat(project.file("secret-b")).as(project.output()).exists();
+  }
+
   private int apply(String play, String... options) {
     String site =
         project.write("site.yml", "- hosts: all\n  gather_facts: false\n" + play.indent(2));

@@ -71,9 +71,7 @@ class LateHostsTest {
     write(ADDED + ", copy: {content: x, dest: '{{ playbook_dir }}/first'}", hosts, "new");
     run(0, "apply", "--keep-undo", "1");
 
-    assertThat(project.plumb("undo", "last", "--lock-timeout", "600"))
-        .as(project.output())
-        .isZero();
+    undo(0);
 
     assertThat(project.file("new").toFile().exists()).isEqualTo(missed);
     assertThat(project.output().contains("Hosts not undone")).isEqualTo(missed);
@@ -129,6 +127,71 @@ class LateHostsTest {
     write(UNKNOWN + ", add_host: {name: '{{ r.stdout }}', groups: g}", "g", "new");
 
     assertThat(run(2, "check")).doesNotContain("Error");
+  }
+
+  @Test
+  void refusesToUndoAnOlderRunInPlaceOfOneOnAnAddedHost() {
+    String first = ADDED + ", copy: {content: x, dest: '{{ playbook_dir }}/first'}";
+    write(ADDED, "g", "old");
+    run(0, "apply", "--keep-undo", "2");
+    write(first, "g", "new");
+    run(0, "apply", "--keep-undo", "2");
+
+    run(0, "prune", "-y", "--keep-undo", "2");
+
+    assertThat(undo(5)).contains("127.0.0.9");
+    assertThat(project.file("first")).exists();
+  }
+
+  @Test
+  void keepsTheVariablesOfHandlersIfAGroupIsMissingInAnUndo() {
+    project.variables.put("ANSIBLE_HOST_PATTERN_MISMATCH", "error");
+    project.write(
+        "site.yml",
+        """
+        - hosts: a
+          gather_facts: false
+          handlers: [{name: show, debug: {msg: "port {{ port | default(0) }}"}}]
+          tasks:
+            - set_fact: {port: 7}
+            - {copy: {content: x, dest: "{{ playbook_dir }}/new"}, register: r, notify: show}
+            - {add_host: {name: b, groups: fresh}, when: r is changed}
+        - {hosts: fresh, gather_facts: false, tasks: []}
+        """);
+    run(0, "apply", "--keep-undo", "1");
+    run(0, "prune", "-C");
+
+    assertThat(undo(0)).contains("port 7");
+  }
+
+  @Test
+  void warnsOfAHandlerThatOnlyOtherHostsHaveInAnUndo() {
+    String play =
+        """
+        - hosts: %s
+          gather_facts: false
+          handlers: [{name: show, debug: {}}]
+          tasks: [{copy: {content: x, dest: "{{ playbook_dir }}/new"}, notify: show}]
+        """;
+    project.write("site.yml", play.formatted("b"));
+    run(0, "apply", "--keep-undo", "1");
+    project.write("site.yml", play.formatted("a"));
+
+    assertThat(undo(0)).contains("Handler not run");
+    project.write(
+        "site.yml",
+        play.formatted("b")
+            .replaceFirst(
+                "tasks: .*",
+                "tasks: [{file: {path: '{{ playbook_dir }}', state: directory}, notify: show}]"));
+    assertThat(run(0, "apply")).as("it stays pending").contains("show");
+  }
+
+  private String undo(int status) {
+    assertThat(project.plumb("undo", "last", "--lock-timeout", "600"))
+        .as(project.output())
+        .isEqualTo(status);
+    return project.output();
   }
 
   private void write(String first, String hosts, String file) {

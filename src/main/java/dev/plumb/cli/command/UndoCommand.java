@@ -13,6 +13,7 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.Reversal;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.undo.HostLogs;
 import dev.plumb.engine.undo.SavedRun;
@@ -23,14 +24,17 @@ import dev.plumb.inventory.Inventory;
 import dev.plumb.playbook.Play;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -209,6 +213,10 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
         find(
             options.id().equals(RunHistory.LAST) ? last(saved, changers, checkout) : options.id(),
             saved);
+    if (options.id().equals(RunHistory.LAST) && hosts.run().limit().isEmpty()) {
+      requireLatest(
+          run, listed.hosts().keySet(), project.inventory().current(), new RunHistory(environment));
+    }
     Optional<SavedRun> resumed =
         saved.stream()
             .filter(each -> !each.finished() && each.run().undoes().equals(run.id()))
@@ -230,26 +238,55 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
   }
 
   /** Only the history has the hosts that add_host created, or that have left the inventory. */
+  private static List<String> missingHosts(Map<HostName, HostSummary> ofRun, Inventory inventory) {
+    return ofRun.entrySet().stream()
+        .filter(
+            host ->
+                host.getValue().changed() + host.getValue().failed() > 0
+                    && !inventory.vars().containsKey(host.getKey()))
+        .map(host -> host.getKey().value())
+        .filter(name -> !name.equals("localhost"))
+        .toList();
+  }
+
+  private static Map<HostName, HostSummary> hostsOfApply(String id, RunHistory history) {
+    return history
+        .find(id)
+        .filter(run -> !run.isCheck())
+        .flatMap(RecordedRun::end)
+        .<Map<HostName, HostSummary>>map(end -> end.hosts())
+        .orElse(Map.of());
+  }
+
+  /**
+   * @param asked the hosts of the undo; a run without any of them had another inventory
+   */
+  private static void requireLatest(
+      SavedRun run, Set<HostName> asked, Inventory inventory, RunHistory history) {
+    for (String id : history.ids()) {
+      Map<HostName, HostSummary> hosts =
+          id.compareTo(run.id()) > 0 ? hostsOfApply(id, history) : Map.of();
+      List<String> missing = missingHosts(hosts, inventory);
+      if (!missing.isEmpty() && !Collections.disjoint(asked, hosts.keySet())) {
+        throw new BadInputException(
+            "Last run on other hosts",
+            "Run %s changed %s, which the inventory lacks. Add them to it, or name the earlier run %s by its ID."
+                .formatted(id, String.join(", ", missing), run.id()));
+      }
+    }
+  }
+
   private static void warnOfMissingHosts(
       SavedRun run, Inventory inventory, ProcessEnvironment environment) {
     List<String> missing =
-        new RunHistory(environment)
-            .find(run.id()).flatMap(RecordedRun::end).stream()
-                .flatMap(end -> end.hosts().entrySet().stream())
-                .filter(
-                    host ->
-                        host.getValue().changed() + host.getValue().failed() > 0
-                            && !inventory.vars().containsKey(host.getKey()))
-                .map(host -> host.getKey().value())
-                .filter(name -> !name.equals("localhost"))
-                .toList();
+        missingHosts(hostsOfApply(run.id(), new RunHistory(environment)), inventory);
     if (!missing.isEmpty()) {
       environment.printProblems(
           List.of(
               Diagnostic.warning(
                   "Hosts not undone",
                   Place.NONE,
-                  "The run also changed %s, which the inventory lacks. Undo run %s again with an inventory that has them, and select them with --limit."
+                  "The run also changed %s, which the inventory lacks. Undo run %s again with an inventory that has them with their groups and variables, and select them with --limit."
                       .formatted(String.join(", ", missing), run.id()))));
     }
   }

@@ -16,7 +16,6 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.HostSessions;
 import dev.plumb.engine.session.Interruption;
-import dev.plumb.engine.vars.HostDependence;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.Resource;
@@ -27,6 +26,8 @@ import dev.plumb.playbook.StartedRoles;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -205,8 +206,12 @@ public final class HostRun implements HandlerHost {
     return !interruption.isRequested() || session.hasEarlyChange(instance);
   }
 
-  /** Returns whether this host misses a task only because of a failure, rescued or not. */
-  public boolean isSkippedByFailure(TaskInstance instance) {
+  /**
+   * Returns whether this host misses a task only because of a failure, rescued or not.
+   *
+   * @param ofPlay the tasks of its play
+   */
+  public boolean isSkippedByFailure(TaskInstance instance, List<TaskInstance> ofPlay) {
     if (BlockState.isRescue(instance.task().location().blocks())) {
       return false;
     }
@@ -214,15 +219,33 @@ public final class HostRun implements HandlerHost {
         ? !shouldRun(instance)
         : blockState.isLeavingBlock()
             && (instance.isHandler() || !shouldRun(instance))
-            && instance.includes().allMatch(include -> mayInclude(include, instance));
+            && instance.includes().allMatch(include -> mayInclude(include, instance, ofPlay));
   }
 
-  private boolean mayInclude(TaskInstance include, TaskInstance task) {
+  /** Returns the variables that it lacks at a task because a failure has skipped their tasks. */
+  private Set<String> missedVariables(TaskInstance at, List<TaskInstance> ofPlay) {
+    Set<String> missed = new HashSet<>();
+    for (TaskInstance earlier :
+        ofPlay.stream()
+            .flatMap(TaskInstance::withIncluded)
+            .takeWhile(each -> !each.equals(at))
+            .toList()) {
+      List<String> unset =
+          earlier.task().variablesSet().stream().filter(name -> !vars.isSet(name)).toList();
+      if (!unset.isEmpty() && !shouldRun(earlier)) {
+        PreparedTask ahead = prepared.ahead(earlier, Set.of());
+        if (!Collections.disjoint(missed, ahead.dependence().taskVars())
+            || !ahead.items().stream().allMatch(PreparedTask.Item.Skipped.class::isInstance)) {
+          missed.addAll(unset);
+        }
+      }
+    }
+    return missed;
+  }
+
+  private boolean mayInclude(TaskInstance include, TaskInstance task, List<TaskInstance> ofPlay) {
     PreparedTask ahead = prepared.ahead(include, Set.of());
-    // The failure may have skipped the task that sets a variable of the include.
-    return !ahead.dependence().taskVars().stream()
-            .filter(name -> !name.equals(HostDependence.PLAY_HOSTS))
-            .allMatch(vars::isSet)
+    return !Collections.disjoint(missedVariables(include, ofPlay), ahead.dependence().taskVars())
         || ahead.items().stream()
             .anyMatch(
                 item ->
