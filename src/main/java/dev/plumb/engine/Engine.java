@@ -118,9 +118,11 @@ public final class Engine implements RunExecutor {
         ReversalRun run =
             new ReversalRun(
                 newRun(playbooks, inventory, options, hooks),
-                sink ->
-                    newRun(playbooks, inventory, options.in(RunOptions.Mode.CHECK), hooks, sink)
-                        .acceptingUnknownNames());
+                sink -> {
+                  EngineRun check =
+                      newRun(playbooks, inventory, options.in(RunOptions.Mode.CHECK), hooks, sink);
+                  return reversal instanceof Reversal.Undo ? check.acceptingUnknownNames() : check;
+                });
         return switch (reversal) {
           case Reversal.Undo undo -> run.undo(undo);
           case Reversal.Prune prune ->

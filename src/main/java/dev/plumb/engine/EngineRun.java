@@ -292,7 +292,7 @@ final class EngineRun {
     return found;
   }
 
-  /** Lets the check of an undo or a prune pass a group that only a change would fill. */
+  /** Lets the check of an undo pass a group that only a change would fill. */
   EngineRun acceptingUnknownNames() {
     targets.acceptUnknownNames();
     return this;

@@ -84,7 +84,7 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules) {
                           Diagnostic.warning(
                               "Handler not run",
                               Place.NONE,
-                              "The playbook no longer has the handler \"%s\" for %s. Run it by hand if a service must read the change."
+                              "A check of the playbook finds no handler \"%s\" for %s. Run it by hand if a service must read the change."
                                   .formatted(
                                       marker.replaceFirst("\\.\\w+$", ""), work.host().name()))));
       work.handlers().keySet().retainAll(existing);

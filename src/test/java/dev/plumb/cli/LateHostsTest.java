@@ -140,6 +140,7 @@ class LateHostsTest {
     run(0, "prune", "-y", "--keep-undo", "2");
 
     assertThat(undo(5)).contains("127.0.0.9");
+    assertThat(project.plumb("undo", "last", "--limit", "all")).as(project.output()).isEqualTo(5);
     assertThat(project.file("first")).exists();
   }
 
@@ -159,7 +160,8 @@ class LateHostsTest {
         - {hosts: fresh, gather_facts: false, tasks: []}
         """);
     run(0, "apply", "--keep-undo", "1");
-    run(0, "prune", "-C");
+    run(5, "check");
+    run(5, "prune", "-C");
 
     assertThat(undo(0)).contains("port 7");
   }
@@ -185,6 +187,14 @@ class LateHostsTest {
                 "tasks: .*",
                 "tasks: [{file: {path: '{{ playbook_dir }}', state: directory}, notify: show}]"));
     assertThat(run(0, "apply")).as("it stays pending").contains("show");
+  }
+
+  @Test
+  void refusesAMisspelledGroupInAPrune() {
+    project.variables.put("ANSIBLE_HOST_PATTERN_MISMATCH", "error");
+    write("debug: {}", "wbe", "new");
+
+    assertThat(run(5, "prune", "-y")).contains("wbe");
   }
 
   private String undo(int status) {

@@ -213,7 +213,9 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
         find(
             options.id().equals(RunHistory.LAST) ? last(saved, changers, checkout) : options.id(),
             saved);
-    if (options.id().equals(RunHistory.LAST) && hosts.run().limit().isEmpty()) {
+    if (options.id().equals(RunHistory.LAST)
+        && (hosts.run().limit().isEmpty()
+            || listed.hosts().keySet().containsAll(project.inventory().current().hosts()))) {
       requireLatest(
           run, listed.hosts().keySet(), project.inventory().current(), new RunHistory(environment));
     }
@@ -270,7 +272,7 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
       if (!missing.isEmpty() && !Collections.disjoint(asked, hosts.keySet())) {
         throw new BadInputException(
             "Last run on other hosts",
-            "Run %s changed %s, which the inventory lacks. Add them to it, or name the earlier run %s by its ID."
+            "Run %s changed or failed on %s, which the inventory lacks. Add them to it, or name the earlier run %s by its ID."
                 .formatted(id, String.join(", ", missing), run.id()));
       }
     }
@@ -286,7 +288,7 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
               Diagnostic.warning(
                   "Hosts not undone",
                   Place.NONE,
-                  "The run also changed %s, which the inventory lacks. Undo run %s again with an inventory that has them with their groups and variables, and select them with --limit."
+                  "The run also changed or failed on %s, which the inventory lacks. Undo run %s again with an inventory that has them with their groups and variables, and select them with --limit."
                       .formatted(String.join(", ", missing), run.id()))));
     }
   }
@@ -323,7 +325,7 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
                     && by.run().compareTo(latest.id()) > 0)) {
       throw new BadInputException(
           "Last run not kept",
-          "The last run that changed these hosts had no keep_undo. To undo an earlier one, name its ID:"
+          "The last run that changed these hosts had no keep_undo, or other names for them. To undo an earlier one, name its ID:"
               + list(saved));
     }
     return !latest.undoes().isEmpty()
