@@ -120,6 +120,7 @@ final class PlayRun {
     for (int i = 0; i < tasks.size(); i++) {
       TaskInstance instance = tasks.get(i);
       List<HostRun> among = hostsOf.apply(instance);
+      among.forEach(host -> host.reach(instance, handlers.all()));
       List<HostRun> on = among.stream().filter(host -> runs(instance, host)).toList();
       var includes = instance.task().location().includes();
       if (on.isEmpty() || includes.stream().anyMatch(replaced::contains)) {
@@ -199,6 +200,7 @@ final class PlayRun {
 
   private void runOnHost(List<TaskInstance> own, HostRun host) {
     for (TaskInstance instance : own) {
+      host.reach(instance, handlers.all());
       if (runs(instance, host)) {
         runner.runAlone(instance, host);
       }

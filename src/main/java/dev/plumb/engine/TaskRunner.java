@@ -306,10 +306,7 @@ final class TaskRunner {
   private List<HostRun> hostsNotProbed(TaskInstance instance, Set<HostRun> probed) {
     return Stream.of(
             hosts.stream()
-                .filter(
-                    host ->
-                        !probed.contains(host)
-                            && host.isSkippedByFailure(instance, target.tasks())),
+                .filter(host -> !probed.contains(host) && host.isSkippedByFailure(instance)),
             target.hosts().stream().filter(host -> !hosts.contains(host)),
             target.outsideLimit().get().stream())
         .flatMap(each -> each)

@@ -2,13 +2,18 @@ package dev.plumb.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Host a has the cluster's secret, and does not run the task that b runs. */
@@ -109,6 +114,83 @@ class AbsentClusterHostsTest {
                 setBeforeBlock ? setter : "debug: {}", setBeforeBlock ? "debug: {}" : setter));
 
     assertThat(project.file("secret-b")).as(project.output()).exists();
+  }
+
+  /** Each row: a task before the failure, one after it, and the condition for members. */
+  static Stream<Arguments> waysToChooseMembers() {
+    return """
+        set_fact: {member: false}; set_fact: {member: true}; member
+        set_fact: {member: false}; set_fact: {"{{ 'mem' ~ 'ber' }}": true}; member
+        set_fact: {member: false}; block: [set_fact: {member: true}, {set_fact: {m: 1}, when: member}]; m is defined
+        {command: 'true', notify: join}; meta: flush_handlers; member is defined
+        debug: {}; block: [{command: 'true', notify: join}, meta: flush_handlers]; member is defined
+        debug: {}; {debug: {}, register: r, when: false}; r is defined
+        debug: {}; group_by: {key: m}; 'm' in group_names
+        debug: {}; group_by: {key: m}; inventory_hostname in groups.m
+        debug: {}; set_fact: {member: true}; hostvars[inventory_hostname].member is defined
+        set_fact: {member: false}; set_fact: {member: true}; hostvars[inventory_hostname].member
+        debug: {}; include_vars: vars.yml; member is defined
+        debug: {}; include_tasks: '{{ setter }}'; member is defined
+        debug: {}; getent: {database: passwd, key: root}; getent_passwd is defined
+        debug: {}; {include_tasks: '{{ setter }}', when: inventory_hostname == 'b'}; member is defined
+        debug: {}; {set_fact: {first: b}, run_once: true}; inventory_hostname == first
+        set_fact: {member: "{{ inventory_hostname == 'b' }}"}; meta: flush_handlers; member | bool
+        {block: [{fail: {}, when: inventory_hostname == 'b'}], rescue: [set_fact: {member: true}]}; debug: {}; member is defined
+        {block: [{fail: {}, when: inventory_hostname == 'a'}, set_fact: {member: true}], rescue: [debug: {}]}; debug: {}; member is defined
+        """
+        .lines()
+        .map(row -> row.split("; "))
+        .flatMap(
+            row ->
+                Stream.of(SECRET, "include_tasks: secret.yml", "include_tasks: '{{ file }}'")
+                    .map(task -> Arguments.of(row[0], row[1], row[2], task)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("waysToChooseMembers")
+  void createsASecretOnlyIfTheRunWithoutTheFailureDoes(
+      String before, String after, String condition, String task) throws IOException {
+    project.write("vars.yml", "member: true");
+    project.write("set.yml", "- set_fact: {member: true}");
+    String play =
+        """
+        handlers: [{name: join, set_fact: {member: true}}]
+        tasks:
+          - set_fact: {file: secret.yml, setter: set.yml}
+          - %s
+          - block:
+              - {fail: {}, when: inventory_hostname == broken}
+              - %s
+              - {%s, when: "%s"}
+            rescue: [debug: {}]
+        """
+            .formatted(before, after, task, condition);
+    Path secret = project.file("secret-b");
+    assertThat(apply(play, "-e", "broken=nobody")).as(project.output()).isZero();
+    boolean isNew = !Files.readString(secret).startsWith("original");
+    Files.delete(secret);
+
+    assertThat(apply(play, "-e", "broken=a")).as(project.output()).isZero();
+
+    assertThat(Files.exists(secret)).as(play + project.output()).isEqualTo(isNew);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"linear", "free"})
+  void warnsIfAnOutdatedVariableLeavesAFailedHostOut(String strategy) {
+    apply(
+        """
+        strategy: %s
+        tasks:
+          - set_fact: {alive: false}
+          - {fail: {}, when: inventory_hostname == 'a'}
+          - set_fact: {alive: true}
+          - {%s, when: alive}
+        """
+            .formatted(strategy, SECRET));
+
+    assertThat(project.output()).contains("Host left out of the cluster");
+    assertThat(project.file("secret-b")).exists();
   }
 
   private int apply(String play, String... options) {

@@ -15,6 +15,7 @@ import dev.plumb.module.ClusterModule;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,7 @@ public final class ClusterTaskRun {
   private final List<HostRun> out;
   private final RunHosts hosts;
   private final TaskContext context;
+  private final Map<HostRun, PreparedTask> withoutFailure = new HashMap<>();
   private boolean hasWarned;
 
   /** The task on one host. */
@@ -207,28 +209,50 @@ public final class ClusterTaskRun {
       collectCallWithoutProbing(host.name(), item, asked);
       if (!asked.attempts().isEmpty()
           && item.map(PreparedTask.Item.Skipped.class::isInstance).orElse(true)) {
-        warnIfVariableIsMissing(host, prepared);
+        checkExclusion(host, prepared, index, asked);
       }
     }
     return asked;
   }
 
-  /** Not an error: the task that sets the variable may be skipped on that host anyway. */
-  private void warnIfVariableIsMissing(HostRun leftOut, PreparedTask prepared) {
+  /** Finds out whether a host lacks an item only because it has not run earlier tasks. */
+  private void checkExclusion(HostRun host, PreparedTask prepared, int index, ItemCalls asked) {
+    if (!host.missed().isEmpty()
+        && itemAt(withoutFailure.computeIfAbsent(host, _ -> host.missed().prepare(instance)), index)
+                .orElse(null)
+            instanceof PreparedTask.Item.Deferred(_, String why)) {
+      // Playbooks drop failed hosts on purpose, by a variable that only the others set.
+      if (host.isFailed()) {
+        warnOfExclusion(host, "It has failed, and " + why);
+      } else {
+        asked.unknown().add(new UnknownCall(host.name(), "it awaits its rescue, and " + why));
+      }
+      return;
+    }
+    // Not an error: the task that sets the variable may be skipped on that host anyway.
     for (String name : new TreeSet<>(prepared.dependence().taskVars())) {
       if (!hasWarned
-          && !leftOut.vars().isSet(name)
+          && !host.vars().isSet(name)
           && parts.stream().anyMatch(part -> part.task.host().vars().isSet(name))) {
-        hasWarned = true;
-        context
-            .events()
-            .warn(
-                Diagnostic.warning(
-                    "Host left out of the cluster",
-                    instance.task().location().place(),
-                    "%s plans as if %s were no member. That depends on \"%s\", which no task has set there, perhaps because of --limit, serial or a failure. Choose the members by variables of the inventory."
-                        .formatted(module.name(), leftOut.name(), name)));
+        warnOfExclusion(
+            host,
+            "That depends on \"%s\", which no task has set there, perhaps because of --limit, serial or a failure"
+                .formatted(name));
       }
+    }
+  }
+
+  private void warnOfExclusion(HostRun host, String why) {
+    if (!hasWarned) {
+      hasWarned = true;
+      context
+          .events()
+          .warn(
+              Diagnostic.warning(
+                  "Host left out of the cluster",
+                  instance.task().location().place(),
+                  "%s plans as if %s were no member. %s. Choose the members by variables of the inventory."
+                      .formatted(module.name(), host.name(), why)));
     }
   }
 

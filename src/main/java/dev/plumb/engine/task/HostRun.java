@@ -9,7 +9,6 @@ import dev.plumb.engine.leftover.Coverage;
 import dev.plumb.engine.login.LoginGuard;
 import dev.plumb.engine.lookahead.UpcomingTasks;
 import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.PreparedTasks;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -26,8 +25,6 @@ import dev.plumb.playbook.StartedRoles;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,6 +48,7 @@ public final class HostRun implements HandlerHost {
   private final Runnable onPendingChange;
   private final Predicate<Task> selected;
   private final UnknownResults unknowns;
+  private final MissedTasks missed;
   private HostSession session;
 
   private volatile BlockState blockState;
@@ -76,6 +74,7 @@ public final class HostRun implements HandlerHost {
     this.session = session;
     this.prepared = new PreparedTasks(preparer, vars);
     this.upcoming = new UpcomingTasks(prepared, this::shouldRun, preparer);
+    this.missed = new MissedTasks(vars, handlers, preparer);
     this.unknowns = new UnknownResults(vars, handlers, () -> blockState);
   }
 
@@ -206,12 +205,8 @@ public final class HostRun implements HandlerHost {
     return !interruption.isRequested() || session.hasEarlyChange(instance);
   }
 
-  /**
-   * Returns whether this host misses a task only because of a failure, rescued or not.
-   *
-   * @param ofPlay the tasks of its play
-   */
-  public boolean isSkippedByFailure(TaskInstance instance, List<TaskInstance> ofPlay) {
+  /** Returns whether this host misses a task only because of a failure, rescued or not. */
+  public boolean isSkippedByFailure(TaskInstance instance) {
     if (BlockState.isRescue(instance.task().location().blocks())) {
       return false;
     }
@@ -219,42 +214,22 @@ public final class HostRun implements HandlerHost {
         ? !shouldRun(instance)
         : blockState.isLeavingBlock()
             && (instance.isHandler() || !shouldRun(instance))
-            && instance.includes().allMatch(include -> mayInclude(include, instance, ofPlay));
+            && instance.includes().allMatch(include -> missed.mayInclude(include, instance));
   }
 
-  /** Returns the variables that it lacks at a task because a failure has skipped their tasks. */
-  private Set<String> missedVariables(TaskInstance at, List<TaskInstance> ofPlay) {
-    Set<String> missed = new HashSet<>();
-    for (TaskInstance earlier :
-        ofPlay.stream()
-            .flatMap(TaskInstance::withIncluded)
-            .takeWhile(each -> !each.equals(at))
-            .toList()) {
-      List<String> unset =
-          earlier.task().variablesSet().stream().filter(name -> !vars.isSet(name)).toList();
-      if (!unset.isEmpty() && !shouldRun(earlier)) {
-        PreparedTask ahead = prepared.ahead(earlier, Set.of());
-        if (!Collections.disjoint(missed, ahead.dependence().taskVars())
-            || !ahead.items().stream().allMatch(PreparedTask.Item.Skipped.class::isInstance)) {
-          missed.addAll(unset);
-        }
-      }
+  /** Notes that the turn of a task has come, which a failure may keep this host from running. */
+  public void reach(TaskInstance instance, List<TaskInstance> handlersOfPlay) {
+    List<Block.Position> place = instance.task().location().blocks();
+    if (!isFailed() && !blockState.ofTasks().isLeavingBlock() && !blockState.isLeavingBlock()) {
+      missed.clear();
+    } else if (!shouldRun(instance)
+        && (!BlockState.isRescue(place) || blockState.isDueRescue(place))) {
+      missed.add(instance, handlersOfPlay);
     }
-    return missed;
   }
 
-  private boolean mayInclude(TaskInstance include, TaskInstance task, List<TaskInstance> ofPlay) {
-    PreparedTask ahead = prepared.ahead(include, Set.of());
-    return !Collections.disjoint(missedVariables(include, ofPlay), ahead.dependence().taskVars())
-        || ahead.items().stream()
-            .anyMatch(
-                item ->
-                    item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
-                        ? include.included(call).stream()
-                            .flatMap(List::stream)
-                            .flatMap(TaskInstance::withIncluded)
-                            .anyMatch(task::equals)
-                        : !(item instanceof PreparedTask.Item.Skipped));
+  public MissedTasks missed() {
+    return missed;
   }
 
   public void enter(TaskInstance instance) {

@@ -44,7 +44,7 @@ public final class RunVars {
   public static final String FAILED_RESULT = "ansible_failed_result";
 
   /** Names that only plumb sets. */
-  static final Set<String> MAGIC_VARIABLES =
+  public static final Set<String> MAGIC_VARIABLES =
       Set.of(
           "inventory_hostname",
           "inventory_hostname_short",

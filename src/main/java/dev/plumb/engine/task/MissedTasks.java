@@ -1,0 +1,130 @@
+package dev.plumb.engine.task;
+
+import dev.plumb.engine.handler.HostHandlers;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.PreparedTask;
+import dev.plumb.engine.prepare.Preparer;
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.vars.HostVars;
+import dev.plumb.engine.vars.Moment;
+import dev.plumb.engine.vars.RunVars;
+import dev.plumb.module.Effect;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.PlayAction;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The tasks that a failure has kept a host from running. The variables that they would have set are
+ * unknown, and must not decide whether the host belongs to a cluster.
+ */
+public final class MissedTasks {
+  private static final Effect FLUSH = new Effect.ControlPlay(PlayAction.FLUSH_HANDLERS);
+
+  private final HostVars vars;
+  private final HostHandlers notifications;
+  private final Preparer preparer;
+  private final List<TaskInstance> tasks = new ArrayList<>();
+  private List<TaskInstance> handlers = List.of();
+
+  MissedTasks(HostVars vars, HostHandlers notifications, Preparer preparer) {
+    this.vars = vars;
+    this.notifications = notifications;
+    this.preparer = preparer;
+  }
+
+  void add(TaskInstance task, List<TaskInstance> handlersOfPlay) {
+    tasks.add(task);
+    handlers = handlersOfPlay;
+  }
+
+  void clear() {
+    tasks.clear();
+  }
+
+  public boolean isEmpty() {
+    return tasks.isEmpty();
+  }
+
+  /** Prepares a task; an item that depends on a missed task before it is deferred. */
+  public PreparedTask prepare(TaskInstance task) {
+    UnknownVariables unknown = new UnknownVariables(task);
+    tasks.forEach(unknown::add);
+    return unknown.prepare(task);
+  }
+
+  /** Returns whether an include might have brought a task, had the host not failed. */
+  boolean mayInclude(TaskInstance include, TaskInstance task) {
+    return prepare(include).items().stream()
+        .anyMatch(
+            item ->
+                item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
+                    ? include.included(call).stream()
+                        .flatMap(List::stream)
+                        .flatMap(TaskInstance::withIncluded)
+                        .anyMatch(task::equals)
+                    : !(item instanceof PreparedTask.Item.Skipped));
+  }
+
+  /** What missed tasks may set, up to one task. */
+  private final class UnknownVariables {
+    private final TaskInstance end;
+    private final Set<String> names = new HashSet<>();
+    private boolean hasEnded;
+    private boolean mayBeAny;
+    private boolean mayNotify;
+
+    UnknownVariables(TaskInstance end) {
+      this.end = end;
+    }
+
+    PreparedTask prepare(TaskInstance task) {
+      return preparer.prepare(task, vars, Moment.EARLY.withNotYetSet(this::contains));
+    }
+
+    private boolean contains(String name) {
+      // hostvars would show the former value of a variable that is set again.
+      return names.contains(name)
+          || (name.equals("hostvars")
+              ? mayBeAny || names.stream().anyMatch(vars::isSet)
+              : mayBeAny && !RunVars.MAGIC_VARIABLES.contains(name));
+    }
+
+    void add(TaskInstance task) {
+      hasEnded |= task.equals(end);
+      // Failed hosts get the variables of run_once too.
+      if (hasEnded || (task.runsOnce() && task.task().include().isEmpty())) {
+        return;
+      }
+      for (PreparedTask.Item item : prepare(task).items()) {
+        if (!hasEnded && !(item instanceof PreparedTask.Item.Skipped)) {
+          add(task, item);
+        }
+      }
+      // A skipped task registers too.
+      task.register(vars).ifPresent(names::add);
+    }
+
+    private void add(TaskInstance task, PreparedTask.Item item) {
+      ModuleCall<?, ?> call = item instanceof PreparedTask.Item.Ready ready ? ready.call() : null;
+      names.addAll(task.variablesSet());
+      mayBeAny |= task.variablesSet().stream().anyMatch(name -> name.contains("{"));
+      mayNotify |= !task.task().notifies().isEmpty();
+      if (task.task().include().isPresent()) {
+        List<List<TaskInstance>> included = call == null ? List.of() : task.included(call);
+        mayBeAny |= included.isEmpty();
+        included.forEach(each -> each.forEach(this::add));
+      } else if (task.task().has(ModuleTrait.CONTROLS_PLAY)
+          && !task.isHandler()
+          && (call == null || call.effects().contains(FLUSH))) {
+        for (TaskInstance handler : handlers) {
+          if (mayNotify || notifications.isNotified(handler)) {
+            add(handler);
+          }
+        }
+      }
+    }
+  }
+}
