@@ -248,6 +248,8 @@ final class PlayRun {
           runHandlers(
               host -> on.contains(host) && runs(instance, host),
               instance.task().location().blocks());
+          // After a failed handler, a host has missed the others.
+          on.forEach(host -> host.reach(instance, handlers.all()));
         }
       }
       case END_PLAY, END_BATCH -> {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -116,19 +117,27 @@ class AbsentClusterHostsTest {
     assertThat(project.file("secret-b")).as(project.output()).exists();
   }
 
-  /** Each row: a task before the failure, one after it, and the condition for members. */
+  /**
+   * Each row: a task before the failure, one after it, the condition for members, and whether a
+   * warning is all that plumb can give.
+   */
   static Stream<Arguments> waysToChooseMembers() {
     return """
         set_fact: {member: false}; set_fact: {member: true}; member
-        set_fact: {member: false}; set_fact: {"{{ 'mem' ~ 'ber' }}": true}; member
+        set_fact: {member: false}; set_fact: {"{{ 'mem' ~ 'ber' }}": true}; member; warns
         set_fact: {member: false}; block: [set_fact: {member: true}, {set_fact: {m: 1}, when: member}]; m is defined
         {command: 'true', notify: join}; meta: flush_handlers; member is defined
         debug: {}; block: [{command: 'true', notify: join}, meta: flush_handlers]; member is defined
         debug: {}; {debug: {}, register: r, when: false}; r is defined
-        debug: {}; group_by: {key: m}; 'm' in group_names
-        debug: {}; group_by: {key: m}; inventory_hostname in groups.m
+        debug: {}; group_by: {key: m}; 'm' in group_names; warns
+        debug: {}; group_by: {key: m}; inventory_hostname in groups.m; warns
         debug: {}; set_fact: {member: true}; hostvars[inventory_hostname].member is defined
-        set_fact: {member: false}; set_fact: {member: true}; hostvars[inventory_hostname].member
+        set_fact: {member: false}; set_fact: {member: true}; hostvars[inventory_hostname].member; warns
+        debug: {}; {block: [fail: {}], rescue: [set_fact: {member: true}]}; member is defined
+        debug: {}; group_by: {key: m}; inventory_hostname in groups.all[1:]
+        {debug: {}, register: r}; {debug: {}, register: r}; hostvars[inventory_hostname].inventory_hostname == 'b'
+        set_fact: {boss: b}; block: [set_fact: {x: 1}, {include_tasks: '{{ setter }}', when: x == 1}]; inventory_hostname == boss
+        debug: {}; block: [set_fact: {x: 1}, {include_tasks: '{{ setter }}', when: x == 1}]; member is defined
         debug: {}; include_vars: vars.yml; member is defined
         debug: {}; include_tasks: '{{ setter }}'; member is defined
         debug: {}; getent: {database: passwd, key: root}; getent_passwd is defined
@@ -143,13 +152,14 @@ class AbsentClusterHostsTest {
         .flatMap(
             row ->
                 Stream.of(SECRET, "include_tasks: secret.yml", "include_tasks: '{{ file }}'")
-                    .map(task -> Arguments.of(row[0], row[1], row[2], task)));
+                    .map(task -> Arguments.of(row[0], row[1], row[2], row.length > 3, task)));
   }
 
   @ParameterizedTest
   @MethodSource("waysToChooseMembers")
   void createsASecretOnlyIfTheRunWithoutTheFailureDoes(
-      String before, String after, String condition, String task) throws IOException {
+      String before, String after, String condition, boolean warns, String task)
+      throws IOException {
     project.write("vars.yml", "member: true");
     project.write("set.yml", "- set_fact: {member: true}");
     String play =
@@ -172,7 +182,50 @@ class AbsentClusterHostsTest {
 
     assertThat(apply(play, "-e", "broken=a")).as(project.output()).isZero();
 
-    assertThat(Files.exists(secret)).as(play + project.output()).isEqualTo(isNew);
+    assertThat(Files.exists(secret)).as(play + project.output()).isEqualTo(isNew || warns);
+    if (warns) {
+      assertThat(project.output()).contains("Host left out of the cluster");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "set_fact: {member: \"{{ {'b': true}[inventory_hostname] }}\"}",
+        "{command: 'true', notify: join}, meta: flush_handlers"
+      })
+  void countsAHostThatFailsOnItsWayToJoinInsideARescue(String tasks) {
+    apply(
+        """
+        handlers:
+          - {listen: join, fail: {}, when: inventory_hostname == 'a'}
+          - {listen: join, set_fact: {member: true}}
+        tasks:
+          - set_fact: {member: false}
+          - block: [fail: {}]
+            rescue: [{block: [%s, {%s, when: member}], rescue: [debug: {}]}]
+        """
+            .formatted(tasks, SECRET));
+
+    assertThat(project.output()).contains("it awaits its rescue");
+    assertThat(project.file("secret-b")).doesNotExist();
+  }
+
+  @Test
+  void runsNoLookupOfAMissedTask() {
+    apply(
+        """
+        tasks:
+          - {command: "true", register: r}
+          - {fail: {}, when: inventory_hostname == 'a'}
+          - debug: {msg: "{{ lookup('pipe', 'touch ' ~ playbook_dir ~ '/ran-' ~ inventory_hostname) }}"}
+            when: r.rc == 0
+          - {%s, when: inventory_hostname == 'b'}
+        """
+            .formatted(SECRET));
+
+    assertThat(project.file("ran-b")).as(project.output()).exists();
+    assertThat(project.file("ran-a")).doesNotExist();
   }
 
   @ParameterizedTest

@@ -8,6 +8,7 @@ import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.HostTask;
+import dev.plumb.engine.task.MissedTasks.Unknown;
 import dev.plumb.engine.task.Outcome;
 import dev.plumb.engine.task.RunHosts;
 import dev.plumb.engine.task.TaskContext;
@@ -15,7 +16,6 @@ import dev.plumb.module.ClusterModule;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterTaskRun {
 
   private static final String EXCLUDED = "it is excluded from the rest of this run, and: ";
+  private static final String MAY_DEPEND =
+      "That may depend on a task that it has missed after its failure";
 
   private final TaskInstance instance;
   private final ClusterModule<?, ?> module;
@@ -41,7 +43,6 @@ public final class ClusterTaskRun {
   private final List<HostRun> out;
   private final RunHosts hosts;
   private final TaskContext context;
-  private final Map<HostRun, PreparedTask> withoutFailure = new HashMap<>();
   private boolean hasWarned;
 
   /** The task on one host. */
@@ -204,6 +205,10 @@ public final class ClusterTaskRun {
       }
     }
     for (HostRun host : out) {
+      if (awaitsRescue(host) && !host.missed().mayInclude(instance, Unknown.NAMED)) {
+        warnOfExclusion(host, MAY_DEPEND);
+        continue;
+      }
       PreparedTask prepared = host.prepared().now(instance);
       Optional<PreparedTask.Item> item = itemAt(prepared, index);
       collectCallWithoutProbing(host.name(), item, asked);
@@ -217,17 +222,17 @@ public final class ClusterTaskRun {
 
   /** Finds out whether a host lacks an item only because it has not run earlier tasks. */
   private void checkExclusion(HostRun host, PreparedTask prepared, int index, ItemCalls asked) {
-    if (!host.missed().isEmpty()
-        && itemAt(withoutFailure.computeIfAbsent(host, _ -> host.missed().prepare(instance)), index)
-                .orElse(null)
-            instanceof PreparedTask.Item.Deferred(_, String why)) {
-      // Playbooks drop failed hosts on purpose, by a variable that only the others set.
-      if (host.isFailed()) {
-        warnOfExclusion(host, "It has failed, and " + why);
-      } else {
-        asked.unknown().add(new UnknownCall(host.name(), "it awaits its rescue, and " + why));
-      }
+    // Playbooks drop hosts that have failed for good on purpose, by a variable that the others set.
+    Optional<String> why =
+        awaitsRescue(host) ? whyUnknown(host, index, Unknown.NAMED) : Optional.empty();
+    if (why.isPresent()) {
+      asked.unknown().add(new UnknownCall(host.name(), "it awaits its rescue, and " + why.get()));
       return;
+    }
+    if (!hasWarned
+        && !host.missed().isEmpty()
+        && whyUnknown(host, index, Unknown.POSSIBLE).isPresent()) {
+      warnOfExclusion(host, MAY_DEPEND);
     }
     // Not an error: the task that sets the variable may be skipped on that host anyway.
     for (String name : new TreeSet<>(prepared.dependence().taskVars())) {
@@ -240,6 +245,17 @@ public final class ClusterTaskRun {
                 .formatted(name));
       }
     }
+  }
+
+  private static boolean awaitsRescue(HostRun host) {
+    return !host.isFailed() && host.isLeavingBlock();
+  }
+
+  private Optional<String> whyUnknown(HostRun host, int index, Unknown which) {
+    return itemAt(host.missed().prepare(instance, which), index).orElse(null)
+            instanceof PreparedTask.Item.Deferred(_, String why)
+        ? Optional.of(why)
+        : Optional.empty();
   }
 
   private void warnOfExclusion(HostRun host, String why) {

@@ -125,9 +125,10 @@ final class BlockState {
     return lastPlace.stream().anyMatch(each -> failedIn(each.block(), each.part()));
   }
 
-  /** Returns whether a position is inside a rescue. */
-  static boolean isRescue(List<Block.Position> place) {
-    return place.stream().anyMatch(each -> each.part() == Block.Part.RESCUE);
+  /** Returns whether a position is in the rescue of a block that has not failed. */
+  boolean isUnusedRescue(List<Block.Position> place) {
+    return place.stream()
+        .anyMatch(at -> at.part() == Block.Part.RESCUE && !failedIn(at.block(), Block.Part.BLOCK));
   }
 
   /** Records that a task at this position runs. */

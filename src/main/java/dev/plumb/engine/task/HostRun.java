@@ -17,6 +17,7 @@ import dev.plumb.engine.session.HostSessions;
 import dev.plumb.engine.session.Interruption;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.RunVars;
+import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.Resource;
 import dev.plumb.playbook.Block;
 import dev.plumb.playbook.Play;
@@ -207,25 +208,28 @@ public final class HostRun implements HandlerHost {
 
   /** Returns whether this host misses a task only because of a failure, rescued or not. */
   public boolean isSkippedByFailure(TaskInstance instance) {
-    if (BlockState.isRescue(instance.task().location().blocks())) {
+    if (blockState.isUnusedRescue(instance.task().location().blocks())) {
       return false;
     }
     return isFailed()
         ? !shouldRun(instance)
         : blockState.isLeavingBlock()
             && (instance.isHandler() || !shouldRun(instance))
-            && instance.includes().allMatch(include -> missed.mayInclude(include, instance));
+            && missed.mayInclude(instance, MissedTasks.Unknown.POSSIBLE);
   }
 
   /** Notes that the turn of a task has come, which a failure may keep this host from running. */
   public void reach(TaskInstance instance, List<TaskInstance> handlersOfPlay) {
-    List<Block.Position> place = instance.task().location().blocks();
-    if (!isFailed() && !blockState.ofTasks().isLeavingBlock() && !blockState.isLeavingBlock()) {
+    if (!isFailed() && !isLeavingBlock()) {
       missed.clear();
-    } else if (!shouldRun(instance)
-        && (!BlockState.isRescue(place) || blockState.isDueRescue(place))) {
+    } else if (!shouldRun(instance)) {
       missed.add(instance, handlersOfPlay);
     }
+  }
+
+  /** Returns whether it skips the rest of a block after a failure. */
+  public boolean isLeavingBlock() {
+    return blockState.isLeavingBlock() || blockState.ofTasks().isLeavingBlock();
   }
 
   public MissedTasks missed() {
@@ -273,6 +277,9 @@ public final class HostRun implements HandlerHost {
   /** Records that a task failed or was refused; returns whether a rescue handles it. */
   boolean recordFailure(TaskInstance instance, Outcome outcome) {
     Task task = instance.task();
+    if (task.has(ModuleTrait.SETS_VARIABLES) || task.include().isPresent()) {
+      missed.add(instance);
+    }
     boolean rescued =
         blockState.recordFailure(task.location().blocks(), outcome.status() == Status.FAILED);
     if (blockState.isInBlock(task.location().blocks())) {

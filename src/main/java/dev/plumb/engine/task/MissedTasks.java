@@ -14,6 +14,7 @@ import dev.plumb.module.PlayAction;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -22,6 +23,15 @@ import java.util.Set;
  */
 public final class MissedTasks {
   private static final Effect FLUSH = new Effect.ControlPlay(PlayAction.FLUSH_HANDLERS);
+  private static final Moment WITHOUT_LOOKUPS = Moment.speculative(Set.of(), Map.of());
+
+  /** Which variables count as unknown. */
+  public enum Unknown {
+    /** Those that the missed tasks name. */
+    NAMED,
+    /** Also those that they may affect but usually do not, such as all groups after a group_by. */
+    POSSIBLE
+  }
 
   private final HostVars vars;
   private final HostHandlers notifications;
@@ -35,8 +45,12 @@ public final class MissedTasks {
     this.preparer = preparer;
   }
 
-  void add(TaskInstance task, List<TaskInstance> handlersOfPlay) {
+  void add(TaskInstance task) {
     tasks.add(task);
+  }
+
+  void add(TaskInstance task, List<TaskInstance> handlersOfPlay) {
+    add(task);
     handlers = handlersOfPlay;
   }
 
@@ -49,15 +63,19 @@ public final class MissedTasks {
   }
 
   /** Prepares a task; an item that depends on a missed task before it is deferred. */
-  public PreparedTask prepare(TaskInstance task) {
-    UnknownVariables unknown = new UnknownVariables(task);
+  public PreparedTask prepare(TaskInstance task, Unknown which) {
+    UnknownVariables unknown = new UnknownVariables(task, which);
     tasks.forEach(unknown::add);
-    return unknown.prepare(task);
+    return unknown.prepare(task, Moment.EARLY);
   }
 
-  /** Returns whether an include might have brought a task, had the host not failed. */
-  boolean mayInclude(TaskInstance include, TaskInstance task) {
-    return prepare(include).items().stream()
+  /** Returns whether the includes around a task might have brought it, had the host not failed. */
+  public boolean mayInclude(TaskInstance task, Unknown which) {
+    return task.includes().allMatch(include -> mayInclude(include, task, which));
+  }
+
+  private boolean mayInclude(TaskInstance include, TaskInstance task, Unknown which) {
+    return prepare(include, which).items().stream()
         .anyMatch(
             item ->
                 item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
@@ -71,20 +89,25 @@ public final class MissedTasks {
   /** What missed tasks may set, up to one task. */
   private final class UnknownVariables {
     private final TaskInstance end;
+    private final Unknown which;
     private final Set<String> names = new HashSet<>();
     private boolean hasEnded;
     private boolean mayBeAny;
     private boolean mayNotify;
 
-    UnknownVariables(TaskInstance end) {
+    UnknownVariables(TaskInstance end, Unknown which) {
+      this.which = which;
       this.end = end;
     }
 
-    PreparedTask prepare(TaskInstance task) {
-      return preparer.prepare(task, vars, Moment.EARLY.withNotYetSet(this::contains));
+    PreparedTask prepare(TaskInstance task, Moment moment) {
+      return preparer.prepare(task, vars, moment.withNotYetSet(this::contains));
     }
 
     private boolean contains(String name) {
+      if (which == Unknown.NAMED) {
+        return names.contains(name) && !RunVars.MAGIC_VARIABLES.contains(name);
+      }
       // hostvars would show the former value of a variable that is set again.
       return names.contains(name)
           || (name.equals("hostvars")
@@ -98,7 +121,7 @@ public final class MissedTasks {
       if (hasEnded || (task.runsOnce() && task.task().include().isEmpty())) {
         return;
       }
-      for (PreparedTask.Item item : prepare(task).items()) {
+      for (PreparedTask.Item item : prepare(task, WITHOUT_LOOKUPS).items()) {
         if (!hasEnded && !(item instanceof PreparedTask.Item.Skipped)) {
           add(task, item);
         }
@@ -114,7 +137,11 @@ public final class MissedTasks {
       mayNotify |= !task.task().notifies().isEmpty();
       if (task.task().include().isPresent()) {
         List<List<TaskInstance>> included = call == null ? List.of() : task.included(call);
-        mayBeAny |= included.isEmpty();
+        if (included.isEmpty()) {
+          mayBeAny = true;
+          // What other hosts have included.
+          task.withIncluded().forEach(each -> names.addAll(each.variablesSet()));
+        }
         included.forEach(each -> each.forEach(this::add));
       } else if (task.task().has(ModuleTrait.CONTROLS_PLAY)
           && !task.isHandler()
