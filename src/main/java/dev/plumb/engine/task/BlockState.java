@@ -84,10 +84,7 @@ final class BlockState {
   List<Block> uncertainRescues(List<Block.Position> place) {
     return mayHaveFailed.isEmpty()
         ? List.of()
-        : place.stream()
-            .filter(at -> at.part() == Block.Part.RESCUE && !failedIn(at.block(), Block.Part.BLOCK))
-            .map(Block.Position::block)
-            .toList();
+        : place.stream().filter(this::isUnusedRescue).map(Block.Position::block).toList();
   }
 
   /** Returns whether a task at this position runs. */
@@ -122,13 +119,17 @@ final class BlockState {
 
   /** Returns whether the rest of a section around the last task is skipped after a failure. */
   boolean isLeavingBlock() {
-    return lastPlace.stream().anyMatch(each -> failedIn(each.block(), each.part()));
+    return !failed.isEmpty()
+        && lastPlace.stream().anyMatch(each -> failedIn(each.block(), each.part()));
   }
 
   /** Returns whether a position is in the rescue of a block that has not failed. */
   boolean isUnusedRescue(List<Block.Position> place) {
-    return place.stream()
-        .anyMatch(at -> at.part() == Block.Part.RESCUE && !failedIn(at.block(), Block.Part.BLOCK));
+    return place.stream().anyMatch(this::isUnusedRescue);
+  }
+
+  private boolean isUnusedRescue(Block.Position at) {
+    return at.part() == Block.Part.RESCUE && !failedIn(at.block(), Block.Part.BLOCK);
   }
 
   /** Records that a task at this position runs. */
