@@ -138,6 +138,11 @@ class AbsentClusterHostsTest {
         {debug: {}, register: r}; {debug: {}, register: r}; hostvars[inventory_hostname].inventory_hostname == 'b'
         set_fact: {boss: b}; block: [set_fact: {x: 1}, {include_tasks: '{{ setter }}', when: x == 1}]; inventory_hostname == boss
         debug: {}; block: [set_fact: {x: 1}, {include_tasks: '{{ setter }}', when: x == 1}]; member is defined
+        debug: {}; set_fact: {member: "{{ inventory_hostname == 'b' }}"}; member | default(false) | bool
+        debug: {}; set_fact: {boss: b}; inventory_hostname == boss
+        debug: {}; block: [set_fact: {member: false}, {debug: {}, register: r}, {set_fact: {member: true}, when: r is success}]; member | default(false)
+        debug: {}; {block: [set_fact: {member: true}], rescue: [set_fact: {member: false}]}; member | default(false)
+        debug: {}; {block: [set_fact: {member: true}, fail: {}, set_fact: {member: false}], rescue: [debug: {}]}; member | default(false)
         debug: {}; include_vars: vars.yml; member is defined
         debug: {}; include_tasks: '{{ setter }}'; member is defined
         debug: {}; getent: {database: passwd, key: root}; getent_passwd is defined

@@ -205,12 +205,16 @@ public final class ClusterTaskRun {
       }
     }
     for (HostRun host : out) {
-      if (awaitsRescue(host) && !host.missed().mayInclude(instance, Unknown.NAMED)) {
+      if (host.awaitsRescue() && !host.missed().mayInclude(instance, Unknown.NAMED)) {
         warnOfExclusion(host, MAY_DEPEND);
         continue;
       }
       PreparedTask prepared = host.prepared().now(instance);
       Optional<PreparedTask.Item> item = itemAt(prepared, index);
+      if (host.awaitsRescue() && item.orElse(null) instanceof PreparedTask.Item.Invalid) {
+        // A missed task may define what its condition lacks.
+        item = itemAt(host.missed().prepare(instance, Unknown.NAMED), index);
+      }
       collectCallWithoutProbing(host.name(), item, asked);
       if (!asked.attempts().isEmpty()
           && item.map(PreparedTask.Item.Skipped.class::isInstance).orElse(true)) {
@@ -224,7 +228,7 @@ public final class ClusterTaskRun {
   private void checkExclusion(HostRun host, PreparedTask prepared, int index, ItemCalls asked) {
     // Playbooks drop hosts that have failed for good on purpose, by a variable that the others set.
     Optional<String> why =
-        awaitsRescue(host) ? whyUnknown(host, index, Unknown.NAMED) : Optional.empty();
+        host.awaitsRescue() ? whyUnknown(host, index, Unknown.NAMED) : Optional.empty();
     if (why.isPresent()) {
       asked.unknown().add(new UnknownCall(host.name(), "it awaits its rescue, and " + why.get()));
       return;
@@ -245,10 +249,6 @@ public final class ClusterTaskRun {
                 .formatted(name));
       }
     }
-  }
-
-  private static boolean awaitsRescue(HostRun host) {
-    return !host.isFailed() && host.isLeavingBlock();
   }
 
   private Optional<String> whyUnknown(HostRun host, int index, Unknown which) {

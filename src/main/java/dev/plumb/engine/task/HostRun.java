@@ -220,16 +220,16 @@ public final class HostRun implements HandlerHost {
 
   /** Notes that the turn of a task has come, which a failure may keep this host from running. */
   public void reach(TaskInstance instance, List<TaskInstance> handlersOfPlay) {
-    if (!isFailed() && !isLeavingBlock()) {
+    if (!isFailed() && !awaitsRescue()) {
       missed.clear();
     } else if (!shouldRun(instance)) {
       missed.add(instance, handlersOfPlay);
     }
   }
 
-  /** Returns whether it skips the rest of a block after a failure. */
-  public boolean isLeavingBlock() {
-    return blockState.isLeavingBlock() || blockState.ofTasks().isLeavingBlock();
+  /** Returns whether it skips the rest of a block after a failure that a rescue will handle. */
+  public boolean awaitsRescue() {
+    return !isFailed() && (blockState.isLeavingBlock() || blockState.ofTasks().isLeavingBlock());
   }
 
   public MissedTasks missed() {

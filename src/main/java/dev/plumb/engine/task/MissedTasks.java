@@ -11,7 +11,12 @@ import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.Effect;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PlayAction;
+import dev.plumb.module.TaskModule;
+import dev.plumb.playbook.Task;
+import dev.plumb.state.Reading;
+import dev.plumb.value.Value;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +28,6 @@ import java.util.Set;
  */
 public final class MissedTasks {
   private static final Effect FLUSH = new Effect.ControlPlay(PlayAction.FLUSH_HANDLERS);
-  private static final Moment WITHOUT_LOOKUPS = Moment.speculative(Set.of(), Map.of());
 
   /** Which variables count as unknown. */
   public enum Unknown {
@@ -62,11 +66,17 @@ public final class MissedTasks {
     return tasks.isEmpty();
   }
 
-  /** Prepares a task; an item that depends on a missed task before it is deferred. */
+  /**
+   * Prepares a task; an item that depends on a missed task before it is deferred, unless the task
+   * would be skipped anyway.
+   */
   public PreparedTask prepare(TaskInstance task, Unknown which) {
     UnknownVariables unknown = new UnknownVariables(task, which);
     tasks.forEach(unknown::add);
-    return unknown.prepare(task, Moment.EARLY);
+    PreparedTask expected = unknown.speculate(task);
+    return expected.items().stream().allMatch(PreparedTask.Item.Skipped.class::isInstance)
+        ? expected
+        : preparer.prepare(task, vars, Moment.EARLY.withNotYetSet(unknown::contains));
   }
 
   /** Returns whether the includes around a task might have brought it, had the host not failed. */
@@ -91,6 +101,7 @@ public final class MissedTasks {
     private final TaskInstance end;
     private final Unknown which;
     private final Set<String> names = new HashSet<>();
+    private final Map<String, Value> certain = new HashMap<>();
     private boolean hasEnded;
     private boolean mayBeAny;
     private boolean mayNotify;
@@ -100,8 +111,34 @@ public final class MissedTasks {
       this.end = end;
     }
 
-    PreparedTask prepare(TaskInstance task, Moment moment) {
-      return preparer.prepare(task, vars, moment.withNotYetSet(this::contains));
+    /** Prepares a task with the values that are certain, and runs no lookup. */
+    PreparedTask speculate(TaskInstance task) {
+      Map<String, Value> known = mayBeAny ? Map.of() : certain;
+      return preparer.prepare(
+          task,
+          vars,
+          Moment.speculative(Set.of(), known)
+              .withNotYetSet(name -> contains(name) && !known.containsKey(name)));
+    }
+
+    private void addName(String name) {
+      names.add(name);
+      certain.remove(name);
+    }
+
+    /** A handler, or a task of another block, might not have run before the end. */
+    private <S extends Record, T> void addValues(ModuleCall<S, T> call) {
+      Task task = call.instance().task();
+      if (task.has(ModuleTrait.SETS_VARIABLES)
+          && !call.instance().isHandler()
+          && task.loop().isEmpty()
+          && call.delegate().isEmpty()
+          && end.task().location().blocks().containsAll(task.location().blocks())
+          && !call.hasQuestions()
+          && call.module() instanceof TaskModule<S, T> module
+          && call.probe().read(List.of()) instanceof Reading.Observed<T>(T state)) {
+        certain.putAll(module.facts(call.spec(), state));
+      }
     }
 
     private boolean contains(String name) {
@@ -121,18 +158,21 @@ public final class MissedTasks {
       if (hasEnded || (task.runsOnce() && task.task().include().isEmpty())) {
         return;
       }
-      for (PreparedTask.Item item : prepare(task, WITHOUT_LOOKUPS).items()) {
+      for (PreparedTask.Item item : speculate(task).items()) {
         if (!hasEnded && !(item instanceof PreparedTask.Item.Skipped)) {
           add(task, item);
         }
       }
       // A skipped task registers too.
-      task.register(vars).ifPresent(names::add);
+      task.register(vars).ifPresent(this::addName);
     }
 
     private void add(TaskInstance task, PreparedTask.Item item) {
       ModuleCall<?, ?> call = item instanceof PreparedTask.Item.Ready ready ? ready.call() : null;
-      names.addAll(task.variablesSet());
+      task.variablesSet().forEach(this::addName);
+      if (call != null) {
+        addValues(call);
+      }
       mayBeAny |= task.variablesSet().stream().anyMatch(name -> name.contains("{"));
       mayNotify |= !task.task().notifies().isEmpty();
       if (task.task().include().isPresent()) {
