@@ -226,6 +226,8 @@
         <version>3.2.0</version>
         <executions>
           <execution>
+            <!-- After require-jdk. -->
+            <phase>initialize</phase>
             <goals>
               <goal>select-jdk-toolchain</goal>
             </goals>
@@ -565,7 +567,7 @@
 
   <profiles>
     <profile>
-      <!-- mvn test -Dtest=NAME also runs a test that is tagged "process". -->
+      <!-- mvn test -Dtest=NAME compiles only what changed, and also runs a test that is tagged "process". -->
       <id>named-test</id>
       <activation>
         <property>
@@ -574,7 +576,28 @@
       </activation>
       <properties>
         <laterTests>lab</laterTests>
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>remove-stale-classes</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/src/build/remove-stale-classes</executable>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- It takes longer than the compilation itself, so only src/build/verify selects it. -->
@@ -657,10 +680,14 @@
       </build>
     </profile>
     <profile>
-      <id>format-left-out</id>
+      <id>maven-on-older-jdk</id>
       <activation>
         <jdk>(,25)</jdk>
       </activation>
+      <properties>
+        <!-- To divide the tests among several JVMs, Maven would load their classes itself. -->
+        <forkCount>1</forkCount>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -675,7 +702,8 @@
                 </goals>
                 <configuration>
                   <target>
-                    <echo level="warning" message="The formatting gate is left out: Maven runs on JDK ${java.version}. Set JAVA_HOME to a JDK 25 to have it."/>
+                    <exec executable="${project.basedir}/src/build/require-jdk" failonerror="true"/>
+                    <echo level="warning" message="Maven runs on JDK ${java.version}, so it skips the formatting gate and runs the tests in one JVM. To change that, set JAVA_HOME to a JDK 25."/>
                   </target>
                 </configuration>
               </execution>
