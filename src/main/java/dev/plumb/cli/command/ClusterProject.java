@@ -17,7 +17,7 @@ final class ClusterProject {
   private ClusterProject() {}
 
   /** Reads the project from the directory of the launcher; every installed form has it there. */
-  static NewFiles shippedWith(Optional<Path> launcherDirectory) {
+  static NewFiles shippedWith(Optional<Path> launcherDirectory, Path target) {
     Path home = launcherDirectory.orElseThrow(() -> incomplete("plumb runs without its launcher"));
     NewFiles project = new NewFiles();
     try {
@@ -35,7 +35,9 @@ final class ClusterProject {
       throw incomplete(e.getMessage() + " cannot be read");
     }
     project.add(
-        "plumb.yml", "# Defaults for options.\ninventory: inventory/hosts.yml\nkeep_undo: 10\n");
+        "plumb.yml",
+        "# Defaults for options.\ninventory: inventory/hosts.yml\nkeep_undo: 10\n"
+            + StarterProject.projectSetting(target));
     return project;
   }
 

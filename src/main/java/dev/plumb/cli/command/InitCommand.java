@@ -88,7 +88,7 @@ public final class InitCommand implements Subcommand<InitCommand.Options> {
   private String writeProject(Path target, Path shown) {
     boolean hasGitignore =
         Files.exists(target.resolve(StarterProject.GITIGNORE), LinkOption.NOFOLLOW_LINKS);
-    int files = StarterProject.project(schema.get(), !hasGitignore).writeTo(target);
+    int files = StarterProject.project(schema.get(), !hasGitignore, target).writeTo(target);
     return """
         Wrote %d files to %s. Next, in that directory:
             plumb check site.yml     shows what would change: one file in your home directory
@@ -117,7 +117,7 @@ public final class InitCommand implements Subcommand<InitCommand.Options> {
   }
 
   private static String writeCluster(Path target, Path shown, Optional<Path> home) {
-    int files = ClusterProject.shippedWith(home).writeTo(target);
+    int files = ClusterProject.shippedWith(home, target).writeTo(target);
     return """
     Wrote %d files to %s. Next, in that directory:
         1. Edit inventory/hosts.yml: your hosts, the login, and the sources of the programs.

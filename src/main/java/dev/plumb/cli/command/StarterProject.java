@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** The files of a small working project, and of a new role. */
 final class StarterProject {
@@ -31,9 +33,9 @@ final class StarterProject {
    *
    * @param withGitignore false for a directory that has its own
    */
-  static NewFiles project(Value schema, boolean withGitignore) {
+  static NewFiles project(Value schema, boolean withGitignore, Path directory) {
     NewFiles files = role(ROLE, true);
-    files.add("plumb.yml", read("project/plumb.yml", ROLE));
+    files.add("plumb.yml", read("project/plumb.yml", ROLE) + projectSetting(directory));
     files.add("inventory/hosts.yml", read("project/inventory/hosts.yml", ROLE));
     files.add("site.yml", schemaHint("") + read("project/site.yml", ROLE));
     files.add(SCHEMA, JsonWriter.readable(schema) + "\n");
@@ -71,5 +73,15 @@ final class StarterProject {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Returns the lines that name a new project. Directories of two teams often have one name. */
+  static String projectSetting(Path directory) {
+    return "# Hosts know the project by this name. Keep it when the repository moves.\nproject: %s_%06x\n"
+        .formatted(
+            ("" + directory.getFileName())
+                .replaceAll("[^\\w-]+", "-")
+                .replaceFirst("^[^A-Za-z]", "p$0"),
+            ThreadLocalRandom.current().nextInt(1 << 24));
   }
 }

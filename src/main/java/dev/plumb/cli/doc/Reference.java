@@ -97,7 +97,11 @@ public final class Reference {
 
   /** The settings that are not the default of an option. */
   private static final Map<String, String> OTHER_SETTINGS =
-      Map.of("modules", "Directories of YAML modules, and jars of Java modules.");
+      Map.of(
+          "modules",
+          "Directories of YAML modules, and jars of Java modules.",
+          ProjectSettings.PROJECT,
+          "Name by which hosts know the project (default: the address of its git remote).");
 
   private final CommandSpec plumb;
   private final List<Section> sharedOptions =

@@ -54,6 +54,9 @@ public final class ProjectSettings {
   /** Not an option: the directories and jars that hold further modules. */
   private static final String MODULES = "modules";
 
+  /** Not an option: the name by which hosts know the project. */
+  public static final String PROJECT = "project";
+
   /** The settings that name files which plumb may run. */
   private static final Set<String> PROGRAMS = Set.of("inventory", "vault_password_file", MODULES);
 
@@ -106,6 +109,7 @@ public final class ProjectSettings {
   public static List<String> names() {
     List<String> names = new ArrayList<>(OPTIONS.keySet());
     names.add(MODULES);
+    names.add(PROJECT);
     return names;
   }
 
@@ -212,7 +216,7 @@ public final class ProjectSettings {
                   key.equals("ansible") && !(value instanceof Value.Bool)
                       ? ProjectOptions.CONTENT
                       : OPTIONS.get(key);
-              if (option == null && !key.equals(MODULES)) {
+              if (option == null && !names.contains(key)) {
                 problems.add(
                     Diagnostic.error(
                         "Unknown setting",
