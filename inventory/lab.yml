@@ -61,9 +61,9 @@ cluster:
     weave_images: [plumb-lab/weave:stand-in]
     weave_archive: /opt/lab/images/weave.tar
     mesos_master_url: file:///opt/lab/stand-ins/mesos-master
-    mesos_master_checksum: sha256:bb98863bba42398b42d3229ca89790d2d951eb9d20f93a5b9a90d1caca9572cb
+    mesos_master_checksum: sha256:017e73f366dccdaaef5823fa866e9050f7f6b8148f9c55af72af2cddae9eb9b9
     mesos_agent_url: file:///opt/lab/stand-ins/mesos-agent
-    mesos_agent_checksum: sha256:1d5d7f7cc39c571bbbb4767e1df6aa06c8266c8d40798d3664593663dcbbfce4
+    mesos_agent_checksum: sha256:b0f8a1f14e485fc1016ef2c941be11e0c1f27a0fbfd26071566b165f36785794
     mesos_agent_on_cgroup_v2: true
     jupyter_authentication: true
     cluster_firewall: true

@@ -23,6 +23,8 @@ its tasks, so that a restarted scheduler resumes both. Without the file, it take
 
 The framework checkpoints: its tasks survive a restart of their agent. It is partition-aware: a task whose agent does not answer the
 master may still run. A service with a fixed address is then launched elsewhere only once the host itself is lost.
+
+A service that ends is launched on another host if one fits, and otherwise on the host where it failed longest ago.
 """
 import argparse
 import base64
@@ -30,7 +32,9 @@ import hashlib
 import http.client
 import json
 import os
+import pathlib
 import random
+import re
 import signal
 import socket
 import sys
@@ -43,6 +47,7 @@ LONGEST_DELAY = 60
 ALIVE = ("TASK_STAGING", "TASK_STARTING", "TASK_RUNNING", "TASK_KILLING", "TASK_UNREACHABLE")
 API = "/api/v1/scheduler"
 MISSED_HEARTBEATS = 5
+ERROR_BYTES = 8192
 
 
 def log(text):
@@ -308,6 +313,29 @@ def listens(agent: str) -> bool:
         return False
 
 
+def last_errors(agent: str, framework_id: str, task_id: str, login: dict) -> str:
+    """Returns the end of the file stderr in a task's sandbox. The errors of docker and of the container are only there."""
+    path = "/frameworks/%s/executors/%s/runs/latest/stderr" % (framework_id, task_id)
+    connection = http.client.HTTPConnection(agent, timeout=5)
+
+    def read(offset: int) -> dict:
+        connection.request("GET", "/files/read?" + urllib.parse.urlencode({"path": path, "offset": offset}), headers=login)
+        answer = connection.getresponse()
+        if answer.status != 200:
+            raise OSError("status %d" % answer.status)
+        return json.loads(answer.read().decode(errors="replace"))
+    try:
+        start = max(0, read(-1)["offset"] - ERROR_BYTES)  # -1 asks for the size
+        lines = read(start)["data"].splitlines()[1 if start else 0:]
+    except (OSError, ValueError, KeyError, http.client.HTTPException) as problem:
+        return "not readable (%s)" % problem
+    finally:
+        connection.close()
+    # The executor logs to the same file, and a notebook logs URLs with its token.
+    own = [line.strip() for line in lines if line.strip() and not re.match(r"[IW]\d{4,8} \d\d:", line)]
+    return re.sub(r"token=\S+", "token=...", " | ".join(own[-4:]))[-800:]
+
+
 # ---- the scheduler
 
 
@@ -320,6 +348,8 @@ class Scheduler:
         self.lock, self.subscription, self.killed = threading.RLock(), None, {}
         self.failures, self.not_before, self.silent = {}, {}, {}
         self.credential = {}
+        # By service: the hosts where it has failed, the latest last, with the number of their offers that it still declines.
+        self.avoided = {}
 
     def save(self):
         """Called before a launch: a task that is not in the state file would run forever."""
@@ -405,7 +435,7 @@ class Scheduler:
 
     def take_over(self, fixed: dict) -> None:
         """Continues an earlier framework. The id of a task has its service and digest."""
-        earlier = max(self.namesakes(), key=lambda one: len(one["tasks"]), default=None)
+        earlier = max(self.namesakes(), key=lambda one: len(one["tasks"] + one.get("unreachable_tasks", [])), default=None)
         if not earlier:
             return
         agents, tasks = {agent["id"]: agent for agent in self.ask("/master/slaves")["slaves"]}, {}
@@ -415,6 +445,13 @@ class Scheduler:
                 tasks[task["id"]] = {"service": parts[0], "digest": parts[1], "ip": self.declared().get(parts[0], {}).get("ip"),
                                      "state": task["state"], "agent": agent["id"], "host": agent["hostname"],
                                      "address": agent["pid"].partition("@")[2]}
+        for task in earlier.get("unreachable_tasks", []):
+            parts = task["id"].rsplit(".", 2)
+            service = self.declared().get(parts[0], {})
+            # One that has a successor was given up. The master does not list an unreachable agent, so its host is unknown.
+            if len(parts) == 3 and service.get("ip") and not any(keeps(other, service) for other in tasks.values()):
+                tasks[task["id"]] = {"service": parts[0], "digest": parts[1], "ip": service["ip"], "state": "TASK_UNREACHABLE",
+                                     "agent": task["slave_id"], "host": None, "address": None}
         log("taking over the framework %s with %d tasks" % (earlier["id"], len(tasks)))
         with self.lock:
             self.state = {"framework_id": earlier["id"], "tasks": tasks, "fixed": {name: earlier[name] for name in fixed}}
@@ -479,7 +516,7 @@ class Scheduler:
                 free[resource["name"]] += resource["scalar"]["value"]
         infos = []
         for service in self.missing():
-            if fits(service, offer, free):
+            if fits(service, offer, free) and not self.passes_over(service, offer["hostname"]):
                 free["cpus"] -= service.get("cpus", 0.1)
                 free["mem"] -= service.get("mem", 128)
                 task_id = "%s.%s.%d" % (service["name"], digest(service), time.time_ns() // 1000)
@@ -498,6 +535,14 @@ class Scheduler:
             # REVIVE ends the refusal when a service needs an offer.
             self.call("DECLINE", {"offer_ids": [offer["id"]], "filters": {"refuse_seconds": 3600.0}})
 
+    def passes_over(self, service: dict, host: str) -> bool:
+        """Returns whether to decline an offer, and counts it. Each REVIVE brings one of every agent, so better hosts have their turn."""
+        avoided = self.avoided.get(service["name"], {})
+        if not avoided.get(host) or service.get("hosts") == [host]:
+            return False
+        avoided[host] -= 1
+        return True
+
     def update(self, status):
         task_id, state = status["task_id"]["value"], status["state"]
         task = self.state["tasks"].get(task_id)
@@ -509,7 +554,13 @@ class Scheduler:
             task["state"] = state
             task["healthy"] = status.get("healthy", task.get("healthy", True))
         elif task:
-            self.end(task_id, "%s %s" % (state, status.get("message", "")))
+            reason = "%s on %s: %s" % (state, task["host"] or task["agent"], status.get("message", ""))
+            if state == "TASK_FAILED" and task["address"]:
+                errors = last_errors(task["address"], self.state["framework_id"], task_id, authorization(self.credential))
+                if errors:
+                    log("stderr of %s: %s" % (task_id, errors))
+                    reason += "; stderr: " + errors
+            self.end(task_id, reason)
         elif state in ALIVE and state != "TASK_UNREACHABLE":
             # A task that was given up and is back, or one from before the state file was lost.
             self.kill(task_id, status.get("agent_id", {}).get("value", ""))
@@ -526,6 +577,9 @@ class Scheduler:
         self.failures[name] = 0 if lasted else self.failures.get(name, -1) + 1
         delay = self.config.get("relaunch_delay", 5) * 2 ** min(self.failures[name], 10)
         self.not_before[name] = time.time() + min(delay, LONGEST_DELAY)
+        failed = [host for host in self.avoided.pop(name, {}) if not lasted and host != task["host"]]
+        if digest(self.declared().get(name)) == task["digest"]:
+            self.avoided[name] = {host: rank for rank, host in enumerate(failed + [task["host"]], 1)}
 
     def kill(self, task_id, agent):
         if time.time() - self.killed.get(task_id, 0) > 10:
@@ -537,12 +591,14 @@ class Scheduler:
         """Once a second: rereads the declaration, kills outdated tasks, asks for offers. Less often: checks hosts and reconciles."""
         revived = looked = reconciled = 0
         while True:
+            self.show_life()
             time.sleep(1)
             try:
                 with self.lock:
                     self.reread()
                 if time.time() - looked > 5:
                     self.look_for_lost_hosts()
+                    self.look_for_unknown_hosts()
                     looked = time.time()
                 with self.lock:
                     if not self.subscription or not self.state["framework_id"]:
@@ -566,6 +622,28 @@ class Scheduler:
                 log(str(problem))
                 if self.subscription:
                     self.subscription.end()
+
+    def show_life(self) -> None:
+        """An apply restarts a scheduler whose file "alive" is old."""
+        try:
+            pathlib.Path(self.config["state"]).with_name("alive").touch()
+        except OSError:
+            pass  # A full disk must not end this thread.
+
+    def look_for_unknown_hosts(self) -> None:
+        """Follows tasks that were unreachable at a takeover, until their agent is back or no declared agent is missing."""
+        with self.lock:
+            tasks = {task_id: task for task_id, task in self.state["tasks"].items() if not task["host"]}
+            if not tasks or not self.subscription:
+                return
+            agents = {agent["id"]: (agent["hostname"], agent["pid"].partition("@")[2]) for agent in self.ask("/master/slaves")["slaves"]}
+            present = {address.rpartition(":")[0] for _, address in agents.values()}
+            for task_id, task in tasks.items():
+                if task["agent"] in agents:
+                    task["host"], task["address"] = agents[task["agent"]]
+                elif "agents" in self.config and present.issuperset(self.config["agents"]):
+                    self.end(task_id, "its host was removed or replaced")
+            self.save()
 
     def look_for_lost_hosts(self):
         """Gives up tasks on hosts that are silent for a minute, so that another host can take over their fixed address.
@@ -623,6 +701,9 @@ def describe(task, service):
         return "outdated, so its container is replaced"
     if not task.get("healthy", True):
         return "fails its health check, so its container is replaced if that lasts"
+    if task["state"] == "TASK_UNREACHABLE" and not task["host"]:
+        return ("the Mesos agent %s does not answer the master, and the container may still hold %s. Bring its host back, replace it,"
+                " or remove it from the inventory" % (task["agent"], task["ip"]))
     if task["state"] == "TASK_UNREACHABLE":
         return ("the Mesos agent on %s does not answer the master. The container may still run and hold %s, so it is launched elsewhere"
                 " only when the host itself no longer answers" % (task["host"], task["ip"]))
@@ -639,8 +720,8 @@ def not_running(config, exceptions=()):
         name = service["name"]
         states = [describe(task, service) for task in tasks if task["service"] == name]
         if states != ["TASK_RUNNING"] and name not in exceptions:
-            problems.append("%s: %s" % (name, ", ".join(states) or "not running" + (
-                "; last end: " + ended[name] if name in ended else "")))
+            problems.append("%s: %s" % (name, (", ".join(states) or "not running") + (
+                "; last end: " + ended[name] if name in ended and set(states) <= {"TASK_STAGING", "TASK_STARTING"} else "")))
     declared = [service["name"] for service in config["services"]]
     problems += ["%s: to be killed" % task["service"] for task in tasks if task["service"] not in declared]
     return problems + ["the framework is not subscribed: " + state["problem"]] if problems and "problem" in state else problems

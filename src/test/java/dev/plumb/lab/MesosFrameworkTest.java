@@ -157,6 +157,55 @@ class MesosFrameworkTest {
         .isEqualTo("0: ");
   }
 
+  @Test
+  void triesTheOtherHostsBeforeOneWhereTheServiceFailed() throws Exception {
+    String driver = "src/test/resources/mesos/failed_host.py";
+
+    assertThat(mesos.run("python3", driver, SCHEDULER, folder.toString(), "a", "b", "c"))
+        .endsWith("\na b c a b c\n");
+    assertThat(mesos.run("python3", driver, SCHEDULER, folder.toString(), "a"))
+        .endsWith("\na a a a a a\n");
+  }
+
+  @Test
+  void reportsTheReasonFromTheSandbox() throws Exception {
+    mesos.program("docker", "#!/bin/sh\necho 'no space for /?token=abc' >&2\nexit 125\n");
+    int port = mesos.startMaster();
+    mesos.startAgent(port, freePort(), "rack:1");
+    Path config = declare(port, "root");
+
+    mesos.start(SCHEDULER, "run", "--config=" + config);
+
+    MesosPrograms.await("an end", () -> status(config).contains("last end"));
+    assertThat(status(config))
+        .endsWith(
+            "TASK_FAILED on here: Container exited with status 125; stderr: no space for /?token=...\n");
+  }
+
+  @Test
+  void takesOverATaskWhoseAgentIsUnreachable() throws Exception {
+    int port = mesos.startMaster(SHORT_PATIENCE);
+    Process agent = mesos.startAgent(port, freePort(), "rack:1");
+    Path config = declare(port, "root");
+    Process first = mesos.start(SCHEDULER, "run", "--config=" + config);
+    mesos.assertServicesRun(config);
+    signal(agent, "STOP");
+    awaitBody(port, "/slaves", "\"slaves\":[]");
+    first.destroyForcibly().waitFor();
+    Files.delete(folder.resolve("state.json"));
+
+    mesos.start(SCHEDULER, "run", "--config=" + config);
+
+    MesosPrograms.await("the task", () -> status(config).contains("may still hold 192.0.2.100"));
+    signal(agent, "CONT");
+    mesos.assertServicesRun(config);
+    assertThat(mesos.dockerCalls()).containsOnlyOnce("run --sig").doesNotContain("stop");
+  }
+
+  private String status(Path config) throws Exception {
+    return mesos.run(SCHEDULER, "status", "--config=" + config);
+  }
+
   /** Runs a service, loses and finds its agent, and removes the service and the framework. */
   @Test
   void exchangesMessagesThatMesosAccepts() throws Exception {
