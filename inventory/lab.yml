@@ -61,9 +61,9 @@ cluster:
     weave_images: [plumb-lab/weave:stand-in]
     weave_archive: /opt/lab/images/weave.tar
     mesos_master_url: file:///opt/lab/stand-ins/mesos-master
-    mesos_master_checksum: sha256:017e73f366dccdaaef5823fa866e9050f7f6b8148f9c55af72af2cddae9eb9b9
+    mesos_master_checksum: sha256:edb0e95ecf3698daf8781845e78df2baeb85b220a77858c3c0a667d4bb7ff057
     mesos_agent_url: file:///opt/lab/stand-ins/mesos-agent
-    mesos_agent_checksum: sha256:b0f8a1f14e485fc1016ef2c941be11e0c1f27a0fbfd26071566b165f36785794
+    mesos_agent_checksum: sha256:e54931af03553f42ed5273e734d45707ba61c1c6d11eaf9a0722a923153628af
     mesos_agent_on_cgroup_v2: true
     jupyter_authentication: true
     cluster_firewall: true
@@ -71,6 +71,7 @@ cluster:
     mesos_authentication: true
     cluster_allow_public: false
     ssh_containers: true
+    container_log_megabytes: 10
     cluster_refuse_drop_ins: true
     etcd_refuse_other_members: true
     swarm_availability: active

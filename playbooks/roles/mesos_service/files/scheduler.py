@@ -348,7 +348,7 @@ class Scheduler:
         self.lock, self.subscription, self.killed = threading.RLock(), None, {}
         self.failures, self.not_before, self.silent = {}, {}, {}
         self.credential = {}
-        # By service: the hosts where it has failed, the latest last, with the number of their offers that it still declines.
+        # By service: the hosts where it has failed, the latest last, with the rounds of offers until it accepts theirs.
         self.avoided = {}
 
     def save(self):
@@ -516,7 +516,7 @@ class Scheduler:
                 free[resource["name"]] += resource["scalar"]["value"]
         infos = []
         for service in self.missing():
-            if fits(service, offer, free) and not self.passes_over(service, offer["hostname"]):
+            if fits(service, offer, free) and not self.avoids(service, offer["hostname"]):
                 free["cpus"] -= service.get("cpus", 0.1)
                 free["mem"] -= service.get("mem", 128)
                 task_id = "%s.%s.%d" % (service["name"], digest(service), time.time_ns() // 1000)
@@ -535,13 +535,14 @@ class Scheduler:
             # REVIVE ends the refusal when a service needs an offer.
             self.call("DECLINE", {"offer_ids": [offer["id"]], "filters": {"refuse_seconds": 3600.0}})
 
-    def passes_over(self, service: dict, host: str) -> bool:
-        """Returns whether to decline an offer, and counts it. Each REVIVE brings one of every agent, so better hosts have their turn."""
-        avoided = self.avoided.get(service["name"], {})
-        if not avoided.get(host) or service.get("hosts") == [host]:
-            return False
-        avoided[host] -= 1
-        return True
+    def avoids(self, service: dict, host: str) -> bool:
+        return self.avoided.get(service["name"], {}).get(host, 0) > 0 and service.get("hosts") != [host]
+
+    def revive(self) -> None:
+        """Asks for a round of offers, one of every agent. Each round admits one more of the hosts where a service has failed."""
+        for service in self.missing():
+            self.avoided[service["name"]] = {host: rounds - 1 for host, rounds in self.avoided.get(service["name"], {}).items()}
+        self.call("REVIVE")
 
     def update(self, status):
         task_id, state = status["task_id"]["value"], status["state"]
@@ -569,17 +570,17 @@ class Scheduler:
             self.call("ACKNOWLEDGE", {"agent_id": status["agent_id"], "task_id": status["task_id"], "uuid": status["uuid"]})
 
     def end(self, task_id, reason):
-        """Removes a task. The service is relaunched after a delay, which doubles while it keeps failing."""
+        """Removes a task. The service is relaunched after a delay, which doubles whenever it fails on a host again."""
         task = self.state["tasks"].pop(task_id)
         name = task["service"]
         self.state.setdefault("ended", {})[name] = reason.strip()
         lasted = time.time() - task.get("since", time.time()) > LONGEST_DELAY
-        self.failures[name] = 0 if lasted else self.failures.get(name, -1) + 1
+        self.failures[name] = 0 if lasted else self.failures.get(name, 0) + (task["host"] in self.avoided.get(name, {}))
         delay = self.config.get("relaunch_delay", 5) * 2 ** min(self.failures[name], 10)
         self.not_before[name] = time.time() + min(delay, LONGEST_DELAY)
         failed = [host for host in self.avoided.pop(name, {}) if not lasted and host != task["host"]]
         if digest(self.declared().get(name)) == task["digest"]:
-            self.avoided[name] = {host: rank for rank, host in enumerate(failed + [task["host"]], 1)}
+            self.avoided[name] = {host: rank for rank, host in enumerate(failed + [task["host"]], 2)}
 
     def kill(self, task_id, agent):
         if time.time() - self.killed.get(task_id, 0) > 10:
@@ -609,11 +610,11 @@ class Scheduler:
                         if service is None or digest(service) != task["digest"]:
                             self.not_before.pop(task["service"], None)
                             self.kill(task_id, task["agent"])
-                    if self.missing() and time.time() - revived > 5:
+                    if self.missing() and time.time() - revived > 3:
                         revived = time.time()
                         if any(self.failures.get(service["name"]) for service in self.missing() if service.get("ip")):
                             self.end_namesakes()
-                        self.call("REVIVE")
+                        self.revive()
                     steady = all(task["state"] == "TASK_RUNNING" for task in self.state["tasks"].values())
                     if time.time() - reconciled > (60 if steady else 10):
                         reconciled = time.time()

@@ -15,7 +15,9 @@ scheduler.call = lambda *_: None
 resources = [{"name": name, "scalar": {"value": 4096.0}} for name in ("cpus", "mem")]
 chosen: list[str] = []
 for _ in range(20):
-    for host in sys.argv[3:]:
+    scheduler.revive()
+    # The launches of other services cause further offers of a host.
+    for host in [sys.argv[3]] * 3 + sys.argv[3:]:
         scheduler.take({"id": {"value": "O"}, "agent_id": {"value": host}, "hostname": host, "resources": resources})
     for task_id, task in list(scheduler.state["tasks"].items()):
         chosen.append(task["host"])
