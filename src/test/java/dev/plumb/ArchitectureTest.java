@@ -464,6 +464,7 @@ class ArchitectureTest {
               "engine.cluster",
               "One task of a cluster module on all its hosts",
               "dialect",
+              "module.internal",
               "engine.*",
               "playbook",
               "module",

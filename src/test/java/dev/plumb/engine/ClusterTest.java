@@ -338,6 +338,45 @@ class ClusterTest {
     assertThat(result("c").message()).contains("it failed on a");
   }
 
+  @Nested
+  class IsolatingFailures {
+
+    private static final String ISOLATING = RING + "  vars: {plumb_isolate_failures: true}\n";
+
+    @Test
+    void planWithoutAHostThatCannotBeRead() {
+      a.expect(look("r"), is(IN)).expect(look("r"), is(IN));
+      b.expect(look("r"), Exec.Exited.of(1, "", "no quorum"));
+      c.expect(look("r"), is(OUT)).expect(join("r"), done()).expect(look("r"), is(IN));
+
+      run.apply(ISOLATING);
+
+      assertThat(run.statuses()).containsExactly("a ring ok", "b ring failed", "c ring changed");
+    }
+
+    @Test
+    void failOnlyTheHostOfAFailedChange() {
+      a.expect(look("r"), is(OUT)).expect(join("r"), Exec.Exited.of(1, "", "no route\n"));
+      b.expect(look("r"), is(IN)).expect(look("r"), is(IN));
+      c.expect(look("r"), is(IN)).expect(look("r"), is(IN));
+
+      run.apply(ISOLATING);
+
+      assertThat(run.statuses()).containsExactly("a ring failed", "b ring ok", "c ring ok");
+    }
+
+    @Test
+    void doNotRepeatAFailedChangeOnTheNextHost() {
+      a.expect(look("r"), is(OUT)).expect(join("r"), Exec.Exited.of(1, "", "no route\n"));
+      b.expect(look("r"), is(OUT)).expect(look("r"), is(OUT));
+      c.expect(look("r"), is(IN)).expect(look("r"), is(IN));
+
+      run.apply(ISOLATING);
+
+      assertThat(result("b").message()).contains("it failed on a");
+    }
+  }
+
   @Test
   void waitAndProbeAgain() {
     a.expect(look("r"), is(IN)).expect(look("r"), is(IN));

@@ -6,6 +6,7 @@ import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.internal.BlockedByHosts;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
@@ -14,11 +15,13 @@ import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** As {@link ClientModule}, for a module that plans all hosts together. */
 public record ClientClusterModule<S extends Record & DockerClient.Owner, T>(
-    ClusterModule<S, T> module) implements ClusterModule<S, T> {
+    ClusterModule<S, T> module) implements BlockedByHosts<S, T> {
 
   @Override
   public ModuleInfo<S> info() {
@@ -58,6 +61,14 @@ public record ClientClusterModule<S extends Record & DockerClient.Owner, T>(
           new ClusterPlan.Waiting<>(host, clients.apply(host).appliedTo(condition), reason);
       case ClusterPlan<T> other -> other;
     };
+  }
+
+  @Override
+  public SortedMap<HostName, Diagnostic> obstacles(
+      Map<HostName, S> specs, Map<HostName, T> states) {
+    return module instanceof BlockedByHosts<S, T> inner
+        ? inner.obstacles(specs, states)
+        : new TreeMap<>();
   }
 
   @Override

@@ -17,6 +17,7 @@ import dev.plumb.engine.task.Outcome;
 import dev.plumb.engine.task.RunHosts;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.module.ClusterModule;
+import dev.plumb.module.internal.BlockedByHosts;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Reading;
@@ -31,6 +32,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /**
  * Runs a cluster module: probes all hosts and plans round after round. A check plans each round on
@@ -38,13 +40,23 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class ClusterModuleRun<S extends Record, T> {
 
+  /** The properties of a daemon that is down. Setting them takes nothing away from a host. */
+  private static final Set<String> STARTS =
+      Set.of("enabled", "running", "answering", "serving", "healthy");
+
   private final ClusterModule<S, T> module;
   private final SortedMap<HostName, S> specs;
   private final RunHosts hosts;
   private final TaskContext context;
   private final ClusterProgress<S, T> progress;
   private final ClusterRecords<S, T> records;
+  private final BooleanSupplier isolatesFailures;
   private boolean locked;
+
+  /** Whether a host has failed after a change or a wait. The same change could break the others. */
+  private boolean onlyStarts;
+
+  private boolean timedOut;
 
   /** Whether the last plan was for the actions. */
   private boolean plannedActions;
@@ -61,13 +73,16 @@ final class ClusterModuleRun<S extends Record, T> {
   /**
    * @param specs those of all hosts that have the task
    * @param members the hosts that can be probed
+   * @param isolatesFailures whether the other hosts continue after a failure on one
    */
   ClusterModuleRun(
       ClusterModule<S, T> module,
       SortedMap<HostName, S> specs,
       Collection<ClusterProgress.Participant<S, T>> members,
       RunHosts hosts,
-      TaskContext context) {
+      TaskContext context,
+      BooleanSupplier isolatesFailures) {
+    this.isolatesFailures = isolatesFailures;
     this.module = module;
     this.specs = specs;
     this.hosts = hosts;
@@ -89,7 +104,8 @@ final class ClusterModuleRun<S extends Record, T> {
 
   private Map<HostName, Outcome> checkRounds() {
     boolean pendingBefore = hosts.havePendingChange();
-    for (int round = 0; !progress.states().isEmpty(); round++) {
+    int round = 0;
+    while (!progress.states().isEmpty()) {
       switch (plan()) {
         case ClusterPlan.InSync<T> _ -> {
           return returnsPredictions()
@@ -97,7 +113,7 @@ final class ClusterModuleRun<S extends Record, T> {
               : progress.checkOutcomes(Optional.empty());
         }
         case ClusterPlan.Needed<T>(List<HostChange> needed, Map<HostName, T> expected) -> {
-          if (progress.planBug(needed, round, specs.size()) instanceof Next.Done done) {
+          if (progress.planBug(needed, round++, specs.size()) instanceof Next.Done done) {
             return done.outcomes();
           }
           needed.forEach(change -> progress.addChange(change.host(), withFileTexts(change)));
@@ -110,9 +126,15 @@ final class ClusterModuleRun<S extends Record, T> {
               progress.changedNothing() ? Optional.of(timeoutReason.summary()) : Optional.empty());
         }
         case ClusterPlan.Blocked<T>(Diagnostic reason, boolean fixable) -> {
-          return fixable && (pendingBefore || !progress.changedNothing())
-              ? progress.checkOutcomes(Optional.of("known after apply: " + reason.summary()))
-              : progress.reportedOnce(Status.FAILED, reason);
+          if (fixable && (pendingBefore || !progress.changedNothing())) {
+            Map<HostName, Diagnostic> obstacles = obstacles();
+            return obstacles.isEmpty()
+                ? progress.checkOutcomes(Optional.of("known after apply: " + reason.summary()))
+                : progress.unknownBecauseOf(obstacles);
+          }
+          if (blocked(reason) instanceof Next.Done done) {
+            return done.outcomes();
+          }
         }
         case ClusterPlan.Refused<T>(Diagnostic reason) -> {
           return progress.reportedOnce(Status.REFUSED, reason);
@@ -141,6 +163,10 @@ final class ClusterModuleRun<S extends Record, T> {
           return outcomes;
         }
         case ClusterPlan.Needed<T>(List<HostChange> needed, Map<HostName, T> _) -> {
+          if (onlyStarts
+              && !needed.stream().map(HostChange::change).allMatch(ClusterModuleRun::starts)) {
+            return progress.failedWithIsolated();
+          }
           Optional<Diagnostic> rejection = rejection(needed);
           if (rejection.isPresent()) {
             return progress.reportedOnce(Status.REFUSED, rejection.get());
@@ -158,24 +184,65 @@ final class ClusterModuleRun<S extends Record, T> {
           if (next instanceof Next.Continue) {
             next = applyRound(needed);
           }
-          rounds++;
+          // A round that ended at a failure has not had its effect on the others.
+          rounds += needed.stream().map(HostChange::host).anyMatch(progress::isLost) ? 0 : 1;
           acted |= plannedActions;
           waited.clear();
         }
         case ClusterPlan.Waiting<T>(HostName host, Step.Await until, Diagnostic timeoutReason) -> {
+          if (timedOut) {
+            return progress.failedWithIsolated();
+          }
           // The same wait twice without a change in between: the condition held and was not enough.
           next =
               waited.add(List.of(host, until))
                   ? await(host, until, timeoutReason)
-                  : new Next.Done(progress.failedOn(host, timeoutReason));
+                  : timedOut(host, timeoutReason);
         }
-        case ClusterPlan.Blocked<T>(Diagnostic reason, boolean _) ->
-            next = new Next.Done(progress.reportedOnce(Status.FAILED, reason));
+        case ClusterPlan.Blocked<T>(Diagnostic reason, boolean _) -> next = blocked(reason);
         case ClusterPlan.Refused<T>(Diagnostic reason) ->
             next = new Next.Done(progress.reportedOnce(Status.REFUSED, reason));
       }
     }
     return next instanceof Next.Done done ? done.outcomes() : progress.inSync();
+  }
+
+  private static boolean starts(Change change) {
+    return STARTS.contains(change.property()) && change.after().equals("yes");
+  }
+
+  private SortedMap<HostName, Diagnostic> obstacles() {
+    return module instanceof BlockedByHosts<S, T> blocked
+        ? blocked.obstacles(specs, progress.states())
+        : new TreeMap<>();
+  }
+
+  private Next blocked(Diagnostic reason) {
+    SortedMap<HostName, Diagnostic> obstacles = obstacles();
+    if (obstacles.isEmpty()) {
+      return new Next.Done(progress.reportedOnce(Status.FAILED, reason));
+    }
+    if (obstacles.size() == progress.states().size() || !isolatesFailures.getAsBoolean()) {
+      return new Next.Done(progress.reportedOn(obstacles.firstKey(), Status.FAILED, reason));
+    }
+    obstacles.forEach((host, why) -> progress.isolate(host, Outcome.failed(why)));
+    onlyStarts |= !progress.changedNothing();
+    return new Next.Continue();
+  }
+
+  private Next timedOut(HostName host, Diagnostic reason) {
+    timedOut = true;
+    return failedOn(host, Outcome.failed(reason));
+  }
+
+  private Next failedOn(HostName host, Outcome failure) {
+    if (context.interruption().isRequested() || !isolatesFailures.getAsBoolean()) {
+      return new Next.Done(progress.failedElsewhere(host, failure));
+    }
+    progress.isolate(host, failure);
+    onlyStarts = true;
+    hosts.invalidateProbes();
+    return probe(progress.participants());
   }
 
   private Next firstProbe() {
@@ -247,7 +314,7 @@ final class ClusterModuleRun<S extends Record, T> {
       if (!change.steps().isEmpty()) {
         reportBusy(host, change.property(), change.describe());
         StepsResult<T> results = execute(host, change.steps(), i == last);
-        if (results.next() instanceof Next.Done) {
+        if (results.next() instanceof Next.Done || progress.isLost(host)) {
           return results.next();
         }
         behind = results.after();
@@ -308,8 +375,7 @@ final class ClusterModuleRun<S extends Record, T> {
     member.notification().markersWritten(done.ofMarkers());
     return done.succeeded()
         ? new StepsResult<>(new Next.Continue(), after)
-        : new StepsResult<>(
-            new Next.Done(progress.failedElsewhere(host, Outcome.failed(done))), Optional.empty());
+        : new StepsResult<>(failedOn(host, Outcome.failed(done)), Optional.empty());
   }
 
   private Next await(HostName host, Step.Await until, Diagnostic timeoutReason) {
@@ -330,7 +396,7 @@ final class ClusterModuleRun<S extends Record, T> {
       }
       return done.succeeded()
           ? probeOthers(host, new ProbeResult.Read<>(member.lookahead().reprobe(member.call())))
-          : new Next.Done(progress.failedOn(host, timeoutReason));
+          : timedOut(host, timeoutReason);
     } catch (UnreachableException e) {
       return probeOthers(host, new ProbeResult.Unreachable<>(e.reason()));
     }
@@ -373,9 +439,18 @@ final class ClusterModuleRun<S extends Record, T> {
             }
           }
         });
-    return unreadable.isEmpty()
-        ? new Next.Continue()
-        : new Next.Done(progress.unreadable(unreadable, hosts.havePendingChange()));
+    if (unreadable.isEmpty()) {
+      return new Next.Continue();
+    }
+    if (hosts.havePendingChange()
+        || progress.states().isEmpty()
+        || !isolatesFailures.getAsBoolean()) {
+      return new Next.Done(progress.unreadable(unreadable, hosts.havePendingChange()));
+    }
+    boolean changed = !progress.changedNothing();
+    unreadable.forEach((host, why) -> progress.isolate(host, Outcome.unreadable(why, changed)));
+    onlyStarts |= changed;
+    return new Next.Continue();
   }
 
   private ProbeResult<T> probe(ClusterProgress.Participant<S, T> member) {

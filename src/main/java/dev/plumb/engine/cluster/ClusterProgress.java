@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,6 +32,9 @@ final class ClusterProgress<S extends Record, T> {
   private final SortedMap<HostName, T> states = new TreeMap<>();
   private final Map<HostName, List<Change>> changes = new TreeMap<>();
   private final Map<HostName, Diagnostic> unreachable = new TreeMap<>();
+
+  /** The failures of hosts without which the task continues. */
+  private final SortedMap<HostName, Outcome> isolated = new TreeMap<>();
 
   ClusterProgress(ClusterModule<S, T> module, Collection<Participant<S, T>> members) {
     this.module = module;
@@ -58,7 +62,32 @@ final class ClusterProgress<S extends Record, T> {
   }
 
   boolean isLost(HostName host) {
-    return unreachable.containsKey(host);
+    return unreachable.containsKey(host) || isolated.containsKey(host);
+  }
+
+  /** Fails the task on one host, whose state is unknown from now on. */
+  void isolate(HostName host, Outcome failure) {
+    isolated.put(host, failure);
+    states.remove(host);
+  }
+
+  /** Fails the task on the remaining hosts too. */
+  Map<HostName, Outcome> failedWithIsolated() {
+    return outcomes(
+        _ -> reportedElsewhere(Status.FAILED, "it failed on " + HostName.join(isolated.keySet())));
+  }
+
+  /** Ends a check whose plan is blocked by hosts that earlier tasks may repair. */
+  Map<HostName, Outcome> unknownBecauseOf(Map<HostName, Diagnostic> obstacles) {
+    String others = "it depends on " + HostName.join(obstacles.keySet());
+    Map<HostName, Outcome> outcomes = checkOutcomes(Optional.of("known after apply: " + others));
+    obstacles.forEach(
+        (host, why) -> {
+          if (!changes.containsKey(host)) {
+            outcomes.put(host, Outcome.unknown("known after apply: " + why.summary()));
+          }
+        });
+    return outcomes;
   }
 
   void lost(HostName host, Diagnostic reason) {
@@ -181,10 +210,6 @@ final class ClusterProgress<S extends Record, T> {
         });
   }
 
-  Map<HostName, Outcome> failedOn(HostName host, Diagnostic reason) {
-    return failedElsewhere(host, Outcome.failed(reason));
-  }
-
   /** Fails the task on all hosts because of one: their shared state is incomplete. */
   Map<HostName, Outcome> failedElsewhere(HostName host, Outcome outcome) {
     return outcomes(
@@ -200,7 +225,10 @@ final class ClusterProgress<S extends Record, T> {
 
   /** Ends the task on all hosts with one problem, which is shown for the first host only. */
   Map<HostName, Outcome> reportedOnce(Status status, Diagnostic reason) {
-    HostName first = states.firstKey();
+    return reportedOn(states.firstKey(), status, reason);
+  }
+
+  Map<HostName, Outcome> reportedOn(HostName first, Status status, Diagnostic reason) {
     return outcomes(
         member ->
             member.name().equals(first)
@@ -231,7 +259,9 @@ final class ClusterProgress<S extends Record, T> {
         (name, member) -> {
           Diagnostic lost = unreachable.get(name);
           Outcome outcome =
-              lost == null ? each.apply(member) : Outcome.failed(lost).with(Status.UNREACHABLE);
+              lost == null
+                  ? Objects.requireNonNullElseGet(isolated.get(name), () -> each.apply(member))
+                  : Outcome.failed(lost).with(Status.UNREACHABLE);
           outcomes.put(
               name,
               outcome.failed() ? outcome.with(changes.getOrDefault(name, List.of())) : outcome);

@@ -364,7 +364,8 @@ public final class ClusterTaskRun {
       }
     }
     ClusterModuleRun<S, T> attempt =
-        new ClusterModuleRun<>(one, specs, members.values(), hosts, context);
+        new ClusterModuleRun<>(
+            one, specs, members.values(), hosts, context, this::isolatesFailures);
     Map<HostName, Outcome> first =
         members.keySet().stream().allMatch(each -> each.task().checks())
             ? attempt.check()
@@ -378,7 +379,9 @@ public final class ClusterTaskRun {
     }
     Map<HostName, Outcome> outcomes =
         repairs
-            ? new ClusterModuleRun<>(one, specs, members.values(), hosts, context).apply()
+            ? new ClusterModuleRun<>(
+                    one, specs, members.values(), hosts, context, this::isolatesFailures)
+                .apply()
             : first;
     members.forEach(
         (each, member) -> {
@@ -390,6 +393,12 @@ public final class ClusterTaskRun {
             each.part.earlyEnd = each.outcome;
           }
         });
+  }
+
+  private boolean isolatesFailures() {
+    return context
+        .expressions()
+        .isTrue("plumb_isolate_failures", instance, parts.getFirst().task.host().vars());
   }
 
   /** Returns whether a check found drift to repair, and nothing else. */

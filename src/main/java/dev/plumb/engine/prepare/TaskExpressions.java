@@ -34,6 +34,19 @@ public record TaskExpressions(RunVars run, Templates templates) {
     return templates.holds(expression, scope(instance, host, local));
   }
 
+  /** Returns whether a variable is set to true, also as a string of {@code -e}. */
+  public boolean isTrue(String variable, TaskInstance instance, HostVars host) {
+    HostScope scope = scope(instance, host, Map.of());
+    try {
+      return scope
+          .lookup(variable)
+          .filter(value -> templates.render(value, scope).toString().matches("(?i)true|yes|on|1"))
+          .isPresent();
+    } catch (UnknownValueException | UnreachableException _) {
+      return false;
+    }
+  }
+
   public Value render(Value value, TaskInstance instance, HostVars host, Map<String, Value> local) {
     return templates.render(value, scope(instance, host, local));
   }

@@ -9,14 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The failures of a run, which are repeated at its end when much was printed after them. */
+/** The failures of a run, which are listed at its end when much was printed after them. */
 final class Failures {
 
   /** The lines of a small screen. */
   private static final int SCREEN_LINES = 20;
 
   private static final int MAX_REPEATED = 10;
-  private static final int MAX_DETAIL_LINES = 6;
 
   private final List<EqualResults.Group> all = new ArrayList<>();
   private int linesSince;
@@ -33,11 +32,12 @@ final class Failures {
     linesSince += printed;
   }
 
-  /** Returns the failures in short, without those that a rescue section handled. */
+  /**
+   * Returns where each failure is, but not its text again, without those that a rescue section
+   * handled.
+   */
   List<String> repeated(
-      Map<HostName, HostSummary> hosts,
-      Function<EqualResults.Group, String> headline,
-      int columns) {
+      Map<HostName, HostSummary> hosts, Function<EqualResults.Group, String> headline) {
     List<EqualResults.Group> left =
         all.stream()
             .map(
@@ -56,15 +56,9 @@ final class Failures {
     }
     lines.add("");
     for (EqualResults.Group group : left.subList(0, Math.min(MAX_REPEATED, left.size()))) {
-      Diagnostic problem = ResultText.wrapped(group.problem().orElseThrow(), columns, 4);
+      Diagnostic problem = group.problem().orElseThrow();
       lines.add(headline.apply(group));
       lines.add("    " + problem.summary() + ": " + problem.place());
-      problem
-          .detail()
-          .lines()
-          .filter(line -> !line.isBlank())
-          .limit(MAX_DETAIL_LINES)
-          .forEach(line -> lines.add("    " + line));
     }
     if (left.size() > MAX_REPEATED) {
       lines.add((left.size() - MAX_REPEATED) + " more failures are reported above.");

@@ -189,7 +189,7 @@ public final class TerminalReport implements EventSink {
   private void endRun(Event.RunEnded ended) {
     flush();
     heading = "";
-    List<String> lines = failures.repeated(ended.hosts(), this::headline, screen.columns());
+    List<String> lines = failures.repeated(ended.hosts(), this::headline);
     if (lastLineHasText || !lines.isEmpty()) {
       lines.add("");
     }

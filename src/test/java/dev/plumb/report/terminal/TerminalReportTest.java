@@ -323,7 +323,7 @@ class TerminalReportTest {
   }
 
   @Test
-  void repeatsFailuresThatScrolledAway() {
+  void listsFailuresThatScrolledAwayWithoutTheirText() {
     Event[] events = new Event[30];
     events[0] = play("node0", "node1", "node2");
     events[1] =
@@ -342,7 +342,6 @@ class TerminalReportTest {
 
             failed       node0                install etcd
                 Command failed:\s
-                It said no.
 
             Applied in 0.4 s: 2 hosts in sync; 1 failed.
             node0 : ok=0 changed=0 unknown=0 skipped=0 failed=1

@@ -27,6 +27,12 @@ record ObservedHost(
     Map<String, String> unreachable,
     HostSystem system) {
 
+  /** Returns whether the host already runs its part of the cluster. */
+  boolean runsAUnitOf(PreflightSpec spec) {
+    return ports.stream()
+        .anyMatch(holder -> holder.isUnit(spec.ports().getOrDefault(holder.port(), "")));
+  }
+
   /** Without package lists, the version of a package that is not installed is unknown. */
   boolean knowsVersionOf(String name) {
     return packages.getOrDefault(name, "").matches("(\\d+:)?\\d.*");

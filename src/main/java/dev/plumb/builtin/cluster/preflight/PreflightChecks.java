@@ -56,6 +56,27 @@ final class PreflightChecks {
     return objections.findings.lines();
   }
 
+  /**
+   * Returns the problems by host. It is empty if the inventory may be wrong, because the other
+   * hosts would be configured by it.
+   */
+  static Map<HostName, List<String>> findLocalProblems(
+      Map<HostName, PreflightSpec> specs, Map<HostName, ObservedHost> found) {
+    Map<HostName, List<String>> local = new TreeMap<>();
+    for (Map.Entry<HostName, ObservedHost> one : found.entrySet()) {
+      PreflightSpec spec = Objects.requireNonNull(specs.get(one.getKey()));
+      if (!spec.problems().stream().allMatch(String::isBlank)
+          || !spec.address().map(one.getValue().addresses()::contains).orElse(true)) {
+        return Map.of();
+      }
+      List<String> problems = findProblems(Map.of(one.getKey(), spec), Map.ofEntries(one));
+      if (!problems.isEmpty()) {
+        local.put(one.getKey(), problems);
+      }
+    }
+    return local;
+  }
+
   private PreflightSpec spec(HostName host) {
     return Objects.requireNonNull(specs.get(host));
   }

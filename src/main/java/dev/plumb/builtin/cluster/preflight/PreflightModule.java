@@ -3,16 +3,20 @@ package dev.plumb.builtin.cluster.preflight;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
-import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.internal.BlockedByHosts;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Checks that hosts are ready for their roles before anything is changed. */
-public final class PreflightModule implements ClusterModule<PreflightSpec, ObservedHost> {
+public final class PreflightModule implements BlockedByHosts<PreflightSpec, ObservedHost> {
 
   @Override
   public ModuleInfo<PreflightSpec> info() {
@@ -60,6 +64,25 @@ public final class PreflightModule implements ClusterModule<PreflightSpec, Obser
 
   private static String list(List<String> lines) {
     return "\n    - " + String.join("\n    - ", lines);
+  }
+
+  @Override
+  public SortedMap<HostName, Diagnostic> obstacles(
+      Map<HostName, PreflightSpec> specs, Map<HostName, ObservedHost> states) {
+    // A new cluster begins with all its hosts or not at all.
+    if (states.entrySet().stream()
+        .noneMatch(
+            one -> one.getValue().runsAUnitOf(Objects.requireNonNull(specs.get(one.getKey()))))) {
+      return new TreeMap<>();
+    }
+    return BlockedByHosts.among(
+        PreflightChecks.findLocalProblems(specs, states),
+        problems ->
+            Optional.of(
+                Diagnostic.error(
+                    "Hosts are not ready",
+                    "Nothing is changed on this host. Fix these problems first:"
+                        + list(problems))));
   }
 
   @Override

@@ -40,10 +40,7 @@ record SystemChecks(PreflightFindings refusals, PreflightFindings warnings) {
 
   private void check(HostName host, PreflightSpec spec, ObservedHost is) {
     spec.warnings().forEach(text -> warnings.add(host, text));
-    boolean runs =
-        is.ports().stream()
-            .anyMatch(holder -> holder.isUnit(spec.ports().getOrDefault(holder.port(), "")));
-    PreflightFindings doubts = runs ? warnings : refusals;
+    PreflightFindings doubts = is.runsAUnitOf(spec) ? warnings : refusals;
     checkPlatform(host, spec, is, doubts);
     HostSystem system = is.system();
     for (String conflict : system.conflicts()) {

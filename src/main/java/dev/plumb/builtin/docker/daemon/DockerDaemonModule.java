@@ -6,8 +6,8 @@ import dev.plumb.change.Change;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.internal.BlockedByHosts;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
@@ -18,13 +18,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
  * Runs dockerd with the declared settings. It plans all hosts together, so that only one dockerd at
  * a time restarts: each host's changes end with a wait until it is healthy.
  */
-public final class DockerDaemonModule implements ClusterModule<DaemonSpec, DaemonState> {
+public final class DockerDaemonModule implements BlockedByHosts<DaemonSpec, DaemonState> {
 
   @Override
   public ModuleInfo<DaemonSpec> info() {
@@ -39,6 +40,21 @@ public final class DockerDaemonModule implements ClusterModule<DaemonSpec, Daemo
   @Override
   public Probe<DaemonState> probe(DaemonSpec spec) {
     return DaemonProbe.of(spec);
+  }
+
+  @Override
+  public SortedMap<HostName, Diagnostic> obstacles(
+      Map<HostName, DaemonSpec> specs, Map<HostName, DaemonState> states) {
+    SortedMap<HostName, Diagnostic> found = new TreeMap<>();
+    states.forEach(
+        (host, state) -> {
+          switch (state) {
+            case DaemonState.NotInstalled _ -> found.put(host, notInstalled(List.of(host)));
+            case DaemonState.Masked _ -> found.put(host, masked(List.of(host.value())));
+            case DaemonState.Installed _ -> {}
+          }
+        });
+    return found;
   }
 
   @Override
@@ -73,12 +89,7 @@ public final class DockerDaemonModule implements ClusterModule<DaemonSpec, Daemo
           String.join("\n", errors) + "\nNothing was changed on any host.");
     }
     if (!masked.isEmpty()) {
-      return new ClusterPlan.Blocked<>(
-          Diagnostic.error(
-              "Unit is masked",
-              "docker.service is masked on %s and cannot be started. To unmask it, run there:\n    systemctl unmask docker.service"
-                  .formatted(String.join(", ", masked))),
-          true);
+      return new ClusterPlan.Blocked<>(masked(masked), true);
     }
     return missing.isEmpty()
         ? plan(specs, states, installed)
@@ -147,6 +158,13 @@ public final class DockerDaemonModule implements ClusterModule<DaemonSpec, Daemo
 
   private static boolean running(DaemonState.Installed found) {
     return found.process() instanceof DaemonState.DaemonProcess.Running;
+  }
+
+  private static Diagnostic masked(List<String> hosts) {
+    return Diagnostic.error(
+        "Unit is masked",
+        "docker.service is masked on %s and cannot be started. To unmask it, run there:\n    systemctl unmask docker.service"
+            .formatted(String.join(", ", hosts)));
   }
 
   private static Diagnostic notInstalled(List<HostName> hosts) {

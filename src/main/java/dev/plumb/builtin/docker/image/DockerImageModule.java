@@ -3,13 +3,14 @@ package dev.plumb.builtin.docker.image;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.docker.DockerInspection;
-import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.internal.BlockedByHosts;
 import dev.plumb.remote.Command;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -17,7 +18,7 @@ import java.util.TreeMap;
  * Maintains a docker image on hosts: created on one of them when its sources changed, and copied
  * from there to the others.
  */
-public final class DockerImageModule implements ClusterModule<ImageSpec, ImageState> {
+public final class DockerImageModule implements BlockedByHosts<ImageSpec, ImageState> {
 
   private static final String DIGEST =
       """
@@ -84,6 +85,17 @@ public final class DockerImageModule implements ClusterModule<ImageSpec, ImageSt
         "The arguments of this task differ between hosts, so there is no single image to create."
             + " Remove what differs from the template and the arguments, or write a play for each"
             + " group of hosts.");
+  }
+
+  @Override
+  public SortedMap<HostName, Diagnostic> obstacles(
+      Map<HostName, ImageSpec> specs, Map<HostName, ImageState> states) {
+    return BlockedByHosts.among(
+        states,
+        state ->
+            state instanceof ImageState.Unavailable(DockerInspection why)
+                ? Optional.of(DockerInspection.explain(why))
+                : Optional.empty());
   }
 
   @Override

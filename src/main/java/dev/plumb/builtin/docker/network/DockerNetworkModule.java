@@ -8,14 +8,15 @@ import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.docker.DockerInspection;
-import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.internal.BlockedByHosts;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -25,7 +26,7 @@ import java.util.TreeSet;
  * Maintains a docker network: created once if hosts share it through a swarm or a cluster store, or
  * on each host if it is local.
  */
-public final class DockerNetworkModule implements ClusterModule<NetworkSpec, NetworkState> {
+public final class DockerNetworkModule implements BlockedByHosts<NetworkSpec, NetworkState> {
 
   @Override
   public ModuleInfo<NetworkSpec> info() {
@@ -42,6 +43,17 @@ public final class DockerNetworkModule implements ClusterModule<NetworkSpec, Net
   }
 
   /** The second round is for a plugin's driver that turns out to be local. */
+  @Override
+  public SortedMap<HostName, Diagnostic> obstacles(
+      Map<HostName, NetworkSpec> specs, Map<HostName, NetworkState> states) {
+    return BlockedByHosts.among(
+        states,
+        state ->
+            state instanceof NetworkState.Unavailable(DockerInspection why)
+                ? Optional.of(DockerInspection.explain(why))
+                : Optional.empty());
+  }
+
   @Override
   public int rounds(int hosts) {
     return 2;

@@ -9,8 +9,8 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.text.JsonView;
-import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.internal.BlockedByHosts;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Manages the nodes of a docker swarm. */
-public final class DockerSwarmModule implements ClusterModule<SwarmSpec, SwarmState> {
+public final class DockerSwarmModule implements BlockedByHosts<SwarmSpec, SwarmState> {
 
   @Override
   public ModuleInfo<SwarmSpec> info() {
@@ -46,6 +46,17 @@ public final class DockerSwarmModule implements ClusterModule<SwarmSpec, SwarmSt
   }
 
   /** For each host: remove its old node, join, label, change the role; and nodes to prune. */
+  @Override
+  public SortedMap<HostName, Diagnostic> obstacles(
+      Map<HostName, SwarmSpec> specs, Map<HostName, SwarmState> states) {
+    return BlockedByHosts.among(
+        states,
+        state ->
+            state instanceof SwarmState.Unavailable(DockerInspection why, boolean _)
+                ? Optional.of(DockerInspection.explain(why))
+                : Optional.empty());
+  }
+
   @Override
   public int rounds(int hosts) {
     return 50 + 5 * hosts;
