@@ -71,6 +71,14 @@ cluster:
     # Whether the hosts can use public addresses among themselves.
     cluster_allow_public: false
 
+    # Port 8888 serves HTTPS, with a certificate of the cluster's own CA unless you name yours.
+    http_proxy_tls: true
+    # http_proxy_tls_certificate: /path/to/fullchain.pem
+    # http_proxy_tls_key: /path/to/key.pem
+
+    # Each container keeps three log files of this size.
+    container_log_megabytes: 10
+
     # Each host runs a container to which the notebook can log in: ssh ssh-node0
     ssh_containers: true
 

@@ -5,6 +5,14 @@
 #     ./plumb check playbooks/cluster.yml -i inventory/lab.yml
 
 - import_playbook: preflight.yml
+
+# Most of the following plays send requests to dockerd.
+- name: docker answers
+  hosts: docker
+  gather_facts: false
+  tasks:
+    - import_role: {name: docker, tasks_from: answering}
+
 - import_playbook: stack.yml
 - import_playbook: ports.yml
 - import_playbook: notebook-files.yml
@@ -23,9 +31,10 @@
   when: stack == "mesos"
 - import_playbook: mesos.yml
   when: stack == "mesos"
-- import_playbook: jupyter.yml
-  when: stack == "mesos"
+# Before the scheduler's plays: they have one host, so their failure ends the run.
 - import_playbook: proxy.yml
+  when: stack == "mesos"
+- import_playbook: jupyter.yml
   when: stack == "mesos"
 - import_playbook: verify.yml
   when: stack == "mesos"

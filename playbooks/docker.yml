@@ -1,5 +1,13 @@
 # Runs docker on every host of the group docker, with etcd as the cluster store of its networks.
 
+# A play of its own, because the probes of a play are sent together.
+- name: docker answers
+  hosts: docker
+  gather_facts: false
+  tasks:
+    - import_role: {name: docker, tasks_from: answering}
+      when: "!docker_asked??"
+
 - name: docker
   hosts: docker
   gather_facts: false

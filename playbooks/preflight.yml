@@ -1,5 +1,5 @@
 # Checks that the hosts can take the roles that the inventory assigns to them, before anything is changed. Read-only.
-# A problem of one host stops all. A host that cannot be reached does not: the others are repaired without it.
+# In a new cluster, a problem of one host stops all. A running cluster is repaired without a host that is unreachable or not ready.
 
 - name: preflight
   hosts: etcd:docker:zookeeper:mesos_master:mesos_agent:mesos_framework:proxy

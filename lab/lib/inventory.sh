@@ -60,6 +60,7 @@ $(for host in "${hosts[@]}"; do printf '    %s:\n      ansible_host: %s\n' "$hos
     mesos_authentication: true
     cluster_allow_public: false
     ssh_containers: true
+    container_log_megabytes: 10
     cluster_refuse_drop_ins: true
     etcd_refuse_other_members: true
     swarm_availability: active

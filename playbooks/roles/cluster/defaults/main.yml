@@ -11,6 +11,18 @@ cluster_firewall: false
 etcd_tls: false
 mesos_authentication: false
 
+# Whether the proxies serve HTTPS instead of HTTP.
+http_proxy_tls: false
+# Your own certificate and its key: PEM files on the control machine. Without them, a CA of the cluster issues the certificates.
+http_proxy_tls_certificate: ''
+http_proxy_tls_key: ''
+
+# How many megabytes of a container's output are kept in each of three files; 0 sets no limit.
+container_log_megabytes: 0
+
+# When a task that plans for all hosts fails on one of them, the others continue.
+plumb_isolate_failures: true
+
 # Whether each host runs a container with an SSH server, to which the notebook can log in.
 ssh_containers: false
 

@@ -21,6 +21,9 @@ cluster_remote_etcd: >-
 # A line of a unit, followed by the files that it reads. With their digests, a file that only has a new time restarts nothing.
 cluster_note_digests: ExecStartPre=-+/bin/sh -c 'umask 077; sha256sum -- "$$@" >/run/%n.sha256 2>/dev/null; true' sh
 
+cluster_proxy_pem: /etc/http-proxy/server.pem
+cluster_proxy_ca: /etc/http-proxy/ca.crt
+
 cluster_secrets_dir: /etc/plumb-cluster
 cluster_token_file: ${cluster_secrets_dir}/jupyter-token
 

@@ -33,13 +33,31 @@
     enabled: true
 
 - import_tasks: digests.yml
-  when: docker_settings?has_content
+  when: (docker_log_settings + docker_settings)?has_content
 
 - name: configure dockerd
   docker_daemon:
-    settings: ${docker_settings}
+    settings: ${docker_log_settings + docker_settings}
     config_file: ${docker_daemon_file}
   when: docker_settings?has_content
+
+# Without docker_settings, the file belongs to the host: its other settings and its choice of a driver stay.
+- when: docker_log_settings?has_content && !docker_settings?has_content
+  block:
+    - name: read the settings of dockerd
+      command:
+        argv: [sh, -c, 'if [ -s "$0" ]; then cat -- "$0"; else echo {}; fi', "${docker_daemon_file}"]
+      register: docker_file
+      changed_when: false
+      check_mode: false
+
+    - name: limit the logs of containers
+      docker_daemon:
+        settings: '${present + {"log-opts": (present["log-opts"]!{}) + docker_log_settings["log-opts"]}}'
+        config_file: ${docker_daemon_file}
+      vars:
+        present: ${from_json((docker_file.stdout)!"{}")}
+      when: '["json-file", "local"]?seq_contains(present["log-driver"]!"json-file")'
 
 - name: verify that containers can start
   docker_runtime: {}

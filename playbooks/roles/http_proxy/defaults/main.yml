@@ -13,5 +13,11 @@ http_proxy_routes: {}
 # Whether to remove routes that are not declared.
 http_proxy_exclusive: false
 
+# With http_proxy_tls and the cluster's CA: more names and addresses at which browsers reach this host.
+http_proxy_tls_names: []
+# How many days a new certificate is valid, and how many days before its end an apply renews it.
+http_proxy_tls_days: 730
+http_proxy_tls_renew_days: 90
+
 http_proxy_env_file: /etc/http-proxy/token.env
 http_proxy_unit_file: /etc/systemd/system/http-proxy.service

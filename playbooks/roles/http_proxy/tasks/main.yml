@@ -65,6 +65,9 @@
     group: root
   no_log: true
 
+- import_tasks: tls.yml
+  when: bool(http_proxy_tls)
+
 - name: write the unit
   template:
     src: http-proxy.service.ftl
@@ -80,10 +83,20 @@
     state: started
     enabled: true
     daemon_reload: true
-    restart_when_newer:
-      - ${http_proxy_unit_file}
-      - ${http_proxy_env_file}
-      - /usr/local/lib/node_modules/configurable-http-proxy/package.json
+    restart_when_newer: >-
+      ${[http_proxy_unit_file, http_proxy_env_file, "/usr/local/lib/node_modules/configurable-http-proxy/package.json"]
+      + bool(http_proxy_tls)?then([cluster_proxy_pem], [])}
+
+- name: restart a proxy that hangs
+  answering_daemon:
+    name: http-proxy
+    request: [curl, -q, --noproxy, '*', "http://127.0.0.1:${http_proxy_api_port}/"]
+
+- name: restart a relay that hangs
+  answering_daemon:
+    name: jupyter-relay
+    request: [curl, -q, --noproxy, '*', "http://127.0.0.1:${swarm_relay_port}/api"]
+  when: stack == "swarm" && swarm_relay_port??
 
 - name: declare the routes
   http_proxy:

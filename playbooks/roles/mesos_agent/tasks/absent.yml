@@ -11,6 +11,18 @@
     enabled: false
   when: mesos_agent_unit.stat.exists
 
+- name: check for the timer of the logs
+  stat:
+    path: /etc/systemd/system/mesos-logrotate.timer
+  register: mesos_logrotate_timer
+
+- name: stop the timer
+  service:
+    name: mesos-logrotate.timer
+    state: stopped
+    enabled: false
+  when: mesos_logrotate_timer.stat.exists
+
 - import_tasks: ../../mesos_program/tasks/absent.yml
   vars:
     mesos_program: ${mesos_agent_program}
@@ -24,5 +36,7 @@
     - ${mesos_agent_settings_file}
     - ${mesos_agent_work_dir}
     - ${mesos_agent_secrets_dir}
+    - /etc/systemd/system/mesos-logrotate.service
+    - /etc/systemd/system/mesos-logrotate.timer
     - /etc/mesos
     - /var/lib/mesos

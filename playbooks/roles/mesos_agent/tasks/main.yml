@@ -93,3 +93,6 @@
     - ${mesos_agent_secrets_dir}
     - /run/mesos-agent
   when: '!bool(mesos_authentication)'
+
+- import_tasks: logs.yml
+  when: int(container_log_megabytes) > 0

@@ -54,3 +54,9 @@
     restart_when_newer:
       - ${mesos_scheduler_unit_file}
       - ${mesos_scheduler_program}
+
+# It touches this file once a second, unless it waits for other hosts.
+- name: restart a scheduler that hangs
+  answering_daemon:
+    name: mesos-scheduler
+    request: [sh, -c, 'while find "$0" -mmin +2 | grep -q .; do sleep 1; done', '${mesos_scheduler_state?keep_before_last("/")}/alive']

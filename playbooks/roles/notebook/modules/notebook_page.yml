@@ -1,19 +1,25 @@
-doc: Requires that the notebook lists its files for a request with the token, and for no other. An apply waits until it does.
+doc: Requires that the notebook lists its files for a request with the token, and for no other, and can open them. An apply waits until it does.
 args:
   url: {doc: The notebook or its proxy., example: "http://127.0.0.1:8888"}
-  token_file: {default: '', doc: "The file with the token. Without one, only the version is requested.", example: /etc/plumb-cluster/jupyter-token}
+  token_file: {default: '', doc: "The file with the token. Without one, the files are not requested.", example: /etc/plumb-cluster/jupyter-token}
   patience: {type: int, default: 180, doc: The seconds to wait., example: 60}
   advice: {default: '', doc: What to print if the time is up., example: Read the journal.}
 vars:
+  # A user's certificate does not name the loopback address. The page of a notebook needs the kernels and nbconvert's formats; asking
+  # for these works without a file. The first such request imports many packages.
   ask: |
-    get() { curl -q --silent --noproxy '*' --max-time 10 --output /dev/null --write-out '%{http_code}' "$@"; }
+    case $1 in https://127.0.0.1:*) trust=--insecure ;; *) trust= ;; esac
+    get() { curl -q --silent $trust --noproxy '*' --max-time 10 --output /dev/null --write-out '%{http_code}' "$@"; }
+    login() { { [ -z "$2" ] || sed 's/^/Authorization: token /' "$2"; } | get --header @- --max-time "$3" "$1"; }
     page() {
-      if [ -z "$2" ]; then status=$(get "$1/api"); else status=$(sed 's/^/Authorization: token /' "$2" | get --header @- "$1/api/contents"); fi
-      case $status in
-        200) if [ -n "$2" ] && [ "$(get "$1/api/contents")" = 200 ]; then echo 'served without the token'; else echo served; fi ;;
-        000 | '') echo 'no answer' ;;
-        *) echo "status $status" ;;
-      esac
+      if [ -z "$2" ]; then status=$(get "$1/api"); else status=$(login "$1/api/contents" "$2" 10); fi
+      case $status in 200) ;; 000 | '') echo 'no answer'; return ;; *) echo "status $status"; return ;; esac
+      if [ -n "$2" ] && [ "$(get "$1/api/contents")" = 200 ]; then echo 'served without the token'; return; fi
+      for path in tree api/kernelspecs api/nbconvert; do
+        status=$(login "$1/$path" "$2" 45)
+        case $status in 000 | '') echo "no answer for /$path"; return ;; 5*) echo "status $status for /$path, which notebooks need"; return ;; esac
+      done
+      echo served
     }
   wait: |
     end=$(($(date +%s) + $3))

@@ -1,11 +1,12 @@
 - name: request the notebook through the proxy
   notebook_page:
-    url: ${notebook_url}
+    url: ${bool(http_proxy_tls)?then(notebook_url?replace("http://127.0.0.1:" + http_proxy_port, "https://127.0.0.1:" + http_proxy_port), notebook_url)}
     token_file: ${(bool(jupyter_authentication) && group_names?seq_contains("docker"))?then(cluster_token_file, "")}
     patience: ${notebook_patience}
     advice: |-
       ${advice[stack]}
-      Settings in .jupyter and packages in .local can keep it from starting. To rule that out, rename both in ${notebook_dir}/files.
+      Settings in .jupyter and packages in .local can keep it from starting, or cause status 500. To rule that out, rename both in ${notebook_dir}/files
+      on the notebook's host, and stop its container.
   vars:
     advice:
       swarm: "To see where it runs and why it does not answer, run on a manager: docker service ps --no-trunc jupyter"

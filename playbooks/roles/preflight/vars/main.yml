@@ -106,6 +106,9 @@ preflight_all_parts:
   - if: ${preflight_has.proxy?? && http_proxy_token?has_content && http_proxy_token?length < 16}
     problem: http_proxy_token has fewer than 16 characters, so others could guess it and redirect requests. Remove it, and plumb generates one.
 
+  - if: ${preflight_has.proxy?? && http_proxy_tls_certificate?has_content && !hostvars[inventory_hostname].http_proxy_tls??}
+    warning: "http_proxy_tls_certificate has no effect, and the proxy serves plain HTTP. Set http_proxy_tls: true."
+
   - if: ${!["mesos", "swarm"]?seq_contains(stack)}
     problem: stack is "${stack}", but must be mesos or swarm.
 
@@ -137,6 +140,7 @@ preflight_switches:
   jupyter_authentication: ${jupyter_authentication}
   cluster_firewall: ${cluster_firewall}
   etcd_tls: ${etcd_tls}
+  http_proxy_tls: ${http_proxy_tls}
   mesos_authentication: ${mesos_authentication}
   notebook_keep_files: ${notebook_keep_files}
 preflight_misspelt: >-
