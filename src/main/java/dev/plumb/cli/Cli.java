@@ -15,6 +15,7 @@ import dev.plumb.cli.command.PlanCommand;
 import dev.plumb.cli.command.PlaybookCommand;
 import dev.plumb.cli.command.PruneCommand;
 import dev.plumb.cli.command.RunsCommand;
+import dev.plumb.cli.command.StatusCommand;
 import dev.plumb.cli.command.Subcommand;
 import dev.plumb.cli.command.TestCommand;
 import dev.plumb.cli.command.UndoCommand;
@@ -57,6 +58,7 @@ public final class Cli {
           new PlaybookCommand.Check(),
           new PlaybookCommand.Apply(),
           new PlaybookCommand.Up(),
+          new StatusCommand(),
           new WatchCommand(Cli::parse),
           new InitCommand(() -> SchemaCommand.schema(Modules.all())),
           new PlanCommand(),

@@ -12,12 +12,14 @@ import java.util.stream.Stream;
 final class ClusterProject {
 
   private static final List<String> COPIED =
-      List.of("playbooks", "templates", "inventory/group_vars", "inventory/hosts.yml");
+      List.of("playbooks", "templates", "inventory/group_vars");
+  private static final String INVENTORY = "inventory/hosts.yml";
 
   private ClusterProject() {}
 
   /** Reads the project from the directory of the launcher; every installed form has it there. */
-  static NewFiles shippedWith(Optional<Path> launcherDirectory, Path target) {
+  static NewFiles shippedWith(
+      Optional<Path> launcherDirectory, Path target, ClusterInventory inventory) {
     Path home = launcherDirectory.orElseThrow(() -> incomplete("plumb runs without its launcher"));
     NewFiles project = new NewFiles();
     try {
@@ -28,6 +30,9 @@ final class ClusterProject {
           }
         }
       }
+      project.add(
+          INVENTORY,
+          inventory.appliedTo(Files.readString(home.resolve(INVENTORY)).replace("\r\n", "\n")));
       for (String page : List.of("cluster.md", "cluster-reference.md")) {
         project.add(Path.of(page), Files.readAllBytes(home.resolve("docs").resolve(page)));
       }

@@ -8,6 +8,7 @@ import dev.plumb.value.Value;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -22,7 +23,8 @@ public final class InitCommand implements Subcommand<InitCommand.Options> {
    *
    * @param role the role to add to the project in the directory
    */
-  public record Options(Path directory, boolean cluster, Optional<String> role) {}
+  public record Options(
+      Path directory, boolean cluster, Optional<String> role, ClusterInventory inventory) {}
 
   private final Supplier<Value> schema;
 
@@ -43,6 +45,7 @@ public final class InitCommand implements Subcommand<InitCommand.Options> {
     Flags.positional(spec, "0..1", "DIRECTORY", "Directory of the project (default: here).");
     Flags.value(spec, "NAME", "Add only a role, in roles/NAME.", "--role");
     Flags.flag(spec, "Write the playbooks, templates and inventory of the cluster.", "--cluster");
+    ClusterInventory.declare(spec);
   }
 
   /** The settings of the working directory belong to another project. */
@@ -67,7 +70,8 @@ public final class InitCommand implements Subcommand<InitCommand.Options> {
     return new Options(
         Path.of(Flags.positionals(given).stream().findFirst().orElse(".")),
         Flags.has(given, "--cluster"),
-        role);
+        role,
+        ClusterInventory.read(given));
   }
 
   @Override
@@ -75,7 +79,7 @@ public final class InitCommand implements Subcommand<InitCommand.Options> {
     Path target = environment.workingDirectory().resolve(options.directory()).normalize();
     String next;
     if (options.cluster()) {
-      next = writeCluster(target, options.directory(), environment.home());
+      next = writeCluster(target, options, environment.home());
     } else if (options.role().isPresent()) {
       next = writeRole(target, options.directory(), options.role().get());
     } else {
@@ -116,15 +120,20 @@ public final class InitCommand implements Subcommand<InitCommand.Options> {
         .formatted(files, shown.resolve(role).normalize(), name);
   }
 
-  private static String writeCluster(Path target, Path shown, Optional<Path> home) {
-    int files = ClusterProject.shippedWith(home, target).writeTo(target);
-    return """
-    Wrote %d files to %s. Next, in that directory:
-        1. Edit inventory/hosts.yml: your hosts, the login, and the sources of the programs.
-        2. plumb up -C    shows what would change
-        3. plumb up       brings up the cluster
-    cluster.md there is the manual.
-    """
-        .formatted(files, shown);
+  private static String writeCluster(Path target, Options options, Optional<Path> home) {
+    int files = ClusterProject.shippedWith(home, target, options.inventory()).writeTo(target);
+    List<String> steps = new ArrayList<>(options.inventory().remainingSteps());
+    steps.add(
+        "plumb up -C    shows what would change; for hosts that ssh does not know, add --host-keys accept-new");
+    steps.add("plumb up       brings up the cluster");
+    steps.add("plumb status   shows its state");
+    StringBuilder text =
+        new StringBuilder(
+            "Wrote %d files to %s. Next, in that directory:\n"
+                .formatted(files, options.directory()));
+    for (int i = 0; i < steps.size(); i++) {
+      text.append("    %d. %s\n".formatted(i + 1, steps.get(i).replace("\n", "\n       ")));
+    }
+    return text + "cluster.md there is the manual.\n";
   }
 }

@@ -295,20 +295,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
           environment);
       return ExitStatus.DONE.number();
     }
-    String defaultInventory =
-        options
-            .lab()
-            .map(name -> LabScript.inventoryFile(name, environment))
-            .orElse(Inventories.DEFAULT);
-    Supplier<LiveInventory> inventory =
-        () ->
-            Inventories.load(
-                hosts.inventory(),
-                defaultInventory,
-                options.playbooks(),
-                hosts.vault(),
-                hosts.project(),
-                environment);
+    Supplier<LiveInventory> inventory = () -> inventory(options, environment);
     ParallelRead<List<Playbook>, LiveInventory> read =
         ParallelRead.read(() -> playbooks(options, modules, environment), inventory);
     Inventories.requireSources(read.second(), read.first());
@@ -337,6 +324,20 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
         .map(use -> new SavedPlans(runner).run(use, playbooks, inventory))
         .orElseGet(
             () -> runner.run(playbooks, read.second(), RunHooks.NONE, recorders.apply(playbooks)));
+  }
+
+  static LiveInventory inventory(Options options, ProcessEnvironment environment) {
+    HostOptions hosts = options.hosts();
+    return Inventories.load(
+        hosts.inventory(),
+        options
+            .lab()
+            .map(name -> LabScript.inventoryFile(name, environment))
+            .orElse(Inventories.DEFAULT),
+        options.playbooks(),
+        hosts.vault(),
+        hosts.project(),
+        environment);
   }
 
   private static void list(

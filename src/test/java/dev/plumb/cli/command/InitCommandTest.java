@@ -33,6 +33,7 @@ class InitCommandTest {
             "jupyter_authentication: true",
             "cluster_firewall: true",
             "etcd_tls: true",
+            "http_proxy_tls: true",
             "mesos_authentication: true",
             "cluster_allow_public: false");
     assertThat(project.resolve("inventory/lab.yml")).doesNotExist();
@@ -65,6 +66,68 @@ class InitCommandTest {
     assertThat(folder.resolve("roles/web-app/tasks/main.yml"))
         .content()
         .startsWith("# yaml-language-server: $schema=../../../plumb.schema.json\n");
+  }
+
+  @Test
+  void writesTheInventoryOfASwarm() {
+    String hosts = "10.0.0.1, no=10.0.0.2,10.0.0.3,10.0.0.4";
+
+    assertThat(
+            plumb(
+                "init",
+                "--cluster",
+                folder.toString(),
+                "--hosts",
+                hosts,
+                "--user",
+                "root",
+                "--stack",
+                "swarm"))
+        .as(output())
+        .isZero();
+
+    assertThat(output()).contains("1. plumb up -C");
+    Path inventory = folder.resolve("inventory/hosts.yml");
+    assertThat(inventory)
+        .content()
+        .contains(
+            "    mesos_master:\n      hosts:\n        node0:\n        'no':\n        node2:\n    mesos_agent:");
+    assertThat(plumb("inventory", "host", "no", "-i", inventory.toString())).as(output()).isZero();
+    assertThat(output().replaceAll("[\" ]", ""))
+        .contains(
+            "ansible_host:10.0.0.2", "ansible_user:root", "ansible_become:false", "stack:swarm");
+  }
+
+  @Test
+  void namesWhatMesosAndPublicAddressesStillNeed() throws IOException {
+    assertThat(plumb("init", "--cluster", folder.toString(), "--hosts", "10.0.0.1,203.0.113.7"))
+        .isZero();
+
+    assertThat(output())
+        .contains("public addresses: node1.", "mesos_package_file", "calicoctl_checksum");
+    assertThat(Files.readAllLines(folder.resolve("playbooks/roles/cluster/defaults/main.yml")))
+        .filteredOn(line -> line.startsWith("calicoctl_url: "))
+        .singleElement()
+        .satisfies(line -> assertThat(output()).contains(line.substring(line.indexOf(' '))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "10.0.0.1,",
+        "10.0.0.256",
+        "10.0.1",
+        "a=10.0.0.1,A=10.0.0.2",
+        "10.0.0.1,b=10.0.0.1",
+        "me@10.0.0.1",
+        "localhost"
+      })
+  void rejectsHostsThatCannotFormACluster(String hosts) {
+    assertThat(plumb("init", "--cluster", folder.toString(), "--hosts", hosts)).isEqualTo(5);
+
+    assertThat(output()).contains("The option --hosts");
+    assertThat(folder).isEmptyDirectory();
   }
 
   @Test

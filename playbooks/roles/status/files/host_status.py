@@ -1,0 +1,219 @@
+"""Prints the state of one host of the cluster as a JSON object. It only reads. The argument is the JSON of vars/main.yml."""
+
+import json
+import os
+import re
+import shutil
+import socket
+import ssl
+import subprocess
+import sys
+import time
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import Any
+
+PATIENCE = 15
+LOW_DISK = 1024**3
+ENDS_SOON = 14 * 86400
+FILES_PROGRAM = "/usr/local/sbin/notebook-files"
+LAST_BACKUP = Path("/var/lib/plumb-cluster/last-backup.json")
+ETCD_TLS = "/etc/etcd/tls"
+
+
+def run(*words: str) -> str:
+    try:
+        ended = subprocess.run(words, capture_output=True, text=True, errors="replace", timeout=PATIENCE, check=False)
+    except subprocess.TimeoutExpired as problem:
+        raise OSError(f"no answer within {PATIENCE} s") from problem
+    if ended.returncode:
+        raise OSError((ended.stderr.strip() or f"{words[0]} ended with status {ended.returncode}").splitlines()[-1])
+    return ended.stdout.strip()
+
+
+def curl(*words: str) -> str:
+    return run("curl", "-q", "--silent", "--show-error", "--fail", "--noproxy", "*", *words)
+
+
+class Host:
+    """Each method whose name starts with read adds one part to the report."""
+
+    def __init__(self, settings: dict[str, Any]) -> None:
+        self.settings = settings
+        self.in_swarm = settings["stack"] == "swarm"
+        self.groups = {group for group in settings["groups"] if not self.in_swarm or group in ("docker", "proxy")}
+        self.services: dict[str, str] = {}
+        self.roles: dict[str, str] = {}
+        self.members: dict[str, list[str]] = {}
+        self.problems: list[str] = []
+        self.parts: dict[str, Any] = dict.fromkeys(("runs_notebook", "url", "files", "last_backup", "disks", "certificates"))
+
+    def report(self) -> dict[str, Any]:
+        # The group, its unit, and what to ask if that runs. A request to a stopped dockerd would start it.
+        table: list[tuple[str, str, str, Callable[[], None]]] = [
+            ("etcd", self.settings["etcd_unit"], "etcd", self.read_etcd),
+            ("zookeeper", "zookeeper", "zookeeper", self.read_zookeeper),
+            ("mesos_master", "mesos-master", "mesos", self.read_master),
+            ("mesos_agent", "mesos-agent", "agent", self.read_agent),
+            ("docker", "docker", "docker", self.read_docker),
+            ("proxy", "http-proxy", "proxy", self.read_proxy),
+        ]
+        if self.in_swarm:
+            table.append(("docker", "docker", "swarm", self.read_swarm))
+        readers = {"disk": self.read_disks, "backup": self.read_backup, "certificates": self.read_certificates, "files": self.read_files}
+        for group, unit, name, reader in table:
+            if group in self.groups and self.is_active(unit):
+                self.roles[name], readers[name] = "failing", reader
+            elif group in self.groups:
+                self.roles[name] = self.services[unit]
+        if "mesos_framework" in self.groups:
+            self.is_active("mesos-scheduler")
+        with ThreadPoolExecutor(len(readers)) as pool:
+            list(pool.map(self.attempt, readers, readers.values()))
+        return {
+            "address": self.settings["address"],
+            "time": int(time.time()),
+            "services": self.services,
+            "roles": self.roles,
+            "members": self.members,
+            **self.parts,
+            "problems": sorted(set(self.problems)),
+        }
+
+    def attempt(self, name: str, reader: Callable[[], None]) -> None:
+        try:
+            reader()
+        except (OSError, ValueError, LookupError, TypeError) as problem:
+            self.problems.append(f"{name}: {problem}")
+
+    def is_active(self, unit: str) -> bool:
+        lines = run("systemctl", "show", "--property=LoadState,ActiveState", "--", unit + ".service").splitlines()
+        shown = dict(line.split("=", 1) for line in lines)
+        self.services[unit] = "absent" if shown["LoadState"] == "not-found" else shown["ActiveState"]
+        if self.services[unit] != "active":
+            self.problems.append(f"the service {unit} is {self.services[unit]}")
+        return self.services[unit] == "active"
+
+    def take_role(self, name: str, role: str, works: bool) -> None:
+        self.roles[name] = role
+        if not works:
+            self.problems.append(f"{name}: {role}")
+
+    def read_etcd(self) -> None:
+        tls = self.settings["etcd_tls"]
+        etcdctl = ["etcdctl", "--write-out=json", f"--endpoints={'https' if tls else 'http'}://127.0.0.1:{self.settings['etcd_port']}"]
+        etcdctl += ["--dial-timeout=1m", "--command-timeout=1m"]
+        if tls:
+            etcdctl += [f"--cacert={ETCD_TLS}/ca.crt", f"--cert={ETCD_TLS}/client.crt", f"--key={ETCD_TLS}/client.key"]
+        status = json.loads(run(*etcdctl, "endpoint", "status"))[0]["Status"]
+        self.problems.extend("etcd: " + error for error in status.get("errors", []) if "no leader" not in error)
+        if not status.get("leader"):
+            self.take_role("etcd", "no quorum", False)
+        elif status["leader"] == status["header"]["member_id"]:
+            self.roles["etcd"] = "leader"
+            members = json.loads(run(*etcdctl, "member", "list"))["members"]
+            self.members["etcd"] = sorted(member.get("name") or member["peerURLs"][0] for member in members)
+        else:
+            self.roles["etcd"] = "follower"
+
+    def read_zookeeper(self) -> None:
+        with socket.create_connection(("127.0.0.1", self.settings["zookeeper_port"]), PATIENCE) as server:
+            server.sendall(b"srvr")
+            mode = re.search(r"^Mode: (\w+)", server.makefile().read(), re.MULTILINE)
+        self.take_role("zookeeper", mode[1].replace("standalone", "leader") if mode else "no quorum", bool(mode))
+
+    def ask_mesos(self, program: str, path: str) -> Any:
+        login = f"/run/mesos-{program}/login"
+        return json.loads(curl(*(["--config", login] if os.path.exists(login) else []), f"http://{self.settings['mesos_' + program]}/{path}"))
+
+    def read_master(self) -> None:
+        leads = self.ask_mesos("master", "metrics/snapshot")["master/elected"]
+        self.roles["mesos"] = "leader" if leads else "follower"
+        if leads:
+            agents = self.ask_mesos("master", "master/slaves")["slaves"]
+            self.members["agent"] = sorted(agent["hostname"] for agent in agents if agent["active"])
+
+    def read_agent(self) -> None:
+        registered = bool(self.ask_mesos("agent", "metrics/snapshot")["slave/registered"])
+        self.take_role("agent", "ok" if registered else "no master", registered)
+
+    def read_docker(self) -> None:
+        if self.in_swarm:
+            self.parts["runs_notebook"] = bool(run("docker", "ps", "--quiet", "--filter=label=com.docker.swarm.service.name=jupyter"))
+        else:
+            # The list has only an id for an image that was rebuilt since.
+            ids = run("docker", "ps", "--quiet", "--filter=name=^mesos-").split()
+            images = run("docker", "inspect", "--format={{.Config.Image}}", *ids).split() if ids else []
+            self.parts["runs_notebook"] = self.settings["notebook_image"] in images
+        self.roles["docker"] = "ok"
+
+    def read_swarm(self) -> None:
+        swarm = json.loads(run("docker", "info", "--format={{json .Swarm}}"))
+        if swarm["LocalNodeState"] != "active":
+            self.take_role("swarm", swarm["LocalNodeState"], False)
+        elif not swarm["ControlAvailable"]:
+            self.roles["swarm"] = "worker"
+        else:
+            nodes = [json.loads(line) for line in run("docker", "node", "ls", "--format={{json .}}").splitlines()]
+            leads = any(node["ID"] == swarm["NodeID"] and node["ManagerStatus"] == "Leader" for node in nodes)
+            self.roles["swarm"] = "leader" if leads else "follower"
+            if leads:
+                self.members["swarm"] = sorted(node["Hostname"] for node in nodes)
+                self.problems.extend(
+                    f"swarm: the node {node['Hostname']} is {node['Status']}, with availability {node['Availability']}"
+                    for node in nodes
+                    if (node["Status"], node["Availability"]) != ("Ready", "Active")
+                )
+
+    def read_proxy(self) -> None:
+        scheme, port = "https" if self.settings["proxy_pem"] else "http", self.settings["proxy_port"]
+        # A user's certificate does not name the loopback address.
+        status = curl("--no-fail", "--insecure", "--output", os.devnull, "--write-out", "%{http_code}", f"{scheme}://127.0.0.1:{port}/api")
+        self.take_role("proxy", "ok" if status == "200" else f"status {status}", status == "200")
+        if status == "200":
+            self.parts["url"] = f"{scheme}://{self.settings['proxy_host']}:{port}"
+
+    def read_files(self) -> None:
+        if "docker" in self.groups and self.settings["keeps_files"]:
+            self.parts["files"] = {"role": "unknown"}
+            if os.path.exists(FILES_PROGRAM):
+                self.parts["files"] = json.loads(run(FILES_PROGRAM, "status"))
+
+    def read_backup(self) -> None:
+        # Unlike exists(), this does not take a lack of permission for an absence.
+        try:
+            self.parts["last_backup"] = json.loads(LAST_BACKUP.read_bytes())
+        except FileNotFoundError:
+            self.parts["last_backup"] = None
+
+    def read_disks(self) -> None:
+        paths: dict[int, str] = {}
+        for path in filter(os.path.exists, ("/", "/var/lib", "/var/lib/docker", self.settings["notebook_dir"])):
+            paths.setdefault(os.stat(path).st_dev, path)
+        usages = {path: shutil.disk_usage(path) for path in paths.values()}
+        self.parts["disks"] = [{"path": path, "free": usage.free, "size": usage.total} for path, usage in usages.items()]
+        self.problems.extend(f"only {usage.free >> 20} MiB are free in {path}" for path, usage in usages.items() if usage.free < LOW_DISK)
+
+    def read_certificates(self) -> None:
+        files = {}
+        if self.settings["etcd_tls"] and not self.in_swarm and self.groups & {"etcd", "docker"}:
+            files = {"etcd CA": f"{ETCD_TLS}/ca.crt", "etcd client": f"{ETCD_TLS}/client.crt"}
+            if "etcd" in self.groups:
+                files["etcd member"] = f"{ETCD_TLS}/member-{self.settings['etcd_unit']}.crt"
+        if self.settings["proxy_pem"] and "proxy" in self.groups:
+            files["proxy"] = self.settings["proxy_pem"]
+        self.parts["certificates"] = []
+        for name, path in files.items():
+            try:
+                ends = ssl.cert_time_to_seconds(run("openssl", "x509", "-noout", "-enddate", "-in", path).partition("=")[2])
+            except OSError:
+                self.problems.append(f"the certificate {path} is missing or unreadable")
+                continue
+            self.parts["certificates"].append({"name": name, "ends": ends})
+            if ends < time.time() + ENDS_SOON:
+                self.problems.append(f"the certificate {path} " + ("has ended" if ends < time.time() else "ends within 14 days"))
+
+
+if __name__ == "__main__":
+    print(json.dumps(Host(json.loads(sys.argv[1])).report()))

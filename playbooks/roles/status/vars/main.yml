@@ -1,0 +1,17 @@
+# What files/host_status.py needs from the inventory.
+status_settings:
+  stack: ${stack}
+  groups: ${group_names}
+  address: ${cluster_addresses[inventory_hostname]}
+  etcd_unit: ${etcd_unit}
+  etcd_tls: ${bool(etcd_tls)}
+  etcd_port: ${int(etcd_client_port)}
+  zookeeper_port: ${int(zookeeper_client_port)}
+  mesos_master: ${mesos_master_address!cluster_addresses[inventory_hostname]}:${mesos_master_port}
+  mesos_agent: ${mesos_agent_address!cluster_addresses[inventory_hostname]}:${mesos_agent_port}
+  notebook_image: ${jupyter_image}
+  notebook_dir: ${notebook_dir}
+  keeps_files: ${bool(notebook_keep_files)}
+  proxy_host: ${ipwrap(ansible_host!inventory_hostname)}
+  proxy_port: ${int(http_proxy_port)}
+  proxy_pem: ${bool(http_proxy_tls)?then(cluster_proxy_pem, "")}

@@ -1,0 +1,201 @@
+package dev.plumb.cli.command;
+
+import dev.plumb.cli.option.Flags;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * What the options of {@code plumb init --cluster} change in the example inventory.
+ *
+ * @param hosts empty to keep those of the example
+ */
+record ClusterInventory(List<Host> hosts, Optional<String> user, String stack) {
+
+  private static final String NAME = "[A-Za-z][A-Za-z0-9-]*(\\.[A-Za-z0-9-]+)*";
+
+  /**
+   * A host of the cluster.
+   *
+   * @param target the address or name that plumb connects to
+   */
+  record Host(String name, String target, InetAddress address) {}
+
+  static void declare(CommandSpec spec) {
+    Flags.value(spec, "A,B,C", "The cluster's hosts: addresses, names or NAME=ADDRESS.", "--hosts");
+    Flags.value(spec, "USER", "User to log in as on these hosts.", "--user");
+    Flags.value(spec, "NAME", "The cluster's stack: mesos (default) or swarm.", "--stack");
+  }
+
+  static ClusterInventory read(ParseResult given) {
+    for (String option : List.of("--hosts", "--user", "--stack")) {
+      if (Flags.has(given, option) && !Flags.has(given, "--cluster")) {
+        throw Flags.invalid(option, "requires --cluster");
+      }
+    }
+    String stack = Flags.text(given, "--stack").orElse("mesos");
+    if (!stack.matches("mesos|swarm")) {
+      throw Flags.invalid("--stack", "must be mesos or swarm, but is \"" + stack + "\"");
+    }
+    Optional<String> user = Flags.text(given, "--user");
+    if (user.isPresent() && !user.get().matches("\\w[\\w.@-]*")) {
+      throw Flags.invalid("--user", "must be a login name, but is \"" + user.get() + "\"");
+    }
+    return new ClusterInventory(
+        Flags.text(given, "--hosts").map(ClusterInventory::hosts).orElse(List.of()), user, stack);
+  }
+
+  private static List<Host> hosts(String list) {
+    List<Host> hosts = new ArrayList<>();
+    Set<String> seen = new HashSet<>();
+    for (String word : list.split(",", -1)) {
+      Host host = host(word.strip(), hosts.size());
+      for (String key :
+          List.of(host.name().toLowerCase(Locale.ROOT), host.address().getHostAddress())) {
+        if (!seen.add(key)) {
+          throw Flags.invalid("--hosts", "must name each host once, but has " + key + " twice");
+        }
+      }
+      hosts.add(host);
+    }
+    return hosts;
+  }
+
+  private static Host host(String word, int index) {
+    int equals = word.indexOf('=');
+    String target = word.substring(equals + 1);
+    boolean isAddress = target.matches("((25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(\\.(?!$)|$)){4}");
+    String name = equals >= 0 ? word.substring(0, equals) : isAddress ? "node" + index : target;
+    if (!name.matches(NAME) || !(isAddress || target.matches(NAME))) {
+      throw Flags.invalid(
+          "--hosts",
+          "must be IPv4 addresses, host names or NAME=ADDRESS, separated by commas, but has \"%s\""
+              .formatted(word));
+    }
+    // The members of etcd and of a swarm know each other by address.
+    return new Host(
+        name,
+        target,
+        resolve(target)
+            .orElseThrow(
+                () ->
+                    Flags.invalid(
+                        "--hosts",
+                        "has \"%s\", which has no IPv4 address that other hosts can reach. Write %s=ADDRESS"
+                            .formatted(target, name))));
+  }
+
+  private static Optional<InetAddress> resolve(String target) {
+    try {
+      return List.of(InetAddress.getAllByName(target)).stream()
+          .filter(address -> address.getAddress().length == 4 && !address.isLoopbackAddress())
+          .findFirst();
+    } catch (UnknownHostException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the text of the inventory. The example's other variables stay. */
+  String appliedTo(String example) {
+    String text = example.replace("    stack: mesos\n", "    stack: " + stack + "\n");
+    if (user.isPresent() || !hosts.isEmpty()) {
+      text =
+          text.replace(
+              "ansible_user: admin",
+              user.map(name -> "ansible_user: " + scalar(name)).orElse("# ansible_user: admin"));
+    }
+    if (user.equals(Optional.of("root"))) {
+      text = text.replace("ansible_become: true", "ansible_become: false");
+    }
+    return hosts.isEmpty() ? text : groups() + text.substring(text.indexOf("\n  vars:\n") + 1);
+  }
+
+  private String groups() {
+    StringBuilder text =
+        new StringBuilder(
+            "# The hosts of the cluster. Do not change their names once it exists.\n\ncluster:\n  children:\n");
+    int voters = hosts.size() < 3 ? 1 : 3;
+    // A swarm has the groups of Mesos too, because some playbooks name them.
+    for (String group :
+        List.of(
+            "etcd",
+            "docker",
+            "zookeeper",
+            "mesos_master",
+            "mesos_agent",
+            "mesos_framework",
+            "proxy")) {
+      int size =
+          switch (group) {
+            case "etcd", "zookeeper", "mesos_master" -> voters;
+            case "mesos_framework" -> 1;
+            default -> hosts.size();
+          };
+      text.append("    %s:\n      hosts:\n".formatted(group));
+      hosts
+          .subList(0, size)
+          .forEach(host -> text.append("        %s:\n".formatted(scalar(host.name()))));
+    }
+    text.append(
+        "  hosts:\n    # plumb connects to ansible_host. If the hosts reach each other at another address, set it as cluster_address.\n");
+    for (Host host : hosts) {
+      text.append(
+          "    %s:\n      ansible_host: %s\n"
+              .formatted(scalar(host.name()), scalar(host.target())));
+      if (host.target().matches(NAME)) {
+        text.append("      cluster_address: %s\n".formatted(host.address().getHostAddress()));
+      }
+    }
+    return text.toString();
+  }
+
+  /** Quotes what YAML could read as a boolean, a number or null. */
+  private static String scalar(String word) {
+    return word.matches("(?i)y|n|yes|no|on|off|true|false|null|\\d[^.]*(\\.[^.]*)?")
+        ? "'" + word + "'"
+        : word;
+  }
+
+  /** Returns what the user must do before the first run; a step can have several lines. */
+  List<String> remainingSteps() {
+    List<String> steps = new ArrayList<>();
+    if (hosts.isEmpty()) {
+      steps.add("Edit inventory/hosts.yml: your hosts and the login.");
+    }
+    List<String> exposed =
+        hosts.stream().filter(host -> isPublic(host.address())).map(Host::name).toList();
+    if (!exposed.isEmpty()) {
+      steps.add(
+          """
+          These hosts have public addresses: %s. In inventory/hosts.yml, give each its private
+          address as cluster_address, or accept the risk with cluster_allow_public: true."""
+              .formatted(String.join(", ", exposed)));
+    }
+    if (stack.equals("mesos")) {
+      steps.add(
+          """
+          The stack mesos needs hosts with Debian 12 on amd64, and these variables in inventory/hosts.yml
+          (--stack swarm needs none of them):
+          mesos_package_file    the package aventer-mesos for Debian 12; obtain or build it from
+                                https://github.com/m3scluster/clusterd
+          calicoctl_checksum    sha256: and the digits that this prints:
+              curl -fL https://github.com/projectcalico/calicoctl/releases/download/v1.1.3/calicoctl | sha256sum
+          calico_node_archive   only if the hosts cannot pull quay.io/calico/node:v1.1.3
+          calico_ipip: always   only on a network that checks source addresses, as most clouds do""");
+    }
+    return steps;
+  }
+
+  private static boolean isPublic(InetAddress address) {
+    byte[] bytes = address.getAddress();
+    boolean isShared = bytes[0] == 100 && (bytes[1] & 0xc0) == 64; // RFC 6598
+    return !address.isSiteLocalAddress() && !address.isLinkLocalAddress() && !isShared;
+  }
+}

@@ -1,0 +1,70 @@
+package dev.plumb.cli.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.plumb.host.text.JsonView;
+import org.junit.jupiter.api.Test;
+
+class ClusterStatusTest {
+
+  private final ClusterStatus status = new ClusterStatus();
+
+  private void reports(String host, String json) {
+    status.add(host, JsonView.parseObject(json).orElseThrow());
+  }
+
+  @Test
+  void showsTheNewestBackupAndTheEarliestEndOfACertificate() {
+    reports(
+        "a",
+        """
+        {"time": 900000, "roles": {"docker": "ok", "swarm": "leader"}, "members": {"swarm": ["a", "b"]},
+         "runs_notebook": false, "url": "https://a:8888", "last_backup": {"time": 1, "file": "/old"},
+         "files": {"role": "standby", "copied": 899988.5, "snapshot": null, "set_aside": ["x"]},
+         "disks": [{"free": 4294967296}, {"free": 2147483648}], "certificates": [{"name": "proxy", "ends": 9000000}]}
+        """);
+    reports(
+        "b",
+        """
+        {"time": 900000, "roles": {"docker": "ok", "swarm": "worker"}, "runs_notebook": true, "url": null,
+         "files": {"role": "writer", "snapshot": 899700}, "last_backup": {"time": 600000, "file": "/new"},
+         "certificates": [{"name": "proxy", "ends": 2678400}]}
+        """);
+
+    assertThat(String.join("\n", StatusText.of(status.json())))
+        .isEqualTo(
+            """
+        host  state  docker  swarm   free disk
+        a     up     ok      leader  2.0 GiB
+        b     up     ok      worker  -
+
+        Notebook      runs on b
+                      https://a:8888
+        Files         a: copy of 12 s ago; set aside: x
+                      b: live; snapshot of 5 min ago
+        Last backup   3 days ago, /new
+        Members       swarm: a, b
+        Certificates  proxy: until 1970-02-01
+        Problems      none""");
+  }
+
+  @Test
+  void findsProblemsThatNoSingleHostSees() {
+    String report =
+        """
+        {"roles": {"docker": "ok", "mesos": "follower"}, "runs_notebook": true}
+        """;
+    reports("a", report);
+    reports("b", report);
+
+    assertThat(status.problems())
+        .containsExactly(
+            "no host that answered runs the leader of mesos",
+            "several hosts run the notebook: a, b");
+  }
+
+  @Test
+  void doesNotTakeAnEmptyInventoryForAHealthyCluster() {
+    assertThat(status.problems()).singleElement().asString().startsWith("no host has reported");
+  }
+}
