@@ -121,6 +121,7 @@ class ArchitectureTest {
           row(
               "reversal",
               "Things that undo and prune restore; not published",
+              "module.internal",
               "module",
               "host.*",
               "change",
@@ -163,6 +164,7 @@ class ArchitectureTest {
           row(
               "playbook.read",
               "Playbooks, roles and imports read from files",
+              "module.internal",
               "dialect",
               "playbook",
               "playbook.yaml",

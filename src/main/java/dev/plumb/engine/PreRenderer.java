@@ -7,9 +7,11 @@ import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.prepare.CertainFailures;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.PassedTasks;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.prepare.TaskPotential;
 import dev.plumb.engine.session.HostExecutor;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.vars.HostVars;
@@ -86,10 +88,7 @@ final class PreRenderer {
   private final class HostRendering {
     private final HostRun host;
     private final List<Diagnostic> problems = new ArrayList<>();
-    private final Set<String> setBefore = new HashSet<>();
-
-    /** Whether a task sets variables of computed names, or includes unknown tasks that may. */
-    private boolean hasUnknownVariables;
+    private final PassedTasks before = new PassedTasks();
 
     /** Whether a task may have written files on the control machine, which later ones read. */
     private boolean mayHaveWrittenFiles;
@@ -112,18 +111,20 @@ final class PreRenderer {
             if (runsHere(task, target)) {
               render(task);
             } else {
-              setBefore.addAll(task.variablesSet());
+              before.add(task.potential());
             }
             mayHaveWrittenFiles |= writesLocalFiles(task, target);
           }
           if (target.play().gatherFacts()) {
-            setBefore.add(HostVars.FACTS);
+            before.addVariable(HostVars.FACTS);
           }
         } else {
           // Later plays may read in hostvars what tasks of other hosts set.
           for (TaskInstance task : target.tasks()) {
-            setBefore.addAll(task.variablesSet());
-            hasUnknownVariables |= setsUnknownVariables(task);
+            before.add(task.potential());
+            if (task.potential().includes()) {
+              before.addUnknown();
+            }
             mayHaveWrittenFiles |= writesLocalFiles(task, target);
           }
         }
@@ -150,37 +151,32 @@ final class PreRenderer {
 
     private void render(TaskInstance instance) {
       // What was read from files may be outdated at the task's turn.
-      hasUnknownVariables |=
-          mayHaveWrittenFiles
-              && (instance.play().varsFiles().isPresent()
-                  || !instance.task().location().includes().isEmpty());
+      if (mayHaveWrittenFiles
+          && (instance.play().varsFiles().isPresent()
+              || !instance.task().location().includes().isEmpty())) {
+        before.addUnknown();
+      }
       for (PreparedTask.Item item :
-          tasks.render(host, instance, Moment.ahead(setBefore, isCertain(instance))).items()) {
+          tasks
+              .render(host, instance, Moment.ahead(before.variables(), isCertain(instance)))
+              .items()) {
         switch (item) {
           case PreparedTask.Item.Invalid wrong -> report(instance, wrong.problems());
           case PreparedTask.Item.Ready(ModuleCall<?, ?> call)
               when instance.task().include().isPresent() ->
               include(call);
           case PreparedTask.Item.Deferred _ -> {
-            hasUnknownVariables |= instance.task().include().isPresent();
-            mayHaveEnded |= instance.task().has(ModuleTrait.CONTROLS_PLAY);
+            if (instance.potential().includes()) {
+              before.addUnknown();
+            }
+            mayHaveEnded |= instance.potential().ending() == TaskPotential.Ending.BY_REQUEST;
           }
           case PreparedTask.Item.Ready(ModuleCall<?, ?> call) ->
               mayHaveEnded |= call.endsPlay() && !instance.task().isGuarded();
           case PreparedTask.Item.Skipped _ -> {}
         }
       }
-      setBefore.addAll(instance.variablesSet());
-      hasUnknownVariables |= setsComputedNames(instance);
-    }
-
-    private static boolean setsUnknownVariables(TaskInstance task) {
-      return task.task().include().isPresent() || setsComputedNames(task);
-    }
-
-    private static boolean setsComputedNames(TaskInstance task) {
-      return task.variablesSet().stream()
-          .anyMatch(task.task().location().place().language()::hasInterpolation);
+      before.add(instance.potential());
     }
 
     private void include(ModuleCall<?, ?> call) {
@@ -192,7 +188,9 @@ final class PreRenderer {
       } catch (BadInputException e) {
         report(call.instance(), e.diagnostics());
         includesWithoutEnd |= e.diagnostics().stream().anyMatch(TaskInstance::isEndless);
-        hasUnknownVariables |= includesWithoutEnd;
+        if (includesWithoutEnd) {
+          before.addUnknown();
+        }
       }
     }
 
@@ -201,7 +199,7 @@ final class PreRenderer {
       if (AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(instance.task().language())
           && !mayHaveEnded
           && !instance.task().isGuarded()
-          && (!hasUnknownVariables
+          && (!before.maySetAny()
               || (instance.depth() == 0 && CertainFailures.isUnconditional(instance.task())))) {
         wrong.stream()
             .filter(ProblemKind::isUnsupported)
@@ -226,7 +224,7 @@ final class PreRenderer {
     }
 
     private boolean isCertain(TaskInstance instance) {
-      return !hasUnknownVariables && !mayHaveEnded && !instance.task().isGuarded();
+      return !before.maySetAny() && !mayHaveEnded && !instance.task().isGuarded();
     }
 
     private String context(TaskInstance instance) {

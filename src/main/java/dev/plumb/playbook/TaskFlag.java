@@ -13,6 +13,8 @@ public enum TaskFlag {
   KEEPS_TEMPLATES(ModuleTrait.KEEPS_TEMPLATES),
   /** Leaves its command running on the host. */
   RUNS_IN_BACKGROUND(ModuleTrait.RUNS_IN_BACKGROUND),
+  /** Its module may end the play on purpose with these arguments. */
+  MAY_END_PLAY(null),
   /** Ends only its role on a host, not the play. */
   ENDS_ROLE(null),
   /** Does not fail if it notifies a handler that does not exist. */

@@ -101,6 +101,32 @@ final class JinjaChecks {
     return new TemplateUsage(variables, checks.templates);
   }
 
+  /** A template that cannot be parsed has none: it always fails. */
+  static boolean hasBranches(JinjaCompiler compiler, TemplateSource written) {
+    try {
+      LoadedTemplate template = load(compiler, written);
+      return !template.tree().body().stream()
+              .allMatch(
+                  each ->
+                      each instanceof Statement.Verbatim
+                          || each instanceof Statement.Print
+                          || each instanceof Statement.Assign)
+          || expressions(template).stream().anyMatch(JinjaChecks::branches);
+    } catch (PyError | StackOverflowError _) {
+      return false;
+    }
+  }
+
+  private static boolean branches(Expr expression) {
+    return switch (expression) {
+      case Expr.Choice _ -> true;
+      case Expr.Binary binary -> List.of("and", "or").contains(binary.operator());
+      case Expr.Filter(_, String name, _) ->
+          List.of("default", "d", "ternary").contains(name.substring(name.lastIndexOf('.') + 1));
+      default -> false;
+    };
+  }
+
   private void visit(List<Statement> body) {
     for (Statement statement : body) {
       switch (statement) {

@@ -308,6 +308,19 @@ public final class Templates {
     return usage(isExpression ? TemplateSource.expression(text) : TemplateSource.text(text));
   }
 
+  /** Returns whether the Jinja2 in a value may leave a part unevaluated, or omit an argument. */
+  public boolean hasBranches(Value value) {
+    List<Value.Text> texts = new ArrayList<>();
+    value.forEachScalar(
+        part -> {
+          if (part instanceof Value.Text text && text.template() && isJinja(text.place())) {
+            texts.add(text);
+          }
+        });
+    return texts.stream()
+        .anyMatch(text -> JinjaChecks.hasBranches(compiler.jinja(), TemplateSource.text(text)));
+  }
+
   /** Returns what a template file in Jinja2 names. */
   public TemplateUsage usage(SourceText template) {
     return usage(TemplateSource.file(template));

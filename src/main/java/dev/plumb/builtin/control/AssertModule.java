@@ -6,6 +6,7 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.Condition;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.internal.MayEndPlay;
 import dev.plumb.remote.Exec;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Fails unless all conditions hold. */
-public final class AssertModule implements ControlModule<AssertModule.Spec> {
+public final class AssertModule implements ControlModule<AssertModule.Spec>, MayEndPlay {
 
   record Spec(
       @Arg(doc = "The expressions that must hold.", example = "[\"port > 1024\"]")

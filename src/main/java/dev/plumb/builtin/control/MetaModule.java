@@ -5,13 +5,14 @@ import dev.plumb.module.Effect;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PlayAction;
+import dev.plumb.module.internal.MayEndPlay;
 import dev.plumb.value.Value;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Controls the play; the engine carries out the effect. */
-public final class MetaModule implements ControlModule<MetaModule.Spec> {
+public final class MetaModule implements ControlModule<MetaModule.Spec>, MayEndPlay {
 
   record Spec(
       @Arg(
@@ -36,17 +37,29 @@ public final class MetaModule implements ControlModule<MetaModule.Spec> {
 
   @Override
   public Set<ModuleTrait> traits(Value args) {
-    Value action =
+    return asksFor(args, PlayAction.REFRESH_INVENTORY)
+        ? Set.of(ModuleTrait.CONTROLS_PLAY, ModuleTrait.CHANGES_INVENTORY)
+        : info().traits();
+  }
+
+  @Override
+  public boolean mayEndPlay(Value args) {
+    return Stream.of(
+            PlayAction.FLUSH_HANDLERS,
+            PlayAction.CLEAR_HOST_ERRORS,
+            PlayAction.REFRESH_INVENTORY,
+            PlayAction.CLEAR_FACTS,
+            PlayAction.RESET_CONNECTION,
+            PlayAction.NOOP)
+        .noneMatch(action -> asksFor(args, action));
+  }
+
+  private static boolean asksFor(Value args, PlayAction action) {
+    Value written =
         args instanceof Value.Entries entries
             ? entries.get("action").orElse(Value.nothing())
             : args;
-    return action
-            .toString()
-            .strip()
-            .toUpperCase(Locale.ROOT)
-            .equals(PlayAction.REFRESH_INVENTORY.name())
-        ? Set.of(ModuleTrait.CONTROLS_PLAY, ModuleTrait.CHANGES_INVENTORY)
-        : info().traits();
+    return written.toString().strip().equalsIgnoreCase(action.name());
   }
 
   @Override

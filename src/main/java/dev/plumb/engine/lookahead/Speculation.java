@@ -2,6 +2,7 @@ package dev.plumb.engine.lookahead;
 
 import dev.plumb.change.Plan;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.PassedTasks;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostSession;
@@ -15,11 +16,9 @@ import dev.plumb.value.Redaction;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Prepares upcoming tasks with the results that the tasks before them will probably have, going by
@@ -31,7 +30,7 @@ final class Speculation {
   private final HostSession session;
   private final UpcomingTasks upcoming;
   private final TaskInstance current;
-  private final Set<String> notYetSet;
+  private final PassedTasks passed = new PassedTasks();
   private final Map<String, Value> expected = new HashMap<>();
   private boolean mayHaveEnded;
 
@@ -39,7 +38,7 @@ final class Speculation {
     this.session = session;
     this.upcoming = upcoming;
     this.current = current;
-    this.notYetSet = new HashSet<>(current.variablesSet());
+    passed.add(current.potential());
   }
 
   /**
@@ -48,17 +47,18 @@ final class Speculation {
    * @param user a guess never starts the shell of another user
    */
   List<ModuleCall<?, ?>> pass(TaskInstance next, List<PreparedTask.Item> items, RunAs user) {
-    mayHaveEnded |= mayEndPlay(next, items);
+    // Such a task guards the following ones, whose probes may be slow.
+    mayHaveEnded |= next.potential().mayEndPlay(items);
     if (next == current || mayHaveEnded) {
       return List.of();
     }
     Optional<List<PreparedTask.Item>> probable =
-        (!expected.isEmpty() || notYetSet.contains(HostVars.FACTS))
+        (!expected.isEmpty() || passed.variables().contains(HostVars.FACTS))
                 && next.task().inherited().options().delegateTo().isEmpty()
                 && items.stream().anyMatch(PreparedTask.Item.Deferred.class::isInstance)
-            ? upcoming.speculate(next, Moment.speculative(notYetSet, expected))
+            ? upcoming.speculate(next, Moment.speculative(passed.variables(), expected))
             : Optional.empty();
-    if (!next.variablesSet().isEmpty()) {
+    if (!next.potential().variables().isEmpty()) {
       expect(next, probable.orElse(items));
     }
     List<ModuleCall<?, ?>> calls = new ArrayList<>();
@@ -74,20 +74,6 @@ final class Speculation {
     return calls;
   }
 
-  /** Such a task guards the following ones, whose probes may be slow. */
-  private static boolean mayEndPlay(TaskInstance next, List<PreparedTask.Item> items) {
-    String module = "." + next.task().module();
-    return (next.task().has(ModuleTrait.CONTROLS_PLAY)
-            || module.endsWith(".fail")
-            || module.endsWith(".assert"))
-        && items.stream()
-            .anyMatch(
-                item ->
-                    item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
-                        ? call.endsPlay()
-                        : !(item instanceof PreparedTask.Item.Skipped));
-  }
-
   private void expect(TaskInstance task, List<PreparedTask.Item> items) {
     Optional<String> register = task.task().register();
     if (register.isEmpty()
@@ -95,8 +81,8 @@ final class Speculation {
         && items.stream().allMatch(PreparedTask.Item.Skipped.class::isInstance)) {
       return;
     }
-    notYetSet.addAll(task.variablesSet());
-    task.variablesSet().forEach(expected::remove);
+    passed.add(task.potential());
+    task.potential().variables().forEach(expected::remove);
     // An empty list may also stand for a task that runs once, on another host.
     if (items.isEmpty()) {
       return;

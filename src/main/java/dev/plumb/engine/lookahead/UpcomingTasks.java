@@ -1,6 +1,7 @@
 package dev.plumb.engine.lookahead;
 
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.PassedTasks;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.PreparedTasks;
 import dev.plumb.engine.prepare.Preparer;
@@ -9,10 +10,8 @@ import dev.plumb.engine.vars.Moment;
 import dev.plumb.module.ModuleTrait;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -106,12 +105,12 @@ public final class UpcomingTasks {
   private final class Walk {
     private final TaskInstance current;
     private final BiPredicate<TaskInstance, List<PreparedTask.Item>> visitor;
-    private final Set<String> notYetSet;
+    private final PassedTasks passed = new PassedTasks();
 
     private Walk(TaskInstance current, BiPredicate<TaskInstance, List<PreparedTask.Item>> visitor) {
       this.current = current;
       this.visitor = visitor;
-      this.notYetSet = new HashSet<>(current.variablesSet());
+      passed.add(current.potential());
     }
 
     /** Returns whether to continue. */
@@ -121,7 +120,7 @@ public final class UpcomingTasks {
             && (isOutdated(instance) || !visitor.test(instance, items(instance)))) {
           return false;
         }
-        notYetSet.addAll(instance.variablesSet());
+        passed.add(instance.potential());
         if (instance.task().include().isPresent() && !visitIncluded(instance)) {
           return false;
         }
@@ -131,13 +130,14 @@ public final class UpcomingTasks {
 
     private List<PreparedTask.Item> items(TaskInstance instance) {
       return runsOnceTasks || !instance.task().inherited().options().runOnce()
-          ? prepared.ahead(instance, notYetSet).items()
+          ? prepared.ahead(instance, passed.variables()).items()
           : List.of();
     }
 
     /** Visits what was read before its turn. */
     private boolean visitIncluded(TaskInstance include) {
-      for (PreparedTask.Item item : prepared.ahead(include, current.variablesSet()).items()) {
+      for (PreparedTask.Item item :
+          prepared.ahead(include, current.potential().variables()).items()) {
         if (item instanceof PreparedTask.Item.Ready(ModuleCall<?, ?> call)
             && !include.included(call).stream().allMatch(this::visit)) {
           return false;

@@ -4,7 +4,6 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.ModuleRegistry;
-import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.playbook.Task;
 import dev.plumb.playbook.WhenCondition;
@@ -38,9 +37,7 @@ public final class CertainFailures {
             play ->
                 play.tasks().stream()
                     .takeWhile(
-                        task ->
-                            !task.has(ModuleTrait.CONTROLS_PLAY)
-                                || !task.args().toString().contains("end_")))
+                        task -> TaskPotential.of(task).ending() != TaskPotential.Ending.BY_REQUEST))
         .filter(
             task ->
                 AnsibleRule.ERRORS_WHEN_REACHED.appliesTo(task.language())
@@ -57,11 +54,11 @@ public final class CertainFailures {
 
   private static Stream<Diagnostic> causes(Task task, ModuleRegistry modules, Templates templates) {
     String args = task.args().toString();
-    // A template may leave a part unevaluated, or omit an argument.
-    boolean branches = args.matches("(?s).*\\b(if|or|and|for|default|d|ternary)\\b.*");
     return Stream.of(
             StaticChecks.defects(task, modules),
-            branches ? List.<Diagnostic>of() : templates.check(task.args()),
+            templates.hasBranches(task.args())
+                ? List.<Diagnostic>of()
+                : templates.check(task.args()),
             modules
                 .find(task.module())
                 .filter(_ -> !task.language().hasInterpolation(args))

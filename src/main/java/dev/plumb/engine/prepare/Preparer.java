@@ -168,8 +168,8 @@ public final class Preparer {
     if (problems.stream().anyMatch(Diagnostic::isError)) {
       throw new BadInputException(problems);
     }
-    found.instances().forEach(task -> inputs.addVariableNames(task.variablesSet()));
-    found.handlers().forEach(handler -> inputs.addVariableNames(handler.variablesSet()));
+    found.instances().forEach(task -> inputs.addVariableNames(task.potential().variables()));
+    found.handlers().forEach(handler -> inputs.addVariableNames(handler.potential().variables()));
   }
 
   /** Reads the existing local files that a task names without variables. */
@@ -255,7 +255,7 @@ public final class Preparer {
                       item.item(), "it uses a variable that an earlier item sets")
                   : item);
           if (i == 0 && task.include().isEmpty() && clusterModule(instance).isEmpty()) {
-            setByEarlierItems = instance.variablesSet();
+            setByEarlierItems = instance.potential().variables();
           }
         }
       } catch (UnknownValueException e) {

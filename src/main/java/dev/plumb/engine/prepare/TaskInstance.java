@@ -4,7 +4,6 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.vars.HostVars;
-import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.Effect;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.EarlyRead;
@@ -41,7 +40,7 @@ public final class TaskInstance {
 
   private final Play play;
   private final Task task;
-  private final Set<String> variablesSet;
+  private final TaskPotential potential;
   private final int depth;
   private final boolean isHandler;
   private final @Nullable TaskInstance parent;
@@ -82,7 +81,7 @@ public final class TaskInstance {
     this.depth = depth;
     this.play = play;
     this.task = task;
-    this.variablesSet = RunVars.variablesSetBy(task);
+    this.potential = TaskPotential.of(task);
   }
 
   public static List<TaskInstance> of(Play play, List<Task> tasks) {
@@ -243,7 +242,7 @@ public final class TaskInstance {
   public Collection<String> sharedVariables() {
     return task.inherited().options().delegateFacts()
         ? task.register().stream().toList()
-        : variablesSet;
+        : potential.variables();
   }
 
   /** Returns the variable for its result on a host: none in an include that was skipped there. */
@@ -286,9 +285,8 @@ public final class TaskInstance {
             .flatMap(TaskInstance::withIncluded));
   }
 
-  /** Returns the names of the variables that it sets. */
-  public Set<String> variablesSet() {
-    return variablesSet;
+  public TaskPotential potential() {
+    return potential;
   }
 
   /**

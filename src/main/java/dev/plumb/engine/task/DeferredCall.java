@@ -122,12 +122,11 @@ record DeferredCall(HostTask task, int index, PreparedTask.Item.Deferred item) {
         written.inherited().options().delegateFacts()
             ? delegate(written).map(task.context().sessions()::vars).orElse(own)
             : own;
-    boolean named = true;
-    for (String name : written.variablesSet()) {
+
+    for (String name : task.instance().potential().namedVariables()) {
       (written.register().equals(Optional.of(name)) ? own : receiver).set(name, unknown);
-      named &= !name.contains("{");
     }
-    return named;
+    return !task.instance().potential().computesNames();
   }
 
   private static List<Value> targets(Task written) {

@@ -2,6 +2,7 @@ package dev.plumb.engine.task;
 
 import dev.plumb.engine.handler.HostHandlers;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.PassedTasks;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -17,7 +18,6 @@ import dev.plumb.state.Reading;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -100,11 +100,9 @@ public final class MissedTasks {
   private final class UnknownVariables {
     private final TaskInstance end;
     private final Unknown which;
-    private final Set<String> names = new HashSet<>();
+    private final PassedTasks passed = new PassedTasks();
     private final Map<String, Value> certain = new HashMap<>();
     private boolean hasEnded;
-    private boolean mayBeAny;
-    private boolean mayNotify;
 
     UnknownVariables(TaskInstance end, Unknown which) {
       this.which = which;
@@ -113,7 +111,7 @@ public final class MissedTasks {
 
     /** Prepares a task with the values that are certain, and runs no lookup. */
     PreparedTask speculate(TaskInstance task) {
-      Map<String, Value> known = mayBeAny ? Map.of() : certain;
+      Map<String, Value> known = passed.maySetAny() ? Map.of() : certain;
       return preparer.prepare(
           task,
           vars,
@@ -122,7 +120,7 @@ public final class MissedTasks {
     }
 
     private void addName(String name) {
-      names.add(name);
+      passed.addVariable(name);
       certain.remove(name);
     }
 
@@ -143,13 +141,13 @@ public final class MissedTasks {
 
     private boolean contains(String name) {
       if (which == Unknown.NAMED) {
-        return names.contains(name) && !RunVars.MAGIC_VARIABLES.contains(name);
+        return passed.variables().contains(name) && !RunVars.MAGIC_VARIABLES.contains(name);
       }
       // hostvars would show the former value of a variable that is set again.
-      return names.contains(name)
+      return passed.variables().contains(name)
           || (name.equals("hostvars")
-              ? mayBeAny || names.stream().anyMatch(vars::isSet)
-              : mayBeAny && !RunVars.MAGIC_VARIABLES.contains(name));
+              ? passed.maySetAny() || passed.variables().stream().anyMatch(vars::isSet)
+              : passed.maySetAny() && !RunVars.MAGIC_VARIABLES.contains(name));
     }
 
     void add(TaskInstance task) {
@@ -169,25 +167,25 @@ public final class MissedTasks {
 
     private void add(TaskInstance task, PreparedTask.Item item) {
       ModuleCall<?, ?> call = item instanceof PreparedTask.Item.Ready ready ? ready.call() : null;
-      task.variablesSet().forEach(this::addName);
+      passed.add(task.potential());
+      task.potential().variables().forEach(certain::remove);
       if (call != null) {
         addValues(call);
       }
-      mayBeAny |= task.variablesSet().stream().anyMatch(name -> name.contains("{"));
-      mayNotify |= !task.task().notifies().isEmpty();
-      if (task.task().include().isPresent()) {
+      if (task.potential().includes()) {
         List<List<TaskInstance>> included = call == null ? List.of() : task.included(call);
         if (included.isEmpty()) {
-          mayBeAny = true;
+          passed.addUnknown();
           // What other hosts have included.
-          task.withIncluded().forEach(each -> names.addAll(each.variablesSet()));
+          task.withIncluded()
+              .forEach(each -> each.potential().variables().forEach(passed::addVariable));
         }
         included.forEach(each -> each.forEach(this::add));
       } else if (task.task().has(ModuleTrait.CONTROLS_PLAY)
           && !task.isHandler()
           && (call == null || call.effects().contains(FLUSH))) {
         for (TaskInstance handler : handlers) {
-          if (mayNotify || notifications.isNotified(handler)) {
+          if (passed.mayNotify() || notifications.isNotified(handler)) {
             add(handler);
           }
         }

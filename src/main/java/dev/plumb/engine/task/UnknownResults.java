@@ -108,7 +108,7 @@ public final class UnknownResults {
     Task task = instance.task();
     Set<TaskInstance> causes = causes(instance);
     boolean isSkipped = outcome.status() == Status.SKIPPED && !outcome.isUnknown();
-    for (String name : isSkipped ? Set.<String>of() : task.variablesSet()) {
+    for (String name : isSkipped ? Set.<String>of() : instance.potential().namedVariables()) {
       sourcesOfVariables.put(name, sources);
       causesOfVariables.put(name, outcome.open() ? causes : Set.of());
       if (whyUncertain(instance).isPresent()) {
@@ -138,7 +138,7 @@ public final class UnknownResults {
 
   /** Takes over what another host does not know about a task that it ran for both. */
   public void share(TaskInstance instance, UnknownResults other) {
-    for (String name : instance.task().variablesSet()) {
+    for (String name : instance.potential().namedVariables()) {
       sourcesOfVariables.put(name, other.sourcesOfVariables.getOrDefault(name, Set.of()));
       causesOfVariables.put(name, other.causesOfVariables.getOrDefault(name, Set.of()));
     }

@@ -6,6 +6,7 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.module.KeyValueArgs;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.internal.MayEndPlay;
 import dev.plumb.playbook.Loop;
 import dev.plumb.playbook.PlaybookKeywords;
 import dev.plumb.playbook.Retry;
@@ -120,25 +121,29 @@ final class TaskReader {
           Set<ModuleTrait> traits = loading.modules().traits(module, args);
           boolean endsRole =
               traits.contains(ModuleTrait.CONTROLS_PLAY) && endsRole(args, fields, own);
-          return new Task(
-              name.orElse(Value.text(shortName(key))),
-              module,
-              // The published PlayAction cannot get another constant.
-              endsRole ? Value.text("end_host") : args,
-              traits,
-              endsRole
-                  ? Set.of(TaskFlag.ENDS_ROLE)
-                  : background ? Set.of(TaskFlag.RUNS_IN_BACKGROUND) : Set.of(),
-              own.location(entries.place(), fields.keyPlace(key)),
-              own.inherited(),
-              loop,
-              register,
-              changedWhen,
-              failedWhen,
-              retry,
-              listen,
-              declaredReadOnly,
-              Optional.empty());
+          Task task =
+              new Task(
+                  name.orElse(Value.text(shortName(key))),
+                  module,
+                  // The published PlayAction cannot get another constant.
+                  endsRole ? Value.text("end_host") : args,
+                  traits,
+                  endsRole
+                      ? Set.of(TaskFlag.ENDS_ROLE)
+                      : background ? Set.of(TaskFlag.RUNS_IN_BACKGROUND) : Set.of(),
+                  own.location(entries.place(), fields.keyPlace(key)),
+                  own.inherited(),
+                  loop,
+                  register,
+                  changedWhen,
+                  failedWhen,
+                  retry,
+                  listen,
+                  declaredReadOnly,
+                  Optional.empty());
+          return MayEndPlay.isTrueOf(module, args, loading.modules())
+              ? task.with(TaskFlag.MAY_END_PLAY)
+              : task;
         });
   }
 
