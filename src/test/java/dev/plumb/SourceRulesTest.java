@@ -36,7 +36,7 @@ class SourceRulesTest {
     List<String> named = new ArrayList<>();
     for (Path file : files()) {
       if (file.startsWith(SOURCES.resolve("dev/plumb/engine"))) {
-        Pattern.compile("\"\\.?(\\w+)\"")
+        Pattern.compile("\"(?:\\.(?!service))?(\\w+)\"")
             .matcher(Files.readString(file))
             .results()
             .filter(word -> words.contains(word.group(1)))

@@ -14,6 +14,7 @@ import dev.plumb.cli.command.LintCommand;
 import dev.plumb.cli.command.PlanCommand;
 import dev.plumb.cli.command.PlaybookCommand;
 import dev.plumb.cli.command.PruneCommand;
+import dev.plumb.cli.command.RecordCommand;
 import dev.plumb.cli.command.RunsCommand;
 import dev.plumb.cli.command.StatusCommand;
 import dev.plumb.cli.command.Subcommand;
@@ -64,6 +65,7 @@ public final class Cli {
           new PlanCommand(),
           new UndoCommand(),
           new PruneCommand(),
+          new RecordCommand(),
           new LabCommand(),
           new InventoryCommand(),
           new VarsCommand(),

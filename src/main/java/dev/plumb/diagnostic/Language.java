@@ -35,4 +35,10 @@ public enum Language {
   public String interpolate(String expression) {
     return this == JINJA2 ? "{{ " + expression + " }}" : "${" + expression + "}";
   }
+
+  /** Returns a beginning of a text that no template changes. */
+  public String beforeTemplate(String text) {
+    int start = text.indexOf(this == JINJA2 ? '{' : '$');
+    return start < 0 ? "" : text.substring(0, start);
+  }
 }

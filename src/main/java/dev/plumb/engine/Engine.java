@@ -9,6 +9,7 @@ import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.files.LocalFiles;
 import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.engine.prepare.Preparer;
+import dev.plumb.engine.prepare.ProbeOptions;
 import dev.plumb.engine.prepare.StaticChecks;
 import dev.plumb.engine.prepare.TagFilter;
 import dev.plumb.engine.prepare.TaskExpressions;
@@ -115,18 +116,35 @@ public final class Engine implements RunExecutor {
       @Override
       public Event.RunEnded run(
           List<Playbook> playbooks, LiveInventory inventory, RunOptions options, RunHooks hooks) {
-        ReversalRun run =
-            new ReversalRun(
-                newRun(playbooks, inventory, options, hooks),
-                sink -> {
-                  EngineRun check =
-                      newRun(playbooks, inventory, options.in(RunOptions.Mode.CHECK), hooks, sink);
-                  return reversal instanceof Reversal.Undo ? check.acceptingUnknownNames() : check;
-                });
+        EngineRun run = newRun(playbooks, inventory, options, hooks);
         return switch (reversal) {
-          case Reversal.Undo undo -> run.undo(undo);
+          case Reversal.Undo undo ->
+              new UndoRun(
+                      run,
+                      sink ->
+                          newRun(
+                                  playbooks,
+                                  inventory,
+                                  options.in(RunOptions.Mode.CHECK),
+                                  hooks,
+                                  sink)
+                              .acceptingUnknownNames())
+                  .undo(undo);
           case Reversal.Prune prune ->
-              run.prune(prune, new StaticChecks(modules, templates, false).check(playbooks));
+              new PruneRun(
+                      run,
+                      prune,
+                      options.records(),
+                      new ProjectChecks(
+                          sink ->
+                              newRun(
+                                  playbooks,
+                                  inventory,
+                                  options.checking(ProbeOptions.Goal.PRUNE),
+                                  hooks,
+                                  sink),
+                          (other, hosts) -> other.check(hosts, options, hooks)))
+                  .run(new StaticChecks(modules, templates, false).check(playbooks));
         };
       }
 
@@ -135,6 +153,24 @@ public final class Engine implements RunExecutor {
         Engine.this.interrupt();
       }
     };
+  }
+
+  /** Reads and edits the records of the hosts of the playbooks, and of one more play. */
+  public Event.RunEnded review(
+      List<Playbook> playbooks,
+      Play others,
+      LiveInventory inventory,
+      RunOptions options,
+      RunHooks hooks,
+      RecordReview review) {
+    EngineRun run = newRun(playbooks, inventory, options, hooks);
+    List<Restorations.Work> hosts = run.work(others);
+    return run.report(
+        () ->
+            run.restorations()
+                .forEach(
+                    hosts, each -> review.visit(each.host(), run.restorations().shared().tasks())),
+        _ -> Optional.empty());
   }
 
   /** Passes on what the hosts of the playbooks and of one more play have saved for an undo. */
@@ -247,7 +283,7 @@ public final class Engine implements RunExecutor {
     return newRun(playbooks, inventory, options, hooks, events);
   }
 
-  private EngineRun newRun(
+  EngineRun newRun(
       List<Playbook> playbooks,
       LiveInventory inventory,
       RunOptions options,

@@ -8,6 +8,7 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.leftover.Candidate;
+import dev.plumb.engine.prepare.ProbeOptions;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.Outcome;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -56,6 +58,7 @@ final class EngineRun {
   private final RunOptions options;
   private final Restorations restorations;
   private final List<PlayRun> plays = new ArrayList<>();
+  private final NavigableMap<HostName, List<String>> undone = new TreeMap<>();
   private final List<HostName> stopped = new ArrayList<>();
   private final List<HostName> notAttempted = new ArrayList<>();
 
@@ -88,29 +91,58 @@ final class EngineRun {
   Event.RunEnded run(List<Diagnostic> found) {
     return run(
         found,
-        search -> {
-          if (context.mode().check()) {
-            LeftoverSearch.publish(search.find(Optional.empty()), context.events());
-          } else {
-            search.release();
-          }
-        });
+        Set.of(),
+        search ->
+            LeftoverSearch.publish(
+                search.find(Optional.empty()), !context.mode().check(), context.events()));
   }
 
   /** Runs a check, and returns what a prune can remove or must leave. */
   SortedMap<HostName, List<Candidate>> leftovers(List<Diagnostic> found, Reversal.Prune prune) {
     SortedMap<HostName, List<Candidate>> leftovers = new TreeMap<>();
-    Event.RunEnded _ = run(found, search -> leftovers.putAll(search.find(Optional.of(prune))));
+    Event.RunEnded _ =
+        run(found, Set.of(), search -> leftovers.putAll(search.find(Optional.of(prune))));
     targets.requireKnownHosts();
     return leftovers;
   }
 
-  private Event.RunEnded run(List<Diagnostic> found, Consumer<LeftoverSearch> atEnd) {
+  /** Runs a check for a prune, without the pending handlers of these markers. */
+  EngineRun checked(Set<String> markers) {
+    Event.RunEnded _ = run(List.of(), markers, _ -> {});
+    return this;
+  }
+
+  LeftoverSearch search() {
+    return new LeftoverSearch(
+        playbooks,
+        plays,
+        shared,
+        restorations.modules(),
+        options.limit().isPresent() || isUnasked());
+  }
+
+  /**
+   * Such a playbook may lack variables. That fails a task at its turn, so the earlier ones count.
+   */
+  private boolean isUnasked() {
+    return options.probes().goal() == ProbeOptions.Goal.PRUNE_OF_OTHER;
+  }
+
+  Optional<HostRun> host(HostName name) {
+    return shared.hosts().find(name);
+  }
+
+  private Event.RunEnded run(
+      List<Diagnostic> found, Set<String> ignoredMarkers, Consumer<LeftoverSearch> atEnd) {
     List<PlayTargets.PlayTarget> resolved = resolve(found, false);
+    shared.hosts().all().forEach(host -> host.handlers().addOwnMarkers(ignoredMarkers));
     List<Diagnostic> early =
-        preRender(resolved, found, (host, task, moment) -> host.prepared().prepare(task, moment));
+        isUnasked()
+            ? List.of()
+            : preRender(
+                resolved, found, (host, task, moment) -> host.prepared().prepare(task, moment));
     plays.addAll(plays(resolved));
-    FailureUndo failures = new FailureUndo(restorations, options.records());
+    FailureUndo failures = new FailureUndo(restorations, options.records(), undone::put);
     return report(
         () -> {
           early.stream()
@@ -121,9 +153,7 @@ final class EngineRun {
           if (runPlaysOrEnd(failures)
               && context.applied().findsLeftovers()
               && !context.interruption().isRequested()) {
-            atEnd.accept(
-                new LeftoverSearch(
-                    playbooks, plays, shared, restorations.modules(), options.limit().isPresent()));
+            atEnd.accept(search());
           }
         },
         failures::end);
@@ -220,7 +250,8 @@ final class EngineRun {
             Duration.between(began, clock.instant()),
             context.interruption().isRequested(),
             stopped,
-            notAttempted);
+            notAttempted,
+            undone);
     context.events().publish(ended);
     return ended;
   }
@@ -424,5 +455,21 @@ final class EngineRun {
 
   RunVars vars() {
     return vars;
+  }
+
+  /** Takes over the hosts and variables of a check, for handlers. */
+  void adoptVariables(EngineRun check) {
+    context.preparer().inputs().setInventory(check.vars.inventory());
+    for (HostRun host : check.shared.hosts().all()) {
+      context
+          .preparer()
+          .inputs()
+          .addVariableNames(context.sessions().vars(host.name()).adopt(host.vars()));
+    }
+  }
+
+  /** Returns whether failures of other hosts have kept one from its tasks. */
+  boolean hasStopped(HostName host) {
+    return stopped.contains(host) || notAttempted.contains(host);
   }
 }

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * Ends the logs of an apply. With {@code --undo-on-failure} it first takes a failed host's changes
@@ -21,10 +22,16 @@ final class FailureUndo {
   private final Restorations restorations;
   private final TaskContext context;
   private final RecordOptions options;
+  private final BiConsumer<HostName, List<String>> undone;
   private final Set<HostName> attempted = new HashSet<>();
   private final Set<HostName> restored = new HashSet<>();
 
-  FailureUndo(Restorations restorations, RecordOptions options) {
+  /**
+   * @param undone gets each host with the changes that remain
+   */
+  FailureUndo(
+      Restorations restorations, RecordOptions options, BiConsumer<HostName, List<String>> undone) {
+    this.undone = undone;
     this.restorations = restorations;
     this.context = restorations.shared().tasks();
     this.options = options;
@@ -76,6 +83,7 @@ final class FailureUndo {
                       true);
               plan.dropUnreachedHandlers();
               plan.run(plays, "");
+              hosts.forEach(host -> undone.accept(host.name(), plan.remaining(host)));
               plan.reportRefusals();
             });
     for (HostRun host : hosts) {

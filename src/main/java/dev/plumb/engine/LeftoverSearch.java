@@ -1,26 +1,52 @@
 package dev.plumb.engine;
 
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.drift.AppliedTasks;
+import dev.plumb.engine.drift.RecordUsers;
 import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Leftover;
+import dev.plumb.engine.event.RoundTrip;
+import dev.plumb.engine.event.Status;
 import dev.plumb.engine.leftover.Candidate;
+import dev.plumb.engine.leftover.Dependencies;
 import dev.plumb.engine.leftover.HostSurvey;
+import dev.plumb.engine.leftover.Inspection;
+import dev.plumb.engine.leftover.UnreachedTasks;
+import dev.plumb.engine.leftover.UnreachedTasks.Cause;
+import dev.plumb.engine.leftover.UnreachedTasks.Gap;
+import dev.plumb.engine.leftover.UnreachedTasks.Preview;
+import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.task.EventPublisher;
 import dev.plumb.engine.task.HostRun;
+import dev.plumb.engine.task.TaskContext;
+import dev.plumb.engine.vars.Moment;
 import dev.plumb.module.ModuleRegistry;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Playbook;
+import dev.plumb.playbook.Role;
 import dev.plumb.playbook.Task;
 import dev.plumb.remote.UnreachableException;
+import dev.plumb.reversal.Thing;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compares the records of a run's hosts with what its plays have declared. */
+/** Finds the leftovers on the hosts of a run whose plays have ended. */
 record LeftoverSearch(
     List<Playbook> playbooks,
     List<PlayRun> plays,
@@ -33,44 +59,111 @@ record LeftoverSearch(
     return shared.hosts().all().stream().filter(host -> !host.isFailed()).toList();
   }
 
-  private HostSurvey survey(HostRun host, Optional<Reversal.Prune> prune) {
-    AppliedTasks applied = shared.tasks().applied();
+  HostSurvey survey(HostRun host, List<AppliedTasks.Owner> records) {
+    Map<HostRun, List<Preview>> once = new HashMap<>();
     return new HostSurvey(
         host.name(),
         host.coverage(),
-        applied,
-        applied.checkout(),
-        modules,
-        prune.map(Reversal.Prune::named).orElse(List.of()),
-        prune.map(Reversal.Prune::forgotten).orElse(List.of()),
-        shared.tasks().events()::warn);
+        () -> once.computeIfAbsent(host, this::gaps),
+        shared.tasks().applied(),
+        records,
+        shared.tasks().preparer().inputs().inventory().vars().keySet());
   }
 
-  private HostSurvey.Tasks tasks(HostRun host) {
+  private List<Preview> gaps(HostRun host) {
+    UnreachedTasks unreached = host.coverage().unreached();
+    List<Gap> gaps =
+        new ArrayList<>(
+            unreached.gaps(isLimited || finished().size() < shared.hosts().all().size()).toList());
+    Set<Object> seen =
+        unreached.ended().stream()
+            .map(each -> use(each.task()))
+            .collect(Collectors.toCollection(HashSet::new));
     List<PlayRun> own = plays.stream().filter(play -> play.hosts().contains(host)).toList();
-    List<Task> tasks = new ArrayList<>();
-    for (PlayRun play : own) {
-      tasks.addAll(play.target().play().tasks());
-      Stream.concat(play.target().tasks().stream(), play.handlers().all().stream())
-          .flatMap(each -> each.tasks(host.coverage()::hasEnded))
-          .forEach(tasks::add);
+    for (PlayRun run : own) {
+      Play play = run.target().play();
+      Function<List<TaskInstance>, List<Task>> missed =
+          all ->
+              all.stream()
+                  .flatMap(each -> each.tasks(unreached.ended()::contains))
+                  .filter(task -> seen.add(use(task)))
+                  .toList();
+      Stream.of(
+              TaskInstance.of(play, missed.apply(run.target().tasks())),
+              TaskInstance.of(play, missed.apply(TaskInstance.of(play, play.tasks()))),
+              TaskInstance.ofHandlers(play, missed.apply(run.handlers().all())))
+          .flatMap(List::stream)
+          .forEach(task -> gaps.addAll(items(task, host)));
     }
-    return new HostSurvey.Tasks(
-        tasks,
-        playbooks.stream()
-            .flatMap(playbook -> playbook.plays().stream())
-            .filter(
+    // With groups that tasks fill, even an apply does not show that the host has left a play.
+    boolean hostsVary =
+        plays.stream()
+            .anyMatch(
                 play ->
-                    own.stream()
-                        .noneMatch(each -> each.target().play().place().equals(play.place())))
-            .flatMap(play -> play.tasks().stream())
-            .toList(),
-        isLimited || finished().size() < shared.hosts().all().size());
+                    play.target().usesHostVars()
+                        || play.target().tasks().stream()
+                            .flatMap(TaskInstance::withIncluded)
+                            .anyMatch(each -> each.task().has(ModuleTrait.CHANGES_INVENTORY)));
+    playbooks.stream()
+        .flatMap(playbook -> playbook.plays().stream())
+        .filter(
+            play ->
+                own.stream().noneMatch(each -> each.target().play().place().equals(play.place())))
+        .flatMap(play -> TaskInstance.of(play, play.tasks()).stream())
+        .filter(task -> !seen.contains(use(task.task())))
+        .forEach(
+            task ->
+                gaps.add(
+                    new Gap(
+                        task,
+                        Optional.empty(),
+                        hostsVary ? Cause.VARYING_LOOP : Cause.OTHER_PLAY)));
+    return gaps.stream()
+        .filter(
+            gap ->
+                gap.instance().potential().includes()
+                    || !shared.tasks().preparer().isReadOnly(gap.instance()))
+        .map(
+            gap ->
+                Preview.of(
+                    gap,
+                    value ->
+                        shared
+                            .tasks()
+                            .expressions()
+                            .preview(
+                                value,
+                                gap.instance(),
+                                host.vars(),
+                                gap.instance().loopVars(0, gap.item()),
+                                _ -> false)))
+        .toList();
   }
 
-  /** Lets an apply give up what it no longer declares and must not remove. */
-  void release() {
-    forEach(host -> survey(host, Optional.empty()).release(() -> tasks(host)));
+  /** Returns the items of a task whose turn has never come. */
+  private List<Gap> items(TaskInstance task, HostRun host) {
+    Cause skip =
+        task.isHandler() || task.runsOnce() || task.task().isGuarded()
+            ? Cause.CONDITIONAL
+            : Cause.SKIPPED;
+    Cause cause = host.isFailed() ? Cause.UNKNOWN : skip;
+    return task.task().loop().isEmpty()
+        ? List.of(new Gap(task, Optional.empty(), cause))
+        : host
+            .prepared()
+            .duringRun(task, Moment.speculative(Set.of(), Map.of()).withNotYetSet(_ -> true))
+            .items()
+            .stream()
+            .map(item -> new Gap(task, item.item(), cause))
+            .toList();
+  }
+
+  /** A role that a play names twice with the same values runs once. */
+  private static Object use(Task task) {
+    return List.of(
+        task.location().place().toString(),
+        task.inherited().vars(),
+        task.location().role().map(Role::params));
   }
 
   /**
@@ -78,29 +171,6 @@ record LeftoverSearch(
    */
   SortedMap<HostName, List<Candidate>> find(Optional<Reversal.Prune> prune) {
     SortedMap<HostName, List<Candidate>> found = new ConcurrentSkipListMap<>();
-    forEach(
-        host -> {
-          HostSurvey survey = survey(host, prune);
-          if (prune.isPresent()) {
-            TaskRunner.catchingUnreachable(
-                shared.tasks(), host, () -> survey.addAllRecords(host.session()));
-          } else if (survey.mayHaveMissedRecords()) {
-            survey.addAllRecords(host.session());
-          }
-          found.put(
-              host.name(),
-              survey.find(() -> tasks(host)).stream()
-                  .map(
-                      each ->
-                          each.owner().session().equals(host.session())
-                              ? each
-                              : each.staying("the host's last play has another connection"))
-                  .toList());
-        });
-    return found;
-  }
-
-  private void forEach(Consumer<HostRun> work) {
     shared
         .tasks()
         .executor()
@@ -108,22 +178,106 @@ record LeftoverSearch(
             finished(),
             host -> {
               try {
-                work.accept(host);
-              } catch (UnreachableException _) {
-                // Its tasks have ended, and leftovers change no status.
+                find(host, prune).ifPresent(all -> found.put(host.name(), all));
+              } catch (UnreachableException e) {
+                // Leftovers change no status of a check or an apply.
+                if (prune.isPresent()) {
+                  host.count(Status.UNREACHABLE, Excuse.NONE);
+                  shared.tasks().events().warn(e.reason());
+                }
               }
             });
+    return found;
   }
 
-  static void publish(SortedMap<HostName, List<Candidate>> found, EventPublisher events) {
+  /** Returns empty, after a warning, if a record cannot be used. */
+  private Optional<List<Candidate>> find(HostRun host, Optional<Reversal.Prune> prune) {
+    TaskContext context = shared.tasks();
+    List<AppliedTasks.Owner> records =
+        prune.isPresent() || (context.mode().check() && host.coverage().mayMissRecords())
+            ? allRecords(host, context)
+            : List.of();
+    HostSurvey survey = survey(host, records);
+    if (!context.mode().check()) {
+      survey.noteDropped();
+    }
+    List<Candidate> listed = survey.find(prune.isPresent());
+    Optional<Diagnostic> problem =
+        Stream.concat(records.stream(), listed.stream().map(Candidate::owner))
+            .flatMap(owner -> context.applied().problem(owner).stream())
+            .findFirst();
+    if (problem.isPresent()) {
+      context.events().warn(problem.get());
+      return Optional.empty();
+    }
+    Inspection inspection =
+        new Inspection(
+            context.applied().ownership(),
+            modules,
+            prune.map(Reversal.Prune::named).orElse(List.of()));
+    Set<String> paths =
+        listed.stream()
+            .map(Candidate::now)
+            .filter(Thing::isPath)
+            .map(Thing::file)
+            .collect(Collectors.toSet());
+    List<Candidate> found = new ArrayList<>();
+    for (AppliedTasks.Owner owner : listed.stream().map(Candidate::owner).distinct().toList()) {
+      Probe<List<Candidate>> probe =
+          Probe.all(
+              listed.stream()
+                  .filter(each -> each.owner().equals(owner))
+                  .map(each -> inspection.probe(each, paths))
+                  .toList());
+      switch (owner
+          .session()
+          .queryNow(
+              RoundTrip.Cause.LAST_APPLIED,
+              owner.as(),
+              RecordUsers.TRUSTED.and(probe, (_, seen) -> seen))) {
+        case Reading.Observed<List<Candidate>>(var seen) -> found.addAll(seen);
+        case Reading.Unreadable<List<Candidate>>(String why) -> {
+          context.events().warn(unknown(host, why));
+          return Optional.empty();
+        }
+      }
+    }
+    found.removeIf(survey::declares);
+    found.replaceAll(
+        each ->
+            each.owner().session().equals(host.session())
+                ? survey.need(each, false).map(each::doubted).orElse(each)
+                : each.staying("the host's last play has another connection"));
+    return Optional.of(found);
+  }
+
+  static List<AppliedTasks.Owner> allRecords(HostRun host, TaskContext context) {
+    return RecordUsers.with(
+            "managed",
+            host.session(),
+            as ->
+                context
+                    .events()
+                    .warn(unknown(host, "plumb cannot become " + as + " to read that record.")))
+        .stream()
+        .map(as -> new AppliedTasks.Owner(host.session(), as))
+        .toList();
+  }
+
+  private static Diagnostic unknown(HostRun host, String why) {
+    return Diagnostic.warning("Leftovers unknown", Place.NONE, "On " + host.name() + ": " + why);
+  }
+
+  static void publish(
+      SortedMap<HostName, List<Candidate>> found, boolean isBrief, EventPublisher events) {
     List<Leftover> all = new ArrayList<>();
     found.forEach(
         (host, candidates) ->
-            candidates.reversed().stream()
+            Dependencies.settle(candidates).reversed().stream()
                 .filter(each -> !each.now().isAbsent())
                 .forEach(each -> all.add(each.on(host))));
     if (!all.isEmpty()) {
-      events.publish(new Event.LeftoversFound(all));
+      events.publish(new Event.LeftoversFound(all, isBrief));
     }
   }
 }

@@ -17,7 +17,9 @@ import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Task;
+import dev.plumb.remote.Exec;
 import dev.plumb.remote.RunAs;
+import dev.plumb.remote.Step;
 import dev.plumb.reversal.RestoreModule;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
@@ -59,6 +61,14 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules) {
    * @param plays those that may have the handlers, of this or another run
    */
   void run(String name, List<Work> all, List<PlayRun> plays) {
+    findHandlers(all, plays, shared.tasks().events()::warn);
+    announce(all);
+    runCalls(name, all);
+    runHandlers(all, plays);
+  }
+
+  /** Replaces the recorded markers by those of today's handlers, which may be in another role. */
+  void findHandlers(List<Work> all, List<PlayRun> plays, Consumer<Diagnostic> warn) {
     Set<String> existing = new HashSet<>();
     Map<HostName, Set<String>> handlers = new HashMap<>();
     for (PlayRun play : plays) {
@@ -73,40 +83,26 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules) {
     }
     for (Work work : all) {
       Set<String> own = handlers.getOrDefault(work.host().name(), Set.of());
-      work.handlers().keySet().stream()
-          .filter(marker -> !own.contains(marker))
-          .forEach(
-              marker ->
-                  shared
-                      .tasks()
-                      .events()
-                      .warn(
-                          Diagnostic.warning(
-                              "Handler not run",
-                              Place.NONE,
-                              "A check of the playbook finds no handler \"%s\" for %s. Run it by hand if a service must read the change."
-                                  .formatted(
-                                      marker.replaceFirst("\\.\\w+$", ""), work.host().name()))));
+      Map<String, RunAs> missing = new TreeMap<>(work.handlers());
+      missing.keySet().removeAll(own);
+      missing.forEach(
+          (marker, as) -> {
+            List<String> namesakes =
+                own.stream()
+                    .filter(each -> HandlerMarkers.label(each).equals(HandlerMarkers.label(marker)))
+                    .toList();
+            if (namesakes.size() == 1 && !existing.contains(marker)) {
+              work.handlers().put(namesakes.getFirst(), as);
+            } else {
+              warn.accept(
+                  Diagnostic.warning(
+                      "Handler not run",
+                      Place.NONE,
+                      "A check of the playbook finds no handler \"%s\" for %s. Run it by hand if a service must read the change."
+                          .formatted(HandlerMarkers.label(marker), work.host().name())));
+            }
+          });
       work.handlers().keySet().retainAll(existing);
-      work.host()
-          .withdraw(
-              work.calls().stream()
-                  .flatMap(call -> call.stopped().stream())
-                  .collect(Collectors.toSet()));
-    }
-    if (!shared.tasks().mode().check()) {
-      forEach(all, this::announce);
-    }
-    runCalls(name, all);
-    Map<HostName, Work> byHost =
-        all.stream().collect(Collectors.toMap(work -> work.host().name(), work -> work));
-    for (PlayRun play : plays) {
-      runHandlers(
-          play,
-          play.hosts().stream()
-              .flatMap(host -> Stream.ofNullable(byHost.get(host.name())))
-              .filter(work -> !work.host().isFailed())
-              .toList());
     }
   }
 
@@ -126,16 +122,26 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules) {
    * Writes markers and records first, so that neither a watcher nor an interruption leaves half of
    * it.
    */
+  void announce(List<Work> all) {
+    if (!shared.tasks().mode().check()) {
+      forEach(all, this::announce);
+    }
+  }
+
   private void announce(Work work) {
     TaskContext context = shared.tasks();
     HostSession session = work.host().session();
-    work.handlers()
-        .forEach(
-            (marker, as) ->
-                session.executeBookkeeping(
-                    RoundTrip.Cause.HANDLER_MARKERS,
-                    as,
-                    List.of(HandlerMarkers.write(List.of(marker)))));
+    for (RunAs as : Set.copyOf(work.handlers().values())) {
+      Step write =
+          HandlerMarkers.write(
+              work.handlers().keySet().stream()
+                  .filter(marker -> as.equals(work.handlers().get(marker)))
+                  .toList());
+      if (session.executeBookkeeping(RoundTrip.Cause.HANDLER_MARKERS, as, List.of(write)).getLast()
+          instanceof Exec.Exited written) {
+        work.host().handlers().addOwnMarkers(written.out().lines().toList());
+      }
+    }
     work.recordLines()
         .forEach(
             (as, lines) -> {
@@ -186,10 +192,31 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules) {
                                 call.item().describe(),
                                 module,
                                 new RestoreModule.Spec(call.item(), call.secret()),
-                                call.as()))));
+                                call.as(),
+                                call.isHidden()))));
         work.host().prepared().provide(instance, items);
       }
       newRun(play, together, List.of(instance)).run(false);
+    }
+  }
+
+  void runHandlers(List<Work> all, List<PlayRun> plays) {
+    Map<HostName, Work> byHost = new HashMap<>();
+    for (Work work : all) {
+      byHost.put(work.host().name(), work);
+      work.host()
+          .withdraw(
+              work.calls().stream()
+                  .flatMap(call -> call.stopped().stream())
+                  .collect(Collectors.toSet()));
+    }
+    for (PlayRun play : plays) {
+      runHandlers(
+          play,
+          play.hosts().stream()
+              .flatMap(host -> Stream.ofNullable(byHost.get(host.name())))
+              .filter(work -> !work.host().isFailed())
+              .toList());
     }
   }
 

@@ -189,4 +189,20 @@ public record RunOptions(
         probes,
         others);
   }
+
+  /** Returns the options of a check that a prune makes. */
+  RunOptions checking(ProbeOptions.Goal goal) {
+    return new RunOptions(
+        Mode.CHECK,
+        limit,
+        tags,
+        extraVars,
+        forks,
+        false,
+        forceHandlers,
+        connection,
+        variables,
+        new ProbeOptions(probes.lookahead(), probes.runQueries(), probes.readOnlyTasks(), goal),
+        records);
+  }
 }

@@ -14,7 +14,6 @@ import dev.plumb.engine.undo.RestoreCall;
 import dev.plumb.engine.undo.SavedRun;
 import dev.plumb.engine.undo.UndoLog;
 import dev.plumb.engine.undo.UndoOrder;
-import dev.plumb.module.Findings;
 import dev.plumb.remote.RunAs;
 import dev.plumb.reversal.FormerFile;
 import dev.plumb.reversal.PathThings;
@@ -22,7 +21,6 @@ import dev.plumb.reversal.Restoration;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
-import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -50,6 +48,9 @@ final class UndoPlan {
   private final Map<HostName, Map<RunAs, UndoLog>> logs = new ConcurrentHashMap<>();
   private final Map<HostName, List<RestoreCall>> refusals = new ConcurrentHashMap<>();
   private final Map<HostName, Set<String>> stays = new ConcurrentHashMap<>();
+
+  /** Those that stay because of foreign content, which is no obstacle. */
+  private final Map<HostName, List<String>> directories = new ConcurrentHashMap<>();
 
   /** Removes the markers of dropped handlers, once their host is restored. */
   private final Queue<Map.Entry<HostRun, Runnable>> needless = new ConcurrentLinkedQueue<>();
@@ -150,7 +151,14 @@ final class UndoPlan {
                         .orElse(plans.get(i))
                     : plans.get(i);
             if (plan instanceof Plan.Refused<?>(Diagnostic why, _)) {
-              refuse(host, own.get(i).describe(), why);
+              if (why.isError()) {
+                refuse(host, own.get(i).describe(), why);
+              } else {
+                context.events().warn(why);
+                directories
+                    .computeIfAbsent(host, _ -> new ArrayList<>())
+                    .add(own.get(i).describe());
+              }
               refused.add(own.get(i).describe());
             } else if (!(plans.get(i) instanceof Plan.InSync)) {
               each.recordLines().put(as, log.recordLines());
@@ -176,14 +184,9 @@ final class UndoPlan {
       Restoration item, SavedRun run, UndoLog log, AppliedTasks.Owner owner) {
     return !(item instanceof FormerFile file) || file.before().mode() != 0
         ? Optional.empty()
-        : context
-            .applied()
-            .ledger(owner)
-            .of(PathThings.of(RemotePath.of(file.path()), Findings.Entry.MISSING).id())
-            .entrySet()
-            .stream()
+        : context.applied().ledger(owner).of(PathThings.id(file.path())).entrySet().stream()
             .filter(entry -> !log.recordLines().contains(entry.getKey()))
-            .map(entry -> entry.getValue().playbook())
+            .map(entry -> entry.getValue().holder().playbook())
             .filter(playbook -> !playbook.equals(run.by().playbook()))
             .findFirst();
   }
@@ -215,6 +218,17 @@ final class UndoPlan {
   /** Returns whether the hosts have something to restore. */
   boolean hasChanges() {
     return work.stream().anyMatch(each -> !each.recordLines().isEmpty());
+  }
+
+  /** Describes what the undo has not taken back on a host. */
+  List<String> remaining(HostRun host) {
+    List<String> all = new ArrayList<>(stays(host.name()));
+    refusals.getOrDefault(host.name(), List.of()).forEach(call -> all.add(call.item().describe()));
+    all.addAll(directories.getOrDefault(host.name(), List.of()));
+    if (host.isFailed()) {
+      all.add("what the undo did not finish");
+    }
+    return all.stream().map(context.events()::withoutSecrets).toList();
   }
 
   boolean hasHandlers() {

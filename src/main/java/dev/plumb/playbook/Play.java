@@ -77,4 +77,22 @@ public record Play(
         handlers,
         varsFiles);
   }
+
+  /** Returns the same play for other hosts, in one batch. */
+  public Play on(Value others) {
+    return new Play(
+        name,
+        place,
+        others,
+        vars,
+        prompts,
+        gatherFacts,
+        become,
+        Rollout.DEFAULT,
+        roleDefaults,
+        roleVars,
+        tasks,
+        handlers,
+        varsFiles);
+  }
 }

@@ -96,7 +96,8 @@ public final class RecordedEvents {
                   seconds(),
                   is("interrupted"),
                   hosts("stopped"),
-                  hosts("not_attempted"));
+                  hosts("not_attempted"),
+                  undone());
           default -> null;
         });
   }
@@ -241,5 +242,16 @@ public final class RecordedEvents {
   private Leftover leftover() {
     return new Leftover(
         new HostName(text("host")), text("kind"), text("name"), text("task"), optional("stays"));
+  }
+
+  private SortedMap<HostName, List<String>> undone() {
+    SortedMap<HostName, List<String>> undone = new TreeMap<>();
+    for (Value each : list("undone")) {
+      RecordedEvents host = new RecordedEvents(((Value.Entries) each).map());
+      undone.put(
+          new HostName(host.text("host")),
+          host.list("remains").stream().map(Value::toString).toList());
+    }
+    return undone;
   }
 }

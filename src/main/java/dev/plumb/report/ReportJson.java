@@ -41,6 +41,20 @@ final class ReportJson {
     if (!ended.notAttempted().isEmpty()) {
       names(json, "not_attempted", ended.notAttempted());
     }
+    if (!ended.undone().isEmpty()) {
+      json.writeArrayFieldStart("undone");
+      for (var host : ended.undone().entrySet()) {
+        json.writeStartObject();
+        json.writeStringField("host", host.getKey().value());
+        json.writeArrayFieldStart("remains");
+        for (String change : host.getValue()) {
+          json.writeString(change);
+        }
+        json.writeEndArray();
+        json.writeEndObject();
+      }
+      json.writeEndArray();
+    }
   }
 
   static void names(JsonGenerator json, String field, List<HostName> hosts) throws IOException {

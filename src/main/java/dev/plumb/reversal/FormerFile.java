@@ -3,6 +3,8 @@ package dev.plumb.reversal;
 import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
 import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.module.PathUse;
@@ -112,6 +114,14 @@ public record FormerFile(
     }
     List<String> foreign =
         children.stream().filter(name -> !emptied.contains(name)).limit(3).toList();
+    if (!foreign.isEmpty() && before.mode() == 0) {
+      return new Plan.Refused<>(
+          Diagnostic.warning(
+              "Directory stays",
+              Place.NONE,
+              "The run created %s, but not all that is in it: %s. Remove it by hand if you do not need it."
+                  .formatted(path, String.join(", ", foreign))));
+    }
     if (!foreign.isEmpty()) {
       return Plan.refused(
           "Directory has other content",

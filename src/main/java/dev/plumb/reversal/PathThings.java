@@ -14,6 +14,7 @@ import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Sha256;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -125,5 +126,21 @@ public final class PathThings {
                                         present.attributes().device(),
                                         present.attributes().inode()))
                                 : Optional.empty()));
+  }
+
+  /** Returns the path that a link leads to; empty for other things. */
+  public static Optional<String> target(Thing link) {
+    return link.isPath() && link.value().startsWith("link ")
+        ? Optional.of(
+            Path.of(link.file())
+                .resolveSibling(link.value().substring("link ".length()))
+                .normalize()
+                .toString())
+        : Optional.empty();
+  }
+
+  /** Returns the identity of the thing at a path. */
+  public static String id(String path) {
+    return of(RemotePath.of(path), Findings.Entry.MISSING).id();
   }
 }

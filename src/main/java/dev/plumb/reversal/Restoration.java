@@ -6,13 +6,28 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.DecoratedModule;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.state.Probe;
+import dev.plumb.value.Bytes;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** One item of an undo or a prune. */
 public sealed interface Restoration permits FormerFile, Restoration.OfThing, Restoration.Refusal {
-  /** What it would do now, and what an undo of that must restore. */
-  record Outlook(Plan<?> plan, UndoScope scope) {}
+  /**
+   * What it would do now, and what an undo of that must restore.
+   *
+   * @param withText as in {@link Restorer.Found}
+   * @param written in an expected state, the text that the plan gives its file
+   */
+  record Outlook(
+      Plan<?> plan,
+      UndoScope scope,
+      Function<Bytes, Optional<Outlook>> withText,
+      Optional<Bytes> written) {
+    Outlook(Plan<?> plan, UndoScope scope) {
+      this(plan, scope, _ -> Optional.empty(), Optional.empty());
+    }
+  }
 
   String describe();
 
@@ -42,7 +57,11 @@ public sealed interface Restoration permits FormerFile, Restoration.OfThing, Res
     private Outlook outlook(Restorer.Found found) {
       boolean isChanged =
           found.plan() instanceof Plan.Needed && !found.thing().value().equals(left.value());
-      return new Outlook(isChanged ? changedSince(describe()) : found.plan(), found.scope());
+      return new Outlook(
+          isChanged ? changedSince(describe()) : found.plan(),
+          found.scope(),
+          text -> found.withText().apply(text).map(this::outlook),
+          Optional.empty());
     }
 
     /** Returns the probe of the thing; empty if no module can restore it. */

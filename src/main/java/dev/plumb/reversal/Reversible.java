@@ -5,6 +5,11 @@ import java.util.Optional;
 
 /** A module that states more about its changes than its footprint shows. All methods are pure. */
 public interface Reversible<S extends Record, T> {
+  /** Returns the sentences for its page on what an undo and a prune do. */
+  default String reversal() {
+    return "An undo restores what it changed. A prune removes what it made.";
+  }
+
   /** Returns what a call declares and prune can list, each as the state has it. */
   default List<Thing> things(S spec, T state) {
     return List.of();

@@ -29,6 +29,7 @@ public record Thing(
   public static final String PATH = "path";
   public static final String HOME = "home";
   public static final String LINE = "line";
+  public static final String MEMBERSHIP = "membership of";
 
   /** Returns a thing that its name identifies. */
   public static Thing named(String module, String kind, Object name, boolean exists) {

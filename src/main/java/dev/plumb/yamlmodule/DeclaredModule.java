@@ -11,6 +11,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ManagedPart;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.NamesItsFiles;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
@@ -41,7 +42,8 @@ record DeclaredModule(
     Templates templates)
     implements TaskModule<DeclaredSpec, DeclaredState>,
         Warns<DeclaredSpec, DeclaredState>,
-        ManagedPart.Definition {
+        ManagedPart.Definition,
+        NamesItsFiles {
 
   /**
    * Something that must hold before the module changes anything.

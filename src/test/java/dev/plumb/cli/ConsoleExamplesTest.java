@@ -38,7 +38,13 @@ class ConsoleExamplesTest {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"docs/tutorial.md", "docs/variables.md", "docs/templates.md"})
+  @ValueSource(
+      strings = {
+        "docs/tutorial.md",
+        "docs/variables.md",
+        "docs/templates.md",
+        "docs/leftovers-and-undo.md"
+      })
   void printWhatThePageShows(String name) throws IOException {
     String page = Files.readString(Path.of(name));
     Matcher blocks = BLOCK.matcher(page);
@@ -113,11 +119,14 @@ class ConsoleExamplesTest {
     new Cli(TestEnvironments.of(stream, stream, false, variables, folder, Optional.empty()))
         .run(words.toArray(String[]::new));
     return out.toString(StandardCharsets.UTF_8)
-        .replaceAll(folder + "/(notes|site\\.conf)\\b(?!\\.yml)", "/home/ann/$1")
+        .replaceAll(folder + "/(notes|keys|site\\.conf)\\b(?!\\.yml)", "/home/ann/$1")
         .replace(folder + "/", "")
         .replaceAll(
             "last applied by \\S+ at \\S+", "last applied by ann@laptop at 2026-03-02T09:30:00Z")
         .replaceAll("(?m)^\\.\\.\\. +localhost +waiting for .*\n", "")
+        .replaceAll(
+            "\\d{8}-[\\d-]+: [^/\\s]+/(\\S+ by) \\S+ at \\S+ \\(\\d+ min",
+            "20260302-093000-000: ops/$1 ann@laptop at 2026-03-02T09:30:00Z (2 min")
         .replaceAll("ed in [0-9.]+ s", "ed in 0.4 s")
         .replaceAll("\\b[0-9a-f]{64}\\b", "5d41c0de...");
   }

@@ -20,6 +20,8 @@ class PruneTest {
   PruneTest(@TempDir Path folder) {
     project = new Project(folder);
     project.write("h/old", "old\n");
+    // With a pending change, nothing would be removed anyway.
+    project.write("h/kept", "x");
   }
 
   private String at(String text) {
@@ -107,7 +109,7 @@ class PruneTest {
     project.write("h/a/mine", "");
     run(0, "prune", KEPT, "-C");
     assertThat(project.output())
-        .contains("h/site (stays: it has changed since)", "h/a (stays: it has other content)");
+        .contains("h/site (stays: it has changed since;", "h/a (stays: it has other content;");
     run(0, "prune", KEPT, "--yes", "--forget", at("@site"));
     run(0, "prune", KEPT, "-C");
     assertThat(project.output()).doesNotContain("h/site");
@@ -129,6 +131,7 @@ class PruneTest {
   void keepsWhatATaskMayStillDeclare(String tasks) throws IOException {
     Files.createSymbolicLink(file("same"), Path.of("."));
     run(0, "apply", SITE);
+    Files.createSymbolicLink(file("link"), file("site"));
     run(0, "prune", tasks, "--yes");
     assertThat(file("site")).exists();
   }
@@ -145,7 +148,7 @@ class PruneTest {
     String loop = "- {copy: {dest: '@${item.name}', content: x}, when: item.wanted, loop: [%s]}";
     run(0, "apply", loop.formatted("{name: alice, wanted: true}, {name: bob, wanted: true}"));
     run(0, "prune", loop.formatted("{name: alice, wanted: false}"), "--yes");
-    assertThat(file("").toFile().list()).containsExactlyInAnyOrder("old", "alice");
+    assertThat(file("").toFile().list()).containsExactlyInAnyOrder("old", "kept", "alice");
   }
 
   @Test
@@ -222,6 +225,6 @@ class PruneTest {
         "- {block: [], rescue: [{copy: {dest: '@${item}', content: x}, loop: [other]}]}\n";
     run(0, "apply", KEPT + skipped + "- {copy: {dest: '@${item}', content: x}, loop: [site]}");
     run(0, "check", KEPT + skipped);
-    assertThat(project.output()).contains("h/site", "name it with --also");
+    assertThat(project.output()).contains("file h/site\n");
   }
 }

@@ -185,6 +185,8 @@ class UndoTest {
               .filter(line -> line.contains("round_trips"))
               .findFirst()
               .orElseThrow());
+      // Leftovers would cost the second apply a round trip.
+      run(0, "prune", "- meta: noop", "--yes");
     }
     assertThat(trips.getLast()).isEqualTo(trips.getFirst());
   }

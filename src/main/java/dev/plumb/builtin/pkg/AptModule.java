@@ -409,4 +409,9 @@ public final class AptModule
   public List<Thing> things(AptSpec spec, AptState found) {
     return PackageModule.things(footprint(spec), findings(spec, found));
   }
+
+  @Override
+  public String reversal() {
+    return "An undo cannot take it back. A prune removes packages only by name.";
+  }
 }

@@ -481,4 +481,9 @@ public final class PackageModule
   public Probe<Restorer.Found> restore(Thing left, Thing desired) {
     return ProbedCall.restoring(left, this, Value.object("name", left.name(), "state", "absent"));
   }
+
+  @Override
+  public String reversal() {
+    return "An undo cannot take it back. A prune removes packages only by name.";
+  }
 }

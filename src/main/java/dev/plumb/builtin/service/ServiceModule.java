@@ -333,4 +333,9 @@ public final class ServiceModule
   public Probe<Restorer.Found> restore(Thing left, Thing desired) {
     return UnitThings.restore(left, desired);
   }
+
+  @Override
+  public String reversal() {
+    return "An undo restores the state of a systemd unit. A prune stops and disables a unit together with its file, or by name.";
+  }
 }

@@ -132,4 +132,9 @@ public final class CapabilitiesModule
       Spec spec, SortedMap<String, String> before, SortedMap<String, String> after) {
     return Optional.of(UndoScope.of(footprint(spec)));
   }
+
+  @Override
+  public String reversal() {
+    return "An undo restores its files. A prune leaves the setting.";
+  }
 }

@@ -224,4 +224,9 @@ public final class GroupModule
   public Probe<Restorer.Found> restore(Thing left, Thing desired) {
     return ProbedCall.restoring(left, this, Value.object("name", left.name(), "state", "absent"));
   }
+
+  @Override
+  public String reversal() {
+    return "An undo cannot take it back. A prune removes groups only by name.";
+  }
 }

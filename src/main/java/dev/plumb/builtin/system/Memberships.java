@@ -15,24 +15,27 @@ import java.util.TreeSet;
 
 /** The supplementary groups of a user, as an undo restores them: each one by itself. */
 final class Memberships {
-  static final String KIND = "membership of";
+  static final String KIND = Thing.MEMBERSHIP;
 
   private Memberships() {}
+
+  static Thing thing(UserName user, String group, Set<String> groups) {
+    return new Thing(
+        "user",
+        KIND,
+        user + " in " + group,
+        "",
+        List.of(user.value(), group),
+        Thing.presence(groups.contains(group)),
+        "");
+  }
 
   static UndoScope undoScope(UserName user, Set<String> before, Set<String> after) {
     Set<String> all = new TreeSet<>(before);
     all.addAll(after);
     UndoScope scope = UndoScope.NOTHING;
     for (String group : all) {
-      Thing thing =
-          new Thing(
-              "user",
-              KIND,
-              user + " in " + group,
-              "",
-              List.of(user.value(), group),
-              Thing.presence(before.contains(group)),
-              "");
+      Thing thing = thing(user, group, before);
       scope = scope.and(thing, thing.with(Thing.presence(after.contains(group))));
     }
     return scope;

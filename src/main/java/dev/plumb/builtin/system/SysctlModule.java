@@ -354,4 +354,9 @@ public final class SysctlModule
     return Probe.of(
         Command.of("cat", "--", "/proc/sys/" + key.path()).inEnglish(), SysctlModule::parse);
   }
+
+  @Override
+  public String reversal() {
+    return "An undo restores the file and the value. A prune removes the line and leaves the running value.";
+  }
 }

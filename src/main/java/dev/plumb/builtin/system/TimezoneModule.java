@@ -169,4 +169,9 @@ public final class TimezoneModule
   public Optional<UndoScope> undoScope(Spec spec, State before, State after) {
     return Optional.of(UndoScope.of(footprint(spec)).completeIf(spec.hwclock().isEmpty()));
   }
+
+  @Override
+  public String reversal() {
+    return "An undo restores its files. A prune leaves the setting.";
+  }
 }

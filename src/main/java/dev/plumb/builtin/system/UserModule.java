@@ -443,9 +443,15 @@ public final class UserModule
         Thing.named(name(), Resource.USER, spec.name(), !(found instanceof UserState.Absent));
     String home = found instanceof Present user ? user.home() : "";
     Thing itsHome = new Thing("", Thing.HOME, home, "", account.address(), account.value(), "");
-    return spec.createHome() || spec.state() == Presence.ABSENT
-        ? List.of(account, itsHome)
-        : List.of(account);
+    List<Thing> things = new ArrayList<>(List.of(account));
+    if (spec.createHome() || spec.state() == Presence.ABSENT) {
+      things.add(itsHome);
+    }
+    Set<String> groups = found instanceof Present user ? user.groups() : Set.of();
+    spec.otherGroups()
+        .orElse(Set.of())
+        .forEach(group -> things.add(Memberships.thing(spec.name(), group, groups)));
+    return things;
   }
 
   @Override
@@ -471,5 +477,10 @@ public final class UserModule
     return left.kind().equals(Memberships.KIND)
         ? Memberships.restore(left, desired)
         : ProbedCall.restoring(left, this, Value.object("name", left.name(), "state", "absent"));
+  }
+
+  @Override
+  public String reversal() {
+    return "An undo restores only group memberships. A prune removes accounts and memberships only by name, and never a home.";
   }
 }

@@ -52,7 +52,7 @@ final class LintTargets {
     return Files.isDirectory(target) ? target.resolve("site.yml") : target;
   }
 
-  private static boolean isPlaybook(Path file) {
+  static boolean isPlaybook(Path file) {
     try {
       return file.toString().matches(".*\\.ya?ml")
           && Files.isRegularFile(file)
@@ -69,7 +69,7 @@ final class LintTargets {
         instanceof Value.Entries);
   }
 
-  private static List<Path> entries(Path folder) {
+  static List<Path> entries(Path folder) {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }

@@ -5,23 +5,36 @@ import dev.plumb.cli.run.Inventories;
 import dev.plumb.cli.run.LocalControllerAccess;
 import dev.plumb.cli.run.PlaybookRunner;
 import dev.plumb.cli.run.RunModules;
+import dev.plumb.cli.run.SingleTask;
 import dev.plumb.cli.run.VarsPrompts;
 import dev.plumb.cli.run.Wiring;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.engine.Engine;
 import dev.plumb.engine.Reversal;
+import dev.plumb.engine.event.Event;
 import dev.plumb.inventory.LiveInventory;
 import dev.plumb.module.ModuleRegistry;
+import dev.plumb.playbook.Play;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.process.Prompter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The playbooks and the inventory of a command that does not run their tasks. */
 record LoadedProject(PlaybookRunner runner, List<Playbook> playbooks, LiveInventory inventory) {
   static LoadedProject of(
       PlaybookCommand.Options options, List<Path> files, ProcessEnvironment environment) {
-    HostOptions hosts = options.hosts();
+    return of(options, options.hosts(), files, environment);
+  }
+
+  static LoadedProject of(
+      PlaybookCommand.Options options,
+      HostOptions hosts,
+      List<Path> files,
+      ProcessEnvironment environment) {
     ModuleRegistry modules = RunModules.registry(files, hosts.project(), environment);
     List<Playbook> playbooks =
         Wiring.playbooks(
@@ -50,5 +63,26 @@ record LoadedProject(PlaybookRunner runner, List<Playbook> playbooks, LiveInvent
 
   int reverse(Function<Prompter, Reversal> reversal) {
     return runner.reverse(playbooks, inventory, reversal);
+  }
+
+  /** Returns an engine without reports. */
+  Engine engine(Consumer<Diagnostic> warn) {
+    return Wiring.engine(
+        runner.modules(),
+        event -> {
+          if (event instanceof Event.Warned(Diagnostic warning)) {
+            warn.accept(warning);
+          }
+        },
+        runner.environment(),
+        runner.hosts().vault(),
+        runner.hosts().project());
+  }
+
+  /** Returns a play without tasks for all hosts within the limit. */
+  Play allHosts() {
+    return SingleTask.playbook(runner.hosts().run().limit().orElse("all"), "all hosts", List.of())
+        .plays()
+        .getFirst();
   }
 }

@@ -4,10 +4,19 @@ import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.Reversal;
 import dev.plumb.engine.RunOptions;
+import dev.plumb.playbook.Play;
+import dev.plumb.playbook.Playbook;
 import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.value.HostName;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -28,8 +37,9 @@ public final class PruneCommand implements Subcommand<PruneCommand.Options> {
     Flags.flag(
         spec, "Only show what would be removed; exit status 2 if there is any.", "-C", "--check");
     Flags.flag(spec, "Remove without asking; required without a terminal.", "-y", "--yes");
-    Flags.values(spec, "NAME", "Also remove this account, package or doubtful leftover.", "--also");
-    Flags.values(spec, "NAME", "Keep this leftover, and no longer list it.", "--forget");
+    Flags.values(
+        spec, "PATTERN", "Also remove these accounts, packages or doubtful leftovers.", "--also");
+    Flags.values(spec, "PATTERN", "Keep these leftovers, and no longer list them.", "--forget");
     HostOptions.declare(spec);
     PlaybookCommand.declareTags(spec);
     ReportOptions.declare(spec);
@@ -60,7 +70,8 @@ public final class PruneCommand implements Subcommand<PruneCommand.Options> {
 
   @Override
   public int run(Options options, ProcessEnvironment environment) {
-    return LoadedProject.of(options.run(), options.run().playbooks(), environment)
+    LoadedProject project = LoadedProject.of(options.run(), options.run().playbooks(), environment);
+    return withFormerHosts(project)
         .reverse(
             prompter ->
                 new Reversal.Prune(
@@ -75,6 +86,34 @@ public final class PruneCommand implements Subcommand<PruneCommand.Options> {
                                     false)
                                 .orElse("")
                                 .strip()
-                                .matches("(?i)y|yes")));
+                                .matches("(?i)y|yes"),
+                    () ->
+                        new OtherPlaybooks(options.run().hosts(), environment)
+                            .beside(project.playbooks())));
+  }
+
+  /** A limit that matches no host of any play selects hosts that have left the playbook. */
+  private static LoadedProject withFormerHosts(LoadedProject project) {
+    RunOptions run = project.runner().hosts().run();
+    List<Play> plays = project.playbooks().stream().flatMap(each -> each.plays().stream()).toList();
+    Function<Object, List<HostName>> match =
+        pattern -> project.inventory().current().match(pattern.toString(), Place.NONE, _ -> {});
+    Set<HostName> limited = Set.copyOf(run.limit().map(match).orElse(List.of()));
+    if (limited.isEmpty()
+        || plays.isEmpty()
+        || plays.stream()
+            .map(
+                project.engine(_ -> {}).hostPatterns(project.playbooks(), project.inventory(), run))
+            .anyMatch(hosts -> !Collections.disjoint(limited, match.apply(hosts)))) {
+      return project;
+    }
+    List<Playbook> playbooks = new ArrayList<>(project.playbooks());
+    Playbook last = playbooks.removeLast();
+    playbooks.add(
+        new Playbook(
+            last.file(),
+            Stream.concat(last.plays().stream(), Stream.of(project.allHosts())).toList(),
+            last.warnings()));
+    return new LoadedProject(project.runner(), playbooks, project.inventory());
   }
 }

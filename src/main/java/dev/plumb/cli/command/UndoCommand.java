@@ -5,42 +5,35 @@ import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.ProjectSettings;
 import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.cli.option.RunWords;
-import dev.plumb.cli.run.SingleTask;
+import dev.plumb.cli.run.Inventories;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.Reversal;
 import dev.plumb.engine.RunOptions;
-import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.HostSummary;
-import dev.plumb.engine.event.LastApplied;
-import dev.plumb.engine.undo.HostLogs;
 import dev.plumb.engine.undo.SavedRun;
 import dev.plumb.history.GitCheckout;
 import dev.plumb.history.RecordedRun;
 import dev.plumb.history.RunHistory;
 import dev.plumb.inventory.Inventory;
-import dev.plumb.playbook.Play;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.value.HostName;
-import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -50,29 +43,21 @@ import picocli.CommandLine.ParseResult;
 public final class UndoCommand implements Subcommand<UndoCommand.Options> {
   private static final String PLAYBOOK = "--playbook";
 
-  /** What a recorded run passes on: how it has reached its hosts and read its project. */
-  private static final Set<String> REPEATED =
-      Set.of(
-          "--inventory",
-          "--connection",
-          "--user",
-          "--private-key",
-          "--host-keys",
-          "--ask-pass",
-          "--ask-become-pass",
-          "--become",
-          "--become-user",
-          "--vault-password-file",
-          "--vault-id",
-          "--ask-vault-pass",
-          "--ansible",
-          "--ansible-plugins",
-          "--roles-path",
-          "--extra-vars",
-          PLAYBOOK);
+  private static final String INVENTORY = "--inventory";
 
-  /** The options of the command. */
-  public record Options(PlaybookCommand.Options run, String id, boolean partial) {}
+  /** Marks an inventory that the history has supplied. */
+  private static final String RECALLED = "--recalled-inventory";
+
+  /**
+   * The options of the command.
+   *
+   * @param id empty to list the runs
+   */
+  public record Options(
+      PlaybookCommand.Options run,
+      Optional<String> id,
+      boolean partial,
+      boolean hasRecalledInventory) {}
 
   @Override
   public Usage usage() {
@@ -82,12 +67,15 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
   @Override
   public void declare(CommandSpec spec) {
     Flags.positional(
-        spec, "1..1", "RUN", "ID of the run, or last: the latest one that hosts have kept.");
+        spec, "0..1", "RUN", "ID of the run, or last: the latest one that hosts have kept.");
     Flags.flag(
         spec, "Only show what would be restored; exit status 2 if there is any.", "-C", "--check");
     Flags.flag(spec, "Undo the rest of a run that cannot be undone as a whole.", "--partial");
     Flags.values(
         spec, "FILE", "Playbook with the connections and handlers (default: the run's).", PLAYBOOK);
+    Flags.flag(spec, "List the runs that the hosts can undo.", "--list");
+    spec.addOption(
+        OptionSpec.builder(RECALLED).type(boolean.class).arity("0").hidden(true).build());
     HostOptions.declare(spec);
     ReportOptions.declare(spec);
   }
@@ -95,7 +83,15 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
   @Override
   public List<String> defaults(ParseResult given, ProcessEnvironment environment) {
     RunHistory history = new RunHistory(environment);
-    String id = Flags.positionals(given).getFirst();
+    if (Flags.positionals(given).isEmpty() != Flags.has(given, "--list")) {
+      throw new BadInputException("Bad usage", "Give either the ID of a run, or last, or --list.");
+    }
+    String id = Flags.positionals(given).stream().findFirst().orElse(RunHistory.LAST);
+    // Like every other command, the list is for the project's own inventory.
+    List<String> inventory =
+        Flags.has(given, "--list") && !Flags.has(given, INVENTORY)
+            ? usualInventory(Flags.has(given, "--ansible"), environment)
+            : HostOptions.inventory(given);
     List<String> command =
         (id.equals(RunHistory.LAST) ? history.ids().stream() : Stream.of(id))
             .flatMap(each -> history.find(each).stream())
@@ -109,8 +105,10 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
                                     end.hosts().values().stream()
                                         .anyMatch(host -> host.changed() + host.failed() > 0))
                             .orElse(true))
-            .findFirst()
             .map(RecordedRun::command)
+            .filter(
+                words -> !id.equals(RunHistory.LAST) || mayBeLast(words, inventory, environment))
+            .findFirst()
             .orElse(List.of(""));
     List<String> words = new ArrayList<>();
     if (List.of("apply", "up", "prune").contains(command.getFirst())) {
@@ -120,7 +118,16 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
           .filter(file -> Files.exists(Path.of(file)))
           .forEach(file -> words.addAll(List.of(PLAYBOOK, file)));
     }
-    words.addAll(select(command, given, REPEATED::contains));
+    CommandSpec repeated = CommandSpec.create();
+    HostOptions.declareRepeated(repeated);
+    words.addAll(
+        select(
+            command,
+            given,
+            option -> option.equals(PLAYBOOK) || repeated.findOption(option) != null));
+    if (words.contains(INVENTORY) && !Flags.has(given, INVENTORY)) {
+      words.add(RECALLED);
+    }
     List<String> recorded = RunWords.withoutRepeated(words, given);
     return Stream.concat(
             recorded.stream(),
@@ -130,6 +137,37 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
                 option -> !recorded.contains(option))
                 .stream())
         .toList();
+  }
+
+  /** A plain ad hoc command saves nothing, and the options of another inventory do not fit. */
+  private static boolean mayBeLast(
+      List<String> command, List<String> inventory, ProcessEnvironment environment) {
+    List<String> own = values(command, INVENTORY);
+    return !(command.getFirst().equals("run")
+            && Set.of("command", "shell", "raw").containsAll(values(command, "--module-name")))
+        && (inventory.isEmpty() || own.isEmpty() || areSame(own, inventory, environment));
+  }
+
+  private static List<String> values(List<String> words, String option) {
+    return IntStream.range(1, words.size())
+        .filter(i -> words.get(i - 1).equals(option))
+        .mapToObj(words::get)
+        .toList();
+  }
+
+  private static boolean areSame(
+      List<String> one, List<String> other, ProcessEnvironment environment) {
+    Function<List<String>, Set<Path>> paths =
+        names ->
+            names.stream()
+                .map(name -> environment.workingDirectory().resolve(name).normalize())
+                .collect(Collectors.toSet());
+    return paths.apply(one).equals(paths.apply(other));
+  }
+
+  private static List<String> usualInventory(boolean isAnsible, ProcessEnvironment environment) {
+    List<String> set = ProjectSettings.inventory(isAnsible, environment);
+    return set.isEmpty() ? Inventories.sourcesOrNone(set, Inventories.DEFAULT, environment) : set;
   }
 
   /** Returns some options with their values. Secrets are not recorded. */
@@ -156,87 +194,112 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
             Flags.has(given, "--check") ? RunOptions.Mode.CHECK : RunOptions.Mode.APPLY,
             given,
             environment),
-        Flags.positionals(given).getFirst(),
-        Flags.has(given, "--partial"));
+        Flags.positionals(given).stream().findFirst(),
+        Flags.has(given, "--partial"),
+        Flags.has(given, RECALLED));
   }
 
   @Override
   public int run(Options options, ProcessEnvironment environment) {
     HostOptions hosts = options.run().hosts();
     LoadedProject project = LoadedProject.of(options.run(), options.run().playbooks(), environment);
-    Play all =
-        SingleTask.playbook(hosts.run().limit().orElse("all"), "undo", List.of())
-            .plays()
-            .getFirst();
-    Queue<HostLogs> logs = new ConcurrentLinkedQueue<>();
-    Queue<LastApplied> changers = new ConcurrentLinkedQueue<>();
-    List<Diagnostic> problems = new ArrayList<>();
-    Event.RunEnded listed =
-        Wiring.engine(
-                project.runner().modules(),
-                event -> {
-                  if (event instanceof Event.Warned(Diagnostic warning)) {
-                    problems.add(warning);
-                  }
-                },
-                environment,
-                hosts.vault(),
-                hosts.project())
-            .savedRuns(
-                project.playbooks(),
-                all,
-                project.inventory(),
-                hosts.run(),
-                each -> {
-                  logs.add(each);
-                  changers.addAll(each.changers());
-                });
-    logs.forEach(each -> problems.addAll(each.problems()));
-    List<HostLogs.Stored> saved =
-        logs.stream()
-            .flatMap(each -> each.all().stream())
-            .sorted(Comparator.comparing((HostLogs.Stored each) -> each.run().id()).reversed())
-            .toList();
-    boolean isUnreachable = ExitStatus.of(listed, RunOptions.Mode.APPLY) == ExitStatus.UNREACHABLE;
+    KeptRuns kept = new KeptRuns(project);
+    List<String> sources =
+        Inventories.sourcesOrNone(hosts.inventory(), Inventories.DEFAULT, environment);
+    String inventory =
+        "Inventory: " + (sources.isEmpty() ? "only localhost" : String.join(" ", sources));
+    if (options.id().isEmpty()) {
+      return list(kept, inventory, environment);
+    }
+    boolean isLast = options.id().get().equals(RunHistory.LAST);
     // The latest run may be on the host that does not answer.
-    if ((saved.isEmpty() && !problems.isEmpty())
-        || (isUnreachable && options.id().equals(RunHistory.LAST))) {
-      environment.printProblems(problems.stream().distinct().toList());
+    if ((kept.isEmpty() && !kept.problems().isEmpty()) || (kept.lacksHosts() && isLast)) {
+      environment.printProblems(kept.problems());
       environment
           .err()
           .println(
               "plumb: nothing was undone. Name the run by its ID, or the other hosts with --limit.");
-      return (isUnreachable ? ExitStatus.UNREACHABLE : ExitStatus.REFUSED).number();
+      return (kept.lacksHosts() ? ExitStatus.UNREACHABLE : ExitStatus.REFUSED).number();
     }
-    GitCheckout checkout = new GitCheckout(project.playbooks(), environment);
+    if (isLast && options.hasRecalledInventory()) {
+      requireOneInventory(options.run(), kept, environment);
+    }
+    GitCheckout checkout = Wiring.checkout(project.playbooks(), hosts, environment);
     SavedRun run =
-        find(
-            options.id().equals(RunHistory.LAST) ? last(saved, changers, checkout) : options.id(),
-            saved);
-    if (options.id().equals(RunHistory.LAST)
+        isLast
+            ? kept.last(checkout.identities(), each -> !playbooks(each, checkout).isEmpty())
+            : kept.find(options.id().get());
+    if (isLast
         && (hosts.run().limit().isEmpty()
-            || listed.hosts().keySet().containsAll(project.inventory().current().hosts()))) {
-      requireLatest(
-          run, listed.hosts().keySet(), project.inventory().current(), new RunHistory(environment));
+            || kept.hosts().containsAll(project.inventory().current().hosts()))) {
+      requireLatest(run, kept.hosts(), project.inventory().current(), new RunHistory(environment));
     }
-    Optional<SavedRun> resumed =
-        saved.stream()
-            .filter(each -> !each.finished() && each.run().undoes().equals(run.id()))
-            .map(HostLogs.Stored::run)
-            .findFirst();
-    environment
-        .err()
-        .println(
-            environment
-                .redaction()
-                .apply(
-                    (resumed.isPresent() ? "Finishing the undo of " : "Undo of ") + describe(run)));
+    Optional<SavedRun> resumed = kept.unfinishedUndoOf(run);
+    List<String> heading =
+        new ArrayList<>(
+            List.of(
+                (resumed.isPresent() ? "Finishing the undo of " : "Undo of ") + kept.describe(run),
+                inventory));
+    kept.emptyAfter(run)
+        .forEach(
+            later ->
+                heading.add("A later run has saved nothing and stays: " + kept.describe(later)));
+    heading.forEach(line -> environment.err().println(environment.redaction().apply(line)));
     warnOfMissingHosts(run, project.inventory().current(), environment);
     List<Path> files = playbooks(run, checkout);
     return (files.isEmpty() || checkout.playbook().equals(run.by().playbook())
             ? project
             : LoadedProject.of(options.run(), files, environment))
-        .reverse(_ -> new Reversal.Undo(run, all, resumed, options.partial()));
+        .reverse(_ -> new Reversal.Undo(run, project.allHosts(), resumed, options.partial()));
+  }
+
+  private static int list(KeptRuns kept, String inventory, ProcessEnvironment environment) {
+    environment.out().println(inventory);
+    kept.undoable()
+        .forEach(
+            run -> environment.out().println(environment.redaction().apply(kept.describe(run))));
+    if (kept.undoable().isEmpty() && kept.problems().isEmpty()) {
+      environment
+          .out()
+          .println("The hosts have kept no former state. The setting keep_undo lets them.");
+    }
+    environment.printProblems(kept.problems());
+    return (kept.lacksHosts() ? ExitStatus.UNREACHABLE : ExitStatus.DONE).number();
+  }
+
+  /** Refuses if the inventory that every other command would use has another last run. */
+  private static void requireOneInventory(
+      PlaybookCommand.Options run, KeptRuns recalled, ProcessEnvironment environment) {
+    HostOptions hosts = run.hosts();
+    List<String> usual = usualInventory(hosts.project().isAnsible(), environment);
+    if (usual.isEmpty() || areSame(usual, hosts.inventory(), environment)) {
+      return;
+    }
+    KeptRuns others;
+    try {
+      others =
+          new KeptRuns(LoadedProject.of(run, hosts.withInventory(usual), List.of(), environment));
+    } catch (BadInputException e) {
+      if (hosts.run().limit().isEmpty()) {
+        throw e;
+      }
+      // The limit names hosts that only the recalled inventory has.
+      return;
+    }
+    if (others.lacksHosts()
+        || others.undoable().stream()
+            .limit(1)
+            .anyMatch(last -> !recalled.undoable().contains(last))) {
+      throw new BadInputException(
+          "Last run is ambiguous",
+          "Your last change had another inventory than the project's. Choose one with -i.\nWith -i %s:%s\nWith -i %s:%s"
+              .formatted(
+                  String.join(" -i ", hosts.inventory()),
+                  recalled.candidates(),
+                  String.join(" -i ", usual),
+                  others.candidates()
+                      + (others.lacksHosts() ? "\n    Some hosts do not answer." : "")));
+    }
   }
 
   /** Only the history has the hosts that add_host created, or that have left the inventory. */
@@ -300,71 +363,5 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
         .map(name -> checkout.root().resolve(name).normalize())
         .filter(file -> file.startsWith(checkout.root()) && Files.isRegularFile(file))
         .toList();
-  }
-
-  private static String last(
-      List<HostLogs.Stored> saved, Collection<LastApplied> changers, GitCheckout checkout) {
-    if (saved.isEmpty()) {
-      return RunHistory.LAST;
-    }
-    SavedRun latest = saved.getFirst().run();
-    // A copy of a project without git is only known by its playbook.
-    if (!checkout.identities().contains(latest.project())
-        && (playbooks(latest, checkout).isEmpty()
-            || saved.stream()
-                .anyMatch(each -> checkout.identities().contains(each.run().project())))) {
-      throw new BadInputException(
-          "Run of another project",
-          "The latest run on these hosts is from another project. Name a run by its ID:"
-              + list(saved));
-    }
-    if (changers.stream()
-        .anyMatch(
-            by ->
-                by.project().equals(latest.by().project())
-                    && by.run().compareTo(latest.id()) > 0)) {
-      throw new BadInputException(
-          "Last run not kept",
-          "The last run that changed these hosts had no keep_undo, or other names for them. To undo an earlier one, name its ID:"
-              + list(saved));
-    }
-    return !latest.undoes().isEmpty()
-            && saved.stream().anyMatch(each -> each.run().equals(latest) && !each.finished())
-        ? latest.undoes()
-        : latest.id();
-  }
-
-  private static SavedRun find(String id, List<HostLogs.Stored> saved) {
-    return saved.stream()
-        .map(HostLogs.Stored::run)
-        .filter(run -> run.id().equals(id))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new BadInputException(
-                    "Nothing to undo",
-                    "No host has kept the state before the run \"%s\". Hosts keep it for runs that change them, if the setting keep_undo or --keep-undo is above 0."
-                            .formatted(id)
-                        + (saved.isEmpty() ? "" : " They have:" + list(saved))));
-  }
-
-  private static String list(List<HostLogs.Stored> saved) {
-    return saved.stream()
-        .map(each -> "\n    " + describe(each.run()))
-        .distinct()
-        .limit(10)
-        .collect(Collectors.joining());
-  }
-
-  private static String describe(SavedRun run) {
-    return Redaction.withoutControls(
-        "%s: %s, by %s at %s"
-            .formatted(
-                run.id(),
-                run.undoes().isEmpty()
-                    ? run.by().project() + "/" + run.by().playbook()
-                    : "the undo of " + run.undoes(),
-                run.by().user(),
-                run.by().time()));
   }
 }

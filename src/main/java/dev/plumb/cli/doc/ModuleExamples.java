@@ -53,6 +53,18 @@ final class ModuleExamples {
     return List.of(examples.yaml(examples.few()));
   }
 
+  /** Returns the arguments of the examples, and then those of the shortest valid task. */
+  static List<Value> arguments(PlumbModule<?, ?> module) {
+    ModuleExamples own = new ModuleExamples(module);
+    String text = String.join("", of(module)) + own.yaml(own.few());
+    return YamlReader.read(new SourceText("example", text), new Diagnostics()).orElse(null)
+            instanceof Value.Items tasks
+        ? tasks.list().stream()
+            .flatMap(task -> ((Value.Entries) task).get(module.name()).stream())
+            .toList()
+        : List.of();
+  }
+
   /** Returns the required arguments, and as few more as the module needs with them. */
   private List<Argument> few() {
     List<Argument> required = args.stream().filter(Argument::required).toList();

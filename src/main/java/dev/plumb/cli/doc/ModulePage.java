@@ -13,6 +13,7 @@ final class ModulePage {
     List<Argument> args = module.argReader().args();
     StringBuilder page =
         new StringBuilder("# " + module.name() + "\n\n" + module.info().doc() + "\n");
+    page.append('\n').append(ReversalNote.of(module)).append('\n');
     if (!module.info().aliases().isEmpty()) {
       page.append("\nAlso known as: ")
           .append(String.join(", ", module.info().aliases()))

@@ -53,31 +53,17 @@ public record HostOptions(
 
   private static final int KEPT_RUNS = 1000;
 
+  /** Declares all of them. An undo does not repeat those that are declared here. */
   public static void declare(CommandSpec spec) {
-    declareInventory(spec);
+    declareRepeated(spec);
     Flags.value(
         spec,
         "PATTERN",
         "Limit the run to hosts matching PATTERN; @FILE reads host names from a file.",
         "-l",
         "--limit");
-    ExtraVars.declare(spec);
     Flags.number(
         spec, "N", "Number of hosts to work on in parallel (default: 10).", "-f", "--forks");
-    Flags.value(
-        spec,
-        "KIND",
-        "ssh (default), local for the control machine, chroot, docker, nspawn or podman.",
-        "-c",
-        "--connection");
-    Flags.number(spec, "SECONDS", "Time limit for connecting.", "-T", "--timeout");
-    Flags.value(spec, "USER", "User to log in as.", "-u", "--user");
-    Flags.flag(spec, "Ask for the login password.", "-k", "--ask-pass");
-    Flags.values(spec, "FILE", "Private key to log in with.", "--private-key", "--key-file");
-    Flags.flag(spec, "Run as another user, using sudo.", "-b", "--become");
-    Flags.value(spec, "USER", "User to become (default: root).", "--become-user");
-    Flags.flag(spec, "Ask for the sudo password.", "-K", "--ask-become-pass");
-    ConnectionDefaults.declare(spec);
     Flags.flag(spec, "Ignore and replace the facts in Ansible's cache.", "--flush-cache");
     Flags.number(
         spec,
@@ -101,6 +87,26 @@ public record HostOptions(
         "NAME",
         "In a check, run this task, or the queries of this role.",
         "--read-only-task");
+  }
+
+  /** Declares how a run reaches its hosts and reads its project. An undo of it repeats these. */
+  public static void declareRepeated(CommandSpec spec) {
+    declareInventory(spec);
+    ExtraVars.declare(spec);
+    Flags.value(
+        spec,
+        "KIND",
+        "ssh (default), local for the control machine, chroot, docker, nspawn or podman.",
+        "-c",
+        "--connection");
+    Flags.number(spec, "SECONDS", "Time limit for connecting.", "-T", "--timeout");
+    Flags.value(spec, "USER", "User to log in as.", "-u", "--user");
+    Flags.flag(spec, "Ask for the login password.", "-k", "--ask-pass");
+    Flags.values(spec, "FILE", "Private key to log in with.", "--private-key", "--key-file");
+    Flags.flag(spec, "Run as another user, using sudo.", "-b", "--become");
+    Flags.value(spec, "USER", "User to become (default: root).", "--become-user");
+    Flags.flag(spec, "Ask for the sudo password.", "-K", "--ask-become-pass");
+    ConnectionDefaults.declare(spec);
     VaultDecryption.declare(spec);
     Flags.value(
         spec, "MODE", "Host key checking: strict (default), accept-new or off.", "--host-keys");
@@ -284,5 +290,9 @@ public record HostOptions(
             && Stream.of("--tags", "--skip-tags", "--start-at-task", "--step")
                 .noneMatch(option -> Flags.has(given, option));
     return new RecordOptions(keep, undoes, hasAllTasks);
+  }
+
+  public HostOptions withInventory(List<String> other) {
+    return new HostOptions(other, vault, project, run, words, keptRuns, fleet);
   }
 }

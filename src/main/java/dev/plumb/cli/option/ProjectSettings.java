@@ -105,6 +105,38 @@ public final class ProjectSettings {
     return found;
   }
 
+  /** Returns the nearest directory with settings, from one up to the top of its repository. */
+  public static Optional<Path> directoryAround(Path directory) {
+    for (Path each = directory; each != null; each = each.getParent()) {
+      if (Files.exists(each.resolve(fileName(each)))) {
+        return Optional.of(each);
+      }
+      if (Files.exists(each.resolve(".git"))) {
+        break;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the name of the project that contains a directory, wherever plumb is started. */
+  public static Optional<String> projectName(Path directory, ProcessEnvironment environment) {
+    Optional<Value> name =
+        directoryAround(directory)
+            .map(top -> top.resolve(fileName(top)))
+            .filter(file -> PrivateFiles.doubt(file, environment).isEmpty())
+            .flatMap(
+                file ->
+                    YamlMapping.read(file, file.toString(), Decryption.NONE, Language.FREEMARKER)
+                        .get(PROJECT));
+    if (name.isPresent() && !(name.get() instanceof Value.Text text && !text.text().isBlank())) {
+      throw new BadInputException(
+          "Invalid setting",
+          name.get().place(),
+          "\"project\" must be a name, such as shop-servers.");
+    }
+    return name.map(Value::toString);
+  }
+
   /** Returns the names of all settings. */
   public static List<String> names() {
     List<String> names = new ArrayList<>(OPTIONS.keySet());
@@ -120,11 +152,11 @@ public final class ProjectSettings {
 
   /** Returns whether the working directory has a file of settings. */
   public static boolean exist(ProcessEnvironment environment) {
-    return Files.exists(environment.workingDirectory().resolve(fileName(environment)));
+    return Files.exists(
+        environment.workingDirectory().resolve(fileName(environment.workingDirectory())));
   }
 
-  private static String fileName(ProcessEnvironment environment) {
-    Path folder = environment.workingDirectory();
+  private static String fileName(Path folder) {
     return !Files.exists(folder.resolve(FILE)) && Files.exists(folder.resolve(OTHER_FILE))
         ? OTHER_FILE
         : FILE;
@@ -133,7 +165,7 @@ public final class ProjectSettings {
   /** Reads the settings, without those that other users could have written. */
   private static Optional<Value.Entries> read(
       ProcessEnvironment environment, List<Diagnostic> warnings) {
-    String name = fileName(environment);
+    String name = fileName(environment.workingDirectory());
     Path file = environment.workingDirectory().resolve(name);
     if (name.equals(FILE) && Files.exists(file.resolveSibling(OTHER_FILE))) {
       warnings.add(
@@ -285,5 +317,19 @@ public final class ProjectSettings {
                   "The value must be valid for the option %s, but is %s."
                       .formatted(option, value.kind())));
     }
+  }
+
+  /** Returns the inventories that the settings name. */
+  public static List<String> inventory(boolean isAnsible, ProcessEnvironment environment) {
+    return read(environment, new ArrayList<>())
+        .flatMap(settings -> settings.get("inventory"))
+        .map(value -> texts(value).stream().map(Value::toString).toList())
+        .orElseGet(
+            () ->
+                isAnsible
+                    ? ProjectOptions.config(environment)
+                        .options()
+                        .getOrDefault("--inventory", List.of())
+                    : List.of());
   }
 }

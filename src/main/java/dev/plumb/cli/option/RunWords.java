@@ -21,6 +21,7 @@ public final class RunWords {
           "--no-color",
           "--diff",
           "--live",
+          "--recalled-inventory",
           "--keep-runs");
 
   private RunWords() {}

@@ -142,6 +142,11 @@ final class DifferenceFilter implements EventSink {
                       counts.roundTrips());
                 }));
     return new Event.RunEnded(
-        hosts, ended.duration(), ended.interrupted(), ended.stopped(), ended.notAttempted());
+        hosts,
+        ended.duration(),
+        ended.interrupted(),
+        ended.stopped(),
+        ended.notAttempted(),
+        ended.undone());
   }
 }

@@ -131,7 +131,7 @@ public final class Inventories {
     return sources;
   }
 
-  private static List<String> sourcesOrNone(
+  public static List<String> sourcesOrNone(
       List<String> named, String defaultFile, ProcessEnvironment environment) {
     if (named.isEmpty()) {
       return defaults(defaultFile, environment);

@@ -10,7 +10,6 @@ import dev.plumb.engine.RunExecutor;
 import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
-import dev.plumb.history.GitCheckout;
 import dev.plumb.history.LateQuestions;
 import dev.plumb.history.RunRecorder;
 import dev.plumb.inventory.LiveInventory;
@@ -148,7 +147,7 @@ public record PlaybookRunner(
       RunHooks all =
           hooks
               .accepting(accepts)
-              .recording(new GitCheckout(playbooks, environment))
+              .recording(Wiring.checkout(playbooks, hosts, environment))
               .withTraces(reports.traces());
       try (InterruptHandler _ = InterruptHandler.listen(interrupt, reports::note)) {
         Event.RunEnded ended =

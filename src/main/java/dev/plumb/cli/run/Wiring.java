@@ -2,7 +2,9 @@ package dev.plumb.cli.run;
 
 import dev.plumb.builtin.facts.SetupModule;
 import dev.plumb.catalog.Modules;
+import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.ProjectOptions;
+import dev.plumb.cli.option.ProjectSettings;
 import dev.plumb.convert.Converter;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
@@ -14,6 +16,7 @@ import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.prepare.StaticChecks;
 import dev.plumb.engine.session.Connector;
 import dev.plumb.function.ControllerAccess;
+import dev.plumb.history.GitCheckout;
 import dev.plumb.module.ModuleRegistry;
 import dev.plumb.playbook.Playbook;
 import dev.plumb.playbook.read.PlaybookLoader;
@@ -347,5 +350,14 @@ public final class Wiring {
   /** A reference to the converter itself would load classes of Jinja2 in every run. */
   private static Optional<String> translated(String condition) {
     return Converter.condition(condition);
+  }
+
+  public static GitCheckout checkout(
+      List<Playbook> playbooks, HostOptions hosts, ProcessEnvironment environment) {
+    return new GitCheckout(
+        playbooks,
+        directory -> ProjectSettings.projectName(directory, environment),
+        hosts.inventory(),
+        environment);
   }
 }

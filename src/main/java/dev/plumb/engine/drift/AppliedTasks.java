@@ -9,6 +9,7 @@ import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.hook.ProjectCheckout;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.Query;
+import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.Batch;
 import dev.plumb.engine.session.EarlyChange;
 import dev.plumb.engine.session.HostExecutor;
@@ -63,6 +64,7 @@ public final class AppliedTasks {
   private final Optional<Ownership> ownership;
   private final Map<List<Object>, Ledger> ledgers = new ConcurrentHashMap<>();
   private final RecordReader reader;
+  private final PathObserver paths = new PathObserver();
   private final Declarations declarations;
   private final Event.RunStarted run;
   private final Map<Owner, RecordWriter> records = new ConcurrentHashMap<>();
@@ -165,16 +167,19 @@ public final class AppliedTasks {
     if (!isRecorded(first.call()) || steps.stream().allMatch(Step::leavesHostUnchanged)) {
       return first.session().send(batch, inner);
     }
-    List<Declaration> begun = new ArrayList<>(List.of(declarations.of(first.subject())));
-    batch
-        .group()
-        .changes()
-        .forEach(change -> begun.add(declarations.of(Call.of(first.session(), change).subject())));
+    List<Call> calls = new ArrayList<>(List.of(first));
+    batch.group().changes().forEach(change -> calls.add(Call.of(first.session(), change)));
+    List<Declaration> begun = calls.stream().map(call -> declarations.of(call.subject())).toList();
     RecordWriter writer = writer(first);
     begun.forEach(each -> warnOfNewerWork(writer.stored().record(), each, warn));
     // A cluster module has further rounds, and a step after a reconnection would cost a request.
     boolean completes = first.others().isEmpty() && !(steps.getLast() instanceof Step.Reconnect);
-    return writer.send(batch, inner, begun, author(), completes);
+    return paths.around(
+        calls, frame -> writer.send(batch, inner.around(frame), begun, author(), completes));
+  }
+
+  public PathObserver paths() {
+    return paths;
   }
 
   /** Records that a call succeeded, with the state that it left and the changes that it made. */
@@ -258,15 +263,30 @@ public final class AppliedTasks {
     (record.contains(now) ? record.lastOfThing(now) : record.last(now))
         .filter(_ -> record.standing(now) != HostRecord.Standing.CURRENT)
         .map(Applied::by)
-        .filter(by -> checkout.orElseThrow().lacks(by.commit()) && warned.add(by.commit()))
-        .ifPresent(
-            by ->
-                warn.accept(
-                    Diagnostic.warning(
-                        "Checkout lacks an applied commit",
-                        Place.NONE,
-                        "This playbook differs from what was %s. That commit is not in the history of this checkout, so an apply from here would revert newer work. Pull or merge it first."
-                            .formatted(by.map(Redaction::withoutControls).describe()))));
+        .filter(by -> warned.add(by.commit()))
+        .flatMap(this::lackedCommit)
+        .ifPresent(warn);
+  }
+
+  /** A shallow clone and a rewritten commit are ordinary, and get no warning. */
+  private Optional<Diagnostic> lackedCommit(LastApplied by) {
+    String consequence =
+        switch (checkout().age(by.commit())) {
+          case ProjectCheckout.Age.Newer _ ->
+              "That commit is not in the history of this checkout, so an apply from here would revert newer work. Pull or merge it first.";
+          case ProjectCheckout.Age.Unknown _
+              when checkout().hasHistory() && !checkout().has(by.commit()) ->
+              "That commit is unknown to this clone: it was squashed or rewritten, or is not fetched yet.";
+          case ProjectCheckout.Age.Unknown _, ProjectCheckout.Age.NotNewer _ -> "";
+        };
+    return consequence.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Diagnostic.warning(
+                "Checkout lacks an applied commit",
+                Place.NONE,
+                "This playbook differs from what was %s. %s"
+                    .formatted(by.map(Redaction::withoutControls).describe(), consequence)));
   }
 
   /**
@@ -380,26 +400,44 @@ public final class AppliedTasks {
     return checkout.orElseThrow();
   }
 
-  /** Records the handlers that a call would notify, as they are written. */
-  public void declareHandlers(Call call, List<Task> handlers) {
+  /**
+   * Records the handlers that a call would notify.
+   *
+   * @param rendered returns the arguments of a handler, as far as they are known
+   */
+  public void declareHandlers(
+      Call call, List<TaskInstance> handlers, Function<TaskInstance, List<?>> rendered) {
     if (isRecorded(call.call())) {
-      handlers.forEach(handler -> writer(call).addOnce(Declarations.ofHandler(handler)));
+      for (TaskInstance handler : handlers) {
+        writer(call).addOnce(Declarations.ofHandler(handler.task()));
+        Declarations.ofRendered(handler.task(), rendered.apply(handler))
+            .forEach(writer(call)::addOnce);
+      }
     }
   }
 
   /** Returns a handler that no apply has had in this form. Older records do not show that. */
-  public Optional<Task> pendingHandler(Call call, List<Task> handlers) {
+  public Optional<Task> pendingHandler(
+      Call call, List<TaskInstance> handlers, Function<TaskInstance, List<?>> rendered) {
     HostRecord record = writer(call).stored().record();
     return handlers.stream()
         .filter(
             handler ->
-                !record.contains(Declarations.ofHandler(handler))
-                    && record.contains(declarations.asIn(record, call.subject())))
+                !record.contains(Declarations.ofHandler(handler.task()))
+                    || Declarations.ofRendered(handler.task(), rendered.apply(handler)).stream()
+                        .anyMatch(
+                            now -> !record.contains(now) && record.lastOfThing(now).isPresent()))
+        .filter(_ -> record.contains(declarations.asIn(record, call.subject())))
+        .map(TaskInstance::task)
         .findFirst();
   }
 
-  /** Returns whether applies that a record lacks have followed some of its entries. */
-  public boolean hasGap(Owner owner) {
-    return writer(owner).stored().hasNewerNotes() || writer(owner).stored().file().trusted() > 0;
+  /** Returns whether applies that a record lacks have followed the last one of an entry. */
+  public boolean hasGapAfter(Owner owner, LedgerEntry entry) {
+    StoredRecord stored = writer(owner).stored();
+    return stored.hasNewerNotes()
+        || (stored.file().trusted() > 0
+            && entry.uses().stream()
+                .noneMatch(use -> stored.record().followsLastGap(use.declaration())));
   }
 }

@@ -11,6 +11,7 @@ import dev.plumb.module.ResourceUse;
 import dev.plumb.playbook.Task;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Redaction;
+import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -230,5 +231,20 @@ final class Declarations {
         "h" + Digests.fast(handler.module() + Canonical.text(handler.args())).substring(0, 5);
     return new Declaration(
         digest, List.of(new Claim("handler:" + digest, "", "", Claim.Extent.EXACT)), Map.of());
+  }
+
+  /** Returns a declaration for each rendered value of a handler that is known. */
+  static List<Declaration> ofRendered(Task handler, List<?> values) {
+    List<Declaration> known = new ArrayList<>();
+    for (int i = 0; i < values.size(); i++) {
+      if (!(values.get(i) instanceof Value.Unknown)) {
+        String thing = "handler:" + ofHandler(handler).digest() + "." + i;
+        String digest = "r" + Digests.fast(thing + Canonical.text(values.get(i))).substring(0, 5);
+        known.add(
+            new Declaration(
+                digest, List.of(new Claim(thing, digest + "/", "", Claim.Extent.EXACT)), Map.of()));
+      }
+    }
+    return known;
   }
 }

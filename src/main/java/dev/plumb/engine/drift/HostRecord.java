@@ -294,4 +294,8 @@ final class HostRecord {
   Optional<Applied> latest(String digest) {
     return Optional.ofNullable(latest.get(digest)).map(entries::get);
   }
+
+  boolean followsLastGap(String digest) {
+    return latest.getOrDefault(digest, -1) >= trusted;
+  }
 }

@@ -8,11 +8,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The part of a host's record that lists who declares each thing, and whether plumb has made it. A
@@ -74,6 +76,27 @@ public final class Ledger {
     return present(stored.entries.keySet(), changed.keySet());
   }
 
+  public synchronized Set<String> owners() {
+    Set<String> all = new TreeSet<>(stored.keysByOwner.keySet());
+    all.addAll(changedByOwner.keySet());
+    return all;
+  }
+
+  /** Returns one of an owner's entries, which all state the same holder. */
+  synchronized Optional<LedgerEntry> sample(String owner) {
+    return Stream.concat(
+            changedByOwner.getOrDefault(owner, Set.of()).stream(),
+            stored.keysByOwner.getOrDefault(owner, List.of()).stream())
+        .map(this::text)
+        .filter(text -> !text.equals(GONE))
+        .findFirst()
+        .map(text -> stored.common.computeIfAbsent(text, LedgerEntry::read));
+  }
+
+  public synchronized LedgerEntry get(String key) {
+    return LedgerEntry.read(text(key));
+  }
+
   public synchronized List<String> keysOf(List<String> owners) {
     return present(
         owners.stream()
@@ -112,7 +135,7 @@ public final class Ledger {
     return found;
   }
 
-  void put(String key, LedgerEntry entry) {
+  public void put(String key, LedgerEntry entry) {
     set(key, entry.stored());
   }
 

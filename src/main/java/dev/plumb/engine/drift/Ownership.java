@@ -5,6 +5,7 @@ import dev.plumb.change.FileText;
 import dev.plumb.engine.hook.ProjectCheckout;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.session.HostSession;
 import dev.plumb.module.PathUse;
 import dev.plumb.reversal.PathThings;
 import dev.plumb.reversal.ProbedCall;
@@ -12,9 +13,11 @@ import dev.plumb.reversal.Thing;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -27,7 +30,12 @@ public final class Ownership {
   /** Renamed and edited tasks leave their former uses behind. */
   private static final int MAX_USES = 8;
 
+  static final String DELEGATED = "delegated";
+
   private final ProjectCheckout checkout;
+  private final Map<List<Object>, Holder> holders = new ConcurrentHashMap<>();
+  private final Map<String, Map<String, Holder>> olderHolders = new ConcurrentHashMap<>();
+  private final Set<String> written = ConcurrentHashMap.newKeySet();
 
   private final Redaction redaction;
   private final Digests digests = new Digests();
@@ -40,6 +48,7 @@ public final class Ownership {
   /** A successful call. Without changes both states are the same. */
   public record Result(
       HostName host,
+      HostSession session,
       ModuleCall<?, ?> call,
       ProbedCall<?, ?> before,
       ProbedCall<?, ?> after,
@@ -58,11 +67,57 @@ public final class Ownership {
         host,
         _ ->
             checkout.identities().stream()
-                .map(
-                    project ->
-                        Digests.fast(project + "\n" + checkout.playbook() + "\n" + host)
-                            .substring(0, 12))
+                .map(project -> Holder.id(project, checkout.playbook(), host))
                 .toList());
+  }
+
+  Holder holder(HostName host, HostSession session) {
+    return holders.computeIfAbsent(
+        List.of(host, session),
+        _ ->
+            new Holder(
+                checkout.playbook(),
+                checkout.identities().getFirst(),
+                host.value(),
+                session
+                    .target()
+                    .filter(_ -> !session.isLocal())
+                    .map(to -> Digests.fast(to.address() + to.login().port()).substring(0, 6))
+                    .orElse(""),
+                Digests.fast(checkout.inventory()).substring(0, 6)));
+  }
+
+  /** Finds the project and the host of an older entry, if they are among those of the run. */
+  Holder completed(String owner, Holder stored, Set<HostName> inventory) {
+    if (!stored.project().isEmpty()) {
+      return stored;
+    }
+    return olderHolders
+        .computeIfAbsent(
+            stored.playbook(),
+            playbook -> {
+              Map<String, Holder> possible = new HashMap<>();
+              for (String project : checkout.identities()) {
+                for (String host :
+                    Stream.concat(inventory.stream().map(HostName::value), Stream.of("localhost"))
+                        .toList()) {
+                  possible.put(
+                      Holder.id(project, playbook, host),
+                      new Holder(playbook, project, host, "", ""));
+                }
+              }
+              return possible;
+            })
+        .getOrDefault(owner, stored);
+  }
+
+  /** Notes a file whose whole content the run declares. */
+  public void addWritten(String id) {
+    written.add(id);
+  }
+
+  boolean isWritten(String id) {
+    return written.contains(id);
   }
 
   /** Returns the identity under which a thing is stored. */
@@ -155,16 +210,12 @@ public final class Ownership {
   }
 
   /**
-   * Of a thing whose state no module states, only the report shows that it is new. It is never
-   * removed.
+   * Whether a resource is new, only its module could state. One that has changed is listed, but
+   * never removed.
    */
   private static boolean isMade(Thing was, Result result) {
     return was.isAbsent()
-        || (was.value().equals(Thing.UNKNOWN)
-            && !result.after().statesThings()
-            && !result.changes().isEmpty()
-            && result.changes().getFirst().before().equals("absent")
-            && !has(result, PathUse.Access.EDITS, was));
+        || (!was.isPath() && !result.after().statesThings() && !result.changes().isEmpty());
   }
 
   private static boolean has(Result result, PathUse.Access access, Thing thing) {
@@ -213,15 +264,13 @@ public final class Ownership {
       Optional<Thing> made) {
     // A delegated task of any host keeps the thing, and none removes it.
     List<String> own =
-        result.call().delegate().isPresent() ? List.of("delegated") : owners(result.host());
+        result.call().delegate().isPresent() ? List.of(DELEGATED) : owners(result.host());
     String key = id + "." + own.getFirst();
     List<TaskUse> uses = new ArrayList<>();
     known.forEach(
         (other, entry) -> {
           if (!own.contains(Ledger.ownerOf(other))) {
-            if (!entry.made().equals(made)) {
-              ledger.put(other, entry.with(made));
-            }
+            follow(other, entry, made, ledger);
           } else {
             uses.addAll(entry.uses());
             if (!other.equals(key)) {
@@ -245,16 +294,43 @@ public final class Ownership {
       }
     }
     LedgerEntry old = known.get(key);
-    if (old == null || !old.made().equals(made) || !old.uses().equals(uses)) {
+    Holder holder = holder(result.host(), result.session());
+    if (old == null
+        || old.isDropped()
+        || !old.neededBy().isEmpty()
+        || old.holder().project().isEmpty()
+        || !old.holder().machine().equals(holder.machine())
+        || isSuperseded(old)
+        || !old.made().equals(made)
+        || !old.uses().equals(uses)) {
       ledger.put(
           key,
           new LedgerEntry(
               made,
               redaction.applyKnown(thing.file()),
-              checkout.playbook(),
+              holder,
               made.isPresent() ? checkout.revision() : "",
-              uses));
+              uses,
+              false,
+              ""));
     }
+  }
+
+  /**
+   * Updates the entry of another holder. One that has dropped the thing now leaves it to this run.
+   */
+  private void follow(String key, LedgerEntry entry, Optional<Thing> made, Ledger ledger) {
+    if (entry.isDropped()) {
+      ledger.remove(key);
+    } else if (checkout.identities().contains(entry.holder().project()) && isSuperseded(entry)) {
+      ledger.put(key, entry.with(made).heldBy(entry.holder(), checkout.revision()));
+    } else if (!entry.made().equals(made)) {
+      ledger.put(key, entry.with(made));
+    }
+  }
+
+  private boolean isSuperseded(LedgerEntry entry) {
+    return entry.made().isPresent() && checkout.supersedes(entry.revision());
   }
 
   private TaskUse use(Result result, Declaration declaration, Optional<Thing> made, boolean whole) {
@@ -273,9 +349,12 @@ public final class Ownership {
                         .toList(),
                     result.handlers(),
                     declaration.digest(),
-                    whole))
+                    whole,
+                    checkout.fileOf(instance.play())))
         .orElseGet(
-            () -> new TaskUse("", "", keysOf(instance), includes, List.of(), List.of(), "", whole));
+            () ->
+                new TaskUse(
+                    "", "", keysOf(instance), includes, List.of(), List.of(), "", whole, ""));
   }
 
   private List<String> keysOf(TaskInstance instance) {

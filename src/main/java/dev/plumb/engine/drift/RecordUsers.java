@@ -11,7 +11,9 @@ import dev.plumb.state.Reading;
 import dev.plumb.value.UserName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Finds the users of a host that have records, whether or not a task still runs as them. */
 public final class RecordUsers {
@@ -53,16 +55,29 @@ public final class RecordUsers {
     return usable;
   }
 
-  /** Returns the runs that a user's record shows changes of. */
-  public static List<LastApplied> changers(HostSession session, RunAs as) {
-    return StoredRecord.of(session.queryNow(RoundTrip.Cause.LAST_APPLIED, as, StoredRecord.PROBE))
-        .file()
-        .entries()
-        .stream()
-        .filter(
-            entry -> entry.state() == Applied.State.CHANGED || entry.state() == Applied.State.BEGUN)
-        .map(Applied::by)
-        .distinct()
-        .toList();
+  /**
+   * The runs that a user's record shows changes of.
+   *
+   * @param beforeGap the IDs of those that an apply of an older plumb has followed
+   */
+  public record Changers(List<LastApplied> runs, Set<String> beforeGap) {}
+
+  public static Changers changers(HostSession session, RunAs as) {
+    StoredRecord stored =
+        StoredRecord.of(session.queryNow(RoundTrip.Cause.LAST_APPLIED, as, StoredRecord.PROBE));
+    List<Applied> entries = stored.file().entries();
+    return new Changers(
+        entries.stream()
+            .filter(
+                entry ->
+                    entry.state() == Applied.State.CHANGED || entry.state() == Applied.State.BEGUN)
+            .map(Applied::by)
+            .distinct()
+            .toList(),
+        entries.stream()
+            .limit(stored.hasNewerNotes() ? entries.size() : stored.file().trusted())
+            .filter(entry -> entry.state() != Applied.State.KEPT)
+            .map(entry -> entry.by().run())
+            .collect(Collectors.toSet()));
   }
 }

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param marks the values of its loop items that are a part of the thing's name
  * @param handlers the markers of those that it notifies
  * @param declaration its digest in the record
+ * @param playFile the playbook that contains its play; empty in older entries
  */
 public record TaskUse(
     String name,
@@ -29,7 +30,8 @@ public record TaskUse(
     List<String> marks,
     List<String> handlers,
     String declaration,
-    boolean writesWhole) {
+    boolean writesWhole,
+    String playFile) {
 
   public static List<String> keys(Task task) {
     String name = task.name().toString();
@@ -67,7 +69,8 @@ public record TaskUse(
         Words.join(marks),
         Words.join(handlers),
         declaration,
-        writesWhole ? "w" : "");
+        writesWhole ? "w" : "",
+        playFile);
   }
 
   static TaskUse read(String stored) {
@@ -80,6 +83,7 @@ public record TaskUse(
         Words.split(words.get(4)),
         Words.split(words.get(5)),
         words.get(6),
-        !words.get(7).isEmpty());
+        !words.get(7).isEmpty(),
+        words.size() > 8 ? words.get(8) : "");
   }
 }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Something that happened in a run. */
 public sealed interface Event {
@@ -43,8 +44,16 @@ public sealed interface Event {
   /** A task, or an item of its loop, ended on a host. */
   record TaskEnded(TaskResult result, boolean isItem) implements Event {}
 
-  /** A check has found leftovers. They are no differences. */
-  record LeftoversFound(List<Leftover> leftovers) implements Event {}
+  /**
+   * A run has found leftovers. They are no differences.
+   *
+   * @param isBrief whether people get only their number, as after an apply
+   */
+  record LeftoversFound(List<Leftover> leftovers, boolean isBrief) implements Event {
+    public LeftoversFound(List<Leftover> leftovers) {
+      this(leftovers, false);
+    }
+  }
 
   /** A warning that does not stop the run. */
   record Warned(Diagnostic warning) implements Event {}
@@ -54,18 +63,29 @@ public sealed interface Event {
    *
    * @param stopped hosts whose play was stopped by failures of failures of others
    * @param notAttempted hosts whose play did not start for the same reason
+   * @param undone the failed hosts whose changes were taken back, each with those that remain
    */
   record RunEnded(
       SortedMap<HostName, HostSummary> hosts,
       Duration duration,
       boolean interrupted,
       List<HostName> stopped,
-      List<HostName> notAttempted)
+      List<HostName> notAttempted,
+      SortedMap<HostName, List<String>> undone)
       implements Event {
 
     public RunEnded {
       stopped = List.copyOf(stopped);
       notAttempted = List.copyOf(notAttempted);
+    }
+
+    public RunEnded(
+        SortedMap<HostName, HostSummary> hosts,
+        Duration took,
+        boolean interrupted,
+        List<HostName> stopped,
+        List<HostName> notAttempted) {
+      this(hosts, took, interrupted, stopped, notAttempted, new TreeMap<>());
     }
 
     /** A run that finished on every host that did not fail. */

@@ -96,4 +96,9 @@ public final class HandlerMarkers {
         .flatMap(step -> ((Step.Run) step).command().words().stream().skip(first))
         .toList();
   }
+
+  /** Returns the part of a marker that only the name of its handler decides. */
+  public static String label(String marker) {
+    return marker.replaceFirst("\\.\\w+$", "");
+  }
 }

@@ -2,10 +2,10 @@ package dev.plumb.engine.handler;
 
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.remote.RunAs;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -95,7 +95,7 @@ public final class HostHandlers {
     return users == null ? Set.of() : users;
   }
 
-  void addOwnMarkers(List<String> names) {
+  public void addOwnMarkers(Collection<String> names) {
     ownMarkers.addAll(names);
   }
 

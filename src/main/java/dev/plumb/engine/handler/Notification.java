@@ -5,7 +5,6 @@ import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
-import dev.plumb.playbook.Task;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
@@ -110,11 +109,11 @@ public final class Notification {
     handlers.forEach(handler -> host.handlers().noteOrigin(handler, isDrift));
   }
 
-  public List<Task> handlers() {
-    return handlers.stream().map(TaskInstance::task).toList();
+  public List<TaskInstance> handlers() {
+    return handlers;
   }
 
   public List<String> markers() {
-    return handlers().stream().map(HandlerMarkers::name).distinct().toList();
+    return handlers.stream().map(TaskInstance::task).map(HandlerMarkers::name).distinct().toList();
   }
 }

@@ -2,6 +2,7 @@ package dev.plumb.engine.hook;
 
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.LastApplied;
+import dev.plumb.playbook.Play;
 import java.util.List;
 
 /** The copy of a project that a run comes from. Thread-safe. */
@@ -10,8 +11,33 @@ public interface ProjectCheckout {
   /** Describes a run for the records on its hosts. */
   LastApplied describe(Event.RunStarted run);
 
-  /** Returns whether the checkout has a history, and a commit is not in it. */
-  boolean lacks(String commit);
+  /** How an applied revision relates to the checkout. */
+  sealed interface Age {
+    /** The checkout has all that the revision had. */
+    record NotNewer() implements Age {}
+
+    record Newer() implements Age {}
+
+    record Unknown(String why) implements Age {}
+  }
+
+  /** Returns whether the repository has the commit of a revision. */
+  boolean has(String revision);
+
+  /** Returns whether git can read the whole history of the checkout. */
+  boolean hasHistory();
+
+  /** Returns whether each of some playbooks, as {@link #playbook} names them, still exists. */
+  boolean hasPlaybooks(String names);
+
+  /** Returns whether the run names or imports each of some playbooks. */
+  boolean runs(String names);
+
+  /** Returns the file that contains a play, relative to the project. */
+  String fileOf(Play play);
+
+  /** Returns the inventories that the run names, relative to the project. */
+  String inventory();
 
   /** Returns the playbooks of the run, relative to the project. */
   String playbook();
@@ -22,6 +48,10 @@ public interface ProjectCheckout {
   /** Returns the commit, and where the checkout is if it has uncommitted changes. */
   String revision();
 
-  /** Returns whether this checkout may lack what a revision had. */
-  boolean lacksRevision(String revision);
+  Age age(String revision);
+
+  /**
+   * Returns whether this is a clean commit that later checkouts can compare better than a revision.
+   */
+  boolean supersedes(String revision);
 }

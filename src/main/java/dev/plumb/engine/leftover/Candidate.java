@@ -6,52 +6,71 @@ import dev.plumb.engine.event.Leftover;
 import dev.plumb.reversal.PathThings;
 import dev.plumb.reversal.Thing;
 import dev.plumb.value.HostName;
+import dev.plumb.value.Wildcards;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * An entry of a ledger whose thing no task has declared.
+ * A thing that plumb has made, and that no task of the run has declared.
  *
  * @param now the thing as the host has it
+ * @param isNamed whether the user wants it removed in spite of doubts
  * @param stays why a prune leaves it
  */
 public record Candidate(
-    AppliedTasks.Owner owner, String key, LedgerEntry entry, Thing now, Optional<String> stays) {
+    AppliedTasks.Owner owner,
+    String key,
+    LedgerEntry entry,
+    Thing now,
+    boolean isNamed,
+    Optional<String> stays) {
+
+  /** Keeps it even if it is named. */
   public Candidate staying(String why) {
-    return new Candidate(owner, key, entry, now, stays.or(() -> Optional.of(why)));
+    return new Candidate(owner, key, entry, now, isNamed, Optional.of(why));
+  }
+
+  /** Keeps it unless it is named. The first reason counts. */
+  public Candidate doubted(String why) {
+    return isNamed || stays.isPresent() ? this : staying(why + "; name it with --also");
+  }
+
+  Candidate unremovable(String why) {
+    return staying(why + "; remove it by hand, or use --forget");
   }
 
   Candidate with(Thing found) {
-    return new Candidate(owner, key, entry, found, stays);
+    return new Candidate(owner, key, entry, found, isNamed, stays);
   }
 
-  Thing made() {
-    return entry.made().orElseThrow();
+  /** Ends the doubts if a pattern matches. */
+  Candidate namedBy(List<String> patterns) {
+    return matches(patterns) ? new Candidate(owner, key, entry, now, true, Optional.empty()) : this;
   }
 
   public boolean goes() {
-    return stays.isEmpty();
+    return stays.isEmpty() && !now.isAbsent();
   }
 
-  /** Returns whether one of the names is its own, with or without its kind. */
-  public boolean isNamed(Collection<String> names) {
-    Leftover shown = on(new HostName("host"));
-    return names.contains(made().name())
-        || names.contains(shown.name())
-        || names.contains(shown.kind() + " " + shown.name());
+  boolean remains() {
+    return stays.isPresent() && !now.isAbsent();
+  }
+
+  /** Returns whether a pattern matches its name, with or without its kind, or its file. */
+  public boolean matches(Collection<String> patterns) {
+    return Stream.of(now.name(), now.file(), entry.shownName(), kind() + " " + entry.shownName())
+        .anyMatch(
+            name ->
+                !name.isEmpty() && patterns.stream().anyMatch(each -> Wildcards.match(each, name)));
+  }
+
+  private String kind() {
+    return now.isPath() ? PathThings.type(now) : now.kind();
   }
 
   public Leftover on(HostName host) {
-    Thing thing = made();
-    return new Leftover(
-        host,
-        thing.isPath() ? PathThings.type(now) : thing.kind(),
-        thing.name() + (thing.isInFile() ? " in " + thing.file() : ""),
-        entry.uses().getLast().name(),
-        stays);
-  }
-
-  public Candidate forgotten() {
-    return new Candidate(owner, key, entry, now, Optional.of("--forget names it"));
+    return new Leftover(host, kind(), entry.shownName(), entry.uses().getLast().name(), stays);
   }
 }

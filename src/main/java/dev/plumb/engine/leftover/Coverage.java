@@ -1,157 +1,136 @@
 package dev.plumb.engine.leftover;
 
 import dev.plumb.engine.drift.AppliedTasks;
+import dev.plumb.engine.drift.LedgerEntry;
 import dev.plumb.engine.drift.Ownership;
-import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.engine.prepare.PreparedTask;
-import dev.plumb.engine.prepare.TaskInstance;
-import dev.plumb.engine.vars.HostDependence;
 import dev.plumb.module.Footprint;
-import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PathUse;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.reversal.ProbedCall;
 import dev.plumb.reversal.Thing;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * What the tasks of a run declare for one host, and which of them it did not reach. Used by one
- * thread at a time.
- */
+/** What the tasks of a run declare and use on one host. Used by one thread at a time. */
 public final class Coverage {
-  final Set<String> things = new HashSet<>();
-  final Set<String> paths = new HashSet<>();
-  final Set<String> writtenWhole = new HashSet<>();
-  final Set<String> needed = new HashSet<>();
-
-  /** The files of which a task keeps a part that its module does not name. */
-  final Set<String> editedVaguely = new HashSet<>();
-
-  final List<Thing> lines = new ArrayList<>();
   final Set<AppliedTasks.Owner> owners = new LinkedHashSet<>();
-  final Set<TaskInstance> ended = new HashSet<>();
-  final Set<TaskInstance> usingOtherHosts = new HashSet<>();
-  final List<Unreached> unreached = new ArrayList<>();
-  boolean hasEmptyLoop;
-  boolean hasUnusableRecord;
+  final Set<String> things = new HashSet<>();
+  private final Map<String, List<Thing>> partsByFile = new HashMap<>();
+  private final NavigableSet<String> files = new TreeSet<>();
+  private final Set<String> writtenWhole = new HashSet<>();
 
-  /** Tasks that may declare other things in an apply, or whose new things do not exist yet. */
-  final Set<TaskInstance> unsettled = new HashSet<>();
+  /** The names of the tasks that use a path, a tree, the content of a file or a resource. */
+  private final Map<String, Value> users = new HashMap<>();
 
-  /** Variables that can differ between two runs of the same playbook. */
-  private final Set<String> changing = new HashSet<>();
+  private final UnreachedTasks unreached = new UnreachedTasks();
 
-  /** Variables that depend on which other hosts take part. */
-  private final Set<String> ofOtherHosts = new HashSet<>(Set.of(HostDependence.PLAY_HOSTS));
-
-  private boolean lacksThing;
-  private boolean isProbed;
-
-  /**
-   * @param isUnknown whether an apply may reach it
-   */
-  record Unreached(TaskInstance instance, Optional<Value> item, boolean isUnknown) {}
+  public UnreachedTasks unreached() {
+    return unreached;
+  }
 
   public void probed(
       AppliedTasks.Owner owner,
       ModuleCall<?, ?> call,
       ProbedCall<?, ?> found,
       Ownership ownership) {
-    isProbed = true;
+    unreached.isProbed = true;
     if (!call.hasQuestions() || call.hasReadOnlyModule()) {
       return;
     }
     owners.add(owner);
-    found
-        .things()
-        .forEach(
-            (id, thing) -> {
-              things.add(id);
-              lacksThing |= thing.isAbsent();
-              things.add(ownership.id(thing, call));
-              if (!thing.file().isEmpty()) {
-                paths.add(thing.file());
-              }
-              if (thing.kind().equals(Thing.LINE)) {
-                lines.add(thing);
-              }
-            });
-    found.replaced().ifPresent(thing -> things.add(thing.id()));
+    Value task = call.instance().task().name();
     Footprint footprint = call.footprint();
     for (PathUse use : footprint.paths()) {
       String path = use.path().value();
-      switch (use.access()) {
-        case NEEDS, READS -> needed.add(path);
-        case WRITES ->
-            (use.tree() && !found.statesThings() ? needed : writtenWhole)
-                .add(use.tree() ? path + "/" : path);
-        case EDITS -> {
-          if (!found.statesThings()) {
-            editedVaguely.add(path);
-          }
-        }
-        default -> {}
+      if (!use.changes()) {
+        users.put(path, task);
+      } else if (use.access() == PathUse.Access.WRITES && !use.tree()) {
+        writtenWhole.add(path);
+      } else if (!found.statesThings()
+          && (use.access() == PathUse.Access.WRITES || use.access() == PathUse.Access.EDITS)) {
+        users.put(path + "/", task);
+      }
+    }
+    footprint.resources().stream()
+        .filter(use -> use.access() != ResourceUse.Access.REMOVES && !call.instance().isHandler())
+        .forEach(use -> users.put(use.resource().kind() + " " + use.resource().name(), task));
+    found.replaced().ifPresent(thing -> things.add(thing.id()));
+    for (Thing thing : found.things().values()) {
+      String id = thing.id();
+      things.addAll(List.of(id, ownership.id(thing, call)));
+      files.add(thing.file());
+      if (thing.isInFile()) {
+        partsByFile.computeIfAbsent(thing.file(), _ -> new ArrayList<>()).add(thing);
+      } else if (writtenWhole.contains(thing.file())) {
+        ownership.addWritten(id);
       }
     }
   }
 
-  /** Notes the end of an item, or of a task without a loop. */
-  public void itemEnded(
-      TaskInstance instance,
-      Optional<Value> item,
-      Status status,
-      boolean isUnknown,
-      boolean isPending) {
-    if (!isProbed || status == Status.FAILED || status == Status.REFUSED) {
-      unreached.add(new Unreached(instance, item, isUnknown || status != Status.SKIPPED));
-      changing.addAll(instance.task().variablesSet());
-    }
-    if (lacksThing && isPending) {
-      unsettled.add(instance);
-    }
-    lacksThing = false;
-    isProbed = false;
+  /** Returns whether the last item of a loop may be gone, so that no task has led to a record. */
+  public boolean mayMissRecords() {
+    return owners.isEmpty() && unreached.hasEmptyLoop;
   }
 
-  /**
-   * @param items how many of them have ended
-   */
-  public void taskEnded(TaskInstance instance, PreparedTask prepared, int items) {
-    ended.add(instance);
-    if (!Collections.disjoint(changing, prepared.dependence().taskVarsOfLoop())) {
-      unsettled.add(instance);
-    }
-    if (!Collections.disjoint(changing, prepared.dependence().taskVars())) {
-      changing.addAll(instance.task().variablesSet());
-    }
-    instance.task().register().ifPresent(changing::add);
-    hasEmptyLoop |=
-        prepared.items().isEmpty()
-            && !instance.task().has(ModuleTrait.PRINTS_MESSAGE)
-            && !instance.task().has(ModuleTrait.SETS_VARIABLES);
-    prepared.items().stream()
-        .skip(items)
-        .forEach(item -> unreached.add(new Unreached(instance, item.item(), false)));
-    if (prepared.usesHostVars()
-        || !Collections.disjoint(ofOtherHosts, prepared.dependence().taskVars())) {
-      ofOtherHosts.addAll(instance.task().variablesSet());
-      usingOtherHosts.add(instance);
+  /** Adds what somebody else holds. */
+  void add(LedgerEntry entry) {
+    files.add(entry.file());
+    if (entry.writesWhole()) {
+      writtenWhole.add(entry.file());
     }
   }
 
-  public boolean hasEnded(TaskInstance instance) {
-    return ended.contains(instance);
+  /** Returns whether a thing contains a declared one, or is a part of one. */
+  boolean includes(Thing thing) {
+    String file = thing.file();
+    return thing.isPath()
+        ? files.contains(file) || !files.subSet(file + "/", file + "0").isEmpty()
+        : writtenWhole.contains(file)
+            || (!lines(thing).isEmpty() && linesOfOthers(thing).containsAll(lines(thing)));
   }
 
-  /** Returns whether leftovers may be missing from the list. */
-  public boolean hasUnusableRecord() {
-    return hasUnusableRecord;
+  /** Returns why a task may need a thing that it does not declare. */
+  Optional<String> use(Thing thing) {
+    if (!Collections.disjoint(linesOfOthers(thing), lines(thing))) {
+      return Optional.of("a task declares some of its lines");
+    }
+    List<String> names =
+        new ArrayList<>(List.of(thing.isInFile() ? thing.file() + "/" : thing.describe()));
+    for (int end = thing.file().indexOf('/');
+        thing.isPath() && end >= 0;
+        end = thing.file().indexOf('/', end + 1)) {
+      names.add(thing.file().substring(0, end + 1));
+    }
+    Dependencies.unitOf(thing)
+        .ifPresent(unit -> Dependencies.UNIT_STATES.forEach(kind -> names.add(kind + " " + unit)));
+    return names.stream()
+        .flatMap(name -> Stream.ofNullable(users.get(name)))
+        .findFirst()
+        .map(task -> "the task \"" + task + "\" may rely on it");
+  }
+
+  /** Parts of different kinds, such as a line and a key, can be the same text. */
+  private Set<String> linesOfOthers(Thing part) {
+    return partsByFile.getOrDefault(part.file(), List.of()).stream()
+        .filter(other -> !other.kind().equals(part.kind()))
+        .flatMap(other -> lines(other).stream())
+        .collect(Collectors.toSet());
+  }
+
+  private static List<String> lines(Thing part) {
+    return part.kind().equals(Thing.LINE) ? List.of(part.name()) : part.value().lines().toList();
   }
 }

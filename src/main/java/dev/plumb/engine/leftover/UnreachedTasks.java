@@ -1,165 +1,211 @@
 package dev.plumb.engine.leftover;
 
-import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.drift.LedgerEntry;
 import dev.plumb.engine.drift.TaskUse;
+import dev.plumb.engine.prepare.PassedTasks;
+import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
-import dev.plumb.playbook.Loop;
-import dev.plumb.playbook.Role;
+import dev.plumb.engine.vars.HostDependence;
+import dev.plumb.module.ModuleTrait;
 import dev.plumb.playbook.Task;
 import dev.plumb.reversal.Thing;
 import dev.plumb.value.Value;
-import dev.plumb.value.Wildcards;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** Decides whether a task that a run did not reach on a host may still declare a thing. */
-final class UnreachedTasks {
-  private static final Pattern TEMPLATE = Pattern.compile("\\{\\{.*?}}|\\$\\{.*?}");
+/** The tasks that a run has not reached on a host, and what they may declare. Not thread-safe. */
+public final class UnreachedTasks {
+  /** The arguments by which modules name their thing. */
+  private static final List<String> TARGETS = List.of("dest", "path", "name");
 
-  /** From the weakest to the strongest. */
-  enum Verdict {
-    DROPPED,
-    DOUBTFUL,
-    DECLARED
+  /** Why a task may declare more than the run has seen. */
+  public enum Cause {
+    UNKNOWN("cannot be checked"),
+    CONDITIONAL("runs only sometimes"),
+    SKIPPED("is skipped"),
+    VARYING_LOOP("depends on results or other hosts"),
+    OTHER_PLAY("is for other hosts, which no apply has confirmed");
+
+    private final String text;
+
+    Cause(String text) {
+      this.text = text;
+    }
   }
 
   /**
-   * @param items the values of its item; empty if it stands for all
+   * @param item empty if it stands for all
    */
-  private record Gap(Task task, List<String> keys, Set<String> items, boolean isUnknown) {}
+  public record Gap(TaskInstance instance, Optional<Value> item, Cause cause) {
+    String describe() {
+      return "the task \"" + instance.task().name() + "\" may declare it, but " + cause.text;
+    }
 
+    boolean mayRunLater() {
+      return cause == Cause.UNKNOWN || cause == Cause.CONDITIONAL;
+    }
+  }
+
+  private final Set<TaskInstance> ended = new HashSet<>();
+  private final Set<TaskInstance> usingOtherHosts = new HashSet<>();
   private final List<Gap> gaps = new ArrayList<>();
-  private final Set<String> reached = new HashSet<>();
 
-  /** The keys of the tasks without any gap. Tasks with the same text share a key. */
-  private final Set<String> complete = new HashSet<>();
+  /** What may set other values in the next run, and with other hosts. */
+  private final PassedTasks varying = new PassedTasks();
 
-  private final Set<String> elsewhere = new HashSet<>();
-  private final Set<String> uncertain = new HashSet<>();
+  private final PassedTasks ofOtherHosts = new PassedTasks();
+  boolean isProbed;
+  boolean hasEmptyLoop;
+
+  UnreachedTasks() {
+    ofOtherHosts.addVariable(HostDependence.PLAY_HOSTS);
+  }
+
+  /** Notes the end of an item, or of a task without a loop. */
+  public void itemEnded(
+      TaskInstance instance,
+      PreparedTask prepared,
+      Optional<Value> item,
+      boolean isSkipped,
+      boolean failed) {
+    if (!isProbed || failed) {
+      Cause skip =
+          Collections.disjoint(varying.variables(), prepared.dependence().taskVars())
+              ? Cause.SKIPPED
+              : Cause.CONDITIONAL;
+      gaps.add(new Gap(instance, item, isSkipped ? skip : Cause.UNKNOWN));
+      varying.add(instance.potential());
+    }
+    isProbed = false;
+  }
 
   /**
-   * @param own the tasks and handlers of the host's plays
-   * @param others the tasks of all other plays
+   * @param items how many of them have ended
+   */
+  public void taskEnded(TaskInstance instance, PreparedTask prepared, int items) {
+    ended.add(instance);
+    if (!Collections.disjoint(varying.variables(), prepared.dependence().taskVarsOfLoop())) {
+      gaps.add(new Gap(instance, Optional.empty(), Cause.VARYING_LOOP));
+    }
+    if (!Collections.disjoint(varying.variables(), prepared.dependence().taskVars())) {
+      varying.add(instance.potential());
+    }
+    instance.task().register().ifPresent(varying::addVariable);
+    hasEmptyLoop |=
+        prepared.items().isEmpty()
+            && !instance.task().has(ModuleTrait.PRINTS_MESSAGE)
+            && !instance.task().has(ModuleTrait.SETS_VARIABLES);
+    prepared.items().stream()
+        .skip(items)
+        .forEach(item -> gaps.add(new Gap(instance, item.item(), Cause.CONDITIONAL)));
+    if (prepared.usesHostVars()
+        || !Collections.disjoint(ofOtherHosts.variables(), prepared.dependence().taskVars())) {
+      ofOtherHosts.add(instance.potential());
+      usingOtherHosts.add(instance);
+    }
+  }
+
+  public boolean varies(String variable) {
+    return varying.variables().contains(variable);
+  }
+
+  public Set<TaskInstance> ended() {
+    return ended;
+  }
+
+  /**
    * @param lacksHosts whether hosts were left out or have failed, which can shorten loops
    */
-  UnreachedTasks(Coverage coverage, List<Task> own, List<Task> others, boolean lacksHosts) {
-    Set<Object> uses = new HashSet<>();
-    for (TaskInstance instance : coverage.ended) {
-      uses.add(use(instance.task()));
-      reached.addAll(TaskUse.keys(instance.task()));
-      if (coverage.unsettled.contains(instance)
-          || (lacksHosts && coverage.usingOtherHosts.contains(instance))) {
-        uncertain.addAll(TaskUse.keys(instance.task()));
+  public Stream<Gap> gaps(boolean lacksHosts) {
+    return Stream.concat(
+        gaps.stream(),
+        usingOtherHosts.stream()
+            .filter(_ -> lacksHosts)
+            .map(each -> new Gap(each, Optional.empty(), Cause.VARYING_LOOP)));
+  }
+
+  /**
+   * A gap with its arguments, rendered as far as possible.
+   *
+   * @param beginnings of the targets that cannot be rendered
+   */
+  public record Preview(
+      Gap gap, List<String> keys, Set<String> items, Set<String> texts, List<String> beginnings) {
+
+    public static Preview of(Gap gap, Function<Value, Optional<Value>> render) {
+      Task task = gap.instance().task();
+      Set<String> texts = new HashSet<>();
+      task.args()
+          .forEachScalar(
+              each ->
+                  render
+                      .apply(each)
+                      .orElse(each)
+                      .forEachScalar(part -> texts.add(part.toString())));
+      Stream<Value> targets = Stream.of(task.args());
+      if (task.args() instanceof Value.Entries args) {
+        targets = TARGETS.stream().flatMap(name -> args.get(name).stream());
+      } else {
+        List.copyOf(texts).forEach(text -> Collections.addAll(texts, text.split("[ =]")));
       }
+      return new Preview(
+          gap,
+          TaskUse.keys(task),
+          TaskUse.itemValues(gap.instance(), gap.item()),
+          texts,
+          targets
+              .filter(each -> render.apply(each).isEmpty())
+              .map(each -> task.language().beforeTemplate(each.toString()))
+              .toList());
     }
-    own.stream()
-        .filter(task -> !uses.contains(use(task)))
-        .forEach(task -> gaps.add(new Gap(task, TaskUse.keys(task), Set.of(), false)));
-    coverage.unreached.forEach(
-        each ->
-            gaps.add(
-                new Gap(
-                    each.instance().task(),
-                    TaskUse.keys(each.instance().task()),
-                    TaskUse.itemValues(each.instance(), each.item()),
-                    each.isUnknown())));
-    Set<Place> withGap =
-        gaps.stream().map(gap -> gap.task().location().place()).collect(Collectors.toSet());
-    coverage.ended.stream()
-        .map(TaskInstance::task)
-        .filter(task -> !withGap.contains(task.location().place()))
-        .forEach(task -> complete.addAll(TaskUse.keys(task)));
-    others.forEach(task -> elsewhere.addAll(TaskUse.keys(task)));
-  }
 
-  /** A role that a play names twice with the same values runs once. */
-  private static Object use(Task task) {
-    return List.of(
-        task.location().place().toString(),
-        task.inherited().vars(),
-        task.location().role().map(Role::params));
-  }
+    /** Returns whether it is the task and the item that have declared a thing. */
+    boolean hasDeclared(LedgerEntry entry) {
+      boolean hasMoreItems =
+          gap.instance().potential().includes()
+              || (gap.item().isEmpty() && gap.instance().task().loop().isPresent());
+      return entry.uses().stream()
+          .filter(
+              use ->
+                  !Collections.disjoint(use.keys(), keys)
+                      || !Collections.disjoint(use.includes(), keys))
+          .anyMatch(
+              use ->
+                  items.isEmpty()
+                      || items.containsAll(use.marks())
+                      || (hasMoreItems
+                          && (gap.item().isEmpty() || !Collections.disjoint(items, use.marks()))));
+    }
 
-  Verdict of(LedgerEntry entry) {
-    return entry.uses().stream()
-        .map(use -> of(use, entry.made()))
-        .max(Comparator.naturalOrder())
-        .orElse(Verdict.DECLARED);
-  }
-
-  private Verdict of(TaskUse use, Optional<Thing> thing) {
-    boolean isGone = Collections.disjoint(reached, use.keys());
-    boolean doubtful = shares(use, uncertain) || (isGone && shares(use, elsewhere));
-    for (Gap gap : gaps) {
-      if (shares(use, gap.keys())) {
-        boolean fits = gap.items().isEmpty() || gap.items().containsAll(use.marks());
-        if (fits
-            && !hasOtherItems(gap, use)
-            && (Collections.disjoint(complete, use.keys())
-                || (use.keys().size() > 1 && gap.keys().equals(use.keys())))) {
-          return Verdict.DECLARED;
-        }
-        doubtful |= fits || !Collections.disjoint(gap.items(), use.marks());
-      } else if (gap.task().include().isPresent()) {
-        // It may bring the task, or the value that the task had.
-        doubtful |= isGone || gap.isUnknown();
-      } else if (gap.task().module().equals(use.module())) {
-        doubtful |=
-            (isGone && gap.isUnknown())
-                || thing.filter(each -> mayName(gap, each, isGone)).isPresent();
+    /**
+     * @param isConfirmed whether an apply, which knows all results and hosts, has lacked the thing
+     */
+    boolean mayDeclare(LedgerEntry entry, boolean isConfirmed) {
+      Thing thing = entry.made().orElse(null);
+      if (gap.cause() == Cause.OTHER_PLAY) {
+        return !isConfirmed && hasDeclared(entry);
       }
+      if (thing == null || gap.instance().isHandler()) {
+        // A handler that restarts a service is no reason to keep it.
+        return hasDeclared(entry)
+            && (thing == null || !Dependencies.UNIT_STATES.contains(thing.kind()));
+      }
+      String module = gap.instance().task().module();
+      boolean hasModule = entry.uses().stream().anyMatch(use -> use.module().equals(module));
+      Predicate<String> fits =
+          start -> start.startsWith("/") ? thing.file().startsWith(start) : hasModule;
+      boolean isOpen = gap.instance().potential().includes() || beginnings.stream().anyMatch(fits);
+      return hasDeclared(entry)
+          || texts.contains(thing.name())
+          || (gap.cause() == Cause.UNKNOWN && !isConfirmed && isOpen)
+          || (hasModule && thing.address().reversed().stream().limit(1).anyMatch(texts::contains));
     }
-    return doubtful ? Verdict.DOUBTFUL : Verdict.DROPPED;
-  }
-
-  /** Tasks with the same arguments can differ in the lists that they loop over. */
-  private static boolean hasOtherItems(Gap gap, TaskUse use) {
-    List<String> written = new ArrayList<>();
-    Optional<Value> literal =
-        gap.task().loop().map(Loop::over).filter(Value.Items.class::isInstance);
-    literal.ifPresent(list -> list.forEachScalar(value -> written.add(value.toString())));
-    return gap.items().isEmpty()
-        && literal.isPresent()
-        && !use.marks().isEmpty()
-        && written.stream().noneMatch(TEMPLATE.asPredicate())
-        && Collections.disjoint(written, use.marks());
-  }
-
-  private static boolean shares(TaskUse use, Collection<String> keys) {
-    return !Collections.disjoint(use.keys(), keys) || !Collections.disjoint(use.includes(), keys);
-  }
-
-  /** A task that was renamed, edited and skipped at once can only be recognized by its text. */
-  private static boolean mayName(Gap gap, Thing thing, boolean isGone) {
-    List<String> texts = new ArrayList<>(gap.items());
-    gap.task()
-        .args()
-        .forEachScalar(
-            value -> {
-              String pattern = TEMPLATE.matcher(value.toString()).replaceAll("*");
-              texts.add(pattern);
-              texts.addAll(List.of(pattern.split("[ =]")));
-            });
-    return texts.stream()
-        .anyMatch(
-            text ->
-                text.equals(thing.name())
-                    || (!thing.address().isEmpty()
-                        && !text.isEmpty()
-                        && thing.address().getLast().equals(text))
-                    || (isGone
-                        && text.contains("*")
-                        && !text.contains("[")
-                        && (!text.equals("*") || gap.items().isEmpty())
-                        && Wildcards.match(text, thing.name())));
   }
 }

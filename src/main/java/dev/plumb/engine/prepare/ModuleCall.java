@@ -208,7 +208,13 @@ public record ModuleCall<S extends Record, T>(
 
   /** Returns a call that plumb makes itself, as an item of a task without arguments. */
   public static <S extends Record, T> ModuleCall<S, T> of(
-      TaskInstance instance, int index, String label, TaskModule<S, T> module, S spec, RunAs as) {
+      TaskInstance instance,
+      int index,
+      String label,
+      TaskModule<S, T> module,
+      S spec,
+      RunAs as,
+      boolean noLog) {
     return new ModuleCall<>(
         instance,
         index,
@@ -222,6 +228,6 @@ public record ModuleCall<S extends Record, T>(
         Optional.empty(),
         Map.of(),
         Optional.empty(),
-        false);
+        noLog);
   }
 }

@@ -142,6 +142,10 @@ public final class Preparer {
     return repairs;
   }
 
+  public ProbeOptions probes() {
+    return probes;
+  }
+
   public RunInputs inputs() {
     return inputs;
   }

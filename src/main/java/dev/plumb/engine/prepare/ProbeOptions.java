@@ -15,7 +15,22 @@ import java.util.stream.Stream;
  * @param runQueries whether each command with {@code changed_when: false} only reads
  * @param readOnlyTasks the tasks and roles that the user declares to only read
  */
-public record ProbeOptions(boolean lookahead, boolean runQueries, List<String> readOnlyTasks) {
+public record ProbeOptions(
+    boolean lookahead, boolean runQueries, List<String> readOnlyTasks, Goal goal) {
+
+  /** Why a playbook is probed. */
+  public enum Goal {
+    RUN,
+    /** A prune compares its differences before and after the removals. */
+    PRUNE,
+    /** Likewise, but the user has not named the playbook, so none of its commands may run. */
+    PRUNE_OF_OTHER
+  }
+
+  public ProbeOptions(boolean lookahead, boolean runQueries, List<String> readOnlyTasks) {
+    this(lookahead, runQueries, readOnlyTasks, Goal.RUN);
+  }
+
   public static final ProbeOptions DEFAULT = new ProbeOptions(true, false, List.of());
 
   /** Returns whether the options declare that the command of a task only reads. */

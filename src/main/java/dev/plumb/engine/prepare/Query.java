@@ -28,6 +28,9 @@ public enum Query {
    */
   static <S extends Record> Query of(
       Task task, TaskModule<S, ?> module, S spec, ProbeOptions options, boolean checks) {
+    if (options.goal() == ProbeOptions.Goal.PRUNE_OF_OTHER) {
+      return NONE;
+    }
     if (task.declaredReadOnly()) {
       if (!AnsibleRule.QUERIES_RUN_IN_TURN.appliesTo(task.language())
           || (module.onlyReads(spec) && !mayWait(spec))

@@ -1,17 +1,23 @@
 package dev.plumb.engine.prepare;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.vars.HostScope;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.Moment;
 import dev.plumb.engine.vars.PythonFact;
 import dev.plumb.engine.vars.RunVars;
+import dev.plumb.playbook.Loop;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.template.Templates;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Evaluates the keywords of a task that are no arguments, such as its name and {@code until}, when
@@ -84,5 +90,48 @@ public record TaskExpressions(RunVars run, Templates templates) {
   public Map<String, Value> withSelectedPython(
       Map<String, Value> facts, TaskInstance instance, HostVars host) {
     return PythonFact.select(facts, run, host, instance.play());
+  }
+
+  /** Renders a value of a task that does not run. It runs no lookup and contacts no host. */
+  public Optional<Value> preview(
+      Value value,
+      TaskInstance instance,
+      HostVars host,
+      Map<String, Value> local,
+      Predicate<String> unknown) {
+    Moment moment = Moment.speculative(Set.of(), Map.of()).withNotYetSet(unknown);
+    try {
+      return Optional.of(
+          templates.render(
+              value,
+              new HostScope(
+                  run, host, instance.play(), Optional.of(instance.task()), local, moment)));
+    } catch (UnknownValueException | BadInputException _) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Renders the templates in a task's arguments and loop. Facts and results differ between runs, so
+   * they are unknown.
+   */
+  public List<Value> stableValues(
+      TaskInstance instance, HostVars host, Predicate<String> isResult) {
+
+    List<Value> values = new ArrayList<>();
+    for (Value written :
+        List.of(
+            instance.task().args(),
+            instance.task().loop().map(Loop::over).orElse(Value.nothing()))) {
+      written.forEachScalar(
+          each -> {
+            if (each instanceof Value.Text text && text.template()) {
+              values.add(
+                  preview(text, instance, host, Map.of(), isResult.or(HostVars.FACTS::equals))
+                      .orElse(new Value.Unknown("it varies", Place.NONE)));
+            }
+          });
+    }
+    return values;
   }
 }

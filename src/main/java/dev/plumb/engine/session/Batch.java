@@ -3,7 +3,10 @@ package dev.plumb.engine.session;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +39,18 @@ public record Batch(
 
     List<Step> around(List<Step> steps) {
       return Stream.of(before, steps, after).flatMap(List::stream).toList();
+    }
+
+    Map<Step, List<Exec>> results(List<Exec> ended, int steps) {
+      IdentityHashMap<Step, List<Exec>> results = new IdentityHashMap<>();
+      List<Step> own = around(List.of());
+      for (int i = 0; i < own.size(); i++) {
+        int position = i < before.size() ? i : i + steps;
+        if (position < ended.size()) {
+          results.computeIfAbsent(own.get(i), _ -> new ArrayList<>()).add(ended.get(position));
+        }
+      }
+      return results;
     }
 
     /** Returns how the steps within ended. What kept them from starting counts for the first. */

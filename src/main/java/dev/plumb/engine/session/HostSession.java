@@ -353,7 +353,7 @@ public final class HostSession {
       ModuleCall<?, ?> call, CallSteps steps) {
     return early
         .take(host, call, steps)
-        .map(ended -> new StepResults(steps, ended, true, true, remote.redaction()));
+        .map(ended -> new StepResults(steps, ended, true, true, Map.of(), remote.redaction()));
   }
 
   /**
@@ -415,7 +415,12 @@ public final class HostSession {
             steps.unfold(frame.within(reply.steps(), steps.steps().size())),
             batch.steps().all().size());
     return new StepResults(
-        batch.steps(), own, !group.isEmpty(), hasCompletedFrame, remote.redaction());
+        batch.steps(),
+        own,
+        !group.isEmpty(),
+        hasCompletedFrame,
+        frame.results(reply.steps(), steps.steps().size()),
+        remote.redaction());
   }
 
   private static Purpose purpose(

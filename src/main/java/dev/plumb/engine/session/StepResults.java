@@ -2,8 +2,10 @@ package dev.plumb.engine.session;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.remote.Exec;
+import dev.plumb.remote.Step;
 import dev.plumb.value.Redaction;
 import java.util.List;
+import java.util.Map;
 
 /**
  * How the steps of one call ended.
@@ -12,12 +14,14 @@ import java.util.List;
  * @param grouped whether changes of other calls in the same request may be why these failed or did
  *     not last
  * @param hasCompletedFrame whether the bookkeeping after the steps has run
+ * @param ofFrame how the steps of the bookkeeping have ended, by identity
  */
 public record StepResults(
     CallSteps steps,
     List<Exec> ended,
     boolean grouped,
     boolean hasCompletedFrame,
+    Map<Step, List<Exec>> ofFrame,
     Redaction redaction) {
 
   public List<Exec> ofMarkers() {

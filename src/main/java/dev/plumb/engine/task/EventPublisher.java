@@ -53,6 +53,7 @@ public final class EventPublisher {
   private final PlanGuard guard;
   private final CallObserver calls;
   private final AppliedTasks applied;
+  private volatile boolean isQuiet;
 
   public EventPublisher(
       EventSink sink,
@@ -72,7 +73,25 @@ public final class EventPublisher {
   }
 
   public synchronized void publish(Event event) {
-    sink.accept(masked(event));
+    if (!isQuiet
+        || event instanceof Event.Warned
+        || (event instanceof Event.TaskEnded ended && ended.result().problem().isPresent())) {
+      sink.accept(masked(event));
+    }
+  }
+
+  /** Publishes only the problems of some work. */
+  public void quietly(Runnable work) {
+    isQuiet = true;
+    try {
+      work.run();
+    } finally {
+      isQuiet = false;
+    }
+  }
+
+  public String withoutSecrets(String text) {
+    return Redaction.withoutControls(redaction.apply(text));
   }
 
   /** Masks names and warnings; results are masked where they are created. */
@@ -90,8 +109,9 @@ public final class EventPublisher {
                   warning.place(),
                   redaction.apply(warning.context()),
                   redaction.apply(warning.detail())));
-      case Event.LeftoversFound(var all) ->
-          new Event.LeftoversFound(all.stream().map(each -> each.map(redaction::apply)).toList());
+      case Event.LeftoversFound(var all, boolean isBrief) ->
+          new Event.LeftoversFound(
+              all.stream().map(each -> each.map(redaction::apply)).toList(), isBrief);
       case Event.RunStarted _, Event.HostBusy _, Event.TaskEnded _, Event.RunEnded _ -> event;
     };
   }

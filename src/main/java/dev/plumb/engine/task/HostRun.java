@@ -44,6 +44,7 @@ public final class HostRun implements HandlerHost {
   private final HostHandlers handlers = new HostHandlers();
   private final LoginGuard login = new LoginGuard();
   private final Coverage coverage = new Coverage();
+  private final HostDifferences differences = new HostDifferences();
   private Set<Resource> withdrawn = Set.of();
   private final StatusCounts counts = new StatusCounts();
   private final Runnable onPendingChange;
@@ -340,6 +341,10 @@ public final class HostRun implements HandlerHost {
 
   public HostSummary summary() {
     return counts.summary(session.roundTrips());
+  }
+
+  public HostDifferences differences() {
+    return differences;
   }
 
   public Coverage coverage() {

@@ -14,6 +14,7 @@ import dev.plumb.engine.predict.Impact;
 import dev.plumb.engine.predict.PendingChanges;
 import dev.plumb.engine.predict.Reasons;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.ProbeOptions;
 import dev.plumb.engine.prepare.Query;
 import dev.plumb.engine.prepare.RunInputs;
 import dev.plumb.engine.session.HostSession;
@@ -151,6 +152,11 @@ final class ModuleCheck<S extends Record, T> {
     Reading<T> reading = onHost.probe();
     if (reading instanceof Reading.Observed<T>(T state)) {
       probed = Optional.of(state);
+    }
+    if (task.context().preparer().probes().goal() != ProbeOptions.Goal.RUN) {
+      probed.ifPresentOrElse(
+          state -> task.host().differences().planned(onHost, module.plan(call.spec(), state)),
+          () -> task.host().differences().add(call.instance(), "unreadable"));
     }
     return switch (reading) {
       // A pending change of an earlier task may be what makes it readable.
@@ -400,6 +406,12 @@ final class ModuleCheck<S extends Record, T> {
             changes,
             found,
             warning -> task.context().events().publish(new Event.Warned(warning)));
+    if (found
+        && changes.stream()
+            .map(task.context().applied()::origin)
+            .anyMatch(origin -> origin == Origin.PENDING || origin == Origin.BOTH)) {
+      task.host().differences().addPending(call.instance());
+    }
     Optional<Dependency> unplanned = pending.findUnplanned(impact).filter(_ -> found);
     // Drift is reported whichever task repairs it.
     if (unplanned.isPresent()

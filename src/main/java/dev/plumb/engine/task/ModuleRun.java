@@ -6,6 +6,7 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.dialect.AnsibleRule;
 import dev.plumb.engine.drift.AppliedTasks;
 import dev.plumb.engine.drift.Ownership;
+import dev.plumb.engine.drift.PathObserver;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.handler.Notification;
@@ -37,6 +38,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Applies a call of a task module: probes, plans, sends the steps and verifies the result. */
 final class ModuleRun<S extends Record, T> {
@@ -176,7 +178,7 @@ final class ModuleRun<S extends Record, T> {
     context.gate().endAction(host.name(), call);
     AppliedTasks.Call done = new AppliedTasks.Call(session, call, Map.of(), Findings.NONE);
     context.applied().succeeded(done, changes);
-    context.applied().declareHandlers(done, notification.handlers());
+    context.applied().declareHandlers(done, notification.handlers(), this::rendered);
     Outcome changed = changed(results, changes, before);
     if (changed.failed() || isJob(results)) {
       return changed;
@@ -226,7 +228,7 @@ final class ModuleRun<S extends Record, T> {
   }
 
   /** Another run may have applied the thing since a repair checked it. */
-  private boolean isStillDrift(List<Change> changes, T state) {
+  private Optional<Outcome> withheldRepair(List<Change> changes, T state) {
     AppliedTasks applied = context.applied();
     AppliedTasks.Call found = AppliedTasks.Call.of(session, call, state);
     applied.readUnderLock(found);
@@ -234,7 +236,7 @@ final class ModuleRun<S extends Record, T> {
     boolean isDrift = applied.areDrift(changes);
     applied.forget(changes);
     Optional<Task> pending =
-        applied.pendingHandler(found, notification.handlers()).filter(_ -> isDrift);
+        applied.pendingHandler(found, notification.handlers(), this::rendered).filter(_ -> isDrift);
     pending.ifPresent(
         handler ->
             context
@@ -245,14 +247,15 @@ final class ModuleRun<S extends Record, T> {
                         handler.location().place(),
                         "The repair of \"%s\" would run this handler, which is new or edited. Apply the playbook."
                             .formatted(task.name()))));
-    return isDrift && pending.isEmpty();
+    return isDrift
+        ? pending.map(_ -> Outcome.unknown("the drift stays until the playbook is applied"))
+        : Optional.of(Outcome.skipped(HostTask.NO_DRIFT));
   }
 
   private Optional<Outcome> rejection(List<Change> changes, T state) {
-    if (context.mode().repairs(call.instance()) && !isStillDrift(changes, state)) {
-      return Optional.of(Outcome.skipped(HostTask.NO_DRIFT));
-    }
-    return context.gate().rejection(host.name(), call).map(Outcome::refused);
+    Optional<Outcome> withheld =
+        context.mode().repairs(call.instance()) ? withheldRepair(changes, state) : Optional.empty();
+    return withheld.or(() -> context.gate().rejection(host.name(), call).map(Outcome::refused));
   }
 
   /** Saves what the steps may destroy, the facts and the login, and returns the steps to send. */
@@ -306,18 +309,29 @@ final class ModuleRun<S extends Record, T> {
 
   private void recordApplied(T before, T after, List<Change> changes) {
     AppliedTasks.Call found = AppliedTasks.Call.of(session, call, after);
+    PathObserver.Observed observed = context.applied().paths().take(session, call);
     context
         .applied()
         .succeeded(
             found,
             new Ownership.Result(
                 host.name(),
+                session,
                 call,
-                onHost.probed(before),
-                onHost.probed(after),
+                onHost.probed(before).with(observed.before()),
+                onHost.probed(after).with(observed.after()),
                 changes,
                 notification.markers()));
-    context.applied().declareHandlers(found, notification.handlers());
+    context.applied().declareHandlers(found, notification.handlers(), this::rendered);
+  }
+
+  private List<?> rendered(TaskInstance handler) {
+    // A repair compares only the values that an apply has recorded, so it can render all.
+    Predicate<String> isResult =
+        context.applied().findsLeftovers()
+            ? host.coverage().unreached()::varies
+            : _ -> context.mode().repair().isEmpty();
+    return context.expressions().stableValues(handler, host.vars(), isResult);
   }
 
   private boolean isJob(StepResults results) {

@@ -6,6 +6,7 @@ import dev.plumb.engine.event.Excuse;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
+import dev.plumb.engine.prepare.ProbeOptions;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -64,14 +65,20 @@ public final class TaskOutcomes {
           on.knownTexts(on.task().args(), on.instance().loopVars(items.size() - 1, item.item())));
     }
     if (on.context().applied().findsLeftovers()) {
+      boolean failed = outcome.status() == Status.FAILED || outcome.status() == Status.REFUSED;
       on.host()
           .coverage()
+          .unreached()
           .itemEnded(
               on.instance(),
+              prepared,
               item.item(),
-              outcome.status(),
-              outcome.isUnknown(),
-              on.context().mode().check() && !outcome.changes().isEmpty());
+              outcome.status() == Status.SKIPPED && !outcome.isUnknown(),
+              failed);
+      if ((failed || outcome.status() == Status.CHANGED)
+          && on.context().preparer().probes().goal() != ProbeOptions.Goal.RUN) {
+        on.host().differences().add(on.instance(), outcome.status().name());
+      }
     }
     events.declared(item);
     if (prepared.looped()) {
@@ -89,7 +96,7 @@ public final class TaskOutcomes {
   /** Returns the combined outcome of the items. */
   public Outcome combined(PreparedTask prepared) {
     if (on.context().applied().findsLeftovers()) {
-      on.host().coverage().taskEnded(on.instance(), prepared, items.size());
+      on.host().coverage().unreached().taskEnded(on.instance(), prepared, items.size());
     }
     return prepared.looped()
         ? LoopOutcome.combine(items)

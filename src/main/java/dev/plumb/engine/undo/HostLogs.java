@@ -2,7 +2,6 @@ package dev.plumb.engine.undo;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.drift.RecordUsers;
-import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.event.RoundTrip;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.remote.Command;
@@ -33,7 +32,8 @@ public final class HostLogs {
   private final List<Diagnostic> problems = new ArrayList<>();
 
   /** A log on the host. */
-  public record Stored(SavedRun run, boolean finished, RunAs as, String directory) {}
+  public record Stored(
+      SavedRun run, boolean finished, boolean hasState, RunAs as, String directory) {}
 
   /**
    * @throws UnreachableException if the host is
@@ -47,13 +47,18 @@ public final class HostLogs {
   private void list(RunAs as) {
     if (listed.add(as)) {
       List<String> lines = ask(as, LIST.command()).orElse("").lines().toList();
-      for (int i = 0; i + 2 < lines.size(); i += 3) {
+      for (int i = 0; i + 3 < lines.size(); i += 4) {
         try {
           SavedRun run = SavedRun.read(lines.get(i + 1));
           if (lines.get(i).endsWith("/" + run.directory(session))) {
             byDirectory.putIfAbsent(
                 lines.get(i),
-                new Stored(run, lines.get(i + 2).equals("finished"), as, lines.get(i)));
+                new Stored(
+                    run,
+                    lines.get(i + 2).equals("finished"),
+                    lines.get(i + 3).equals("state"),
+                    as,
+                    lines.get(i)));
           }
         } catch (IllegalArgumentException _) {
           addProblem(as, lines.get(i) + " is damaged, or of a newer plumb.");
@@ -90,6 +95,10 @@ public final class HostLogs {
             "What runs have saved as %s cannot be used: %s".formatted(as, why)));
   }
 
+  public String host() {
+    return session.target().map(target -> target.host().value()).orElse("");
+  }
+
   public Collection<Stored> all() {
     return byDirectory.values();
   }
@@ -104,11 +113,11 @@ public final class HostLogs {
   public Map<RunAs, UndoLog> read(SavedRun run, List<UndoLog.Pointer> known, boolean diff) {
     Map<RunAs, UndoLog> logs = new LinkedHashMap<>();
     Set<Stored> read = new HashSet<>();
-    String host = session.target().map(target -> target.host().value()).orElse("");
+
     List<Stored> more;
     do {
       Stream.concat(known.stream(), logs.values().stream().flatMap(log -> log.others().stream()))
-          .filter(other -> other.host().equals(host) && !other.user().isEmpty())
+          .filter(other -> other.host().equals(host()) && !other.user().isEmpty())
           .forEach(other -> list(RunAs.user(UserName.of(other.user()))));
       more =
           all().stream()
@@ -124,12 +133,12 @@ public final class HostLogs {
     return logs;
   }
 
-  /** Returns the runs that have changed the host, whether or not they have a log. */
-  public List<LastApplied> changers() {
+  /** Returns what has changed the host, whether or not it has a log. */
+  public List<RecordUsers.Changers> changers() {
     return all().stream()
         .map(Stored::as)
         .distinct()
-        .flatMap(as -> RecordUsers.changers(session, as).stream())
+        .map(as -> RecordUsers.changers(session, as))
         .toList();
   }
 }

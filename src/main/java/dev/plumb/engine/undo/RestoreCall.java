@@ -25,4 +25,9 @@ public record RestoreCall(RunAs as, Restoration item, boolean secret) {
         ? Optional.of(Resource.of(Resource.RUNNING_SERVICE, desired.name()))
         : Optional.empty();
   }
+
+  /** Returns whether its report could show the secret. That of a whole file has no content. */
+  public boolean isHidden() {
+    return secret && item instanceof Restoration.OfThing(Thing thing, _) && !thing.isPath();
+  }
 }

@@ -208,7 +208,12 @@ public final class UndoRecorder {
                 "save the former state",
                 saved.directory(log.owner.session()),
                 Integer.toString(saved.undoes().isEmpty() ? keep : 0),
-                number));
+                number,
+                paths.isEmpty()
+                        && log.left.values().stream()
+                            .allMatch(thing -> thing.kind().equals(UndoScope.REPEATED))
+                    ? "empty"
+                    : "state"));
     words.addAll(paths);
     Step before =
         new Step.Run(Command.of(words).withInput(Bytes.utf8(saved.header() + "\n" + text(log))));

@@ -48,6 +48,8 @@ public final class TerminalReport implements EventSink {
   private boolean check;
 
   /** Whether the last line is not empty. */
+  private int leftoverCount;
+
   private boolean lastLineHasText;
 
   /** The heading of the current play until the play has something to show, then empty. */
@@ -84,6 +86,8 @@ public final class TerminalReport implements EventSink {
         }
       }
       case Event.TaskEnded ended -> endTask(ended.result(), ended.isItem());
+      case Event.LeftoversFound found when found.isBrief() ->
+          leftoverCount += found.leftovers().size();
       case Event.LeftoversFound found -> printLeftovers(found.leftovers());
       case Event.Warned warned -> {
         // Several hosts may cause the same one.
@@ -194,11 +198,25 @@ public final class TerminalReport implements EventSink {
       lines.add("");
     }
     Recap recap = new Recap(ended.hosts(), excused);
+    if (leftoverCount > 0 && otherRecap.isEmpty()) {
+      lines.add(
+          leftoverCount
+              + (leftoverCount == 1 ? " leftover is" : " leftovers are")
+              + " no longer declared (see plumb prune).");
+    }
     lines.add(style.bold(summary(ended)));
     lines.addAll(
         otherRecap.isPresent() ? otherRecap.get().lines(ended.hosts()) : recap.lines(style));
     addNames(lines, "Stopped because other hosts failed: ", ended.stopped());
     addNames(lines, "Not attempted because other hosts failed: ", ended.notAttempted());
+    ended
+        .undone()
+        .forEach(
+            (host, rest) ->
+                lines.add(
+                    rest.isEmpty()
+                        ? host + " is undone."
+                        : host + " is partly undone. What remains: " + String.join("; ", rest)));
     print(lines);
   }
 

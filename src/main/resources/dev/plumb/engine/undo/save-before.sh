@@ -1,6 +1,6 @@
 # title: save the former state
 # shellcheck disable=SC2170 # plumb puts a number in place of MAX_BYTES
-# usage: RUN.PROJECT.HOST RUNS_TO_KEEP BATCH [FLAGS/PATH...] <HEADER AND LINES
+# usage: RUN.PROJECT.HOST RUNS_TO_KEEP BATCH state|empty [FLAGS/PATH...] <HEADER AND LINES
 # Flags: c content, t everything below, f also the target of a link, x extended attributes, s secret.
 # UndoLog describes the output. The file "pending" passes the paths, without links, to save-after.sh.
 # include undo-directory.sh
@@ -80,10 +80,16 @@ save() {
   fi
 }
 
-# trim COUNT DIRECTORY...: removes all but the last ones.
+# trim COUNT KIND DIRECTORY...: removes all but the last ones of a kind, so that no empty log evicts a state.
 trim() {
-  count=$1
-  shift
+  count=$1 wanted=$2
+  shift 2
+  for each; do
+    shift
+    kind=state
+    [ ! -s "$each/empty" ] || kind=empty
+    [ $kind != "$wanted" ] || set -- "$@" "$each"
+  done
   while [ "$count" -gt 0 ] && [ $# -gt "$count" ]; do
     [ "$1" = "$log_dir" ] || rm -rf -- "$1"
     shift
@@ -94,12 +100,13 @@ newline='
 '
 batch=$3
 IFS= read -r header
-if [ ! -s "$log_dir/run" ]; then
-  trim "$2" "$d"/undo/*."${1#*.}"
+if [ ! -s "$log_dir/run" ] || { [ "$4" = state ] && [ -s "$log_dir/empty" ]; }; then
+  printf %s "${4#state}" >"$log_dir/empty"
+  trim "$2" "$4" "$d"/undo/*."${1#*.}"
   say "$header" >"$log_dir/run"
 fi
 cat && true >"$log_dir/pending" || give_up
-shift 3
+shift 4
 for argument; do
   how=${argument%%/*}
   save "/${argument#*/}" || say "P $(printf %s "/${argument#*/}" | tr '[:cntrl:]' '?')" '! access'

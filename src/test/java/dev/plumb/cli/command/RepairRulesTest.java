@@ -236,11 +236,17 @@ class RepairRulesTest {
         .isZero();
   }
 
-  @Test
-  void runsNoEditedHandler(@TempDir Path directory) throws Exception {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "command: touch @/%s}",
+        "command: 'touch @/${v}'}\n  vars: {v: %s}",
+        "command: 'touch @/${v}'}\n  pre_tasks: [set_fact: {v: %s}]"
+      })
+  void runsNoEditedHandler(String handler, @TempDir Path directory) throws Exception {
     LocalCheckout checkout = new LocalCheckout(directory);
     String play =
-        "{copy: {dest: @/file, content: x}, notify: h}\n  handlers:\n    - {name: h, command: touch @/%s}"
+        ("{copy: {dest: @/file, content: x}, notify: h}\n  handlers:\n    - {name: h, " + handler)
             .replace("@", directory.toString());
     checkout.declare(play.formatted("applied"));
     assertThat(checkout.run("apply")).isZero();
@@ -249,6 +255,7 @@ class RepairRulesTest {
     checkout.declare(play.formatted("edited"));
     checkout.repair();
     assertThat(directory.resolve("edited")).doesNotExist();
+    assertThat(checkout.output()).contains("Drift not repaired").doesNotContain("1 host in sync");
 
     checkout.declare(play.formatted("applied"));
     checkout.repair();

@@ -1,0 +1,143 @@
+package dev.plumb.engine;
+
+import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.event.EventSink;
+import dev.plumb.engine.leftover.Candidate;
+import dev.plumb.engine.leftover.HostSurvey;
+import dev.plumb.engine.task.HostRun;
+import dev.plumb.value.HostName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** The silent checks of a prune: of its playbooks and the project's others, before and after. */
+final class ProjectChecks {
+  private final Function<EventSink, EngineRun> own;
+  private final BiFunction<OtherPlaybook, Set<HostName>, EngineRun> other;
+  private final List<Baseline> baselines = new ArrayList<>();
+
+  private record Baseline(EngineRun before, Supplier<EngineRun> again) {}
+
+  /**
+   * @param task the name of the one that differs; empty if the check did not reach the host
+   */
+  record Breakage(String task, Place place) {
+    /** The failure of another host has stopped the check. */
+    static final Breakage NOT_CHECKED = new Breakage("(not checked)", Place.NONE);
+
+    String describe() {
+      return task.isEmpty() ? "a new check of the host" : "the task \"" + task + "\"";
+    }
+  }
+
+  ProjectChecks(
+      Function<EventSink, EngineRun> own,
+      BiFunction<OtherPlaybook, Set<HostName>, EngineRun> other) {
+    this.own = own;
+    this.other = other;
+  }
+
+  /** Prepares the first check of the named playbooks. */
+  EngineRun first(EventSink events) {
+    EngineRun check = own.apply(events);
+    baselines.add(new Baseline(check, () -> own.apply(_ -> {})));
+    return check;
+  }
+
+  /** Keeps the leftovers that another playbook declares or may need. */
+  void consult(OtherPlaybook playbook, Map<HostName, List<Candidate>> found) {
+    Set<HostName> hosts =
+        found.entrySet().stream()
+            .filter(each -> !each.getValue().isEmpty())
+            .map(Map.Entry::getKey)
+            .collect(Collectors.toSet());
+    try {
+      EngineRun check = other.apply(playbook, hosts).checked(Set.of());
+      baselines.add(new Baseline(check, () -> other.apply(playbook, hosts)));
+      found.forEach(
+          (name, all) ->
+              check
+                  .host(name)
+                  .ifPresent(
+                      host -> {
+                        HostSurvey survey = check.search().survey(host, List.of());
+                        all.replaceAll(
+                            each ->
+                                host.differences().removes(each.now().id())
+                                    ? each
+                                    : judge(each, playbook.name(), survey));
+                      }));
+    } catch (BadInputException e) {
+      String why =
+          "%s may declare it, but cannot be checked (%s)"
+              .formatted(playbook.name(), e.diagnostics().getFirst().summary());
+      found.values().forEach(all -> all.replaceAll(each -> each.doubted(why)));
+    }
+  }
+
+  private static Candidate judge(Candidate leftover, String playbook, HostSurvey survey) {
+    return survey.declares(leftover)
+        ? leftover.staying(playbook + " declares it; apply that playbook")
+        : survey
+            .need(leftover, true)
+            .map(why -> leftover.doubted("in " + playbook + ", " + why))
+            .orElse(leftover);
+  }
+
+  /**
+   * Checks again, and returns what differs that did not before.
+   *
+   * @param markers of the handlers that the prune has notified
+   */
+  Map<HostName, Breakage> breakages(List<HostName> hosts, Set<String> markers) {
+    Map<HostName, Breakage> found = new HashMap<>();
+    for (Baseline baseline : baselines) {
+      List<HostRun> before =
+          hosts.stream()
+              .filter(name -> !found.containsKey(name))
+              .flatMap(name -> baseline.before().host(name).stream())
+              .filter(host -> !host.isUnreachable())
+              .toList();
+      if (before.isEmpty()) {
+        continue;
+      }
+      try {
+        EngineRun after = baseline.again().get().checked(markers);
+        before.forEach(
+            host ->
+                compare(host, after)
+                    .or(
+                        () ->
+                            Optional.of(Breakage.NOT_CHECKED)
+                                .filter(
+                                    _ ->
+                                        after.hasStopped(host.name())
+                                            && !baseline.before().hasStopped(host.name())))
+                    .ifPresent(broken -> found.put(host.name(), broken)));
+      } catch (BadInputException e) {
+        before.forEach(
+            host -> found.put(host.name(), new Breakage("", e.diagnostics().getFirst().place())));
+      }
+    }
+    return found;
+  }
+
+  private static Optional<Breakage> compare(HostRun before, EngineRun check) {
+    HostRun after = check.host(before.name()).orElse(null);
+    if (after == null || after.isUnreachable()) {
+      return Optional.of(new Breakage("", Place.NONE));
+    }
+    return after
+        .differences()
+        .beyond(before.differences())
+        .map(task -> new Breakage(task.name().toString(), task.location().place()));
+  }
+}

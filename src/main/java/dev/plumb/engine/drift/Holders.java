@@ -1,0 +1,213 @@
+package dev.plumb.engine.drift;
+
+import dev.plumb.engine.hook.ProjectCheckout;
+import dev.plumb.value.HostName;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What the holders in a ledger are to the playbook of a run on one host. Not thread-safe. */
+public final class Holders {
+  private static final String AD_HOC = "command line";
+
+  /** Another project can have thousands of entries, which a check should not parse. */
+  private static final int SAMPLES = 20;
+
+  /** How a holder relates to the run. */
+  public enum Relation {
+    OWN,
+    /** Another host of the inventory that is the same machine. */
+    SAME_MACHINE,
+    /**
+     * The run has taken its place, as after a rename. It holds only what the run never declared.
+     */
+    REPLACED,
+    /** It may be the run under other names, or somebody else who still applies. */
+    UNCLEAR,
+    OTHER_PLAYBOOK,
+    OTHER_PROJECT
+  }
+
+  /**
+   * @param who the holder, for people
+   */
+  public record Standing(Relation relation, String who) {}
+
+  /** An entry with the standing of its holder. */
+  public record Held(String key, LedgerEntry entry, Standing by) {
+    public boolean is(Relation relation) {
+      return by.relation() == relation;
+    }
+
+    /** Returns whether its thing is a leftover unless the run declares it. */
+    public boolean isListed() {
+      return is(Relation.OWN)
+          || is(Relation.REPLACED)
+          || is(Relation.UNCLEAR)
+          || (is(Relation.OTHER_PLAYBOOK) && entry.isDropped());
+    }
+
+    public boolean mayStillDeclare() {
+      return !is(Relation.OWN) && !is(Relation.REPLACED) && !entry.isDropped();
+    }
+
+    public String describe() {
+      String remedy = entry.isDropped() ? "prune that playbook" : "apply that playbook";
+      return "it is held by "
+          + by.who()
+          + (is(Relation.OTHER_PLAYBOOK) ? " until you " + remedy : " (see plumb record)");
+    }
+
+    /** Returns why a checkout may lack what has declared the thing. */
+    public Optional<String> doubtOfAge(ProjectCheckout checkout) {
+      return switch (checkout.age(entry.revision())) {
+        case ProjectCheckout.Age.NotNewer _ -> Optional.empty();
+        case ProjectCheckout.Age.Newer _ ->
+            Optional.of("a newer commit has applied it, which you should pull");
+        case ProjectCheckout.Age.Unknown(String why) ->
+            Optional.of("its age is unknown, because " + why);
+      };
+    }
+  }
+
+  private final Ownership ownership;
+  private final ProjectCheckout checkout;
+  private final Ledger ledger;
+  private final HostName host;
+  private final Holder own;
+  private final Set<HostName> inventory;
+  private final Map<String, Standing> known = new HashMap<>();
+
+  public Holders(
+      AppliedTasks applied, AppliedTasks.Owner record, HostName host, Set<HostName> inventory) {
+    this.ownership = applied.ownership();
+    this.checkout = applied.checkout();
+    this.ledger = applied.ledger(record);
+    this.host = host;
+    this.own = ownership.holder(host, record.session());
+    this.inventory = inventory;
+  }
+
+  public Ledger ledger() {
+    return ledger;
+  }
+
+  /**
+   * Returns the standing of an entry. A playbook that imports the run's declares what that does.
+   */
+  private Standing of(String key, LedgerEntry entry) {
+    Standing standing = of(Ledger.ownerOf(key));
+    return standing.relation() == Relation.OTHER_PLAYBOOK
+            && entry.holder().host().equals(own.host())
+            && entry.uses().stream().allMatch(use -> use.playFile().equals(own.playbook()))
+        ? new Standing(Relation.REPLACED, standing.who())
+        : standing;
+  }
+
+  public Standing of(String owner) {
+    return known.computeIfAbsent(owner, this::judge);
+  }
+
+  private Standing judge(String owner) {
+    if (ownership.owners(host).contains(owner)) {
+      return new Standing(Relation.OWN, own.playbook());
+    }
+    Optional<LedgerEntry> sample = ledger.sample(owner);
+    if (sample.isEmpty() || owner.equals(Ownership.DELEGATED)) {
+      return new Standing(Relation.OTHER_PROJECT, "a delegated task");
+    }
+    Holder other = ownership.completed(owner, sample.get().holder(), inventory);
+    String playbook = other.playbook();
+    if (!checkout.identities().contains(other.project())) {
+      return mayBeRenamed(owner, playbook)
+          ? new Standing(Relation.UNCLEAR, playbook + " under another name of the project or host")
+          : new Standing(Relation.OTHER_PROJECT, playbook + " of another project");
+    }
+    if (other.host().equals(own.host())) {
+      return ofPlaybook(playbook);
+    }
+    String who = playbook + " for the host " + other.host();
+    boolean exists =
+        HostName.isValid(other.host()) && inventory.contains(new HostName(other.host()));
+    if (exists && other.machine().equals(own.machine())) {
+      return new Standing(Relation.SAME_MACHINE, who);
+    }
+    if (ofPlaybook(playbook).relation() == Relation.OTHER_PLAYBOOK) {
+      return new Standing(Relation.OTHER_PLAYBOOK, who);
+    }
+    return new Standing(
+        !exists && other.inventory().equals(own.inventory()) ? Relation.REPLACED : Relation.UNCLEAR,
+        exists ? who : who + ", which this inventory lacks");
+  }
+
+  private Standing ofPlaybook(String playbook) {
+    if (playbook.endsWith(AD_HOC)) {
+      return new Standing(Relation.REPLACED, "plumb run");
+    }
+    if (checkout.runs(playbook)) {
+      return new Standing(Relation.REPLACED, playbook);
+    }
+    return checkout.hasPlaybooks(playbook)
+        ? new Standing(Relation.OTHER_PLAYBOOK, playbook)
+        : new Standing(Relation.REPLACED, playbook + ", which this checkout lacks");
+  }
+
+  /** Two projects share neither commits nor the content of a file. */
+  private boolean mayBeRenamed(String owner, String playbook) {
+    if (ofPlaybook(playbook).relation() == Relation.OTHER_PLAYBOOK) {
+      return false;
+    }
+    List<String> keys = ledger.keysOf(List.of(owner));
+    return keys.stream()
+            .anyMatch(
+                key -> ownership.isWritten(Ledger.thingOf(key)) && ledger.get(key).writesWhole())
+        || keys.stream()
+            .limit(SAMPLES)
+            .map(key -> ledger.get(key).revision())
+            .anyMatch(checkout::has);
+  }
+
+  public Held held(String key) {
+    LedgerEntry entry = ledger.get(key);
+    return new Held(key, entry, of(key, entry));
+  }
+
+  /** Returns all entries of the thing of a key. */
+  public Stream<Held> ofThing(String key) {
+    return ledger.of(Ledger.thingOf(key)).entrySet().stream()
+        .map(each -> new Held(each.getKey(), each.getValue(), of(each.getKey(), each.getValue())));
+  }
+
+  /** Returns the listed entries apart from those of some things, the run's own first. */
+  public List<Held> listed(Set<String> declared) {
+    Set<Relation> unlisted = Set.of(Relation.SAME_MACHINE, Relation.OTHER_PROJECT);
+    synchronized (ledger) {
+      List<String> owners =
+          ledger.owners().stream()
+              .filter(owner -> !unlisted.contains(of(owner).relation()))
+              .toList();
+      return ledger.keysOf(owners).stream()
+          .filter(key -> !declared.contains(Ledger.thingOf(key)))
+          .map(this::held)
+          .filter(Held::isListed)
+          .sorted(Comparator.comparing(each -> each.by().relation()))
+          .toList();
+    }
+  }
+
+  /** Gives an entry to the run's playbook, unless that has its own for the thing. */
+  public void adopt(String key) {
+    String thing = Ledger.thingOf(key);
+    String ownKey = thing + "." + ownership.owners(host).getFirst();
+    if (!key.equals(ownKey)) {
+      if (!ledger.of(thing).containsKey(ownKey)) {
+        ledger.put(ownKey, ledger.get(key).heldBy(own, ledger.get(key).revision()));
+      }
+      ledger.remove(key);
+    }
+  }
+}

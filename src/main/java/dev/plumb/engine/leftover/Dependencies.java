@@ -1,0 +1,110 @@
+package dev.plumb.engine.leftover;
+
+import dev.plumb.module.Resource;
+import dev.plumb.reversal.PathThings;
+import dev.plumb.reversal.Thing;
+import dev.plumb.value.RemotePath;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Orders the removals of a host, and keeps each thing that a remaining one depends on. */
+public final class Dependencies {
+  static final List<String> UNIT_STATES =
+      List.of(Resource.RUNNING_SERVICE, Resource.ENABLED_SERVICE);
+
+  /** What no undo brings back, in the order of its removal, which is after all else. */
+  public static final List<String> FINAL = List.of(Resource.USER, Resource.GROUP, Resource.PACKAGE);
+
+  private Dependencies() {}
+
+  static Optional<String> unitOf(Thing file) {
+    return Optional.of(file.name().substring(file.name().lastIndexOf('/') + 1))
+        .filter(_ -> file.isPath() && file.name().contains("/systemd/"));
+  }
+
+  /** Returns the leftovers in their order. A part counts as absent if its file goes. */
+  public static List<Candidate> settle(List<Candidate> found) {
+    List<Candidate> all = new ArrayList<>(found);
+    all.sort(
+        Comparator.comparingInt(Dependencies::rank)
+            .thenComparing(
+                each -> each.now().file() + " " + each.now().describe(),
+                Comparator.reverseOrder()));
+    List<Candidate> before;
+    do {
+      before = List.copyOf(all);
+      Map<String, Candidate> needed = new HashMap<>();
+      all.stream()
+          .filter(Candidate::remains)
+          .forEach(each -> needs(each).forEach(name -> needed.put(name, each)));
+      Set<String> units =
+          all.stream()
+              .filter(Candidate::goes)
+              .flatMap(each -> unitOf(each.now()).stream())
+              .collect(Collectors.toSet());
+      all.replaceAll(each -> each.goes() ? settle(each, needed, units) : each);
+    } while (!all.equals(before));
+    Set<String> removed =
+        all.stream()
+            .filter(each -> each.goes() && each.now().isPath())
+            .map(each -> each.now().file())
+            .collect(Collectors.toSet());
+
+    all.replaceAll(each -> each.now().isInFile() && each.goes() ? settlePart(each, removed) : each);
+    return all;
+  }
+
+  private static Candidate settlePart(Candidate part, Set<String> removed) {
+    if (removed.contains(part.now().file())) {
+      return part.with(part.now().with(Thing.ABSENT));
+    }
+    return part.now().module().isEmpty() ? part.unremovable("its text is secret") : part;
+  }
+
+  private static Candidate settle(
+      Candidate each, Map<String, Candidate> needed, Set<String> units) {
+    Thing thing = each.now();
+    Candidate other =
+        needed.getOrDefault(
+            thing.isPath() ? thing.file() : thing.file() + "/",
+            unitOf(thing).map(needed::get).orElse(null));
+    if (other != null) {
+      return each.staying(
+          "it goes only together with " + other.now().kind() + " " + other.entry().shownName());
+    }
+    return UNIT_STATES.contains(thing.kind()) && !units.contains(thing.name())
+        ? each.doubted("its unit file stays")
+        : each;
+  }
+
+  /** Returns paths, units, and with a final slash the content of files. */
+  private static List<String> needs(Candidate remaining) {
+    Thing thing = remaining.now();
+    if (!thing.isPath()) {
+      return List.of(UNIT_STATES.contains(thing.kind()) ? thing.name() : thing.file());
+    }
+    List<String> needs = new ArrayList<>(List.of(RemotePath.of(thing.file()).parent().value()));
+    PathThings.target(thing).ifPresent(needs::add);
+    if (remaining.entry().writesWhole()) {
+      needs.add(thing.file() + "/");
+    }
+    return needs;
+  }
+
+  private static int rank(Candidate candidate) {
+    Thing thing = candidate.now();
+    if (thing.isPath()) {
+      return PathThings.target(thing).isPresent() ? 2 : 3;
+    }
+    if (FINAL.contains(thing.kind())) {
+      return 4 + FINAL.indexOf(thing.kind());
+    }
+    return UNIT_STATES.contains(thing.kind()) ? 0 : 1;
+  }
+}
