@@ -50,9 +50,9 @@ class Plumb:
                                          "-cp", f"{checkout}/target/classes:{checkout}/target/lib/*", Path(__file__).with_name("Runs.java")],
                                         stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 
-    def call(self, *words: Path | str, warm: bool = False) -> int:
+    def call(self, *words: Path | str, warm: bool = False, within: Path = PROJECT) -> int:
         assert self.process.stdin and self.process.stdout
-        print("warm" if warm else "cold", PROJECT, WORK, *words, sep="\t", file=self.process.stdin, flush=True)
+        print("warm" if warm else "cold", within, WORK, *words, sep="\t", file=self.process.stdin, flush=True)
         return int(self.process.stdout.readline())
 
     def run(self, verb: str, project: Project, *options: str, warm: bool = False, directory: Path = PROJECT) -> Run:

@@ -39,7 +39,8 @@ class EngineLawsLabTest {
 
   @Test
   void holdForGeneratedPlaybooks() {
-    LabHosts.shows("laws/laws", "--hosts", "0-19", "--undo", "0-7", "--prune", "0-3");
+    LabHosts.shows(
+        "laws/laws", "--hosts", "0-19", "--undo", "0-7", "--prune", "0-3", "--team", "0-5");
   }
 
   @Test

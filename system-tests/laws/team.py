@@ -1,0 +1,210 @@
+"""Plays a team that shares a project with git, and compares the host with a model after each prune and undo."""
+
+import collections
+import dataclasses
+import json
+import os
+import random
+import shutil
+import subprocess
+from pathlib import Path
+from typing import Any
+
+from oracles import Plumb, Violations
+from project import WORK
+from sandbox import Sandbox, empty, write
+
+ROOT, TEAM = WORK / "a/root", WORK / "team"
+ANN, BOB, CI = TEAM / "ann", TEAM / "bob", TEAM / "ci"
+KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5${item} ${item}"
+GIT = {f"GIT_{who}_{what}": "team@example.com" for who in ("AUTHOR", "COMMITTER") for what in ("NAME", "EMAIL")}
+# For each kind of thing, tasks that all leave the host in the same state.
+FORMS: dict[str, list[dict[str, Any]]] = {
+    "file": [{"copy": {"dest": "/srv/d/${item}", "content": "text\n"}}, {"lineinfile": {"path": "/srv/d/${item}", "line": "text", "create": True}}, {"note": {"name": "${item}"}}],
+    "link": [{"file": {"path": "/srv/d/${item}", "src": "/srv/log", "state": "link"}}],
+    "key": [{"lineinfile": {"path": "/srv/keys", "line": KEY}}, {"authorized_key": {"user": "root", "path": "/srv/keys", "manage_dir": False, "key": KEY}}],
+    "job": [{"cron": {"name": "${item}", "job": "echo ${item}", "user": "app", "cron_file": "/srv/jobs"}}],
+}
+# Without a footprint, only the check after a prune shows what this module needs.
+NOTE = {"doc": "Keeps a file.", "args": {"name": {"doc": "Its name.", "example": "a"}}, "probes": {"found": {"file": "/srv/d/${name}"}},
+        "properties": {"content": {"now": "found", "wanted": "'text'", "steps": [{"write": "/srv/d/${name}", "content": "text\n"}]}}}
+
+
+@dataclasses.dataclass
+class Step:
+    """A task with its place in the project."""
+
+    name: str
+    kind: str
+    items: list[str]
+    form: int
+    place: str
+
+
+def git(clone: Path, script: str) -> None:
+    subprocess.run(["sh", "-ec", script], cwd=clone, env=os.environ | GIT, check=True, capture_output=True)
+
+
+def is_useful(totals: collections.Counter[str]) -> bool:
+    """A sample is too small for a percentage."""
+    deleted = totals["deleted"]
+    if deleted:
+        print(f"{totals['deleted and pruned'] / deleted:.1%} of the deleted things went without an option")
+    return totals["deleted and pruned"] >= deleted * (0.9 if deleted >= 100 else 0.5)
+
+
+class History:
+    def __init__(self, seed: int, plumb: Plumb, sandbox: Sandbox, totals: collections.Counter[str]) -> None:
+        self.seed, self.chance, self.plumb, self.totals = seed, random.Random(seed), plumb, totals
+        self.playbook, self.host, self.remote, self.in_web, self.is_named = "site.yml", "a", "origin", True, False
+        self.steps: list[Step] = []
+        self.things: set[str] = set()
+        self.deleted: set[str] = set()
+        self.story: list[str] = []
+        self.count = 0
+        sandbox.reset(seed, False)
+        write(ROOT / "srv/keys", "")
+        write(ROOT / "srv/jobs", "# jobs\n")
+        empty(TEAM)
+        git(TEAM, "git init -q --template= --bare -b main origin; for each in ann bob; do git init -q --template= -b main $each; git -C $each remote add origin $PWD/origin; done")
+
+    def name(self) -> str:
+        self.count += 1
+        return f"n{self.count:03}"
+
+    def add(self) -> None:
+        kind = self.chance.choice(["file", "key", *FORMS])
+        self.steps.append(Step(self.name(), kind, [self.name(), self.name()], self.chance.randrange(len(FORMS[kind][:2])), self.chance.choice(["main", "main", "web", "imported"])))
+        self.things.update(self.steps[-1].items)
+
+    def delete(self) -> None:
+        step = self.chance.choice(self.steps)
+        self.deleted.update(step.items.pop() for _ in range(self.chance.randint(1, len(step.items))))
+        if not step.items:
+            self.steps.remove(step)
+
+    def reorganize(self) -> None:
+        step = self.chance.choice(self.steps)
+        edit = self.chance.choice(["rewrite"] * 4 + ["task", "role", "imported", "split", "group"] * 2 + ["playbook", "host", "remote"])
+        self.story.append(f"{edit} {step.name}")
+        if edit == "rewrite":
+            step.form = (step.form + self.chance.randint(1, 2)) % len(FORMS[step.kind])
+            # What a module without a footprint creates is not recorded.
+            step.form *= set(step.items) <= self.present() and self.in_web
+        elif edit == "task":
+            step.name = self.name()
+        elif edit == "group":
+            self.in_web = False
+        elif edit == "playbook":
+            self.playbook = self.name() + ".yml"
+        elif edit == "host":
+            self.host = self.name()
+        elif edit == "remote":
+            old, self.remote = self.remote, self.name()
+            git(TEAM, f"mv {old} {self.remote}; for each in ann bob; do git -C $each remote set-url origin $PWD/{self.remote}; done")
+        elif set(step.items) <= self.present():
+            step.place = edit
+
+    def save(self, clone: Path) -> None:
+        def tasks(place: str) -> list[dict[str, Any]]:
+            return [{"name": step.name, "loop": step.items} | FORMS[step.kind][step.form] for step in self.steps if step.place == place]
+        for old in clone.glob("*.yml"):
+            old.unlink()
+        base = {"copy": {"dest": "/srv/base", "content": "base"}}
+        files = {
+            self.playbook: [{"hosts": "all", "roles": ["app"], "tasks": [base, *tasks("main")]}, {"hosts": "web", "tasks": tasks("web")}, {"import_playbook": "imported.yml"}],
+            "imported.yml": [{"hosts": "all", "tasks": tasks("imported")}], "split.yml": [{"hosts": "all", "tasks": tasks("split")}],
+            "roles/app/tasks/main.yml": tasks("role"), "modules/note.yml": NOTE,
+            "plumb.yml": {"keep_undo": 2, "project": "team"} if self.is_named else {"keep_undo": 2},
+            "hosts.yml": {"all": {"hosts": {self.host: {"ansible_connection": "chroot", "ansible_host": str(ROOT)}}}, "web": {"hosts": {self.host: {}} if self.in_web else {}}}}
+        for name, content in files.items():
+            write(clone / name, json.dumps(content))
+
+    def present(self) -> set[str]:
+        text = " ".join([*os.listdir(ROOT / "srv/d"), (ROOT / "srv/keys").read_text(), (ROOT / "srv/jobs").read_text()])
+        return {name for name in self.things if name in text}
+
+    def run(self, clone: Path, *words: str) -> list[dict[str, Any]]:
+        self.story.append(" ".join([clone.name, *words]))
+        status = self.plumb.call(*(str(clone / word) if word.endswith(".yml") else word for word in words), "-i", clone / "hosts.yml", "--format=jsonl", within=clone)
+        lines = (WORK / "out").read_text().splitlines()
+        if status:
+            raise ChildProcessError(f"{words[0]} ends with {status}: {[line for line in lines if 'warned' in line or 'before' in line][-2:]} {(WORK / 'err').read_text()[:600]}")
+        return [json.loads(line) for line in lines]
+
+    def updated(self, clone: Path) -> Path:
+        if clone == CI:
+            shutil.rmtree(CI, ignore_errors=True)
+            git(TEAM, f"git clone -q --template= --depth 1 file://$PWD/{self.remote} ci")
+        else:
+            git(clone, "git pull -q origin main")
+        return clone
+
+    def deliver(self) -> None:
+        """Brings the edits into main. Their author may apply them on the way."""
+        author = self.updated(self.chance.choice([ANN, BOB]))
+        commit = "git add -A; git commit -q --allow-empty -m"
+        before, after = self.chance.choice([("", f"{commit} edit"), ("", f"{commit} edit"), (":", f"{commit} applied"), (f"{commit} draft", f"{commit} amended --amend"),
+                                            (f"git checkout -qb topic; {commit} topic", f"git checkout -q main; git merge -q --squash topic; {commit} squashed; git branch -qD topic")])
+        self.save(author)
+        if before:
+            git(author, before)
+            self.run(author, "apply", self.chance.choice([self.playbook, self.playbook, "imported.yml"]))
+        git(author, after + "; git push -q origin main")
+
+    def apply(self, clone: Path, later: Plumb) -> Violations:
+        """Sometimes a colleague then looks at the host, takes the run back, and changes their mind."""
+        before = self.present()
+        run = self.run(clone, "apply", self.playbook)[0]["id"]
+        after, self.plumb = self.present(), later
+        if after != before and self.chance.random() < 0.25:
+            other = self.updated(self.chance.choice([ANN, BOB]))
+            for expected in (before, after):
+                for _ in range(self.chance.choice([0, 0, 2])):
+                    self.run(other, "run", "all", "-a", "true")
+                undo = self.run(other, "undo", "last")[0]["id"]
+                self.totals["undos"] += 1
+                if f"Undo of {run}" not in (WORK / "err").read_text() or self.present() != expected:
+                    yield "an undo takes another run", run
+                run = undo
+
+    def prune(self, clone: Path) -> Violations:
+        before = self.present()
+        listed = [each for event in self.run(clone, "prune", self.playbook, "--yes") for each in event.get("leftovers", [])]
+        after = self.present()
+        declared = {item for step in self.steps if self.in_web or step.place != "web" for item in step.items}
+        self.totals["prunes"] += 1
+        yield from (("a prune removes what is declared", name) for name in sorted(declared - after))
+        yield from (("a leftover is hidden", name) for name in sorted(after - declared) if not any(name in each["name"] for each in listed))
+        if any(not each["stays"] for each in listed):
+            self.run(clone, "check", self.playbook, "split.yml")
+        if clone != CI:
+            self.totals.update({"deleted": len(self.deleted & before), "deleted and pruned": len(self.deleted & before - after)})
+            self.deleted.clear()
+
+    def play(self, first: Plumb, knows_names: bool) -> Violations:
+        tested, self.plumb = self.plumb, first
+        for _ in range(4):
+            self.add()
+        self.save(ANN)
+        git(ANN, "git add -A; git commit -qm first; git push -q origin main")
+        yield from self.apply(ANN, tested)
+        for _ in range(3):
+            self.is_named |= self.chance.random() < 0.3 and knows_names
+            for edit, share in ((self.delete, 0.7), (self.reorganize, 0.8), (self.add, 0.5)):
+                if self.chance.random() < share:
+                    edit()
+            self.deliver()
+            clone = self.updated(self.chance.choice([ANN, ANN, BOB, BOB, CI]))
+            yield from self.apply(clone, tested)
+            yield from self.prune(clone)
+
+    def report(self, first: Plumb, knows_names: bool) -> bool:
+        """Prints the first violation, and returns whether there is one."""
+        try:
+            found = next(self.play(first, knows_names), None)
+        except ChildProcessError as error:
+            found = "a command fails", str(error)
+        if found:
+            print(f"seed {self.seed}: {found[0]}: {found[1]}\n    after {'; '.join(self.story)}", flush=True)
+        return bool(found)
