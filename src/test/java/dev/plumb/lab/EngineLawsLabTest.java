@@ -44,6 +44,11 @@ class EngineLawsLabTest {
   }
 
   @Test
+  void prunesAndUndoesWhatAReleaseHasStored() {
+    LabHosts.shows("undo/undo", "released");
+  }
+
+  @Test
   void startsANewShellAfterAUserHasChanged() {
     apply(
         """
