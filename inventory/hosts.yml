@@ -79,6 +79,12 @@ cluster:
     # Each container keeps three log files of this size.
     container_log_megabytes: 10
 
+    # The notebook's image, more packages from PyPI, and its memory in megabytes: auto is nearly half of the smallest host's.
+    base_image: debian:12.12
+    jupyter_version: 7.6.3
+    jupyter_packages: []
+    jupyter_memory: auto
+
     # Each host runs a container to which the notebook can log in: ssh ssh-node0
     ssh_containers: true
 

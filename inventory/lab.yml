@@ -50,6 +50,7 @@ cluster:
     base_image_source: import
     base_image_path: /srv/lab-base
     jupyter_from: debian
+    jupyter_memory: auto
     ssh_password: plumb-lab
     # Stand-ins, for programs that the lab cannot download. Nothing else differs from a run with the real ones.
     calicoctl_url: file:///opt/lab/stand-ins/calicoctl

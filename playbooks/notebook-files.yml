@@ -4,5 +4,7 @@
   hosts: docker
   gather_facts: false
   tasks:
+    - import_role: {name: notebook, tasks_from: memory}
+      when: "!notebook_host_memory??"
     - import_role: {name: notebook}
       when: bool(notebook_keep_files) && !notebook_prepared??

@@ -4,7 +4,7 @@
 #     ./plumb apply playbooks/teardown.yml -e teardown=yes
 #
 # What stays: the notebook's files, unless you pass -e teardown_notebooks=true;
-# curl, python3 and iptables, which other programs may use; backups of etcd in /var/backups/etcd; the journal. With
+# curl, python3, rsync, socat and iptables, which other programs may use; backups of etcd in /var/backups/etcd; the journal. With
 # -e teardown_autoremove=false, automatically installed packages stay too.
 
 - name: confirm the teardown
@@ -105,7 +105,7 @@
   tasks:
     - import_role: {name: etcd, tasks_from: client_absent}
 
-- name: remove Syncthing
+- name: remove notebook-sync
   hosts: docker
   gather_facts: false
   tasks:

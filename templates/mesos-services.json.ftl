@@ -17,7 +17,8 @@
 <#if (service.image!"") != jupyter_image>
 <#return service>
 <#elseif (service.ip!"") == jupyter_address>
-<#return {"health": cluster_notebook_health} + with_mounts(service, cluster_notebook_mounts)>
+<#local limited = (jupyter_cpus?number gt 0)?then({"parameters": {"cpus": "" + jupyter_cpus} + (service.parameters!{})}, {})>
+<#return {"health": cluster_notebook_health} + with_mounts(service, cluster_notebook_mounts) + limited>
 </#if>
 <#return bool(jupyter_authentication)?then(with_mounts(service, [cluster_mounts.token]), service)>
 </#function>

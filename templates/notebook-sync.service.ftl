@@ -1,22 +1,20 @@
 # Written by plumb from templates/notebook-sync.service.ftl; the next apply overwrites manual changes.
 [Unit]
-Description=Syncthing: keeps the notebook's files on all hosts
+Description=Keeps the notebook's files on all hosts
 Wants=network-online.target
 After=network-online.target
-# At a shutdown it stops after the notebook, and sends its last changes.
+# At a shutdown it stops after the notebook, and waits until the other hosts have the last changes.
 Before=docker.service
 RequiresMountsFor=${notebook_dir}
 StartLimitIntervalSec=0
 
 [Service]
 Type=exec
-${cluster_note_digests} ${notebook_unit_file} ${notebook_config} ${notebook_program}
+${cluster_note_digests} ${notebook_unit_inputs?join(" ")}
 User=${notebook_user}
-# Skips the benchmark at each start.
-Environment=STHASHING=standard
-ExecStartPre=+/usr/bin/install -d -m 750 -o ${notebook_user} -g ${notebook_user} ${notebook_dir}/files
-ExecStart=${notebook_command?join(" ")} serve
-ExecStop=-${notebook_command?join(" ")} --seconds=5 settle
+ExecStartPre=+/usr/bin/install -d -m 750 -o ${notebook_user} -g ${notebook_user} ${notebook_subdirectories?map(name -> notebook_dir + "/" + name)?join(" ")}
+ExecStart=${cluster_notebook_command} serve
+KillMode=mixed
 TimeoutStopSec=60s
 Restart=always
 RestartSec=2s

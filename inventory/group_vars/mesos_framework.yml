@@ -5,6 +5,7 @@ mesos_services:
     image: ${jupyter_image}
     network: ${container_network}
     ip: ${jupyter_address}
+    # What Mesos reserves. The limits are jupyter_cpus and jupyter_memory.
     cpus: 0.5
-    mem: 512
+    mem: ${cluster_notebook_memory}
     hosts: ${jupyter_hosts}

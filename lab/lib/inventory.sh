@@ -39,6 +39,7 @@ $(for host in "${hosts[@]}"; do printf '    %s:\n      ansible_host: %s\n' "$hos
     base_image_source: import
     base_image_path: /srv/lab-base
     jupyter_from: debian
+    jupyter_memory: auto
     ssh_password: plumb-lab
     # Stand-ins, for programs that the lab cannot download. Nothing else differs from a run with the real ones.
     calicoctl_url: file:///opt/lab/stand-ins/calicoctl

@@ -159,7 +159,7 @@ variable() {
 edit_inventory() {
   local first
   first=$(address_of node0)
-  sed -i "s/192[.]168[.]199[.]/${first%.*}./; s/ansible_user: admin/ansible_user: deploy/" inventory/hosts.yml
+  sed -i "s/192[.]168[.]199[.]/${first%.*}./; s/ansible_user: admin/ansible_user: deploy/; /^    base_image:/d" inventory/hosts.yml
   {
     grep -E '^    (ansible_ssh_|base_image|jupyter_from)' "$inventory"
     if [[ -n ${PLUMB_PROGRAMS-} ]]; then

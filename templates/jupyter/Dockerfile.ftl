@@ -1,18 +1,45 @@
-<#assign token = bool(jupyter_authentication)>
+<#assign token = bool(jupyter_authentication) pip = jupyter_from == "pip">
+<#function words packages>
+<#return packages?map(name -> quote(name))?join(" ")>
+</#function>
+<#macro apt packages>
+RUN apt-get update \
+    && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends ${words(packages)} \
+    && rm -rf /var/lib/apt/lists/* /var/cache/apt/*.bin
+</#macro>
 # Jupyter at ${notebook_listen_address}, <#if token>with a token<#else>without authentication</#if>. Rendered by plumb from jupyter/Dockerfile.ftl.
 FROM ${base_image}
-RUN apt-get update \
-    && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends <#if jupyter_from == "debian">jupyter-notebook<#else>python3-venv</#if> \
-    && rm -rf /var/lib/apt/lists/* /var/cache/apt/*.bin
-<#if jupyter_from == "pip">
-# A virtual environment, because Debian's Python does not allow packages from PyPI.
-RUN python3 -m venv /opt/jupyter && /opt/jupyter/bin/pip install --no-cache-dir jupyter
-ENV PATH=/opt/jupyter/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+<@apt ["ca-certificates", "curl", "git", "openssh-client", "python3-pip", "python3-venv", "unzip"] + pip?then([], ["jupyter-notebook"])/>
+# Without a virtual environment, "%pip install" writes to ~/.local, and can also upgrade a package of the image there.
+ENV PIP_BREAK_SYSTEM_PACKAGES=1
+<#if pip>
+# Saved kernels and scripts can name /opt/jupyter/bin/python.
+RUN pip install --no-cache-dir --ignore-installed ${words(["jupyter"] + jupyter_version?has_content?then(["notebook==" + jupyter_version], []))} \
+    && mkdir -p /opt && ln -s /usr/local /opt/jupyter
 </#if>
-# For the health check and the ssh containers.
-RUN command -v curl && command -v ssh || { apt-get update \
-    && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends curl openssh-client \
-    && rm -rf /var/lib/apt/lists/* /var/cache/apt/*.bin; }
+RUN for name in python python3 pip; do test -e /usr/local/bin/$name || ln -s /usr/bin/<#noparse>${name%3}</#noparse>3 /usr/local/bin/$name; done
+<#assign more = jupyter_apt_packages + pip?then([], jupyter_packages)>
+<#if more?has_content>
+<@apt more/>
+</#if>
+<#if pip && jupyter_packages?has_content>
+RUN pip install --no-cache-dir ${words(jupyter_packages)}
+</#if>
+# The notebook starts only when its host has the newest files. Python ignores a directory of packages that appears after its start.
+RUN printf '%s\n' '#!/bin/sh' \
+    'if [ -d ${cluster_mounts.gate.target} ]; then' \
+    '  end=$(($(date +%s) + 30))' \
+    '  until answer=$(curl -q -s --noproxy "*" --unix-socket ${cluster_mounts.gate.target}/socket http://localhost/) && [ "$answer" = ready ]; do' \
+    '    [ -n "$answer" ] || answer="notebook-sync does not answer on this host. Run plumb up"' \
+    '    [ "$(date +%s)" -lt $end ] || { echo "The notebook does not start on old files: $answer." >&2; exit 1; }' \
+    '    sleep 2' \
+    '  done' \
+    '  [ -e earlier-versions ] || ln -s ${cluster_mounts.history.target} earlier-versions' \
+    'fi' \
+    'mkdir -p "$(python3 -I -m site --user-site)"' \
+    'exec "$@"' >/usr/local/bin/start-notebook && chmod 755 /usr/local/bin/start-notebook
+ENTRYPOINT ["/usr/local/bin/start-notebook"]
+ENV PATH=$PATH:/home/${container_user}/.local/bin PIP_CACHE_DIR=/tmp/pip SHELL=/bin/bash
 <#if bool(notebook_keep_files)>
 RUN groupadd --gid ${notebook_uid} ${container_user} \
     && useradd --no-log-init --uid ${notebook_uid} --gid ${notebook_uid} --create-home --shell /bin/bash ${container_user}

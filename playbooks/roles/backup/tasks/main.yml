@@ -5,10 +5,17 @@
       The backup needs notebook_keep_files, and a host of the group docker that, in the stack mesos, is a member of etcd too. For etcd
       alone, use etcd-backup.yml.
 
-- when: inventory_hostname == intersect(backup_hosts, ansible_play_hosts_all)?first
+# So that a host that is down is not the one that packs.
+- name: connect to the hosts
+  ping:
+
+- name: choose the host that packs
+  set_fact:
+    backup_host: ${(intersect(backup_hosts, ansible_play_hosts)?first)!""}
+
+- when: inventory_hostname == backup_host
   block:
     - import_tasks: prepare.yml
-    - import_role: {name: notebook, tasks_from: copies}
     - import_role: {name: etcd, tasks_from: save}
       when: stack == "mesos"
 
@@ -29,4 +36,20 @@
 
     - name: show what the backup contains
       debug:
-        msg: ${backup_file} has ${backup_packed.stdout}<#if stack == "mesos">, and etcd with ${etcd_saved.stdout}</#if>.
+        msg: |-
+          ${backup_file} has ${backup_packed.stdout_lines?first}<#if stack == "mesos">, and etcd with ${etcd_saved.stdout}</#if>.<#list backup_packed.stdout_lines[1..] as line>
+          ${line}</#list>
+
+    - name: note that the backup is complete
+      set_fact: {backup_made: true}
+
+# For plumb status. A command, because the time is no state that an apply could keep.
+- name: record the time of the backup
+  command:
+    argv:
+      - sh
+      - -c
+      - mkdir -p /var/lib/plumb-cluster && printf '{"time":%s,"file":%s}\n' "$(date +%s)" "$0" >/var/lib/plumb-cluster/last-backup.json
+      - ${to_json(backup_file)}
+  changed_when: true
+  when: ansible_play_hosts?filter(host -> hostvars[host].backup_made??)?has_content

@@ -53,8 +53,18 @@ http_proxy_api_port: 8001
 container_user: calico
 ssh_image: ssh:latest
 jupyter_image: jupyter:latest
-# pip installs the latest version from PyPI; debian installs the distribution's package, for hosts without access to PyPI.
+# pip installs Jupyter from PyPI; debian installs the distribution's package, for hosts without access to PyPI.
 jupyter_from: pip
+# With pip, the version of the package "notebook"; the latest if it is empty. A new project sets it.
+jupyter_version: ''
+# More packages from the same source: [pandas, "scipy==1.15.3"] with pip, [python3-pandas] with debian.
+jupyter_packages: []
+# Packages of the distribution, whatever the source of Jupyter is: [ffmpeg, build-essential].
+jupyter_apt_packages: []
+# The notebook's memory in megabytes, with all its kernels. auto, as in a new project, is nearly half of the smallest host's.
+jupyter_memory: 512
+# The cores that it may use, such as 1.5. With 0 it can use all of its host.
+jupyter_cpus: 0
 # The address on which it listens in its container.
 notebook_listen_address: ${jupyter_address}
 

@@ -27,6 +27,7 @@ cluster_proxy_ca: /etc/http-proxy/ca.crt
 cluster_secrets_dir: /etc/plumb-cluster
 cluster_token_file: ${cluster_secrets_dir}/jupyter-token
 
+cluster_notebook_command: /usr/local/sbin/notebook-files
 cluster_notebook_home: /home/${container_user}
 cluster_notebook_volumes: >-
   ${flatten(flatten((groups.mesos_framework![])?map(host -> hostvars[host].mesos_services![]))
@@ -36,10 +37,22 @@ cluster_notebook_volumes: >-
 cluster_mounts:
   token: {source: "${cluster_token_file}", target: /run/secrets/jupyter-token, readonly: true}
   files: {source: "${notebook_dir}/files", target: "${cluster_notebook_home}", readonly: false}
+  history: {source: "${notebook_dir}/history", target: /srv/earlier-versions, readonly: true}
+  gate: {source: "${notebook_dir}/gate", target: /run/notebook-files, readonly: true}
   ssh_client: {source: "${cluster_secrets_dir}/ssh-client", target: /etc/ssh/ssh_config.d, readonly: true}
   ssh_server: {source: "${cluster_secrets_dir}/ssh-server", target: /etc/ssh/sshd_config.d, readonly: true}
-cluster_notebook_uses: {token: "${jupyter_authentication}", files: "${notebook_keep_files}", ssh_client: "${ssh_containers}"}
+cluster_notebook_uses:
+  token: ${jupyter_authentication}
+  files: ${notebook_keep_files}
+  history: ${notebook_keep_files}
+  gate: ${notebook_keep_files}
+  ssh_client: ${ssh_containers}
 cluster_notebook_mounts: ${cluster_notebook_uses?keys?filter(name -> bool(cluster_notebook_uses[name]))?map(name -> cluster_mounts[name])}
+
+# In megabytes. A step of 256 hides the few that a new kernel takes or frees.
+cluster_notebook_memory: >-
+  ${(jupyter_memory?string == "auto")?then([512, ((cluster_host_memories?min / 2 - 128) / 256)?floor * 256]?max, int(jupyter_memory))}
+cluster_host_memories: ${cluster_hosts?filter(host -> hostvars[host].notebook_host_memory??)?map(host -> hostvars[host].notebook_host_memory)}
 
 # Any answer counts: only a notebook that hangs is replaced.
 cluster_notebook_health:

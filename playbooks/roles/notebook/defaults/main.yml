@@ -1,7 +1,9 @@
 # Defaults for the notebook's files and page. roles/cluster/defaults/main.yml has the directory, its owner and the port.
 
-# How many days the other hosts keep the last version of a file that was changed or deleted, in the subdirectory "versions".
+# How many days the history reaches back; 0 is no limit.
 notebook_versions_days: 30
+# The megabytes that earlier versions may take on each host, beside the files and their newest snapshot.
+notebook_history_size: 2048
 # How long an apply waits for the page, and for a copy that makes no progress, in seconds.
 notebook_patience: 180
 # The notebook, as seen from a host of the group proxy.

@@ -1,13 +1,16 @@
-doc: Requires that a host has the same notebook files as the others, and restarts a Syncthing that is stuck.
+doc: Requires that a host's copy follows the notebook's files, and names the files that were set aside.
 args:
-  program: {type: list, doc: notebook_sync.py with its options., example: "[notebook_sync.py, --dir=/srv/notebooks, --config=/etc/config.xml]"}
-  hosts: {type: list, doc: The hosts to which it must be connected., example: "[node0, node1]"}
+  program: {type: path, doc: The command notebook-files., example: /usr/local/sbin/notebook-files}
+  hosts: {type: list, doc: The hosts that are up., example: "[node0, node1]"}
   patience: {type: int, default: 180, doc: The seconds to wait without any progress., example: 60}
 probes:
-  found: {command: ["${program}", status, "${hosts}"]}
+  found: {command: ["${program}", check, "${hosts}"], read: json}
+expects:
+  - that: "!found.warnings?has_content"
+    message: ${found.warnings?join("\n")}
 properties:
   copy:
-    now: found
+    now: found.copy
     wanted: '"current"'
     steps:
       - run: [systemctl, restart, notebook-sync.service]

@@ -1,4 +1,4 @@
-doc: Copies the home directory out of a running notebook that has no volume for it. notebook_sync.py adds the copy to the shared files.
+doc: Copies the home directory out of a running notebook that has no volume for it. notebook-sync adds the copy to the shared files.
 args:
   home: {type: path, doc: The directory in the container., example: /home/calico}
   address: {doc: The address of the notebook on Mesos., example: 192.0.2.100}

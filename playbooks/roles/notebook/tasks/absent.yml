@@ -1,4 +1,4 @@
-# Removes what tasks/main.yml sets up, except the files. python3 stays: other programs may use it.
+# Removes what tasks/main.yml sets up, except the files. The packages stay: other programs may use them.
 - name: check for the unit
   stat:
     path: ${notebook_unit_file}
@@ -6,11 +6,16 @@
 
 - when: notebook_unit.stat.exists
   block:
-    - name: stop Syncthing
+    - name: stop notebook-sync
       service:
         name: notebook-sync
         state: stopped
         enabled: false
+
+    - name: check for the Syncthing of plumb 0.3
+      stat:
+        path: ${dirname(notebook_config)}/config.xml
+      register: notebook_syncthing
 
     - name: remove Syncthing
       apt:
@@ -18,12 +23,14 @@
         state: absent
         purge: true
         autoremove: ${teardown_autoremove}
+      when: notebook_syncthing.stat.exists
 
-- name: remove the files of Syncthing
+# The record of which copy is the newest stays with the files.
+- name: remove the files of notebook-sync
   file:
     path: ${item}
     state: absent
-  loop: ["${notebook_unit_file}", "${dirname(notebook_config)}", "${dirname(notebook_program)}", "${notebook_dir}/state"]
+  loop: ["${notebook_unit_file}", "${dirname(notebook_config)}", "${notebook_program_dir}", "${cluster_notebook_command}", "${notebook_dir}/state/tls.key"]
 
 - name: remove the user
   user: {name: "${notebook_user}", state: absent}

@@ -1,5 +1,5 @@
 - name: compare the copies of the notebook's files
   notebook_copy:
-    program: ${notebook_command}
+    program: ${cluster_notebook_command}
     hosts: ${ansible_play_hosts}
     patience: ${notebook_patience}

@@ -1,4 +1,3 @@
 # Right before the notebook may be replaced or moved.
-- import_tasks: copies.yml
 - import_tasks: rescue.yml
   vars: {notebook_is_replaced: true}

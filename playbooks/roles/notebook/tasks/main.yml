@@ -1,14 +1,14 @@
-# Keeps the notebook's files on all hosts, with Syncthing. Its package starts nothing.
+# Keeps the notebook's files on all hosts: the host of the notebook makes snapshots, and the others fetch them with rsync.
 - import_tasks: rescue.yml
 
-- name: install Syncthing
+- name: install rsync
   apt:
-    name: [syncthing, python3]
+    name: [rsync, socat, openssl, python3]
     update_cache: true
     install_recommends: false
 
-- name: verify the files of Syncthing
-  package_files: {name: [syncthing]}
+- name: verify the files of rsync
+  package_files: {name: [rsync, socat]}
 
 - name: create the group of the notebook's files
   group:
@@ -26,22 +26,12 @@
     create_home: false
 
 - name: create the directories
-  file:
-    path: ${item.path}
-    state: directory
-    owner: ${item.owner!notebook_user}
-    group: ${notebook_user}
-    mode: ${item.mode!"0750"}
-  loop:
-    - {path: "${dirname(notebook_program)}", owner: root}
-    - {path: "${dirname(notebook_config)}", owner: root}
-    - {path: "${notebook_dir}", owner: root}
-    - {path: "${notebook_dir}/files"}
-    - {path: "${notebook_dir}/incoming"}
-    - {path: "${notebook_dir}/versions"}
-    # Syncthing sets this mode at each start.
-    - {path: "${notebook_dir}/state", mode: '0700'}
-  loop_control: {label: "${item.path}"}
+  file: {path: "${item}", state: directory, owner: root, group: "${notebook_user}", mode: '0750'}
+  loop: ["${notebook_program_dir}", "${dirname(notebook_config)}", "${notebook_dir}"]
+
+- name: create the directories of the files
+  file: {path: "${notebook_dir}/${item}", state: directory, owner: "${notebook_user}", group: "${notebook_user}", mode: '0750'}
+  loop: ${notebook_subdirectories}
 
 - name: give the notebook its files
   tree_owner:
@@ -49,27 +39,23 @@
     owner: ${notebook_user}
   loop: [files, state]
 
-- name: install the program that starts and queries Syncthing
+- name: install the program that copies the files
   copy:
-    src: notebook_sync.py
-    dest: ${notebook_program}
-    mode: '0755'
+    src: ${item}.py
+    dest: ${notebook_program_dir}/${item}.py
+    mode: ${(item == "notebook_files")?then("0755", "0644")}
+  loop: ${notebook_program_parts}
 
-- name: generate the key of Syncthing
-  syncthing_key:
-    home: ${notebook_dir}/state
-    user: ${notebook_user}
+- name: link the command notebook-files
+  file: {path: "${cluster_notebook_command}", src: "${notebook_program_dir}/notebook_files.py", state: link}
 
-- name: read the ids of Syncthing
-  command:
-    argv: ${notebook_command + ["ids"]}
-  register: notebook_ids
-  changed_when: false
-  check_mode: false
+# The directory keeps others out.
+- name: store the secret by which the copies recognize each other
+  cluster_secret: {path: "${notebook_secret_file}", hosts: "${groups.docker}", readable: true}
 
-- name: configure Syncthing
+- name: configure the copies
   template:
-    src: syncthing.xml.ftl
+    src: notebook-files.json.ftl
     dest: ${notebook_config}
     mode: '0644'
 
@@ -82,13 +68,16 @@
 - import_tasks: ../../cluster/tasks/drop_ins.yml
   vars: {cluster_unit: notebook-sync}
 
-- name: run Syncthing
+- name: run notebook-sync
   service:
     name: notebook-sync
     state: started
     enabled: true
     daemon_reload: true
-    restart_when_newer: ["${notebook_unit_file}", "${notebook_config}", "${notebook_program}"]
+    restart_when_newer: ${notebook_unit_inputs}
+
+- name: verify that notebook-sync answers
+  notebook_daemon: {program: "${cluster_notebook_command}"}
 
 - name: note that the files are kept
   set_fact:

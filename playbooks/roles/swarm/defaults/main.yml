@@ -25,7 +25,8 @@ swarm_subnet: ${container_cidr}
 
 # The hosts that may run the notebook; all if it is empty.
 swarm_jupyter_hosts: ${(groups.mesos_agent![])?has_content?then(jupyter_hosts![], [])}
-swarm_jupyter_limits: {memory: 512M}
+swarm_jupyter_limits: >-
+  ${{"memory": cluster_notebook_memory + "M"} + (jupyter_cpus?number gt 0)?then({"cpus": jupyter_cpus?number}, {})}
 # How long an apply waits for the notebook's container.
 swarm_timeout: 3m
 

@@ -1,23 +1,42 @@
 package dev.plumb.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Runs the Python tests of the program that copies the notebook's files. */
 class NotebookSyncTest {
 
+  @TempDir Path folder;
+
   @Test
-  void letsNoOldFileReplaceANewerOne(@TempDir Path folder) throws Exception {
+  void makesThinsAndMergesSnapshots() throws Exception {
+    assertPasses("test_snapshots.py");
+  }
+
+  @Test
+  @Tag("process")
+  void letsOnlyTheNotebooksHostChangeTheCopies() throws Exception {
+    assumeThat(run("sh", "-c", "rsync -V && socat -V && unshare --mount --pid --fork true"))
+        .withFailMessage("needs rsync, socat and root")
+        .startsWith("0: ");
+
+    assertPasses("test_copies.py");
+  }
+
+  private void assertPasses(String file) throws Exception {
+    assertThat(run("python3", "-Bm", "unittest", "discover", "src/test/resources/notebook", file))
+        .startsWith("0: ")
+        .containsPattern("Ran [1-9]");
+  }
+
+  private String run(String... words) throws Exception {
     try (MesosPrograms programs = new MesosPrograms(folder)) {
-      assertThat(
-              programs.run(
-                  "python3",
-                  "src/test/resources/notebook/offline_changes.py",
-                  "playbooks/roles/notebook/files",
-                  folder.toString()))
-          .isEqualTo("0: ");
+      return programs.run(words);
     }
   }
 }

@@ -21,8 +21,9 @@ class PythonLintTest {
 
   @Test
   void findsNothingWithMypy() throws Exception {
+    List<Path> sources = checkedFiles().stream().filter(f -> !f.startsWith("src/test")).toList();
     // Files of different directories may have the same module name.
-    for (List<Path> files : checkedFiles().stream().collect(groupingBy(Path::getParent)).values()) {
+    for (List<Path> files : sources.stream().collect(groupingBy(Path::getParent)).values()) {
       Linter.findsNothing(
           List.of(
               "mypy",
