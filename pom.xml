@@ -30,7 +30,6 @@
     <tests.options>-Xmx1500m -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -XX:-UsePerfData -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</tests.options>
     <!-- More JVMs than cores, because tests often wait for a process. -->
     <forkCount>3</forkCount>
-    <build.started>${maven.build.timestamp}</build.started>
     <!-- The Java of the toolchain, or that of Maven if it is recent enough: see the profile. -->
     <new.java>java</new.java>
 
@@ -330,24 +329,6 @@
               </arguments>
             </configuration>
           </execution>
-          <execution>
-            <id>skipped-tests</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${new.java}</executable>
-              <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>${project.basedir}/src/build/tests/SkippedTests.java</argument>
-                <argument>${project.build.directory}</argument>
-                <argument>${build.started}</argument>
-                <argument>${leftOut}</argument>
-                <argument>${skipLab}</argument>
-              </arguments>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -600,7 +581,22 @@
       </build>
     </profile>
     <profile>
-      <!-- It takes longer than the compilation itself, so only src/build/verify selects it. -->
+      <!-- skipTests would skip the process and lab tests too. -->
+      <id>without-unit-tests</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>true</skipTests>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- It takes longer than the compilation itself, so only CI selects it. -->
       <id>error-prone</id>
       <build>
         <plugins>
