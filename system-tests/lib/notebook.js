@@ -2,7 +2,31 @@
 const puppeteer = require("puppeteer-core");
 
 const [chromium, url] = process.argv.slice(2);
-const CELL = "!for n in 0 1 2; do ssh -n ssh-node$n 'echo `whoami`@`hostname`'; done";
+const CELL = [
+  "%pip install --no-index greeting-1.0-py3-none-any.whl",
+  "import greeting",
+  "!for n in 0 1 2; do ssh -n ssh-node$n 'echo `whoami`@`hostname`'; done",
+].join("\n");
+
+// Follows the links of the file browser to the newest snapshot in which the notebook has the text.
+async function openEarlierVersion(page, headers, text) {
+  for (let attempt = 0; attempt < 30; attempt++) {
+    await page.goto(`${url}/tree`);
+    await (await page.waitForSelector("a.item_link[href$='earlier-versions']")).click();
+    await page.waitForSelector("a.item_link[href*='earlier-versions/2']");
+    const links = await page.$$eval("a.item_link[href*='earlier-versions/2']", found => found.map(link => link.href));
+    for (const link of links.sort().reverse()) {
+      const answer = await fetch(`${link.replace("/tree/", "/files/")}/browser.ipynb`, {headers});
+      if ((await answer.text()).includes(text)) {
+        await page.goto(`${link.replace("/tree/", "/notebooks/")}/browser.ipynb`);
+        await page.waitForFunction(wanted => document.querySelector(".CodeMirror")?.innerText.includes(wanted), {polling: 500}, text);
+        return page.waitForSelector("#readonly-indicator", {visible: true});
+      }
+    }
+    await new Promise(resolve => setTimeout(resolve, 2000));
+  }
+  throw new Error(`no snapshot has ${text}`);
+}
 
 (async () => {
   const browser = await puppeteer.launch({
@@ -19,7 +43,12 @@ const CELL = "!for n in 0 1 2; do ssh -n ssh-node$n 'echo `whoami`@`hostname`'; 
     const headers = {Authorization: `token ${process.env.TOKEN}`};
     const file = `${url}/api/contents/browser.ipynb`;
     const metadata = {kernelspec: {name: "python3", display_name: "Python 3"}};
-    await fetch(file, {method: "PUT", headers, body: JSON.stringify({type: "notebook", content: {cells: [], metadata, nbformat: 4, nbformat_minor: 4}})});
+    const write = cells => fetch(file, {method: "PUT", headers, body: JSON.stringify({type: "notebook", content: {cells, metadata, nbformat: 4, nbformat_minor: 4}})});
+    const draft = `draft_${Date.now()}`;
+    page.on("dialog", dialog => dialog.accept());
+    await write([{cell_type: "code", source: draft, metadata: {}, outputs: [], execution_count: null}]);
+    await openEarlierVersion(page, headers, draft);
+    await write([]);
     await page.goto(`${url}/notebooks/browser.ipynb`);
     await page.waitForSelector(".kernel_idle_icon");
     await page.click(".CodeMirror");
@@ -31,7 +60,8 @@ const CELL = "!for n in 0 1 2; do ssh -n ssh-node$n 'echo `whoami`@`hostname`'; 
     const output = await page.$eval(".output", node => node.innerText);
     console.log(output);
     await Promise.all([page.waitForResponse(answer => answer.request().method() === "PUT" && answer.ok()), page.click("#save-notbook button")]);
-    process.exitCode = [0, 1, 2].every(n => output.includes(`calico@ssh-node${n}`)) ? 0 : 1;
+    await openEarlierVersion(page, headers, draft);
+    process.exitCode = output.includes("hello from the wheel") && [0, 1, 2].every(n => output.includes(`calico@ssh-node${n}`)) ? 0 : 1;
   } finally {
     await browser.close();
   }

@@ -5,7 +5,7 @@ import os
 import re
 import shutil
 import time
-from collections import defaultdict
+from collections import Counter, defaultdict
 from itertools import pairwise
 from pathlib import Path
 
@@ -88,10 +88,18 @@ class History:
 
     def thin(self, current: str) -> None:
         names = self.snapshots()
-        kept = worth_keeping(names, self.days, time.time()) | {current}
+        kept = worth_keeping(names, self.days, time.time()) | {current, *self.before_saves(names)}
         for name in set(names) - kept:
             self.drop(name)
         self.shrink([*sorted(kept - {current}), current])
+
+    def before_saves(self, names: list[str]) -> list[str]:
+        """Returns the last snapshots that a person's save replaced. A job's output, which changes in most snapshots, does not count."""
+        self.measure(names)
+        changes = Counter(path for costs in self.costs.values() for path in costs)
+        saved = {path for path, count in changes.items() if path and "/." not in "/" + path and (path.endswith(".ipynb") or count < RECENT / 2)}
+        oldest = time.time() - self.days * DAY if self.days else 0
+        return [name for (name, following), costs in self.costs.items() if saved & costs.keys() and time_of(following) > oldest][-RECENT:]
 
     def cost(self, name: str, following: str) -> dict[str, int]:
         """Returns the bytes that a snapshot does not share with the next, by file. Those of its directories have the empty name."""

@@ -115,10 +115,11 @@ class Peers:
         # What an interrupted transfer left has links into the history, whose modes rsync would change.
         trees.remove(target)
         trees.require_space(self.settings.state, 0)
-        relay = f"exec socat -b65536 - 'OPENSSL:{self.literal(host)}:{self.settings.port},connect-timeout=5,commonname={COMMON_NAME},{self.options}'"
-        words = ["rsync", "-rlptOJ", "--modify-window=-1", "--timeout=30", *options, f"rsync://peer/{source}", str(target)]
-        with subprocess.Popen(words, cwd=self.settings.state, env={**os.environ, "RSYNC_CONNECT_PROG": relay, "RSYNC_SHELL": "/bin/sh"},
-                              stdin=subprocess.DEVNULL, stderr=subprocess.PIPE) as process:
+        peer = f"OPENSSL:{self.literal(host)}:{self.settings.port},connect-timeout=5,commonname={COMMON_NAME},{self.options}"
+        # rsync appends a host and a command, which this shell ignores.
+        relay = """--rsh=sh -c 'exec socat -b65536 - "$PEER"'"""
+        words = ["rsync", "-rlptOJ", "--modify-window=-1", "--timeout=30", relay, *options, f"peer::{source}", str(target)]
+        with subprocess.Popen(words, cwd=self.settings.state, env={**os.environ, "PEER": peer}, stdin=subprocess.DEVNULL, stderr=subprocess.PIPE) as process:
             try:
                 errors = self.supervise(process)
                 if process.returncode:

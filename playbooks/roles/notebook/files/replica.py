@@ -9,7 +9,7 @@ from container import Container
 from peers import Message, Peers, Settings
 from store import Head, Store
 
-THOROUGH_EVERY, VERIFY_EVERY = 600, 30
+THOROUGH_EVERY, VERIFY_EVERY, RETRY_AFTER = 600, 30, 120
 
 
 class Replica:
@@ -23,6 +23,7 @@ class Replica:
         self.copied: float | None = None
         self.started, self.problem = False, ""
         self.next_verification = self.next_thorough = 0.0
+        self.failed_at: dict[tuple[str, str], float] = {}
 
     def report(self) -> Message:
         store = self.store
@@ -210,14 +211,17 @@ class Replica:
         for name in set(store.archives()) & set(store.head.added):
             (store.top / "incoming" / name).unlink()
         store.discard([name for report in self.reports.values() for name in report["discarded"]])
+        self.failed_at = {entry: moment for entry, moment in self.failed_at.items() if time.monotonic() < moment + RETRY_AFTER}
         for host, report in self.reports.items():
             extras = set(filter(history.is_valid, report["extras"])) - {*store.history.extras(), *store.discarded}
-            for name in [*store.history.missing(report["snapshots"], store.head.name), *sorted(extras)][-1:]:
+            missing = [*store.history.missing(report["snapshots"], store.head.name), *sorted(extras)]
+            for name in [name for name in missing if (host, name) not in self.failed_at][-1:]:
                 try:
                     self.fetch(host, name)
                     store.history.add(store.work, name)
                 except OSError as problem:
                     # That host may just have removed it.
+                    self.failed_at[host, name] = time.monotonic()
                     print(f"cannot fetch {name} yet: {problem}")
 
     def export(self) -> Message:

@@ -95,16 +95,19 @@ class Service:
         for path, handle in self.sockets.items():
             listen(path, handle)
         listener = self.replica.peers.listen()
+        pause = 0.0
         try:
             while not self.stopping:
                 needed = [*self.sockets, store.files, store.history.path, store.top / "incoming"]
                 if listener.poll() is not None or not all(map(Path.exists, needed)):
                     sys.exit(f"socat has ended, or a part of {store.top} was removed. The next start repairs both.")
-                started = time.thread_time()
+                started, before = time.thread_time(), store.head
                 with self.lock:
                     self.step()
-                # The more files there are, the less often they are read.
-                until = time.monotonic() + min(max(2, 20 * (time.thread_time() - started)), 15 if store.writing else 5)
+                # Many files are read less often, and so are those of a job that changes them in each round.
+                longer = pause + 2 if store.writing and store.head != before else 2
+                pause = min(max(longer, 20 * (time.thread_time() - started)), 15 if store.writing else 5)
+                until = time.monotonic() + pause
                 while time.monotonic() < until and not self.stopping:
                     time.sleep(0.2)
             self.finish()

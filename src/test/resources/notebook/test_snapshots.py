@@ -82,6 +82,17 @@ class Snapshots(unittest.TestCase):
         self.assertEqual(sorted(path.stat().st_size for path in self.top.glob("history/*/results")), [400_003, 400_004, 400_005])
         self.assertEqual([path.read_text() for path in self.top.glob("history/*/REMOVED*")], ["results\n"] * 3)
 
+    def test_snapshots_of_a_job_do_not_displace_saves(self):
+        kept = history.History(self.top, 30, 100)
+        for number in range(60):
+            (self.files / "log").write_text("x" * number)
+            if number < 5:
+                (self.files / "thesis").write_text("x" * number)
+            self.begin().write()
+            kept.thin(self.last.name)
+        self.assertEqual({path.stat().st_size for path in self.top.glob("history/*/thesis")}, set(range(5)))
+        self.assertLess(len(kept.snapshots()), 30)
+
     def test_keeps_saves_then_hours_then_days(self):
         now = 100 * history.DAY
         names = [history.name_of(moment, "a") for moment in range(now - 40 * history.DAY, now, 120)]
