@@ -64,7 +64,7 @@ cluster:
     mesos_master_url: file:///opt/lab/stand-ins/mesos-master
     mesos_master_checksum: sha256:edb0e95ecf3698daf8781845e78df2baeb85b220a77858c3c0a667d4bb7ff057
     mesos_agent_url: file:///opt/lab/stand-ins/mesos-agent
-    mesos_agent_checksum: sha256:e54931af03553f42ed5273e734d45707ba61c1c6d11eaf9a0722a923153628af
+    mesos_agent_checksum: sha256:08c6e68606df89efba7672ed21b603f32aa8e8be1be516a24ea82259c075b046
     mesos_agent_on_cgroup_v2: true
     jupyter_authentication: true
     cluster_firewall: true

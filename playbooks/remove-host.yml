@@ -33,7 +33,7 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - import_role: {name: notebook, tasks_from: copies}
+    - import_role: {name: notebook, tasks_from: settle}
       when: bool(notebook_keep_files)
 
     - when: stack == "swarm"
@@ -56,7 +56,7 @@
         - import_role: {name: calico, tasks_from: node_absent}
           when: network_provider == "calico"
 
-    - import_role: {name: notebook, tasks_from: copies}
+    - import_role: {name: notebook, tasks_from: settle}
       when: bool(notebook_keep_files)
 
 - name: remove its member of etcd

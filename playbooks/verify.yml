@@ -1,12 +1,11 @@
 # The purpose of the cluster: all hosts have the notebook's files, and every proxy serves it, on whichever host it runs.
 
-# A check has compared them before the notebook's own play, and has changed nothing since.
 - name: verify the notebook's files
   hosts: docker
   gather_facts: false
   tasks:
     - import_role: {name: notebook, tasks_from: copies}
-      when: bool(notebook_keep_files) && !ansible_check_mode
+      when: bool(notebook_keep_files)
 
 - name: verify the notebook
   hosts: proxy:docker

@@ -77,7 +77,7 @@
     restart_when_newer: ${notebook_unit_inputs}
 
 - name: verify that notebook-sync answers
-  notebook_daemon: {program: "${cluster_notebook_command}"}
+  answering_daemon: {name: notebook-sync, request: ["${cluster_notebook_command}", --seconds=600, ping]}
 
 - name: note that the files are kept
   set_fact:

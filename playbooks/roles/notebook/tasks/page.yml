@@ -5,8 +5,8 @@
     patience: ${notebook_patience}
     advice: |-
       ${advice[stack]}
-      Settings in .jupyter and packages in .local can keep it from starting, or cause status 500. To rule that out, rename both in ${notebook_dir}/files
-      on the notebook's host, and stop its container.
+      Settings in .jupyter and packages in .local can keep it from starting, or cause status 500. To rule that out, run on a host, with either name:
+          notebook-files set-aside .local
   vars:
     advice:
       swarm: "To see where it runs and why it does not answer, run on a manager: docker service ps --no-trunc jupyter"
