@@ -15,6 +15,9 @@
 - name: services on Mesos
   hosts: mesos_framework
   gather_facts: false
+  pre_tasks:
+    - import_role: {name: notebook, tasks_from: memory}
+      when: "!cluster_host_memories?has_content"
   roles:
     - mesos_service
 

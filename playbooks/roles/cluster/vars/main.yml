@@ -49,9 +49,9 @@ cluster_notebook_uses:
   ssh_client: ${ssh_containers}
 cluster_notebook_mounts: ${cluster_notebook_uses?keys?filter(name -> bool(cluster_notebook_uses[name]))?map(name -> cluster_mounts[name])}
 
-# In megabytes. A step of 256 hides the few that a new kernel takes or frees.
+# In megabytes. A step of 256 hides the few that a new kernel takes or frees. Preflight reads the services before any memory is known.
 cluster_notebook_memory: >-
-  ${(jupyter_memory?string == "auto")?then([512, ((cluster_host_memories?min / 2 - 128) / 256)?floor * 256]?max, int(jupyter_memory))}
+  ${(jupyter_memory?string == "auto")?then([512, ((((cluster_host_memories?min)!0) / 2 - 128) / 256)?floor * 256]?max, int(jupyter_memory))}
 cluster_host_memories: ${cluster_hosts?filter(host -> hostvars[host].notebook_host_memory??)?map(host -> hostvars[host].notebook_host_memory)}
 
 # Any answer counts: only a notebook that hangs is replaced.
