@@ -62,7 +62,7 @@ cluster:
     weave_images: [plumb-lab/weave:stand-in]
     weave_archive: /opt/lab/images/weave.tar
     mesos_master_url: file:///opt/lab/stand-ins/mesos-master
-    mesos_master_checksum: sha256:edb0e95ecf3698daf8781845e78df2baeb85b220a77858c3c0a667d4bb7ff057
+    mesos_master_checksum: sha256:2fd1c73ed20405436c9b8a89e6d8281c19dc1eefc1be5c942df2e4ee79ea7231
     mesos_agent_url: file:///opt/lab/stand-ins/mesos-agent
     mesos_agent_checksum: sha256:08c6e68606df89efba7672ed21b603f32aa8e8be1be516a24ea82259c075b046
     mesos_agent_on_cgroup_v2: true

@@ -22,12 +22,12 @@ LAST_BACKUP = Path("/var/lib/plumb-cluster/last-backup.json")
 ETCD_TLS = "/etc/etcd/tls"
 
 
-def run(*words: str) -> str:
+def run(*words: str, statuses: tuple[int, ...] = (0,)) -> str:
     try:
         ended = subprocess.run(words, capture_output=True, text=True, errors="replace", timeout=PATIENCE, check=False)
     except subprocess.TimeoutExpired as problem:
         raise OSError(f"no answer within {PATIENCE} s") from problem
-    if ended.returncode:
+    if ended.returncode not in statuses:
         raise OSError((ended.stderr.strip() or f"{words[0]} ended with status {ended.returncode}").splitlines()[-1])
     return ended.stdout.strip()
 
@@ -67,8 +67,8 @@ class Host:
                 self.roles[name], readers[name] = "failing", reader
             elif group in self.groups:
                 self.roles[name] = self.services[unit]
-        if "mesos_framework" in self.groups:
-            self.is_active("mesos-scheduler")
+        if "mesos_framework" in self.groups and self.is_active("mesos-scheduler"):
+            readers["scheduler"] = self.read_scheduler
         with ThreadPoolExecutor(len(readers)) as pool:
             list(pool.map(self.attempt, readers, readers.values()))
         return {
@@ -137,6 +137,11 @@ class Host:
     def read_agent(self) -> None:
         registered = bool(self.ask_mesos("agent", "metrics/snapshot")["slave/registered"])
         self.take_role("agent", "ok" if registered else "no master", registered)
+
+    def read_scheduler(self) -> None:
+        shown = run(self.settings["scheduler"], "status", "--config", self.settings["scheduler_config"], statuses=(0, 1))
+        if shown != "all services run":
+            self.problems.extend("scheduler: " + line for line in shown.splitlines() or ["its state is unreadable"])
 
     def read_docker(self) -> None:
         if self.in_swarm:

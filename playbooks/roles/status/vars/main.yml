@@ -9,6 +9,8 @@ status_settings:
   zookeeper_port: ${int(zookeeper_client_port)}
   mesos_master: ${mesos_master_address!cluster_addresses[inventory_hostname]}:${mesos_master_port}
   mesos_agent: ${mesos_agent_address!cluster_addresses[inventory_hostname]}:${mesos_agent_port}
+  scheduler: ${mesos_scheduler_program!"/usr/local/lib/mesos-scheduler/scheduler.py"}
+  scheduler_config: ${mesos_scheduler_config!"/etc/mesos-scheduler/services.json"}
   notebook_image: ${jupyter_image}
   notebook_dir: ${notebook_dir}
   keeps_files: ${bool(notebook_keep_files)}
