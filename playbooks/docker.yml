@@ -1,6 +1,5 @@
 # Runs docker on every host of the group docker, with etcd as the cluster store of its networks.
 
-# A play of its own, because the probes of a play are sent together.
 - name: docker answers
   hosts: docker
   gather_facts: false
