@@ -119,6 +119,29 @@ public final class MesosMasterModule
         before = quorum;
       }
     }
+    if (founding && masters > 0 && masters % 2 == 0 && states.size() == masters) {
+      return ClusterPlan.refused(
+          "An even number of masters cannot create the log",
+          """
+          With quorum %d, Mesos creates its replicated log only while %d masters run, but %d are declared. \
+          Declare %d or %d masters. Once three have a log, you can change to two or four.\
+          """
+              .formatted(masters / 2 + 1, masters + 1, masters, masters - 1, masters + 1));
+    }
+    List<HostName> empty =
+        states.entrySet().stream()
+            .filter(one -> !one.getValue().hasLog())
+            .map(Map.Entry::getKey)
+            .toList();
+    if (masters == 2 && !founding && !empty.isEmpty()) {
+      return ClusterPlan.refused(
+          "One of two masters has no log",
+          """
+          The Mesos master on %s has no replicated log, and can copy it only from two others. \
+          Restore its work directory, or declare only the other master.\
+          """
+              .formatted(empty.getFirst()));
+    }
     if (founding && states.size() < masters) {
       return ClusterPlan.refused(
           "Masters are missing for the first start",

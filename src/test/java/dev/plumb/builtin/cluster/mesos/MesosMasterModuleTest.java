@@ -231,6 +231,50 @@ class MesosMasterModuleTest {
     }
 
     @Test
+    void refusesTheFirstStartOfAnEvenNumber() {
+      String even = ", allow_even: true";
+      masters
+          .scenario()
+          .host("a", args(1, 2, even), fresh())
+          .host("b", args(2, 2, even), fresh())
+          .plan()
+          .isRefused("An even number of masters cannot create the log")
+          .withDetail(
+              "With quorum 2, Mesos creates its replicated log only while 3 masters run, but 2 are declared."
+                  + " Declare 1 or 3 masters. Once three have a log, you can change to two or four.");
+      masters
+          .scenario()
+          .host("a", args(1, 4, even), fresh())
+          .host("b", args(2, 4, even), fresh())
+          .host("c", args(3, 4, even), fresh())
+          .host("d", args(4, 4, even), fresh())
+          .plan()
+          .isRefused("An even number of masters cannot create the log");
+    }
+
+    @Test
+    void keepsTheLogOfASingleMasterThatWouldBecomeOneOfTwo() {
+      String even = ", allow_even: true, allow_registry_loss: true";
+      masters
+          .scenario()
+          .host("a", args(1, 2, even), runs(args(1, 1, ""), true, 1))
+          .host("b", args(2, 2, even), fresh())
+          .plan()
+          .isRefused("An even number of masters cannot create the log");
+    }
+
+    @Test
+    void refusesToReplaceOneOfTwo() {
+      String even = ", allow_even: true";
+      masters
+          .scenario()
+          .host("a", args(1, 2, even), runs(args(1, 2, even), true, 1))
+          .host("b", args(2, 2, even), fresh())
+          .plan()
+          .isRefused("One of two masters has no log");
+    }
+
+    @Test
     void refusesTheFirstStartWithoutAllMasters() {
       masters
           .scenario()
