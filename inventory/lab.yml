@@ -58,7 +58,7 @@ cluster:
     calico_node_image: plumb-lab/calico-node:stand-in.2
     calico_node_archive: /opt/lab/images/calico-node.tar
     weave_url: file:///opt/lab/stand-ins/weave
-    weave_checksum: sha256:3759a93755d0a62fd153184ffd687298468973331fc89c8d6059192c57db96e6
+    weave_checksum: sha256:05e8b2341d3c7fad6db48a67a87435f2b578c6efd7a65e9744200688a209ea49
     weave_images: [plumb-lab/weave:stand-in]
     weave_archive: /opt/lab/images/weave.tar
     mesos_master_url: file:///opt/lab/stand-ins/mesos-master

@@ -55,6 +55,8 @@
         - import_role: {name: docker, tasks_from: no_containers}
         - import_role: {name: calico, tasks_from: node_absent}
           when: network_provider == "calico"
+        - import_role: {name: weave, tasks_from: router_absent}
+          when: network_provider == "weave"
 
     - import_role: {name: notebook, tasks_from: settle}
       when: bool(notebook_keep_files)

@@ -1,5 +1,4 @@
 """The router of the stand-in for weave: its peers, the addresses that they own, the datapath, and docker's requests."""
-import hashlib
 import hmac
 import http.server
 import ipaddress
@@ -13,11 +12,10 @@ import time
 import urllib.parse
 
 import docker_plugin
+from weave_addresses import Addresses, text as address_text
 
-VERSION = "1.9.8 (stand-in, not Weave)"
 PORT, CONTROL, VXLAN = 6783, 6784, 6784
 BRIDGE, TUNNEL = "weave", "vxlan-6784"
-DATA = "/weavedb/addresses.json"
 
 
 def run(*words, check=True):
@@ -49,7 +47,7 @@ def read_options(words, valued, bare):
 
 
 LAUNCH = {"--password", "--nickname", "--ipalloc-range", "--ipalloc-default-subnet", "--init-peer-count", "--trusted-subnets",
-          "--name"}
+          "--name", "--ipalloc-init"}
 LAUNCH_BARE = {"--no-discovery", "--no-restart", "--no-dns", "--resume"}
 
 
@@ -57,7 +55,8 @@ LAUNCH_BARE = {"--no-discovery", "--no-restart", "--no-dns", "--resume"}
 
 
 class Router:
-    def __init__(self, words):
+    def __init__(self, words, release):
+        self.release = release
         options, targets = read_options(words, LAUNCH, LAUNCH_BARE)
         self.lock = threading.RLock()
         self.password = options.get("--password") or os.environ.get("WEAVE_PASSWORD", "")
@@ -65,32 +64,22 @@ class Router:
         self.range = ipaddress.ip_network(options.get("--ipalloc-range", "10.32.0.0/12"))
         self.subnet = ipaddress.ip_network(options.get("--ipalloc-default-subnet", str(self.range)))
         self.trusted = [t for t in options.get("--trusted-subnets", "").split(",") if t]
-        self.count = int(options.get("--init-peer-count", len(set(targets)) + 1))
+        self.count = int(options.get("--ipalloc-init", "").removeprefix("consensus=") or options.get("--init-peer-count", len(set(targets)) + 1))
         self.nickname = options.get("--nickname") or socket.gethostname()
-        self.name = options.get("--name") or ":".join(re.findall("..", hashlib.sha256(self.nickname.encode()).hexdigest()[:12]))
+        self.name = options["--name"]
         self.targets = set(targets)
         self.states = {}       # address -> state of its connection
         self.connected = {}    # peer's name -> (address, number of connections)
         self.known = {}        # peer's name -> its latest gossip
-        self.owned = {}        # addresses of this peer -> their user
+        self.addresses = Addresses(self.name, self.nickname, self.range)
         self.asked = False     # whether somebody on this host needs addresses
-        self.ring = False      # whether the routers have divided the range, which they do once
-        self.version = int(time.time() * 1000)
-        if os.path.exists(DATA):
-            with open(DATA, encoding="utf-8") as file:
-                self.owned = json.load(file)
-            self.ring = True
-
-    def changed(self):
-        self.version += 1
-        with open(DATA + ".new", "w", encoding="utf-8") as file:
-            json.dump(self.owned, file)
-        os.rename(DATA + ".new", DATA)
+        for address in bridge_addresses():
+            self.addresses.pending[int(ipaddress.ip_interface(address).ip)] = "weave:expose"
 
     def myself(self):
         with self.lock:
-            return {"nickname": self.nickname, "version": self.version, "address": self.address(),
-                    "connections": sorted(self.connected), "owned": sorted(self.owned), "ring": self.ring}
+            return {"nickname": self.nickname, "version": time.time_ns(), "address": self.address(), "connections": sorted(self.connected),
+                    "asked": self.asked, "first": min([self.name, *self.reachable()]), **self.addresses.gossip()}
 
     def address(self):
         probe = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
@@ -106,8 +95,8 @@ class Router:
         with self.lock:
             for name, said in gossip.items():
                 if name != self.name and said["version"] > self.known.get(name, {"version": 0})["version"]:
+                    self.addresses.merge(said)
                     self.known[name] = said
-                    self.ring = self.ring or said["ring"]
 
     def reachable(self):
         """Returns the peers reachable over a chain of connections."""
@@ -120,47 +109,50 @@ class Router:
                     todo += self.known.get(name, {}).get("connections", [])
             return {name: self.known[name] for name in found if name in self.known}
 
-    # Addresses: each peer starts its search at a different offset and never takes an address owned by another peer.
+    # Addresses
 
-    def taken(self):
-        return set(self.owned).union(*(peer["owned"] for peer in self.known.values()))
+    def settle(self):
+        """The first router divides the range, once a majority has agreed for two seconds that it is the first."""
+        agreed = 0
+        while True:
+            with self.lock:
+                peers = self.reachable()
+                votes = {name: p for name, p in {**peers, self.name: self.myself()}.items() if p["first"] == self.name}
+                agreed = agreed + 1 if len(votes) > self.count // 2 else 0
+                if not self.addresses.ring and agreed > 10 and any(p["asked"] for p in votes.values()):
+                    self.addresses.divide(list(votes))
+                self.addresses.settle(peers)
+            time.sleep(0.2)
 
     def prime(self):
-        """Returns when the routers have divided the range: at first, most of them must be reachable."""
         self.asked = True
-        while not self.ring:
-            with self.lock:
-                if len(self.reachable()) + 1 >= self.count // 2 + 1:
-                    self.ring = True
-                    self.changed()
+        while not self.addresses.ring:
             time.sleep(0.2)
 
     def claim(self, wanted, subnet, whose):
+        """Returns the address with its prefix. The holder "_" stands for the address itself."""
         self.prime()
-        with self.lock:
+        addresses = self.addresses
+        while True:
+            with self.lock:
+                address = int(ipaddress.ip_address(wanted)) if wanted else (addresses.of(whose) or [addresses.free(subnet, self.reachable())])[0]
+                addresses.pending[address] = address_text(address) if whose == "_" else whose
+            while address in addresses.pending and addresses.owner(address) in (self.name, *self.reachable()):
+                time.sleep(0.1)
+            with self.lock:
+                cidr, owner = "%s/%d" % (address_text(address), subnet.prefixlen), addresses.owner(address)
+                if address in addresses.assigned:
+                    return cidr
+                # Weave 1 keeps a request that it has refused, and grants it when it can.
+                if not (wanted and self.release.startswith("1.")):
+                    addresses.pending.pop(address, None)
             if wanted:
-                if wanted in self.taken() and self.owned.get(wanted) != whose:
-                    raise RuntimeError("address %s is already owned" % wanted)
-                self.owned[wanted] = whose
-            else:
-                taken, size = self.taken(), subnet.num_addresses
-                begin = int(ipaddress.ip_address(self.address() or "0.0.0.1")) * 37
-                free = (str(subnet[(begin + i) % size]) for i in range(size) if 0 < (begin + i) % size < size - 1)
-                wanted = next((a for a in free if a not in taken), None)
-                if wanted is None:
-                    raise RuntimeError("no free addresses in %s" % subnet)
-                self.owned[wanted] = whose
-            self.changed()
-            return wanted
-
-    def release(self, address):
-        with self.lock:
-            self.owned.pop(address, None)
-            self.changed()
+                raise RuntimeError("400 Bad Request: Unable to claim: address %s is owned by other peer %s (%s)"
+                                   % (cidr, owner, addresses.nicknames.get(owner, "")))
 
     def status(self):
         known = "awaiting consensus (quorum: %d, known: %d)" % (self.count // 2 + 1, len(self.reachable()) + 1)
-        return "ready" if self.ring else known if self.asked else "idle"
+        return "ready" if self.addresses.ring else known if self.asked else "idle"
 
     # Connections
 
@@ -185,7 +177,7 @@ class Router:
                     connection = socket.create_connection((address, PORT), timeout=2)
                     threading.Thread(target=self.talk, args=(connection, address), daemon=True).start()
                 except OSError as problem:
-                    self.states[address] = ("retrying", "dial tcp4 %s:%d: %s" % (address, PORT, problem))
+                    self.states[address] = ("failed", "dial tcp4 %s:%d: %s" % (address, PORT, problem))
             time.sleep(1)
 
     def talk(self, connection, address):
@@ -208,6 +200,10 @@ class Router:
                 raise RuntimeError("wrong password")
             if hello["name"] == self.name:
                 raise RuntimeError("cannot connect to ourself")
+            # Twice: a peer with a conflict ends the connection after the first.
+            for _ in range(2):
+                send({self.name: self.myself()})
+                self.hear(json.loads(stream.readline()))
             self.count_connection(hello["name"], address, 1)
             peer = hello["name"]
             self.states[address] = ("established", "fastdp %s(%s)" % (peer, self.known.get(peer, {}).get("nickname", "")))
@@ -217,6 +213,7 @@ class Router:
                 time.sleep(0.5)
         except (OSError, ValueError, KeyError, RuntimeError) as problem:
             self.states[address] = ("failed", str(problem) or "connection closed")
+            print("->[%s] connection shutting down due to error: %s" % (address, problem), flush=True)
         finally:
             if peer:
                 self.count_connection(peer, address, -1)
@@ -229,13 +226,10 @@ class Router:
                 self.connected[name] = (address, count)
             else:
                 del self.connected[name]
-            self.version += 1
 
     # The datapath: a bridge for the containers, and a tunnel from it to each reachable peer
 
     def keep_links(self):
-        if not os.path.exists("/sys/class/net/" + BRIDGE):
-            run("ip", "link", "add", BRIDGE, "type", "bridge")
         run("ip", "link", "set", BRIDGE, "up")
         if not os.path.exists("/sys/class/net/" + TUNNEL):
             run("ip", "link", "add", TUNNEL, "type", "vxlan", "id", str(VXLAN), "dstport", str(VXLAN))
@@ -245,9 +239,6 @@ class Router:
             rule = ("FORWARD", direction, BRIDGE, "-j", "ACCEPT")
             if run("iptables-legacy", "-w", "-C", *rule, check=False) is None:
                 run("iptables-legacy", "-w", "-I", *rule)
-        for address, whose in list(self.owned.items()):
-            if whose == "weave:expose":
-                run("ip", "addr", "replace", "%s/%d" % (address, self.subnet.prefixlen), "dev", BRIDGE)
         shown = run("bridge", "fdb", "show", "dev", TUNNEL) or ""
         there = set(re.findall(r"00:00:00:00:00:00 dst (\S+)", shown))
         wanted = {peer["address"] for peer in self.reachable().values() if peer["address"]}
@@ -271,44 +262,49 @@ class Router:
             states.update({a: ("established", "fastdp %s" % n) for n, (a, _) in self.connected.items()})
             targets = {t.split(":")[0] for t in self.targets}
             return {
-                "Version": VERSION,
+                "Version": self.release,
                 "Router": {
                     "Protocol": "weave", "ProtocolMinVersion": 1, "ProtocolMaxVersion": 2, "Encryption": bool(self.password),
                     "PeerDiscovery": self.discovery, "Name": self.name, "NickName": self.nickname, "Port": PORT,
                     "Peers": [{"Name": n, "NickName": p["nickname"], "Connections": [
                         {"Name": c, "Established": True} for c in p["connections"]]} for n, p in sorted(peers.items())],
                     "Connections": [{"Address": "%s:%d" % (a, PORT), "Outbound": a in targets, "State": s, "Info": i}
-                                    for a, (s, i) in sorted(states.items())],
-                    "Targets": sorted(self.targets), "TrustedSubnets": self.trusted},
-                "IPAM": {"Range": str(self.range), "DefaultSubnet": str(self.subnet), "ActiveIPs": len(self.owned),
-                         "Status": self.status()}}
+                                    for a, (s, i) in sorted(states.items())] or None,
+                    "Targets": sorted(self.targets) or None, "TrustedSubnets": self.trusted},
+                "IPAM": {"Range": str(self.range), "DefaultSubnet": str(self.subnet), "ActiveIPs": len(self.addresses.assigned),
+                         "Entries": self.addresses.entries(peers), "Status": self.status()}}
 
     # Requests of the script
 
-    def control(self, path, form):
+    def control(self, method, path, form):
         peers = form.get("peer", [])
-        if path == "/report":
-            return json.dumps(self.report(), indent=4)
-        if path in ("/ring", "/expose"):
-            self.prime()
+        match method, *path.split("/")[1:]:
+            case "GET", "ring":
+                self.prime()
+                return ""
+            case "POST", "ip", whose:
+                return self.claim(None, self.subnet, whose)
+            case "PUT", "ip", whose, address, _:
+                self.claim(address, self.subnet, whose)
+                return ""
         with self.lock:
-            if path == "/connect":
-                self.targets = set(peers) | (set() if "replace" in form else self.targets)
-            elif path == "/forget":
-                self.targets -= set(peers)
-            elif path == "/expose":
-                mine = [a for a, whose in self.owned.items() if whose == "weave:expose"]
-                address = mine[0] if mine else self.claim(None, self.subnet, "weave:expose")
-                self.keep_links()
-                return "%s\n" % address
-            elif path == "/hide":
-                for address in [a for a, whose in self.owned.items() if whose == "weave:expose"]:
-                    self.release(address)
-                    run("ip", "addr", "del", "%s/%d" % (address, self.subnet.prefixlen), "dev", BRIDGE, check=False)
-            elif path == "/exposed":
-                return "".join("weave:expose 00:00:00:00:00:00 %s/%d\n" % (a, self.subnet.prefixlen)
-                               for a, whose in self.owned.items() if whose == "weave:expose")
-            self.version += 1
+            match method, *path.split("/")[1:]:
+                case _, "report":
+                    return json.dumps(self.report(), indent=4)
+                case "POST", "connect":
+                    self.targets = set(peers) | (set() if "replace" in form else self.targets)
+                case "POST", "forget":
+                    self.targets -= set(peers)
+                case "GET", "ip", whose:
+                    return " ".join("%s/%d" % (address_text(a), self.subnet.prefixlen) for a in self.addresses.of(whose))
+                case "DELETE", "ip", whose, *_:
+                    self.addresses.release(whose)
+                case "DELETE", "peer", peer:
+                    return "%d IPs taken over from %s\n" % (self.addresses.take_over(peer), peer)
+                case "DELETE", "peer":
+                    self.addresses.hand_over(min(self.reachable(), default=self.name))
+                case _:
+                    raise RuntimeError("404 page not found")
         return ""
 
     # Requests of docker
@@ -339,27 +335,49 @@ class Router:
             return {"PoolID": "weavepool-" + pool, "Pool": pool, "Data": {"com.docker.network.gateway": pool}}
         if path == "/IpamDriver.RequestAddress":
             subnet = ipaddress.ip_network(ask["PoolID"].removeprefix("weavepool-"))
-            return {"Address": "%s/%d" % (self.claim(ask.get("Address"), subnet, "docker"), subnet.prefixlen), "Data": {}}
-        if path == "/IpamDriver.ReleaseAddress":
-            self.release(ask["Address"].split("/")[0])
+            return {"Address": self.claim(ask.get("Address"), subnet, "_"), "Data": {}}
+        if path == "/IpamDriver.ReleaseAddress" and self.addresses.of(ask["Address"]):
+            self.control("DELETE", "/ip/" + ask["Address"], {})
         return {}
 
 
-def run_router(words):
-    os.makedirs(os.path.dirname(DATA), exist_ok=True)
-    router = Router(words)
+class ControlHandler(docker_plugin.Handler):
+    def do_POST(self):
+        self.path = "%s %s" % (self.command, self.path)
+        super().do_POST()
+
+    do_GET = do_PUT = do_DELETE = do_POST
+
+
+def make_bridge():
+    """Returns its MAC address, which is new after each boot."""
+    run("ip", "link", "add", BRIDGE, "address", "02:" + os.urandom(5).hex(":"), "type", "bridge", check=False)
+    return json.loads(run("ip", "-j", "link", "show", BRIDGE))[0]["address"]
+
+
+def bridge_addresses():
+    return re.findall(r"inet (\S+)", run("ip", "-4", "address", "show", BRIDGE, check=False) or "")
+
+
+def run_router(words, release):
+    # In Weave 1, the proxy makes the bridge after a boot.
+    while release.startswith("1.") and not os.path.exists("/sys/class/net/" + BRIDGE):
+        time.sleep(0.5)
+    make_bridge()
+    router = Router(words, release)
     router.keep_links()
     problems = (RuntimeError, OSError, ValueError, KeyError)
 
-    def answer(path, text):
+    def answer(request, text):
+        method, path = request.split()
         if path.startswith("/docker/"):
             return docker_plugin.answered(lambda ask: router.plugin(path.removeprefix("/docker"), ask), text, problems)
         try:
-            return 200, router.control(path, urllib.parse.parse_qs(text, keep_blank_values=True))
+            return 200, router.control(method, path, urllib.parse.parse_qs(text, keep_blank_values=True))
         except problems as problem:
-            return 500, "%s\n" % problem
-    script = http.server.ThreadingHTTPServer(("127.0.0.1", CONTROL), docker_plugin.Handler)
+            return 400, "%s\n" % problem
+    script = http.server.ThreadingHTTPServer(("127.0.0.1", CONTROL), ControlHandler)
     script.answer = answer
-    for work in (script.serve_forever, router.serve, router.dial):
+    for work in (script.serve_forever, router.serve, router.dial, router.settle):
         threading.Thread(target=work, daemon=True).start()
     router.keep()

@@ -2,7 +2,7 @@
 
 # The program downloads its images itself. For hosts without access to a registry: the names of the images (weaveworks/weave:1.9.8,
 # weaveworks/weaveexec:1.9.8, weaveworks/plugin:1.9.8 and weaveworks/weavedb:latest), and the path on the host of an archive of all of
-# them, made by `docker save`.
+# them, made by `docker save`. Weave 2.8.1 has no image weaveworks/plugin.
 weave_images: []
 weave_archive: ''
 
@@ -21,6 +21,12 @@ weave_trusted_subnets: []
 
 # How long to wait until the routers agree on addresses, in seconds.
 weave_patience: 60
+
+# Addresses that containers request by themselves. When the host whose router owns one is lost, apply gives its part of the range to
+# another router. A host counts as lost when it answers on none of weave_alive_ports: those of Weave and SSH.
+weave_alive_ports: ${[cluster_fixed_ports.weave, 22] + groups.docker?map(host -> hostvars[host].ansible_port!22)}
+weave_fixed_addresses: >-
+  ${[jupyter_address!""]?filter(address -> address?has_content) + bool(ssh_containers)?then(cluster_ssh_containers?map(ssh -> ssh.ip), [])}
 
 weave_hosts: ${groups.docker?sort}
 weave_neighbours: >-

@@ -3,17 +3,7 @@
     name: docker
     tasks_from: no_containers
 
-- name: remove the docker network
-  docker_network:
-    name: ${container_network}
-    state: absent
-  when: docker_look.stdout == "answers"
-
-- name: remove the router
-  weave:
-    weave: ${weave}
-    state: absent
-  when: docker_look.stdout == "answers"
+- import_tasks: router_absent.yml
 
 # The rules in the kernel go with docker's.
 - name: remove the files
@@ -22,4 +12,6 @@
     state: absent
   loop:
     - ${weave}
+    - ${weave_addresses_program}
+    - /etc/systemd/system/weave-addresses.service
     - /etc/plumb/iptables/iptables-nft_filter_FORWARD@weave.rules

@@ -15,6 +15,15 @@
     owner: root
     group: root
 
+# On each host that has the archive. The next task alone would copy the images one by one from a single host.
+- name: load the archive
+  shell: docker load --input ${quote(weave_archive)}
+  args:
+    onlyif: >-
+      test -e ${quote(weave_archive)} && systemctl is-active --quiet docker.service &&
+      ! docker image inspect ${weave_images?map(image -> quote(image))?join(" ")} >/dev/null
+  when: weave_archive?has_content && weave_images?has_content
+
 - name: load the images
   docker_image:
     name: ${item}
@@ -47,6 +56,8 @@
     expose: true
     weave: ${weave}
     timeout: ${weave_patience}
+
+- import_tasks: addresses.yml
 
 # The network is local to each host: weave's routers, not docker's store, agree on the addresses.
 - name: create the docker network

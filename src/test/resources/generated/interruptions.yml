@@ -346,7 +346,7 @@ weave:
 weave absent:
   needs: weave
   task: "weave: {ipalloc_range: 192.0.2.0/24, state: absent}"
-  before: weave launch --ipalloc-range 192.0.2.0/24 --init-peer-count 1
+  before: weave launch --ipalloc-range 192.0.2.0/24 --ipalloc-init consensus=1
   state: weave_state
   after: weave reset --force
 http_proxy:

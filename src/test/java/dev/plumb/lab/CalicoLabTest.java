@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The network between containers. The longer tests are in {@code system-tests/network} and left out
- * here: reboot, unreachable, weave; drift, filter and refusals run with the long ones.
+ * here: reboot, unreachable, lost; drift, filter and refusals run with the long ones.
  */
 @OnTheLab
 class CalicoLabTest {

@@ -12,6 +12,8 @@ final class ContainerNetworkRules {
 
   private static final Pattern CHAIN = Pattern.compile("cali-.+|WEAVE(-.+)?|plumb-(calico|weave)");
   private static final Pattern INTERFACE = Pattern.compile("cali\\+|weave");
+  private static final Pattern DOCKER_BRIDGE =
+      Pattern.compile("docker0|docker_gwbridge|br-[0-9a-f]{12}");
 
   /** Weave's ports and DNS, which it closes and opens for containers on docker's bridge. */
   private static final List<String> WEAVE_PORTS = List.of("53", "6783", "6784");
@@ -39,6 +41,17 @@ final class ContainerNetworkRules {
     return rule.clause(MatchClause.JUMP)
         .filter(target -> target.equals("cali-INPUT") || target.equals("cali-OUTPUT"))
         .isPresent();
+  }
+
+  /**
+   * Returns whether the chain belongs to Calico or Weave, and the rule matches only packets within
+   * another bridge. Docker appends such a rule for docker_gwbridge at each start.
+   */
+  static boolean isUnrelated(String chain, FirewallRule rule) {
+    Optional<String> from = rule.clause(MatchClause.IN_INTERFACE);
+    return CHAIN.matcher(chain).matches()
+        && matches(DOCKER_BRIDGE, from)
+        && from.equals(rule.clause(MatchClause.OUT_INTERFACE));
   }
 
   private static boolean matches(Pattern pattern, Optional<String> value) {

@@ -214,7 +214,11 @@ public final class IptablesChainModule
     int at = rules.indexOf(jump);
     if (times == 1
         && (first ? rules.subList(0, at) : rules.subList(at + 1, rules.size()))
-            .stream().allMatch(IptablesChainModule::sharesPosition)) {
+            .stream()
+                .allMatch(
+                    rule ->
+                        sharesPosition(rule)
+                            || ContainerNetworkRules.isUnrelated(spec.ownChain(), rule))) {
       return;
     }
     changes.add(

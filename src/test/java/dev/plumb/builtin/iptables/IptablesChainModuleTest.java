@@ -84,6 +84,25 @@ class IptablesChainModuleTest {
   }
 
   @Test
+  void acceptsDockersRuleForItsOwnBridgeAfterTheJumpOfAContainerNetwork() {
+    String args =
+        "{chain: FORWARD, name: weave, position: last, persist: false, rules: [{in_interface: weave, jump: ACCEPT}]}";
+    String saved =
+        """
+        *filter
+        :FORWARD DROP [0:0]
+        :plumb-weave - [0:0]
+        -A plumb-weave -i weave -j ACCEPT
+        -A FORWARD -j plumb-weave
+        -A FORWARD -i docker_gwbridge -o docker_gwbridge -j DROP
+        """;
+
+    chain.plan(args, found(saved)).isInSync();
+    assertThat(restored(chain.plan(args, found(saved + "-A FORWARD -i weave -j DROP\n")).plan()))
+        .contains("-A FORWARD -j plumb-weave");
+  }
+
+  @Test
   void detectsAMissingRule() {
     chain
         .plan(WEB, found(KEPT.replace("-A plumb-INPUT -s 192.0.2.7/32 -j DROP\n", "")))

@@ -6,6 +6,7 @@ import dev.plumb.builtin.cluster.weave.WeaveState.DockerUnavailable;
 import dev.plumb.builtin.cluster.weave.WeaveState.Down;
 import dev.plumb.builtin.cluster.weave.WeaveState.NoProgram;
 import dev.plumb.builtin.cluster.weave.WeaveState.Router;
+import dev.plumb.builtin.cluster.weave.WeaveState.Silent;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.host.docker.DockerInspection;
@@ -19,6 +20,7 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -61,30 +63,40 @@ public final class WeaveModule implements TaskModule<WeaveSpec, WeaveState> {
           left.isEmpty()
               ? Plan.inSync()
               : Plan.of(List.of(reset(spec, "stopped", "--force")), new Down(Set.of()));
-      case Down(Set<String> left) -> {
-        List<Change> changes = new ArrayList<>();
-        changes.add(
-            Change.of(
-                "router",
-                left.isEmpty() ? "absent" : "stopped",
-                "running",
-                (left.isEmpty() ? List.of(WeaveSteps.launch(spec)) : relaunch(spec))
-                    .toArray(Step[]::new)));
-        planExposed(spec, false, changes);
-        yield Plan.of(changes, expected(spec, spec.expose(), 0));
-      }
-      case Router router -> absent ? planAbsent(spec, router) : planRunning(spec, router);
+      case Down(Set<String> left) ->
+          left.isEmpty()
+              ? planLaunch(spec, "absent", List.of(WeaveSteps.launch(spec)))
+              : planLaunch(spec, "stopped", relaunch(spec));
+      case Silent(int active) when absent ->
+          // A reset would wait for the router without a limit.
+          planAbsent(
+              active,
+              Change.of(
+                  "router",
+                  "not answering",
+                  "absent",
+                  Step.run(spec.weave().value(), "stop"),
+                  Step.run(spec.weave().value(), "reset", "--force")));
+      case Silent _ -> planLaunch(spec, "not answering", relaunch(spec));
+      case Router router ->
+          absent ? planAbsent(router.active(), reset(spec, "running")) : planRunning(spec, router);
     };
   }
 
-  private static Plan<WeaveState> planAbsent(WeaveSpec spec, Router router) {
-    int containers = router.active() - (router.exposed() ? 1 : 0);
+  private static Plan<WeaveState> planLaunch(WeaveSpec spec, String before, List<Step> steps) {
+    List<Change> changes = new ArrayList<>();
+    changes.add(Change.of("router", before, "running", steps.toArray(Step[]::new)));
+    planExposed(spec, false, changes);
+    return Plan.of(changes, expected(spec, spec.expose(), 0));
+  }
+
+  private static Plan<WeaveState> planAbsent(int containers, Change removal) {
     return containers > 0
         ? Plan.refused(
             "Router is in use",
             "Containers on this host use %d addresses of weave and would lose them with the router. Remove the containers first, then run again."
                 .formatted(containers))
-        : Plan.of(List.of(reset(spec, "running")), new Down(Set.of()));
+        : Plan.of(List.of(removal), new Down(Set.of()));
   }
 
   private static Change reset(WeaveSpec spec, String before, String... options) {
@@ -110,6 +122,10 @@ public final class WeaveModule implements TaskModule<WeaveSpec, WeaveState> {
               .formatted(found.range(), spec.ipallocRange()));
     }
     List<Change> changes = new ArrayList<>();
+    found
+        .versionChange()
+        .map(version -> Change.of("version", version.running(), version.installed()))
+        .ifPresent(changes::add);
     addDifference(changes, "nickname", found.nickname(), spec.nickname().orElse(found.nickname()));
     addDifference(
         changes, "password", found.passwordRight() ? "as declared" : "different", "as declared");
@@ -123,6 +139,11 @@ public final class WeaveModule implements TaskModule<WeaveSpec, WeaveState> {
     }
     if (changes.isEmpty()) {
       planPeers(spec, found, changes);
+      if (!found.proxy()) {
+        changes.add(
+            Change.of(
+                "proxy", "stopped", "running", Step.run(spec.weave().value(), "launch-proxy")));
+      }
       if (!found.plugin()) {
         changes.add(
             Change.of(
@@ -184,7 +205,8 @@ public final class WeaveModule implements TaskModule<WeaveSpec, WeaveState> {
         active,
         true,
         true,
-        false);
+        false,
+        Optional.empty());
   }
 
   private static String onOff(boolean on) {

@@ -1,6 +1,7 @@
 package dev.plumb.builtin.cluster.weave;
 
 import dev.plumb.host.docker.DockerInspection;
+import java.util.Optional;
 import java.util.Set;
 
 /** The state of weave on a host. */
@@ -25,13 +26,23 @@ sealed interface WeaveState {
   }
 
   /**
+   * The router's container runs, but the router does not answer.
+   *
+   * @param active as in {@link Router}
+   */
+  record Silent(int active) implements WeaveState {}
+
+  /** The version of a running router, and the different version of the program weave. */
+  record VersionChange(String running, String installed) {}
+
+  /**
    * The router runs.
    *
    * @param passwordRight whether it has the password of the task, or none if the task has none
    * @param targets the peers it connects to, without the default port
-   * @param active the number of addresses in use on this host, including the host's own
-   * @param plugin whether the container runs through which docker uses weave
-   * @param proxy whether the container runs that a launch starts between the router and the plugin
+   * @param active the number of addresses that containers have; counted only for a removal
+   * @param plugin whether the plugin runs, through which docker uses weave
+   * @param proxy whether the proxy runs, which in Weave 1 creates the bridge after a boot
    * @param updateCheck whether it contacts Weaveworks to check for updates
    */
   record Router(
@@ -46,6 +57,7 @@ sealed interface WeaveState {
       int active,
       boolean plugin,
       boolean proxy,
-      boolean updateCheck)
+      boolean updateCheck,
+      Optional<VersionChange> versionChange)
       implements WeaveState {}
 }

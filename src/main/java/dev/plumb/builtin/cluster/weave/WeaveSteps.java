@@ -1,6 +1,7 @@
 package dev.plumb.builtin.cluster.weave;
 
 import dev.plumb.remote.Command;
+import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,27 +11,14 @@ import java.util.List;
 /** The steps that launch and change a router. */
 final class WeaveSteps {
 
-  private static final String LAUNCH =
-      """
-      # launch the router with
-      IFS= read -r WEAVE_PASSWORD
-      if test -n "$WEAVE_PASSWORD"; then export WEAVE_PASSWORD; else unset WEAVE_PASSWORD; fi
-      # Otherwise the router reports its version and kernel to Weaveworks, to check for updates.
-      export CHECKPOINT_DISABLE=1
-      said=$("$@" 2>&1) && exit 0
-      status=$?
-      # dockerd completes the last request of an interrupted launch, perhaps only after the probe.
-      case $said in *'already in use'* | *'already running'*) sleep 5; "$1" stop; exec "$@" ;; esac
-      printf '%s\\n' "$said" >&2
-      exit "$status"
-      """;
+  private static final ShellScript LAUNCH = ShellScript.of(WeaveSteps.class, "weave-launch.sh");
 
   // A new router is idle until somebody asks for an address. The request lasts until the routers
-  // have divided the range, which may need other hosts: the limit ends an attempt.
+  // have divided the range, which may need other hosts.
   private static final String READY =
       """
       # the routers agree on addresses
-      timeout 5 "$1" prime >/dev/null && exit
+      timeout -k 5 "$2" "$1" prime >/dev/null && exit
       "$1" status
       exit 1
       """;
@@ -50,13 +38,14 @@ final class WeaveSteps {
       words.add("--no-discovery");
     }
     spec.initPeerCount()
-        .ifPresent(count -> words.addAll(List.of("--init-peer-count", count.toString())));
+        .ifPresent(count -> words.addAll(List.of("--ipalloc-init", "consensus=" + count)));
     if (!spec.trustedSubnets().isEmpty()) {
       words.addAll(List.of("--trusted-subnets", String.join(",", spec.trustedSubnets())));
     }
     words.addAll(spec.peers());
     return new Step.Run(
-        Command.shell(LAUNCH, words.toArray(String[]::new))
+        LAUNCH
+            .command(words.toArray(String[]::new))
             .withInput(WeaveProbe.input(spec))
             .withTimeout(LAUNCH_TIMEOUT));
   }
@@ -69,6 +58,10 @@ final class WeaveSteps {
 
   static Step.Await awaitReady(WeaveSpec spec) {
     return new Step.Await(
-        Command.shell(READY, spec.weave().value()), spec.timeout(), Duration.ofSeconds(1));
+        Command.shell(
+                READY, spec.weave().value(), Long.toString(Math.max(1, spec.timeout().toSeconds())))
+            .withTimeout(spec.timeout().plusMinutes(2)),
+        spec.timeout(),
+        Duration.ofSeconds(1));
   }
 }

@@ -13,6 +13,7 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Reading;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class WeaveModuleTest {
           + " init_peer_count: 3, password: geheim}";
   private static final String LAUNCH =
       "  run launch the router with /usr/local/bin/weave launch --nickname node0 --ipalloc-range"
-          + " 198.51.100.0/24 --init-peer-count 3 192.0.2.9 192.0.2.10:6783\n";
+          + " 198.51.100.0/24 --ipalloc-init consensus=3 192.0.2.9 192.0.2.10:6783\n";
 
   private final ModuleHarness<WeaveSpec, WeaveState> weave = ModuleHarness.of(new WeaveModule());
 
@@ -45,7 +46,8 @@ class WeaveModuleTest {
         active,
         true,
         true,
-        false);
+        false,
+        Optional.empty());
   }
 
   private static String with(String more) {
@@ -90,7 +92,8 @@ class WeaveModuleTest {
                   0,
                   false,
                   true,
-                  false))
+                  false,
+                  Optional.empty()))
           .needs(
               """
               docker plugin: stopped -> running
@@ -149,7 +152,7 @@ class WeaveModuleTest {
               password: different -> as declared
                 run /usr/local/bin/weave stop
                 run launch the router with /usr/local/bin/weave launch --nickname node0 --ipalloc-range \
-              198.51.100.0/24 --no-discovery --init-peer-count 3 --trusted-subnets 192.0.2.0/24 192.0.2.9 192.0.2.10:6783
+              198.51.100.0/24 --no-discovery --ipalloc-init consensus=3 --trusted-subnets 192.0.2.0/24 192.0.2.9 192.0.2.10:6783
               discovery: on -> off
               trusted subnets: none -> 192.0.2.0/24
               peers: none -> 192.0.2.10, 192.0.2.9
@@ -163,7 +166,7 @@ class WeaveModuleTest {
           .needs(
               """
               address of the host: none -> assigned by weave
-                wait until the routers agree on addresses /usr/local/bin/weave
+                wait until the routers agree on addresses /usr/local/bin/weave 60
                 run /usr/local/bin/weave expose
               """);
     }
@@ -250,10 +253,56 @@ class WeaveModuleTest {
                       Set.of(),
                       Set.of("192.0.2.9", "192.0.2.10"),
                       true,
-                      1,
+                      0,
                       true,
                       false,
-                      false)));
+                      false,
+                      Optional.empty())));
+    }
+
+    private WeaveState state(String out) {
+      return ((Reading.Observed<WeaveState>) read(out)).state();
+    }
+
+    @Test
+    void launchesAStoppedProxy() {
+      weave
+          .plan(ARGS, state(REPORT))
+          .needs("proxy: stopped -> running\n  run /usr/local/bin/weave launch-proxy\n");
+    }
+
+    @Test
+    void expectsOneContainerOfWeave2() {
+      String report =
+          REPORT.replace("/weaveplugin true", "version 2.8.1").replace("1.9.8", "2.8.1");
+      weave.plan(ARGS, state(report)).isInSync();
+    }
+
+    @Test
+    void relaunchesARouterOfAnotherVersion() {
+      weave
+          .plan(ARGS, state("version 2.8.1\n" + REPORT))
+          .needs("version: 1.9.8 -> 2.8.1\n  run /usr/local/bin/weave stop\n" + LAUNCH);
+    }
+
+    @Test
+    void relaunchesARouterThatDoesNotAnswer() {
+      weave
+          .plan(ARGS, state("/weave true\nno answer\n=== report\n"))
+          .needs("router: not answering -> running\n  run /usr/local/bin/weave stop\n" + LAUNCH);
+    }
+
+    @Test
+    void refusesARemovalForContainersButNotForLeakedAddresses() {
+      String container = "0a267633dc4b 82:43:e1:03:d1:78 198.51.100.100/24\n";
+      String leaked = REPORT.replace("\"ActiveIPs\": 1", "\"ActiveIPs\": 2");
+      weave
+          .plan(with("state: absent"), state(leaked))
+          .needs("router: running -> absent\n  run /usr/local/bin/weave reset\n");
+      weave.plan(with("state: absent"), state(container + leaked)).isRefused("Router is in use");
+      weave
+          .plan(with("state: absent"), state(container + "/weave true\nno answer\n"))
+          .isRefused("Router is in use");
     }
 
     @Test
