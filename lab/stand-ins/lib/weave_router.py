@@ -184,11 +184,10 @@ class Router:
         peer = None
         try:
             connection.settimeout(5)
-            stream = connection.makefile("rw", encoding="utf-8")
+            stream = connection.makefile("r", encoding="utf-8")
 
             def send(message):
-                stream.write(json.dumps(message) + "\n")
-                stream.flush()
+                connection.sendall(json.dumps(message).encode() + b"\n")
 
             def proof(nonce):
                 return hmac.new(self.password.encode(), nonce.encode(), "sha256").hexdigest() if self.password else ""
