@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -458,5 +459,24 @@ class TeamTest {
     apply("a", "archive: {path: ~a, dest: ~backup.gz}");
     declare("a");
     assertThat(prune()).contains("~backup.gz (stays: plumb does not know its content");
+  }
+
+  @Test
+  @Tag("process")
+  void prunesTheFootprintOfAJarsModule() {
+    sh(
+        """
+  %1$s/bin/javac -proc:none -cp '%2$s' -d ../classes %3$s/java/org/example/*.java
+  %1$s/bin/jar cf ../own.jar -C ../classes . -C %3$s/resources .
+  echo 'modules: ../own.jar' >>plumb.yml
+  """
+            .formatted(
+                System.getProperty("java.home"),
+                Path.of("target/classes").toAbsolutePath(),
+                Path.of("examples/module-java/src/main").toAbsolutePath()));
+    apply("a", "notice: {target: ~motd, text: hello}");
+    declare("a");
+    prune();
+    assertThat(files()).containsExactly("a");
   }
 }

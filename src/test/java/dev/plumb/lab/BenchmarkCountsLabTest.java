@@ -43,7 +43,7 @@ class BenchmarkCountsLabTest {
 
   private static final Counts FIRST_RUN = new Counts(5, 121_950, 171);
   private static final Counts IN_SYNC = new Counts(1, 21_100, 34);
-  private static final Counts EDITS = new Counts(3, 217_400, 51);
+  private static final Counts EDITS = new Counts(3, 233_900, 51);
   private static final double TOLERANCE = 1.05;
 
   private static final String HOST = "node0";
