@@ -89,6 +89,11 @@ public final class StatusText {
         hosts.entrySet().stream()
             .filter(host -> !host.getValue().object("files").text("role").isEmpty())
             .map(host -> host.getKey() + ": " + files(host.getValue().object("files"))));
+    add(
+        "Set aside",
+        hosts.values().stream()
+            .flatMap(host -> host.object("files").texts("set_aside").stream())
+            .distinct());
     JsonView backup = status.object("last_backup");
     add(
         "Last backup",
@@ -120,10 +125,8 @@ public final class StatusText {
                   : "copy of " + age(files, "copied");
           default -> "unknown";
         };
-    List<String> aside = files.texts("set_aside");
     return copy
-        + (seconds(files, "snapshot") == 0 ? "" : "; snapshot of " + age(files, "snapshot"))
-        + (aside.isEmpty() ? "" : "; set aside: " + String.join(", ", aside));
+        + (seconds(files, "snapshot") == 0 ? "" : "; snapshot of " + age(files, "snapshot"));
   }
 
   /** Returns the earliest end of each kind. */

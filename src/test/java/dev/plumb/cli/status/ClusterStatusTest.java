@@ -40,8 +40,9 @@ class ClusterStatusTest {
 
         Notebook      runs on b
                       https://a:8888
-        Files         a: copy of 12 s ago; set aside: x
+        Files         a: copy of 12 s ago
                       b: live; snapshot of 5 min ago
+        Set aside     x
         Last backup   3 days ago, /new
         Members       swarm: a, b
         Certificates  proxy: until 1970-02-01
