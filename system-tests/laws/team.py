@@ -49,8 +49,8 @@ def is_useful(totals: collections.Counter[str]) -> bool:
     """A sample is too small for a percentage."""
     deleted = totals["deleted"]
     if deleted:
-        print(f"{totals['deleted and pruned'] / deleted:.1%} of the deleted things went without an option")
-    return totals["deleted and pruned"] >= deleted * (0.9 if deleted >= 100 else 0.5)
+        print(f"{totals['deleted and pruned'] / deleted:.1%} of the deleted things went without an option, {totals['deleted and gone'] / deleted:.1%} once renamed holders were adopted")
+    return totals["deleted and gone"] >= deleted * (0.9 if deleted >= 100 else 0.5)
 
 
 class History:
@@ -62,6 +62,7 @@ class History:
         self.deleted: set[str] = set()
         self.story: list[str] = []
         self.count = 0
+        self.playbooks = [self.playbook, "imported.yml"]
         sandbox.reset(seed, False)
         write(ROOT / "srv/keys", "")
         write(ROOT / "srv/jobs", "# jobs\n")
@@ -97,6 +98,7 @@ class History:
             self.in_web = False
         elif edit == "playbook":
             self.playbook = self.name() + ".yml"
+            self.playbooks.append(self.playbook)
         elif edit == "host":
             self.host = self.name()
         elif edit == "remote":
@@ -180,7 +182,16 @@ class History:
             self.run(clone, "check", self.playbook, "split.yml")
         if clone != CI:
             self.totals.update({"deleted": len(self.deleted & before), "deleted and pruned": len(self.deleted & before - after)})
+            if any("plumb record" in (each["stays"] or "") for each in listed):
+                yield from self.adopt(clone, declared)
+            self.totals["deleted and gone"] += len(self.deleted & before - self.present())
             self.deleted.clear()
+
+    def adopt(self, clone: Path, declared: set[str]) -> Violations:
+        """Takes the way out that the list names after a rename. Names without a holder do no harm."""
+        self.plumb.call("record", clone / self.playbook, "-i", clone / "hosts.yml", *(f"--adopt={name}" for name in self.playbooks), within=clone)
+        self.run(clone, "prune", self.playbook, "--yes")
+        yield from (("a prune removes what is declared", name) for name in sorted(declared - self.present()))
 
     def play(self, first: Plumb, knows_names: bool) -> Violations:
         tested, self.plumb = self.plumb, first

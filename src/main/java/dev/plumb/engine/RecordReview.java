@@ -55,7 +55,8 @@ public record RecordReview(List<String> adopted, List<String> dropped, Consumer<
               context.applied(),
               record,
               host.name(),
-              context.preparer().inputs().inventory().vars().keySet());
+              context.preparer().inputs().inventory().vars().keySet(),
+              Set.of());
       if (problem.isPresent()) {
         context.events().warn(problem.get());
         host.count(Status.REFUSED, Excuse.NONE);

@@ -1,6 +1,8 @@
 package dev.plumb.engine;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.task.TaskContext;
@@ -49,6 +51,15 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
           }
           if (!plan.hasChanges() && undo.resumed().isEmpty()) {
             plan.dropRestarts();
+            if (plan.isComplete() && work.stream().noneMatch(each -> each.host().isFailed())) {
+              context()
+                  .events()
+                  .warn(
+                      Diagnostic.warning(
+                          "Nothing to restore",
+                          Place.NONE,
+                          "The run is undone already. To find the ID of an earlier one:\n    plumb undo --list"));
+            }
           }
           plan.run(
               plan.hasHandlers() ? playsWithHandlers() : List.of(),

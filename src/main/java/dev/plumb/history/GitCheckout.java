@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -275,7 +276,8 @@ public final class GitCheckout implements ProjectCheckout {
     return new Age.Unknown(hasHistory() ? "this clone lacks its commit" : "this clone is shallow");
   }
 
-  private boolean contains(String commit) {
+  @Override
+  public boolean contains(String commit) {
     return commit.matches(COMMIT)
         && head().filter(head -> head.equals(commit) || isAncestor(commit, "HEAD")).isPresent();
   }
@@ -298,5 +300,17 @@ public final class GitCheckout implements ProjectCheckout {
   public boolean supersedes(String applied) {
     return superseded.computeIfAbsent(
         applied, _ -> !contains(applied) && isClean() && !(age(applied) instanceof Age.Newer));
+  }
+
+  @Override
+  public boolean isOtherInventory(String names) {
+    if (names.equals(inventory)) {
+      return false;
+    }
+    List<String> own = List.of(inventory.split(","));
+    List<String> others = List.of(names.split(","));
+    return Collections.disjoint(own, others)
+        && Stream.concat(own.stream(), others.stream())
+            .allMatch(each -> !each.isEmpty() && new File(root.toFile(), each).exists());
   }
 }

@@ -479,4 +479,45 @@ class TeamTest {
     prune();
     assertThat(files()).containsExactly("a");
   }
+
+  @Test
+  void keepsWhatAnotherInventoryDeclaresForTheSameHost() {
+    at.write("production.ini", "one stage=production\n");
+    apply("copy: {dest: '~${stage!\"staging\"}', content: x}");
+    plumb(0, "apply site.yml -i production.ini");
+    assertThat(prune()).contains("with the inventory production.ini");
+    assertThat(files()).hasSize(2);
+  }
+
+  @Test
+  void refusesAnUndoAfterACommandForAnotherInventory() {
+    sh("echo keep_undo: 2 >plumb.yml; echo s >s.ini; echo p >p.ini");
+    declare("copy: {dest: '~${inventory_hostname}', content: x}");
+    plumb(0, "apply site.yml -i s.ini");
+    plumb(0, "apply site.yml -i p.ini");
+    plumb(0, "prune site.yml -y -i s.ini");
+    assertThat(plumb(5, "undo last")).contains("ambiguous");
+  }
+
+  @Test
+  void keepsTheCommitOfWhatASquashedBranchLeftUnchanged() {
+    String task = "{name: %s, copy: {dest: ~b, content: x}}";
+    apply("a", task.formatted("old"));
+    sh("git checkout -qb topic");
+    apply("a", task.formatted("new"));
+    sh("git checkout -q main; git merge -q --squash topic");
+    declare("a");
+    prune();
+    assertThat(files()).containsExactly("a");
+  }
+
+  @Test
+  void namesAKeyByItsComment() {
+    String task =
+        "{authorized_key: {user: %s, path: ~keys, manage_dir: false, key: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5one dan}, when: %s}";
+    apply(task.formatted(System.getProperty("user.name"), true));
+    declare(task.formatted(System.getProperty("user.name"), false));
+    plumb(0, "prune site.yml -y --also dan");
+    assertThat(top.resolve("h/keys")).isEmptyFile();
+  }
 }

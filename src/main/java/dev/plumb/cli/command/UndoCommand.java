@@ -272,6 +272,9 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
       PlaybookCommand.Options run, KeptRuns recalled, ProcessEnvironment environment) {
     HostOptions hosts = run.hosts();
     List<String> usual = usualInventory(hosts.project().isAnsible(), environment);
+    if (usual.isEmpty()) {
+      usual = latestInventory(new RunHistory(environment));
+    }
     if (usual.isEmpty() || areSame(usual, hosts.inventory(), environment)) {
       return;
     }
@@ -292,7 +295,7 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
             .anyMatch(last -> !recalled.undoable().contains(last))) {
       throw new BadInputException(
           "Last run is ambiguous",
-          "Your last change had another inventory than the project's. Choose one with -i.\nWith -i %s:%s\nWith -i %s:%s"
+          "Your last change had another inventory than the project or your last command. Choose one with -i.\nWith -i %s:%s\nWith -i %s:%s"
               .formatted(
                   String.join(" -i ", hosts.inventory()),
                   recalled.candidates(),
@@ -362,6 +365,15 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
         .filter(name -> name.matches("[^\\p{Cntrl}]+\\.ya?ml"))
         .map(name -> checkout.root().resolve(name).normalize())
         .filter(file -> file.startsWith(checkout.root()) && Files.isRegularFile(file))
+        .toList();
+  }
+
+  private static List<String> latestInventory(RunHistory history) {
+    return history.ids().stream()
+        .limit(1)
+        .flatMap(id -> history.find(id).stream())
+        .flatMap(run -> values(run.command(), INVENTORY).stream())
+        .distinct()
         .toList();
   }
 }

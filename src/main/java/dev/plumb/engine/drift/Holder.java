@@ -6,7 +6,7 @@ package dev.plumb.engine.drift;
  *
  * @param project its most lasting identity
  * @param machine a digest of the host's address
- * @param inventory a digest of the inventory's paths
+ * @param inventory its paths, or their digest
  */
 public record Holder(
     String playbook, String project, String host, String machine, String inventory) {

@@ -1,9 +1,11 @@
 package dev.plumb.engine.drift;
 
 import dev.plumb.engine.hook.ProjectCheckout;
+import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.value.HostName;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,10 +82,17 @@ public final class Holders {
   private final HostName host;
   private final Holder own;
   private final Set<HostName> inventory;
+  private final Set<TaskInstance> tasks;
+  private final Set<List<String>> taskKeys = new HashSet<>();
   private final Map<String, Standing> known = new HashMap<>();
 
   public Holders(
-      AppliedTasks applied, AppliedTasks.Owner record, HostName host, Set<HostName> inventory) {
+      AppliedTasks applied,
+      AppliedTasks.Owner record,
+      HostName host,
+      Set<HostName> inventory,
+      Set<TaskInstance> tasks) {
+    this.tasks = tasks;
     this.ownership = applied.ownership();
     this.checkout = applied.checkout();
     this.ledger = applied.ledger(record);
@@ -96,16 +105,35 @@ public final class Holders {
     return ledger;
   }
 
-  /**
-   * Returns the standing of an entry. A playbook that imports the run's declares what that does.
-   */
+  /** A playbook that imports the run's declares what that does. */
   private Standing of(String key, LedgerEntry entry) {
     Standing standing = of(Ledger.ownerOf(key));
-    return standing.relation() == Relation.OTHER_PLAYBOOK
-            && entry.holder().host().equals(own.host())
+    Holder holder = entry.holder();
+    if (standing.relation() == Relation.OWN && checkout.isOtherInventory(holder.inventory())) {
+      return new Standing(
+          Relation.UNCLEAR, standing.who() + " with the inventory " + holder.inventory());
+    }
+    if (standing.relation() != Relation.OTHER_PLAYBOOK) {
+      return standing;
+    }
+    String who = standing.who() + ", whose prune can remove it";
+    if (holder.project().isEmpty()) {
+      // An older entry lacks the file of its play.
+      return entry.uses().stream().anyMatch(use -> hasTask(use.keys()))
+          ? new Standing(Relation.UNCLEAR, who)
+          : standing;
+    }
+    return holder.host().equals(own.host())
             && entry.uses().stream().allMatch(use -> use.playFile().equals(own.playbook()))
-        ? new Standing(Relation.REPLACED, standing.who())
+        ? new Standing(Relation.REPLACED, who)
         : standing;
+  }
+
+  private boolean hasTask(List<String> keys) {
+    if (taskKeys.isEmpty()) {
+      tasks.forEach(each -> taskKeys.add(TaskUse.keys(each.task())));
+    }
+    return taskKeys.contains(keys);
   }
 
   public Standing of(String owner) {

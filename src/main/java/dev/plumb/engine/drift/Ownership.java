@@ -30,6 +30,9 @@ public final class Ownership {
   /** Renamed and edited tasks leave their former uses behind. */
   private static final int MAX_USES = 8;
 
+  /** In characters. A list of hosts can be too long to repeat in each entry. */
+  private static final int MAX_INVENTORY = 100;
+
   static final String DELEGATED = "delegated";
 
   private final ProjectCheckout checkout;
@@ -84,7 +87,9 @@ public final class Ownership {
                     .filter(_ -> !session.isLocal())
                     .map(to -> Digests.fast(to.address() + to.login().port()).substring(0, 6))
                     .orElse(""),
-                Digests.fast(checkout.inventory()).substring(0, 6)));
+                checkout.inventory().length() > MAX_INVENTORY
+                    ? Digests.fast(checkout.inventory())
+                    : checkout.inventory()));
   }
 
   /** Finds the project and the host of an older entry, if they are among those of the run. */
@@ -301,6 +306,7 @@ public final class Ownership {
         || old.holder().project().isEmpty()
         || !old.holder().machine().equals(holder.machine())
         || isSuperseded(old)
+        || checkout.isOtherInventory(old.holder().inventory())
         || !old.made().equals(made)
         || !old.uses().equals(uses)) {
       ledger.put(
@@ -309,7 +315,7 @@ public final class Ownership {
               made,
               redaction.applyKnown(thing.file()),
               holder,
-              made.isPresent() ? checkout.revision() : "",
+              revision(made, known),
               uses,
               false,
               ""));
@@ -327,6 +333,18 @@ public final class Ownership {
     } else if (!entry.made().equals(made)) {
       ledger.put(key, entry.with(made));
     }
+  }
+
+  /** An unchanged thing keeps its commit, which outlives a branch that merely declares it too. */
+  private String revision(Optional<Thing> made, Map<String, LedgerEntry> known) {
+    return made.isEmpty()
+        ? ""
+        : known.values().stream()
+            .filter(old -> !old.isDropped() && old.made().equals(made))
+            .map(LedgerEntry::revision)
+            .filter(checkout::contains)
+            .findFirst()
+            .orElseGet(checkout::revision);
   }
 
   private boolean isSuperseded(LedgerEntry entry) {

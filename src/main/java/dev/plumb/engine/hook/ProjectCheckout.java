@@ -39,6 +39,9 @@ public interface ProjectCheckout {
   /** Returns the inventories that the run names, relative to the project. */
   String inventory();
 
+  /** Returns whether these are inventories of the project, and the run has others of them. */
+  boolean isOtherInventory(String names);
+
   /** Returns the playbooks of the run, relative to the project. */
   String playbook();
 
@@ -49,6 +52,9 @@ public interface ProjectCheckout {
   String revision();
 
   Age age(String revision);
+
+  /** Returns whether a revision is a clean commit in the history of the checkout. */
+  boolean contains(String revision);
 
   /**
    * Returns whether this is a clean commit that later checkouts can compare better than a revision.

@@ -60,7 +60,8 @@ public record Candidate(
 
   /** Returns whether a pattern matches its name, with or without its kind, or its file. */
   public boolean matches(Collection<String> patterns) {
-    return Stream.of(now.name(), now.file(), entry.shownName(), kind() + " " + entry.shownName())
+    return Stream.of(now.name(), now.file(), entry.shownName())
+        .flatMap(name -> Stream.of(name, kind() + " " + name))
         .anyMatch(
             name ->
                 !name.isEmpty() && patterns.stream().anyMatch(each -> Wildcards.match(each, name)));

@@ -7,6 +7,7 @@ import dev.plumb.engine.drift.Holders.Relation;
 import dev.plumb.engine.drift.Ledger;
 import dev.plumb.engine.drift.LedgerEntry;
 import dev.plumb.engine.leftover.UnreachedTasks.Preview;
+import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.reversal.Thing;
 import dev.plumb.value.HostName;
 import java.util.HashSet;
@@ -38,11 +39,12 @@ public final class HostSurvey {
     this.coverage = coverage;
     this.applied = applied;
     this.gaps = gaps;
+    Set<TaskInstance> ended = coverage.unreached().ended();
     Set<Ledger> seen = new HashSet<>();
     // A restoration runs as the first of these users that has the record, so the removal must too.
     Stream.concat(more.stream(), coverage.owners.stream())
         .filter(owner -> seen.add(applied.ledger(owner)))
-        .forEach(owner -> records.put(owner, new Holders(applied, owner, host, inventory)));
+        .forEach(owner -> records.put(owner, new Holders(applied, owner, host, inventory, ended)));
   }
 
   /** Records what a whole apply has lacked. */
@@ -124,13 +126,13 @@ public final class HostSurvey {
         possible.stream()
             .findFirst()
             .map(each -> each.gap().describe())
-            .or(() -> holder.map(Held::describe))
             .or(
                 () ->
                     holders.stream()
                         .filter(Held::isListed)
                         .flatMap(each -> each.doubtOfAge(applied.checkout()).stream())
                         .findFirst())
+            .or(() -> holder.map(Held::describe))
             .or(
                 () ->
                     Optional.of("an older plumb has applied something since")

@@ -58,7 +58,7 @@ public record Inspection(Ownership ownership, ModuleRegistry modules, List<Strin
   }
 
   private Candidate judge(Candidate listed, Thing made, Restorer.Found found) {
-    Thing now = found.thing();
+    Thing now = made.with(found.thing().value(), found.thing().detail());
     Candidate candidate = listed.with(now).namedBy(named);
     if (now.isAbsent()) {
       return candidate;
