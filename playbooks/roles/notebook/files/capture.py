@@ -43,7 +43,7 @@ class Capture:
         """Leaves out large files that are still being written. Copying them each time would delay all saves."""
         now = time.time()
         self.postponed = {JOURNAL.sub("", path) for path, entry in self.listing.items()
-                          if entry.size > LARGE and now - entry.changed / 1e9 < 10 and ".git/" not in path}
+                          if entry.size > LARGE and abs(now - entry.modified / 1e9) < 10 and ".git/" not in path}
 
     def changes(self) -> set[str]:
         differing = (path for path in self.listing.keys() | self.known.keys() if self.listing.get(path) != self.known.get(path))

@@ -54,8 +54,8 @@ class History:
         self.path, self.trash = top / "history", top / "state/trash"
         self.days, self.limit = days, megabytes * trees.MEGABYTE
         self.costs: dict[tuple[str, str], dict[str, int]] = {}
-        # Snapshots up to this name were removed for space, and are not fetched again.
-        self.horizon = ""
+        # Snapshots that were removed for space are not fetched again.
+        self.evicted: set[str] = set()
 
     def snapshots(self) -> list[str]:
         return sorted(filter(NAME.fullmatch, os.listdir(self.path)))
@@ -70,6 +70,7 @@ class History:
         trees.move(source, self.path / name)
 
     def add_extra(self, source: Path, kind: str, host: str) -> None:
+        trees.unlock_tree(source)
         moment = time.time()
         while (self.path / kind / name_of(moment, host)).exists():
             moment += 1
@@ -83,7 +84,7 @@ class History:
 
     def missing(self, offered: list[str], newest: str) -> list[str]:
         own = set(self.snapshots())
-        names = sorted(own | {name for name in offered if NAME.fullmatch(name) and self.horizon < name < newest})
+        names = sorted(own | {name for name in offered if NAME.fullmatch(name) and name < newest and name not in self.evicted})
         return sorted(worth_keeping(names, self.days, time.time()) - own)
 
     def thin(self, current: str) -> None:
@@ -123,22 +124,38 @@ class History:
         return sum(sum(costs.values()) for costs in self.costs.values())
 
     def shrink(self, names: list[str]) -> None:
-        used = self.measure(names)
         # A disk that is full for a moment must not cost the whole history.
-        room = max(used + shutil.disk_usage(self.path).free - 2048 * trees.MEGABYTE, 100 * trees.MEGABYTE)
-        limit = min(self.limit, room)
-        if used > limit:
-            self.remove_large_versions(names, used - limit)
-        while self.measure(names) > limit:
-            self.horizon = names.pop(0)
-            self.drop(self.horizon)
+        room = max(self.measure(names) + shutil.disk_usage(self.path).free - 2048 * trees.MEGABYTE, 100 * trees.MEGABYTE)
+        spared, size = self.large_loss(room)
+        limit = min(self.limit, room - size)
+        # Directories cannot be shared. Where there are many, fewer snapshots must cover the same time.
+        while len(names) > 4 and sum(costs[""] for costs in self.costs.values()) > limit / 2:
+            gaps = {name: (time_of(after) - time_of(before)) / (abs(time.time() - time_of(name)) + MINUTE)
+                    for before, name, after in zip(names, names[1:], names[2:], strict=False) if name != spared}
+            self.evict(names, min(gaps, key=gaps.__getitem__))
+        if (excess := self.measure(names) - size - limit) > 0:
+            self.remove_large_versions(names, excess, spared)
+        while self.measure(names) - size > limit:
+            self.evict(names, next((name for name in names[:-1] if name != spared), spared))
 
-    def remove_large_versions(self, names: list[str], excess: int) -> None:
+    def large_loss(self, room: int) -> tuple[str, int]:
+        """Returns the last day's costliest snapshot with its bytes, if the limit would soon cut it: its data may be deleted by mistake."""
+        sizes = {name: sum(costs.values()) for (name, following), costs in self.costs.items() if time_of(following) > time.time() - DAY}
+        return max(((name, size) for name, size in sizes.items() if self.limit / 2 < size < room - self.limit / 2),
+                   key=lambda found: found[1], default=("", 0))
+
+    def evict(self, names: list[str], name: str) -> None:
+        names.remove(name)
+        self.evicted.add(name)
+        self.drop(name)
+        self.measure(names)
+
+    def remove_large_versions(self, names: list[str], excess: int, spared: str) -> None:
         """Starts with the file whose versions take the most space, so that a job's output does not displace the notebooks."""
         versions = defaultdict(list)
         for index, costs in enumerate(self.costs.values()):
             for path, size in costs.items():
-                if path and path != REMOVED and not path.endswith(".ipynb") and size > 16384:
+                if path and path != REMOVED and not path.endswith(".ipynb") and size > 16384 and names[index] != spared:
                     versions[path].append((index, size))
         largest = [(-sum(size for _, size in found), path) for path, found in versions.items()]
         heapq.heapify(largest)

@@ -1,5 +1,4 @@
 """Makes a host's files equal to a snapshot, and sets aside what only that host has."""
-import os
 from collections.abc import Collection
 from dataclasses import dataclass
 from pathlib import Path
@@ -66,8 +65,6 @@ class Mirror:
         elif self.is_known(path, entry):
             place.unlink()
         else:
-            if entry.is_file and not os.access(place, os.R_OK):
-                place.chmod(0o600)
             trees.move(place, self.aside / path)
 
     def put(self, path: str, entry: Entry) -> None:

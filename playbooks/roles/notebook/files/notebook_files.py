@@ -49,23 +49,29 @@ def status(settings: Settings) -> Message:
     report = ask(settings, "report")
     name = report["head"]["name"]
     return {"role": "writer" if report["writing"] else "standby", "writer": writer_of(report), "copied": report["copied"] and int(report["copied"]),
-            "snapshot": history.time_of(name) if name else None, "set_aside": set_aside(report)}
+            "snapshot": history.time_of(name) if name else None, "set_aside": set_aside(report), "problem": problem_of(settings, report, [])}
 
 
 def some(names: list[str]) -> str:
     return ", ".join(map(repr, sorted(names)[:5])) + (f" and {len(names) - 5} more" if len(names) > 5 else "")
 
 
-def require_sound(settings: Settings, report: Message, hosts: list[str]) -> Message:
+def problem_of(settings: Settings, report: Message, hosts: list[str]) -> str | None:
     if report["problem"]:
-        raise OSError(report["problem"])
+        return report["problem"]
     head, others = report["head"], set(hosts) - {settings.host}
     unreached = others - set(report["reaches"])
     # A standby's trouble is reported on that host alone.
     if report["started"] and unreached and (unreached == others or writer_of(report) in unreached):
-        raise OSError(f"not connected to {', '.join(sorted(unreached))} on port {settings.port}")
+        return f"not connected to {', '.join(sorted(unreached))} on port {settings.port}"
     if history.host_of(head["name"]) == settings.host and (full := [path for path, reason in head["lacks"].items() if reason == trees.NO_SPACE]):
-        raise OSError(f"the disk is too full to copy {some(full)}")
+        return f"the disk is too full to copy {some(full)}"
+    return None
+
+
+def require_sound(settings: Settings, report: Message, hosts: list[str]) -> Message:
+    if problem := problem_of(settings, report, hosts):
+        raise OSError(problem)
     return report
 
 
@@ -74,7 +80,7 @@ def warnings(settings: Settings, report: Message, hosts: list[str]) -> list[str]
     for name in set_aside(report):
         host = history.host_of(name.partition("/")[2])
         if host == settings.host or (host not in hosts and report["writing"]):
-            files = [path for path, entry in trees.scan(Path(settings.directory, "history", name)).items() if not entry.is_directory]
+            files = [path for path, entry in trees.scan(Path(settings.directory, "history", name), {}).items() if not entry.is_directory]
             found.append(f"Files of {host} were set aside, in the notebook's folder earlier-versions/{name}: {some(files)}. "
                          f"To delete them, run on a host: notebook-files discard {name}")
     if report["writing"] and report["head"]["lacks"]:

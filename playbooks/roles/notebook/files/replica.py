@@ -63,9 +63,19 @@ class Replica:
         if due:
             store.verify()
             self.next_verification = time.monotonic() + VERIFY_EVERY
-        # First, because the rest may need the space. After a failure, the files can still equal an older snapshot.
-        if store.head.name and (store.writing or not self.problem or trees.NO_SPACE in self.problem):
+        try:
+            self.act(due)
+        except OSError as problem:
+            # After other failures a standby's files can still equal an older snapshot, which tells them from this host's own.
+            if store.head.name and (store.writing or trees.NO_SPACE in str(problem)):
+                store.history.thin(store.head.name)
+            raise
+        if store.head.name:
             store.history.thin(store.head.name)
+        self.complete_history()
+
+    def act(self, compare_files: bool) -> None:
+        store = self.store
         if store.writing and self.is_replaced():
             print(f"{self.newest().writer} has taken over the files")
             self.notebook.end()
@@ -73,12 +83,11 @@ class Replica:
         elif store.writing:
             self.write(time.monotonic() > self.next_thorough)
         elif not self.notebook.processes():
-            self.follow(due)
+            self.follow(compare_files)
         elif self.other_writers():
             raise OSError(f"a container here has the files mounted, but the notebook runs on {self.other_writers()[0]}. Stop that container")
         else:
             self.take_over()
-        self.complete_history()
 
     def write(self, thorough: bool = True, ended: bool = False) -> None:
         store, now = self.store, time.time()

@@ -138,6 +138,8 @@ def unlock(directory: Path) -> None:
 
 def move(source: Path, target: Path) -> None:
     target.parent.mkdir(parents=True, exist_ok=True)
+    if source.is_dir() and not source.is_symlink():
+        unlock(source)
     source.rename(target)
 
 
@@ -147,9 +149,19 @@ def run(*words: str | Path, given: bytes = b"") -> None:
         raise OSError(f"{words[0]} failed: {ended.stderr.decode(errors='replace').strip()[:300]}")
 
 
+def unlock_tree(path: Path) -> None:
+    """Gives the owner the rights that `entry_at` assumes. Other modes stay, because a file can be a hard link into the history."""
+    run("find", path, "-type", "d", "!", "-perm", "-700", "-exec", "chmod", "u+rwx", "{}", ";",
+        "-o", "-type", "f", "!", "-perm", "-400", "-exec", "chmod", "u+r", "{}", "+")
+
+
 def remove(path: Path) -> None:
     if os.path.lexists(path):
-        run("rm", "-rf", "--", path)
+        try:
+            run("rm", "-rf", "--", path)
+        except OSError:
+            unlock_tree(path)
+            run("rm", "-rf", "--", path)
 
 
 def flush(path: Path) -> None:

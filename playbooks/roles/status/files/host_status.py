@@ -184,6 +184,8 @@ class Host:
             self.parts["files"] = {"role": "unknown"}
             if os.path.exists(FILES_PROGRAM):
                 self.parts["files"] = json.loads(run(FILES_PROGRAM, "status"))
+                if problem := self.parts["files"]["problem"]:
+                    self.problems.append(f"files: {problem}")
 
     def read_backup(self) -> None:
         # Unlike exists(), this does not take a lack of permission for an absence.

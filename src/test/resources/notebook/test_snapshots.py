@@ -82,6 +82,29 @@ class Snapshots(unittest.TestCase):
         self.assertEqual(sorted(path.stat().st_size for path in self.top.glob("history/*/results")), [400_003, 400_004, 400_005])
         self.assertEqual([path.read_text() for path in self.top.glob("history/*/REMOVED*")], ["results\n"] * 3)
 
+    def test_keeps_a_deletion_that_exceeds_the_limit(self):
+        (self.files / "data").write_bytes(os.urandom(3_000_000))
+        self.begin().write()
+        (self.files / "data").unlink()
+        self.begin().write()
+        history.History(self.top, 30, 1).thin(self.last.name)
+        self.assertEqual(len(list(self.top.glob("history/*/data"))), 1)
+
+    def test_directories_do_not_displace_versions(self):
+        for number in range(25):
+            (self.files / str(number)).mkdir()
+        for number in range(15):
+            (self.files / "thesis").write_text("x" * (20_000 + number))
+            self.begin().write()
+        history.History(self.top, 30, 1).thin(self.last.name)
+        self.assertEqual(min(self.top.glob("history/*/thesis")).stat().st_size, 20_000)
+        self.assertEqual(list(self.top.glob("history/*/REMOVED*")), [])
+
+    def test_what_is_set_aside_can_be_read_and_removed(self):
+        subprocess.run(["sh", "-c", "mkdir -p a/b && touch a/b/c && chmod 0 a/b/c a/b && chmod 500 a"], cwd=self.files, check=True)
+        history.History(self.top, 30, 1).add_extra(self.files, history.SET_ASIDE, "node0")
+        self.assertEqual([path.stat().st_mode & 0o777 for path in sorted(self.top.glob("history/set-aside/*/**/[abc]"))], [0o700, 0o700, 0o400])
+
     def test_snapshots_of_a_job_do_not_displace_saves(self):
         kept = history.History(self.top, 30, 100)
         for number in range(60):

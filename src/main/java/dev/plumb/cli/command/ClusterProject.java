@@ -33,7 +33,7 @@ final class ClusterProject {
       project.add(
           INVENTORY,
           inventory.appliedTo(Files.readString(home.resolve(INVENTORY)).replace("\r\n", "\n")));
-      for (String page : List.of("cluster.md", "cluster-reference.md")) {
+      for (String page : List.of("cluster.md", "cluster-reference.md", "notebook.md")) {
         project.add(Path.of(page), Files.readAllBytes(home.resolve("docs").resolve(page)));
       }
     } catch (IOException e) {
