@@ -81,7 +81,7 @@ def warnings(settings: Settings, report: Message, hosts: list[str]) -> list[str]
         host = history.host_of(name.partition("/")[2])
         if host == settings.host or (host not in hosts and report["writing"]):
             files = [path for path, entry in trees.scan(Path(settings.directory, "history", name), {}).items() if not entry.is_directory]
-            found.append(f"Files of {host} were set aside, in the notebook's folder earlier-versions/{name}: {some(files)}. "
+            found.append(f"Files of {host} were set aside, in the notebook's directory earlier-versions/{name}: {some(files)}. "
                          f"To delete them, run on a host: notebook-files discard {name}")
     if report["writing"] and report["head"]["lacks"]:
         found.append(f"These files are not copied, because the notebook's user cannot read them: {some(list(report['head']['lacks']))}")
