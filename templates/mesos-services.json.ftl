@@ -6,6 +6,8 @@
 <#else>${value?c}<#t>
 </#if>
 </#macro>
+<#-- Read first: the memory is unknown before the run, and within the filters of the mounts that would be an error. -->
+<#assign memory = cluster_notebook_memory>
 <#function volume mount>
 <#return mount.source + ":" + mount.target + mount.readonly?then(":ro", "")>
 </#function>
