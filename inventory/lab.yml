@@ -62,7 +62,7 @@ cluster:
     weave_images: [plumb-lab/weave:stand-in]
     weave_archive: /opt/lab/images/weave.tar
     mesos_master_url: file:///opt/lab/stand-ins/mesos-master
-    mesos_master_checksum: sha256:2fd1c73ed20405436c9b8a89e6d8281c19dc1eefc1be5c942df2e4ee79ea7231
+    mesos_master_checksum: sha256:c319dd38c41e66e22b3de19867161e2242e1be6593eac9f395134b6e8113c1b0
     mesos_agent_url: file:///opt/lab/stand-ins/mesos-agent
     mesos_agent_checksum: sha256:08c6e68606df89efba7672ed21b603f32aa8e8be1be516a24ea82259c075b046
     mesos_agent_on_cgroup_v2: true

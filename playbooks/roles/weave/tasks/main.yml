@@ -16,7 +16,7 @@
     group: root
 
 # On each host that has the archive. The next task alone would copy the images one by one from a single host.
-- name: load the archive
+- name: load the archive # noqa: command-instead-of-module -- docker_image would copy each image from one host
   shell: docker load --input ${quote(weave_archive)}
   args:
     onlyif: >-
