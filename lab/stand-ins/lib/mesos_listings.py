@@ -5,7 +5,7 @@ import mesos_common as common
 
 
 def slaves(master: Any) -> list[dict]:
-    return [{"id": a["id"], "hostname": a["hostname"], "pid": "slave(1)@%s:%s" % (a["ip"], a["port"]), "port": int(a["port"]),
+    return [{"id": a["id"], "hostname": a["hostname"], "pid": f"slave(1)@{a['ip']}:{a['port']}", "port": int(a["port"]),
              "attributes": a["attributes"], "resources": a["resources"], "active": True, "registered_time": a["registered"],
              "version": common.VERSION} for a in master.agents.values()]
 
