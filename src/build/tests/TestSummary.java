@@ -36,7 +36,7 @@ public class TestSummary {
     System.out.println("CONTRIBUTING.md lists the tests that this command does not run.");
     System.out.printf(
         "%s: %d tests passed, %d failed, %d skipped, in %d s%n",
-        arguments[2].equals("0") ? "OK" : "BUILD FAILED",
+        arguments[2].equals("0") && failed == 0 ? "OK" : "BUILD FAILED",
         all - failed - skipped,
         failed,
         skipped,
