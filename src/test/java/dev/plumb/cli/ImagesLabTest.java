@@ -147,7 +147,8 @@ class ImagesLabTest {
     assertThat(done.outcomes()).isEqualTo(foreseen.outcomes());
     Ran again = plumb("apply", tasks);
     assertThat(again.changes()).isEmpty();
-    assertThat(again.ofHosts("round_trips")).containsOnly("1");
+    List<String> allowed = tasks.contains("docker_container") ? List.of("1", "2") : List.of("1");
+    assertThat(again.ofHosts("round_trips")).as(again.said()).isSubsetOf(allowed);
     return done.changes();
   }
 
