@@ -1,8 +1,7 @@
 /**
  * The plan from the current state to the specified state.
  *
- * <p>Read {@link dev.plumb.change.Plan} first. May import {@code state}, {@code remote}, {@code
- * value}, {@code diagnostic}.
+ * <p>Read {@link dev.plumb.change.Plan} first.
  */
 @NullMarked
 package dev.plumb.change;

@@ -1,8 +1,4 @@
-/**
- * Runs plays. Read {@link dev.plumb.engine.Engine} first. May import everything but {@code
- * catalog}, {@code report}, {@code transport} and {@code cli}; knows modules by their contract
- * alone.
- */
+/** Runs plays. Read {@link dev.plumb.engine.Engine} first. */
 @NullMarked
 package dev.plumb.engine;
 

@@ -8,8 +8,7 @@
  * makes check the same code as apply with the last part left out. See
  * docs/adr/0001-probe-plan-steps-as-data.md.
  *
- * <p>May import {@code change}, {@code state}, {@code remote}, {@code value}, {@code diagnostic}.
- * Sub-packages never import each other, the engine or a transport; ArchitectureTest checks it.
+ * <p>Sub-packages never import each other, the engine or a transport; ArchitectureTest checks it.
  */
 @NullMarked
 package dev.plumb.module;

@@ -1,7 +1,6 @@
 /**
  * Inspecting a host: a {@link dev.plumb.state.Probe} is questions and the pure reader of their
- * answers, a {@link dev.plumb.state.Reading} is what came of it. May import {@code remote} and
- * {@code value}.
+ * answers, a {@link dev.plumb.state.Reading} is what came of it.
  */
 @NullMarked
 package dev.plumb.state;

@@ -3,8 +3,7 @@
  *
  * <p>Read {@link dev.plumb.transport.ShellHost} first, then {@link
  * dev.plumb.transport.HostConnection}, which is all that {@code transport.ssh} and {@code
- * transport.local} have to bring. May import {@code remote}, {@code transport.shell}, {@code value}
- * and {@code diagnostic}; imported by its own sub-packages and {@code cli}.
+ * transport.local} have to bring.
  */
 @NullMarked
 package dev.plumb.transport;

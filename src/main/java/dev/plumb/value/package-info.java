@@ -3,7 +3,7 @@
  * variables.
  *
  * <p>Constructors throw {@link IllegalArgumentException} with a message that starts with "must";
- * the argument reader converts it to a diagnostic with its place. May import {@code diagnostic}.
+ * the argument reader converts it to a diagnostic with its place.
  */
 @NullMarked
 package dev.plumb.value;

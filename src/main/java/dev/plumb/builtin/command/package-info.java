@@ -1,7 +1,6 @@
 /**
  * What a playbook runs in its own words: modules {@code command} and {@code shell}. Read {@link
- * dev.plumb.builtin.command.CommandModule} first. May import {@code module} and below, no other
- * module.
+ * dev.plumb.builtin.command.CommandModule} first.
  */
 @NullMarked
 package dev.plumb.builtin.command;

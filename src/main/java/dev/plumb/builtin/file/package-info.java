@@ -6,8 +6,6 @@
  * probe for them. Then {@link dev.plumb.host.files.Permissions} (mode, owner, group), {@link
  * dev.plumb.builtin.file.FileModule}, and {@link dev.plumb.host.files.FilePlacement}, how a file
  * gets its content, which the other modules share.
- *
- * <p>May import what {@code module} may. Nothing imports it but {@code catalog}.
  */
 @NullMarked
 package dev.plumb.builtin.file;

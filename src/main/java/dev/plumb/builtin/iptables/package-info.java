@@ -1,7 +1,6 @@
 /**
  * Modules {@code iptables} and {@code iptables_chain}, which manage packet filters. Read {@link
- * dev.plumb.builtin.iptables.IptablesModule} first. May import {@code module} and below, no other
- * module.
+ * dev.plumb.builtin.iptables.IptablesModule} first.
  */
 @NullMarked
 package dev.plumb.builtin.iptables;

@@ -1,7 +1,4 @@
-/**
- * What a host sees of the network: modules {@code wait_for} and {@code uri}. May import {@code
- * module} and below, no other module.
- */
+/** What a host sees of the network: modules {@code wait_for} and {@code uri}. */
 @NullMarked
 package dev.plumb.builtin.net;
 

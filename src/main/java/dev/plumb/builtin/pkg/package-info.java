@@ -1,6 +1,6 @@
 /**
  * Packages of Debian and its kin: module {@code apt}. Read {@link dev.plumb.builtin.pkg.AptModule}
- * first. May import {@code module} and below, no other module.
+ * first.
  */
 @NullMarked
 package dev.plumb.builtin.pkg;

@@ -1,6 +1,6 @@
 /**
  * Units of systemd: module {@code service}. Read {@link dev.plumb.builtin.service.ServiceModule}
- * first. May import {@code module} and below, no other module.
+ * first.
  */
 @NullMarked
 package dev.plumb.builtin.service;

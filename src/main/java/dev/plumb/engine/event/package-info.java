@@ -1,6 +1,6 @@
 /**
  * What happened in a run, as sealed records: the only way in which the engine speaks. {@code
- * report} turns them into text. May import {@code change}, {@code value}, {@code diagnostic}.
+ * report} turns them into text.
  */
 @NullMarked
 package dev.plumb.engine.event;

@@ -1,7 +1,4 @@
-/**
- * The machine that plumb runs on, as a host: {@code connection: local}. May import {@code
- * transport} and below.
- */
+/** The machine that plumb runs on, as a host: {@code connection: local}. */
 @NullMarked
 package dev.plumb.transport.local;
 

@@ -3,8 +3,7 @@
  *
  * <p>Read {@link dev.plumb.transport.shell.ShellLoop} first (what runs on the host), then {@link
  * dev.plumb.transport.shell.Script} (the way there) and {@link
- * dev.plumb.transport.shell.ReplyParser} (the way back). All quoting is here. May import {@code
- * remote} and {@code value}; imported by {@code transport} alone.
+ * dev.plumb.transport.shell.ReplyParser} (the way back). All quoting is here.
  */
 @NullMarked
 package dev.plumb.transport.shell;

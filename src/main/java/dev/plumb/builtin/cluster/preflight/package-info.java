@@ -1,6 +1,6 @@
 /**
  * Module {@code preflight}, which checks hosts before a cluster is deployed on them. Read {@code
- * PreflightChecks} first. May import {@code module} and below, no other module.
+ * PreflightChecks} first.
  */
 @NullMarked
 package dev.plumb.builtin.cluster.preflight;

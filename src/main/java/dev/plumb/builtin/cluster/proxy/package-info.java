@@ -1,7 +1,6 @@
 /**
  * The HTTP proxy in front of the cluster: module {@code http_proxy}. Read {@link
- * dev.plumb.builtin.cluster.proxy.HttpProxyModule} first. May import {@code module}, {@code host}
- * and below, no other module.
+ * dev.plumb.builtin.cluster.proxy.HttpProxyModule} first.
  */
 @NullMarked
 package dev.plumb.builtin.cluster.proxy;

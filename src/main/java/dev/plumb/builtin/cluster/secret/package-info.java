@@ -1,7 +1,4 @@
-/**
- * Module {@code cluster_secret}: a secret that the hosts of a cluster share. May import {@code
- * module} and below, no other module.
- */
+/** Module {@code cluster_secret}: a secret that the hosts of a cluster share. */
 @NullMarked
 package dev.plumb.builtin.cluster.secret;
 

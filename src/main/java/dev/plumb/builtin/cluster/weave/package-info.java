@@ -1,7 +1,4 @@
-/**
- * Weave, the alternative to Calico as container network: module {@code weave}. May import {@code
- * module}, {@code host} and below, no other module.
- */
+/** Weave, the alternative to Calico as container network: module {@code weave}. */
 @NullMarked
 package dev.plumb.builtin.cluster.weave;
 

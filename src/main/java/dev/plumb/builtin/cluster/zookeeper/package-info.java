@@ -1,7 +1,6 @@
 /**
  * ZooKeeper: module {@code zookeeper}. Only one server of the ensemble may be down at a time: read
- * {@link dev.plumb.host.systemd.RollingRestart} first. May import {@code module}, {@code host} and
- * below, no other module.
+ * {@link dev.plumb.host.systemd.RollingRestart} first.
  */
 @NullMarked
 package dev.plumb.builtin.cluster.zookeeper;

@@ -1,6 +1,5 @@
 /**
  * Packages of Python: module {@code pip}. Read {@link dev.plumb.builtin.pkg.pip.PipModule} first.
- * May import {@code builtin.pkg} and below.
  */
 @NullMarked
 package dev.plumb.builtin.pkg.pip;
