@@ -251,6 +251,34 @@ class ImagesLabTest {
   }
 
   @Test
+  void savesAnImageOnceAndReportsEachHostThatCannotLoadIt() throws Exception {
+    // The save takes as long as that of a real image, so that both hosts join it.
+    onEach(
+        """
+        cat >/run/counting-docker <<'END'
+        #!/bin/sh
+        [ "$1" != save ] || { echo save >>/run/saves; sleep 5; }
+        [ "$1" != load ] || [ ! -e /run/full ] || { echo "no space on $(hostname)" >&2; exit 1; }
+        exec /usr/bin/docker "$@"
+        END
+        install /run/counting-docker /srv/counting-docker; rm -f /run/saves; touch /run/full
+        """);
+    String task = BASE + "    docker_cli: /srv/counting-docker\n";
+
+    Ran failed = plumb("apply", task);
+
+    assertThat(failed.status()).isEqualTo(3);
+    assertThat(failed.said()).contains("no space on node1", "no space on node2");
+
+    onEach("rm -f /run/full /run/saves");
+
+    assertThat(brings(task))
+        .containsExactlyInAnyOrder(
+            "node1: image: absent -> as on node0", "node2: image: absent -> as on node0");
+    assertThat(on("node0", "cat /run/saves")).isEqualTo("save");
+  }
+
+  @Test
   void recreatesAContainerOnlyForANamedDifference() throws Exception {
     Function<String, String[]> each =
         change -> NODES.stream().map(node -> node + ": " + change).toArray(String[]::new);

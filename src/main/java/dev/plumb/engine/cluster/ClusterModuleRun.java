@@ -18,6 +18,7 @@ import dev.plumb.engine.task.TaskContext;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.ClusterModule;
 import dev.plumb.module.internal.BlockedByHosts;
+import dev.plumb.module.internal.ConcurrentSteps;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.state.Reading;
@@ -232,14 +233,16 @@ final class ClusterModuleRun<S extends Record, T> {
 
   private Next timedOut(HostName host, Diagnostic reason) {
     timedOut = true;
-    return failedOn(host, Outcome.failed(reason));
+    return failedOn(Map.of(host, Outcome.failed(reason)));
   }
 
-  private Next failedOn(HostName host, Outcome failure) {
-    if (context.interruption().isRequested() || !isolatesFailures.getAsBoolean()) {
-      return new Next.Done(progress.failedElsewhere(host, failure));
+  private Next failedOn(Map<HostName, Outcome> failures) {
+    if (failures.keySet().stream().anyMatch(progress::isLost)
+        || context.interruption().isRequested()
+        || !isolatesFailures.getAsBoolean()) {
+      return new Next.Done(progress.failedElsewhere(failures));
     }
-    progress.isolate(host, failure);
+    failures.forEach(progress::isolate);
     onlyStarts = true;
     hosts.invalidateProbes();
     return probe(progress.participants());
@@ -297,58 +300,93 @@ final class ClusterModuleRun<S extends Record, T> {
     return plannedActions ? module.planActions(specs, progress.states()) : plan;
   }
 
-  /** Applies a round's changes one after the other, and probes all hosts again. */
+  /** Applies a round's changes in their order, and probes all hosts again. */
   private Next applyRound(List<HostChange> needed) {
     int last = -1;
     for (int i = 0; i < needed.size(); i++) {
       last = needed.get(i).change().steps().isEmpty() ? last : i;
     }
-    Optional<ProbeResult<T>> behind = Optional.empty();
-    for (int i = 0; i < needed.size(); i++) {
+    Map<HostName, ProbeResult<T>> probed = new TreeMap<>();
+    int next = 0;
+    while (next < needed.size()) {
       if (context.interruption().isRequested()) {
         return new Next.Done(progress.interrupted());
       }
-      HostName host = needed.get(i).host();
-      Change change = withFileTexts(needed.get(i));
-      progress.addChange(host, change);
-      if (!change.steps().isEmpty()) {
-        reportBusy(host, change.property(), change.describe());
-        StepsResult<T> results = execute(host, change.steps(), i == last);
-        if (results.next() instanceof Next.Done || progress.isLost(host)) {
-          return results.next();
-        }
-        behind = results.after();
+      List<HostChange> group = firstGroup(needed.subList(next, needed.size()));
+      next += group.size();
+      group.forEach(change -> progress.addChange(change.host(), withFileTexts(change)));
+      if (group.getFirst().change().steps().isEmpty()) {
+        continue;
       }
+      // Only the last change of a round is followed by probes: another one would invalidate them.
+      SortedMap<HostName, StepsResult<T>> results =
+          execute(group, next > last && group.size() == 1);
+      Optional<Next> failure = afterFailures(results);
+      if (failure.isPresent()) {
+        return failure.get();
+      }
+      results.forEach(
+          (host, result) -> {
+            if (result instanceof StepsResult.Succeeded<T>(Optional<ProbeResult<T>> after)) {
+              after.ifPresent(seen -> probed.put(host, seen));
+            }
+          });
     }
-    return last < 0
-        ? probe(progress.participants())
-        : probeOthers(needed.get(last).host(), behind.orElseThrow());
+    return probeOthers(probed);
   }
 
-  /**
-   * The result of steps.
-   *
-   * @param next the end of the task if a step failed
-   * @param after the probe after the steps, if one was requested
-   */
-  private record StepsResult<T>(Next next, Optional<ProbeResult<T>> after) {}
+  /** Returns the first change, and those after it that can run at the same time on other hosts. */
+  private static List<HostChange> firstGroup(List<HostChange> changes) {
+    Set<HostName> hosts = new HashSet<>();
+    for (HostChange change : changes) {
+      List<Step> steps = change.change().steps();
+      if (steps.isEmpty()
+          || !steps.stream().allMatch(ConcurrentSteps::isMarked)
+          || hosts.size() == ConcurrentSteps.MAX_HOSTS
+          || !hosts.add(change.host())) {
+        break;
+      }
+    }
+    return changes.subList(0, Math.max(1, hosts.size()));
+  }
 
-  private StepsResult<T> execute(HostName host, List<Step> desired, boolean reprobe) {
-    // The state of any host may depend on what is changed on this one.
+  /** The result of a change's steps. */
+  private sealed interface StepsResult<T> {
+    /** With the probe after the steps, if one was requested. */
+    record Succeeded<T>(Optional<ProbeResult<T>> after) implements StepsResult<T> {}
+
+    record Failed<T>(Outcome outcome) implements StepsResult<T> {}
+
+    record Unreachable<T>(Diagnostic reason) implements StepsResult<T> {}
+
+    /** The lock was removed, or the connection that held it was lost. */
+    record Locked<T>(Diagnostic reason) implements StepsResult<T> {}
+  }
+
+  private SortedMap<HostName, StepsResult<T>> execute(List<HostChange> group, boolean reprobe) {
+    // The state of any host may depend on what is changed on these.
     hosts.invalidateProbes();
+    SortedMap<HostName, StepsResult<T>> results = new ConcurrentSkipListMap<>();
+    context
+        .executor()
+        .runUntilBlocked(
+            group, one -> results.put(one.host(), execute(one.host(), one.change(), reprobe)));
+    return results;
+  }
+
+  private StepsResult<T> execute(HostName host, Change change, boolean reprobe) {
+    reportBusy(host, change.property(), change.describe());
     ClusterProgress.Participant<S, T> member = progress.participant(host);
     ModuleCall<S, T> call = member.call();
     CallSteps steps =
-        new CallSteps(member.notification().markerSteps(false), call.withEnvironment(desired));
-    // Only the last change of a round is followed by probes: the next one would invalidate them.
+        new CallSteps(
+            member.notification().markerSteps(false), call.withEnvironment(change.steps()));
     Batch batch =
         reprobe
             ? member.lookahead().batch(call, steps, Batch.Group.NONE, true)
             : new Batch(call, steps, Batch.Group.NONE, List.of());
-    StepResults done;
-    Optional<ProbeResult<T>> after = Optional.empty();
     try {
-      done =
+      StepResults done =
           context
               .undo()
               .send(
@@ -358,24 +396,38 @@ final class ClusterModuleRun<S extends Record, T> {
                   member.notification().markers(),
                   batch,
                   context.events()::warn);
-      if (reprobe && done.succeeded()) {
-        after = Optional.of(new ProbeResult.Read<>(member.lookahead().reprobe(call)));
-      }
+      Optional<ProbeResult<T>> after =
+          reprobe && done.succeeded()
+              ? Optional.of(new ProbeResult.Read<>(member.lookahead().reprobe(call)))
+              : Optional.empty();
+      member.notification().markersWritten(done.ofMarkers());
+      return done.succeeded()
+          ? new StepsResult.Succeeded<>(after)
+          : new StepsResult.Failed<>(Outcome.failed(done));
     } catch (UnreachableException e) {
-      progress.lost(host, e.reason());
-      return new StepsResult<>(
-          new Next.Done(
-              progress.failedElsewhere(host, Outcome.failed(e.reason()).with(Status.UNREACHABLE))),
-          Optional.empty());
+      return new StepsResult.Unreachable<>(e.reason());
     } catch (HostLockedException e) {
-      // The lock was removed, or the connection that held it was lost.
-      return new StepsResult<>(
-          new Next.Done(progress.reportedOnce(Status.LOCKED, e.reason())), Optional.empty());
+      return new StepsResult.Locked<>(e.reason());
     }
-    member.notification().markersWritten(done.ofMarkers());
-    return done.succeeded()
-        ? new StepsResult<>(new Next.Continue(), after)
-        : new StepsResult<>(failedOn(host, Outcome.failed(done)), Optional.empty());
+  }
+
+  /** Returns how the task continues if steps have failed. Each host keeps its own failure. */
+  private Optional<Next> afterFailures(SortedMap<HostName, StepsResult<T>> results) {
+    SortedMap<HostName, Outcome> failures = new TreeMap<>();
+    for (var result : results.entrySet()) {
+      switch (result.getValue()) {
+        case StepsResult.Succeeded<T> _ -> {}
+        case StepsResult.Failed<T>(Outcome outcome) -> failures.put(result.getKey(), outcome);
+        case StepsResult.Unreachable<T>(Diagnostic reason) -> {
+          progress.lost(result.getKey(), reason);
+          failures.put(result.getKey(), Outcome.failed(reason).with(Status.UNREACHABLE));
+        }
+        case StepsResult.Locked<T>(Diagnostic reason) -> {
+          return Optional.of(new Next.Done(progress.reportedOnce(Status.LOCKED, reason)));
+        }
+      }
+    }
+    return failures.isEmpty() ? Optional.empty() : Optional.of(failedOn(failures));
   }
 
   private Next await(HostName host, Step.Await until, Diagnostic timeoutReason) {
@@ -392,13 +444,14 @@ final class ClusterModuleRun<S extends Record, T> {
               .session()
               .send(member.lookahead().batch(member.call(), steps, Batch.Group.NONE, true));
       if (done.isLost()) {
-        return probeOthers(host, new ProbeResult.Unreachable<>(done.failure()));
+        return probeOthers(Map.of(host, new ProbeResult.Unreachable<>(done.failure())));
       }
       return done.succeeded()
-          ? probeOthers(host, new ProbeResult.Read<>(member.lookahead().reprobe(member.call())))
+          ? probeOthers(
+              Map.of(host, new ProbeResult.Read<>(member.lookahead().reprobe(member.call()))))
           : timedOut(host, timeoutReason);
     } catch (UnreachableException e) {
-      return probeOthers(host, new ProbeResult.Unreachable<>(e.reason()));
+      return probeOthers(Map.of(host, new ProbeResult.Unreachable<>(e.reason())));
     }
   }
 
@@ -406,11 +459,13 @@ final class ClusterModuleRun<S extends Record, T> {
     context.events().publishBusy(host, progress.participant(host).call().noLog() ? hidden : doing);
   }
 
-  /** Probes all hosts but the one that was probed after its steps. */
-  private Next probeOthers(HostName done, ProbeResult<T> seen) {
+  /** Probes all hosts but those that were probed after their steps. */
+  private Next probeOthers(Map<HostName, ProbeResult<T>> probed) {
     return probe(
-        progress.participants().stream().filter(member -> !member.name().equals(done)).toList(),
-        Map.of(done, seen));
+        progress.participants().stream()
+            .filter(member -> !probed.containsKey(member.name()))
+            .toList(),
+        probed);
   }
 
   private Next probe(List<ClusterProgress.Participant<S, T>> at) {

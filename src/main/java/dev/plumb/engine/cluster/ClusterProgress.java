@@ -211,12 +211,10 @@ final class ClusterProgress<S extends Record, T> {
   }
 
   /** Fails the task on all hosts because of one: their shared state is incomplete. */
-  Map<HostName, Outcome> failedElsewhere(HostName host, Outcome outcome) {
-    return outcomes(
-        member ->
-            member.name().equals(host)
-                ? outcome
-                : reportedElsewhere(Status.FAILED, "it failed on " + host));
+  Map<HostName, Outcome> failedElsewhere(Map<HostName, Outcome> failures) {
+    Outcome ofOthers =
+        reportedElsewhere(Status.FAILED, "it failed on " + HostName.join(failures.keySet()));
+    return outcomes(member -> failures.getOrDefault(member.name(), ofOthers));
   }
 
   private Map<HostName, Outcome> failed(Diagnostic reason) {

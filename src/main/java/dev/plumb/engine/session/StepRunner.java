@@ -1,5 +1,6 @@
 package dev.plumb.engine.session;
 
+import dev.plumb.module.internal.ConcurrentSteps;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.RemoteHost;
@@ -14,6 +15,7 @@ import dev.plumb.remote.ssh.LoginRejection;
 import dev.plumb.value.HostName;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +37,7 @@ final class StepRunner {
 
   private final IdleConnections connections = new IdleConnections(MAX_IDLE_CONNECTIONS);
   private final Map<HostName, StreamHost> streamHosts = new ConcurrentHashMap<>();
+  private final Map<StreamSource.CommandOutput, SharedOutput> sharedOutputs = new HashMap<>();
   private final Connector connector;
   private final HostExecutor executor;
   private final Interruption interruption;
@@ -221,15 +224,15 @@ final class StepRunner {
     return switch (pipe.source()) {
       case StreamSource.Archive archive ->
           copy(remote, runAs, pipe.command(), StreamCopier.from(archive));
-      case StreamSource.CommandOutput(HostName host, Command command) -> {
-        StreamHost source = streamHosts.get(host);
+      case StreamSource.CommandOutput output -> {
+        StreamHost source = streamHosts.get(output.host());
         if (source == null) {
           throw new IllegalStateException(
-              "A step reads a stream from " + host + ", which the task does not run on.");
+              "A step reads a stream from " + output.host() + ", which the task does not run on.");
         }
         connections.begin(source.remote());
         try {
-          yield copy(remote, runAs, pipe.command(), source, command, host);
+          yield copy(remote, runAs, pipe, source, output);
         } finally {
           connections.end(source.remote());
         }
@@ -250,21 +253,42 @@ final class StepRunner {
   private Exec copy(
       RemoteHost remote,
       RunAs runAs,
-      Command command,
-      StreamHost source,
-      Command sourceCommand,
-      HostName sourceName) {
-    StreamedProcess output;
+      Step.Pipe pipe,
+      StreamHost host,
+      StreamSource.CommandOutput output) {
+    StreamCopier.Source source;
     try {
-      output = source.remote().stream(source.runAs(), sourceCommand);
+      source =
+          ConcurrentSteps.isMarked(pipe)
+              ? joinOrStart(host, output)
+              : start(host, output).join().orElseThrow();
     } catch (UnreachableException e) {
       // Not the host that the step runs on: that one stays reachable.
       return new Exec.Unread(Optional.empty(), e.reason().detail());
     }
-    try (output) {
-      return copy(
-          remote, runAs, command, StreamCopier.from(output, sourceCommand + " on " + sourceName));
+    try {
+      return copy(remote, runAs, pipe.command(), source);
+    } finally {
+      source.cancel();
     }
+  }
+
+  private synchronized StreamCopier.Source joinOrStart(
+      StreamHost host, StreamSource.CommandOutput output) {
+    return Optional.ofNullable(sharedOutputs.get(output))
+        .flatMap(SharedOutput::join)
+        .orElseGet(
+            () -> {
+              SharedOutput started = start(host, output);
+              sharedOutputs.put(output, started);
+              return started.join().orElseThrow();
+            });
+  }
+
+  private static SharedOutput start(StreamHost host, StreamSource.CommandOutput output) {
+    return new SharedOutput(
+        host.remote().stream(host.runAs(), output.command()),
+        output.command() + " on " + output.host());
   }
 
   private Exec copy(RemoteHost remote, RunAs runAs, Command command, StreamCopier.Source source) {

@@ -6,18 +6,13 @@ import dev.plumb.remote.StreamSource;
 import dev.plumb.remote.StreamedProcess;
 import dev.plumb.value.Bytes;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Copies a stream into a program on a host in pieces, at the pace of the slower side; only one
- * piece is in memory.
- */
+/** Copies a stream into a program on a host in pieces, at the pace of the slower side. */
 final class StreamCopier {
 
-  private static final int BUFFER_SIZE = 64 * 1024;
   private static final long JOIN_TIMEOUT_MILLIS = 1000;
 
   /** The source of a stream. */
@@ -101,56 +96,6 @@ final class StreamCopier {
       @Override
       public void cancel() {
         // Writing ends with the reader.
-      }
-    };
-  }
-
-  /**
-   * Streams the output of another program.
-   *
-   * @param what the program and its host, for messages
-   */
-  static Source from(StreamedProcess source, String what) {
-    return new Source() {
-
-      private volatile boolean cut;
-
-      @Override
-      public Optional<Exec> writeTo(OutputStream out) throws IOException {
-        source.input().close();
-        byte[] piece = new byte[BUFFER_SIZE];
-        InputStream in = source.output();
-        for (int n = in.read(piece); n >= 0; n = in.read(piece)) {
-          out.write(piece, 0, n);
-        }
-        out.flush();
-        Exec end = source.waitFor();
-        return cut || (end instanceof Exec.Exited exited && exited.succeeded())
-            ? Optional.empty()
-            : Optional.of(described(end));
-      }
-
-      @Override
-      public void cancel() {
-        cut = true;
-        source.close();
-      }
-
-      private Exec described(Exec end) {
-        return switch (end) {
-          case Exec.Exited(int status, Bytes _, Bytes err) ->
-              new Exec.Exited(status, Bytes.EMPTY, named(err));
-          case Exec.Killed(int signal, Bytes _, Bytes err) ->
-              new Exec.Killed(signal, Bytes.EMPTY, named(err));
-          case Exec.TimedOut late -> late;
-          case Exec.Unread(var known, String why) -> new Exec.Unread(known, what + ": " + why);
-          // The other host, not the one that the step runs on.
-          case Exec.Lost(String why) -> new Exec.Unread(Optional.empty(), what + ": " + why);
-        };
-      }
-
-      private Bytes named(Bytes err) {
-        return Bytes.utf8("This command failed: " + what + "\n" + err.utf8());
       }
     };
   }

@@ -65,7 +65,8 @@ class StreamCopierLabTest {
   private Exec carry(String from, String to) {
     StreamedProcess source = node0.stream(ROOT, Command.shell(from));
     return StreamCopier.copy(
-        node1.stream(ROOT, Command.shell(to)), StreamCopier.from(source, "save on node0"));
+        node1.stream(ROOT, Command.shell(to)),
+        new SharedOutput(source, "save on node0").join().orElseThrow());
   }
 
   @Test

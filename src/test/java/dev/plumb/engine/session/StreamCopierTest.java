@@ -18,9 +18,12 @@ import dev.plumb.value.FileTree;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Sha256;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -60,7 +63,8 @@ class StreamCopierTest {
   }
 
   private Exec carry(String from, String to) {
-    return StreamCopier.copy(reader(to), StreamCopier.from(writer(from), "save on there"));
+    return StreamCopier.copy(
+        reader(to), new SharedOutput(writer(from), "save on there").join().orElseThrow());
   }
 
   @Nested
@@ -90,7 +94,9 @@ class StreamCopierTest {
       StreamedProcess writer = writer("echo a; sleep 60");
       Thread.ofPlatform().start(there::abort);
 
-      assertThat(StreamCopier.copy(reader("cat"), StreamCopier.from(writer, "save on there")))
+      assertThat(
+              StreamCopier.copy(
+                  reader("cat"), new SharedOutput(writer, "save on there").join().orElseThrow()))
           .isInstanceOfSatisfying(
               Exec.Unread.class,
               unread -> assertThat(unread.reason()).startsWith("save on there: "));
@@ -102,8 +108,56 @@ class StreamCopierTest {
       StreamedProcess writer = writer("cat /dev/zero");
       Thread.ofPlatform().start(here::abort);
 
-      assertThat(StreamCopier.copy(reader, StreamCopier.from(writer, "save on there")))
+      assertThat(
+              StreamCopier.copy(
+                  reader, new SharedOutput(writer, "save on there").join().orElseThrow()))
           .isInstanceOf(Exec.Lost.class);
+    }
+  }
+
+  @Nested
+  class ToSeveralHosts {
+    /** The source prints only after all readers have joined. */
+    private List<Exec> carry(String from, String... readers) throws IOException {
+      Path joined = folder.resolve("joined");
+      SharedOutput output =
+          new SharedOutput(
+              writer("until [ -e '" + joined + "' ]; do sleep 0.05; done; " + from),
+              "save on there");
+      List<CompletableFuture<Exec>> ends = new ArrayList<>();
+      for (String line : readers) {
+        StreamCopier.Source source = output.join().orElseThrow();
+        StreamedProcess reader = reader(line);
+        ends.add(
+            CompletableFuture.supplyAsync(
+                () -> StreamCopier.copy(reader, source), Thread.ofPlatform()::start));
+      }
+      Files.createFile(joined);
+      return ends.stream().map(CompletableFuture::join).toList();
+    }
+
+    @Test
+    void givesEachReaderAllOfItThoughAnotherFails() throws IOException {
+      Exec whole = reader("seq 3000000 | cksum").waitFor();
+
+      assertThat(carry("seq 3000000", "sleep 1; echo full >&2; exit 4", "cksum", "sleep 2; cksum"))
+          .containsExactly(Exec.Exited.of(4, "", "full\n"), whole, whole);
+    }
+
+    @Test
+    void reportsAFailedWriterToEachReader() throws IOException {
+      Exec failure = Exec.Exited.of(7, "", "This command failed: save on there\ngone\n");
+
+      assertThat(carry("echo a; echo gone >&2; exit 7", "cat", "cat"))
+          .containsExactly(failure, failure);
+    }
+
+    @Test
+    void refusesAReaderThatHasMissedTheBeginning() throws IOException {
+      SharedOutput output = new SharedOutput(writer("echo a"), "save on there");
+      output.join().orElseThrow().writeTo(OutputStream.nullOutputStream());
+
+      assertThat(output.join()).isEmpty();
     }
   }
 

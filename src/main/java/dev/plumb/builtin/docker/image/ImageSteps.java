@@ -1,5 +1,6 @@
 package dev.plumb.builtin.docker.image;
 
+import dev.plumb.module.internal.ConcurrentSteps;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.ShellScript;
@@ -93,10 +94,11 @@ final class ImageSteps {
   }
 
   static Step pull(String image, Optional<String> platform) {
-    return new CommandBuilder("docker", "pull")
-        .option("--platform", platform)
-        .add("--", image)
-        .step();
+    return ConcurrentSteps.run(
+        new CommandBuilder("docker", "pull")
+            .option("--platform", platform)
+            .add("--", image)
+            .build());
   }
 
   /**
@@ -107,9 +109,8 @@ final class ImageSteps {
   static Step transfer(String image, HostName from, List<String> held) {
     List<String> words = new ArrayList<>(List.of(image));
     words.addAll(held);
-    return new Step.Pipe(
-        Command.of("docker", "load"),
-        new StreamSource.CommandOutput(from, SAVE.command(words.toArray(String[]::new))));
+    return ConcurrentSteps.pipe(
+        Command.of("docker", "load"), from, SAVE.command(words.toArray(String[]::new)));
   }
 
   static Step tag(String image, String name) {
