@@ -219,13 +219,26 @@ public final class Holders {
               .distinct()
               .filter(owner -> !unlisted.contains(of(owner).relation()))
               .toList();
-      return ledger.keysOf(owners).stream()
-          .filter(key -> !declared.contains(Ledger.thingOf(key)))
-          .map(this::held)
+      return undeclared(owners, declared)
           .filter(Held::isListed)
           .sorted(Comparator.comparing(each -> each.by().relation()))
           .toList();
     }
+  }
+
+  /** Returns the run's own entries apart from those of some things, and parses no others. */
+  public List<Held> own(Set<String> declared) {
+    synchronized (ledger) {
+      return undeclared(ownership.owners(host), declared)
+          .filter(each -> each.is(Relation.OWN))
+          .toList();
+    }
+  }
+
+  private Stream<Held> undeclared(List<String> owners, Set<String> declared) {
+    return ledger.keysOf(owners).stream()
+        .filter(key -> !declared.contains(Ledger.thingOf(key)))
+        .map(this::held);
   }
 
   /** Gives an entry to the run's playbook, unless that has its own for the thing. */

@@ -50,8 +50,7 @@ public final class HostSurvey {
   /** Records what a whole apply has lacked. */
   public void noteDropped() {
     for (Holders record : records.values()) {
-      for (Held own :
-          record.listed(coverage.things).stream().filter(each -> each.is(Relation.OWN)).toList()) {
+      for (Held own : record.own(coverage.things)) {
         boolean isDropped =
             gaps.get().stream().noneMatch(gap -> gap.mayDeclare(own.entry(), true))
                 && own.doubtOfAge(applied.checkout()).isEmpty();

@@ -65,11 +65,12 @@ public final class PyNumbers {
     if (left instanceof Long a && right instanceof Long b) {
       return a.compareTo(b);
     }
+    if (isInteger(left) && isInteger(right)) {
+      return big(left).compareTo(big(right));
+    }
     return Double.isFinite(real(left)) && Double.isFinite(real(right))
         ? exact(left).compareTo(exact(right))
-        : isInteger(left) && isInteger(right)
-            ? big(left).compareTo(big(right))
-            : Double.compare(real(left), real(right));
+        : Double.compare(real(left), real(right));
   }
 
   static Object compute(String operator, Object left, Object right) {

@@ -7,6 +7,7 @@
 - name: Settings
   ansible.builtin.assert:
     that:
+      - (app_options | to_json | from_json).workers is defined
       - app_port is defined and app_port is number
       - app_users | selectattr('name', 'defined') | list | length == 1
       - ansible_version.full is version('2.9', '>=')
@@ -14,6 +15,8 @@
     quiet: true
   tags: in_sync
 - name: Derived settings
+  # It contacts no host, so sudo does not run.
+  become: true
   ansible.builtin.set_fact:
     app_all: "{{ app_options | combine({'home': lookup('env', 'HOME')}) }}"
     app_others: "{{ (app_packages + ['x']) | difference(['x']) }}"
@@ -27,6 +30,8 @@
 - name: A module of another system
   pkgng: {name: app}
   when: ansible_os_family == 'FreeBSD'
+- ansible.builtin.include_tasks: "{{ item }}.yml"
+  loop: [files]
 - ansible.builtin.import_tasks: files.yml
 - ansible.builtin.include_tasks: system.yml
   when: app_users | length > 0
