@@ -24,12 +24,12 @@ URL = f"nats://127.0.0.1:{PORT}"
 FIRST_GROUP = 54000  # Each worker has a separate group, by which iptables recognizes its connections.
 PATIENCE = 6  # seconds after which a silent worker is lost
 
-# Each address is a host with a separate lock.
+# Each address is a host with a separate lock and record.
 HOST = """#!/bin/sh
 set -- $SSH_CONNECTION
-mkdir -p "{folder}/run/$3" /run/plumb
-export SSH_ORIGINAL_COMMAND="$SSH_ORIGINAL_COMMAND" own="{folder}/run/$3"
-exec unshare --mount sh -c 'mount --bind "$own" /run/plumb && exec /bin/sh -c "$SSH_ORIGINAL_COMMAND"'
+mkdir -p "{folder}/run/$3" /run/plumb "{folder}/state/$3" /var/lib/plumb
+export SSH_ORIGINAL_COMMAND="$SSH_ORIGINAL_COMMAND" own="{folder}/run/$3" state="{folder}/state/$3"
+exec unshare --mount sh -c 'mount --bind "$own" /run/plumb && mount --bind "$state" /var/lib/plumb && exec /bin/sh -c "$SSH_ORIGINAL_COMMAND"'
 """
 
 
@@ -97,6 +97,7 @@ class Fleet:
         """Returns the seconds, the exit status and the report of an apply on new hosts."""
         base = self.folder / "hosts"
         shutil.rmtree(base, ignore_errors=True)
+        shutil.rmtree(self.folder / "state", ignore_errors=True)
         base.mkdir()
         (self.folder / "order").unlink(missing_ok=True)
         (self.project / "site.yml").write_text(playbook)
