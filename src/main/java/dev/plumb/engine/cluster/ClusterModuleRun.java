@@ -335,19 +335,24 @@ final class ClusterModuleRun<S extends Record, T> {
     return probeOthers(probed);
   }
 
-  /** Returns the first change, and those after it that can run at the same time on other hosts. */
-  private static List<HostChange> firstGroup(List<HostChange> changes) {
-    Set<HostName> hosts = new HashSet<>();
+  /**
+   * Returns the first change, and those after it that can run at the same time on other hosts. A
+   * task's own timeout is meant for a host that has the link to itself.
+   */
+  private List<HostChange> firstGroup(List<HostChange> changes) {
+    int most = Math.min(ConcurrentSteps.MAX_HOSTS, context.executor().parallelism());
+    Set<HostName> group = new HashSet<>();
     for (HostChange change : changes) {
       List<Step> steps = change.change().steps();
       if (steps.isEmpty()
           || !steps.stream().allMatch(ConcurrentSteps::isMarked)
-          || hosts.size() == ConcurrentSteps.MAX_HOSTS
-          || !hosts.add(change.host())) {
+          || progress.participant(change.host()).call().timeout().isPresent()
+          || group.size() == most
+          || !group.add(change.host())) {
         break;
       }
     }
-    return changes.subList(0, Math.max(1, hosts.size()));
+    return changes.subList(0, Math.max(1, group.size()));
   }
 
   /** The result of a change's steps. */
@@ -411,7 +416,7 @@ final class ClusterModuleRun<S extends Record, T> {
     }
   }
 
-  /** Returns how the task continues if steps have failed. Each host keeps its own failure. */
+  /** Returns how the task continues if steps have failed. A lost lock ends it on all hosts. */
   private Optional<Next> afterFailures(SortedMap<HostName, StepsResult<T>> results) {
     SortedMap<HostName, Outcome> failures = new TreeMap<>();
     for (var result : results.entrySet()) {

@@ -210,7 +210,7 @@ final class ClusterProgress<S extends Record, T> {
         });
   }
 
-  /** Fails the task on all hosts because of one: their shared state is incomplete. */
+  /** Fails the task on all hosts because of some: their shared state is incomplete. */
   Map<HostName, Outcome> failedElsewhere(Map<HostName, Outcome> failures) {
     Outcome ofOthers =
         reportedElsewhere(Status.FAILED, "it failed on " + HostName.join(failures.keySet()));

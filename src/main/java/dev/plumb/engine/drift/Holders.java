@@ -226,7 +226,7 @@ public final class Holders {
     }
   }
 
-  /** Returns the run's own entries apart from those of some things, and parses no others. */
+  /** Returns the run's own entries for things that are not declared. */
   public List<Held> own(Set<String> declared) {
     synchronized (ledger) {
       return undeclared(ownership.owners(host), declared)

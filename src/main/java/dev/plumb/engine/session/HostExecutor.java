@@ -61,6 +61,10 @@ public final class HostExecutor {
     };
   }
 
+  public int parallelism() {
+    return parallelism;
+  }
+
   /** Must be called before the current thread waits: for a host's answer, or for time to pass. */
   void beforeBlocking() {
     onBlock.get().run();

@@ -7,12 +7,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The output of a program on a host, for one or more readers. Readers can join until it prints, so
@@ -20,20 +22,33 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * reader.
  */
 final class SharedOutput {
+  /**
+   * The result of a reader that was dropped because it held up the others. It can start again
+   * alone.
+   */
+  static final Exec FELL_BEHIND =
+      new Exec.Unread(Optional.empty(), "the host fell behind the others");
+
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final int PIECE_SIZE = 64 * 1024;
   private static final int PIECES_AHEAD = 8;
   private static final byte[] END = {};
 
   private final StreamedProcess program;
   private final String what;
+  private final Duration patience;
   private final List<Reader> readers = new CopyOnWriteArrayList<>();
   private boolean isJoinable = true;
-  private volatile Optional<Exec> failure = Optional.empty();
 
   /**
    * @param what the program and its host, for messages
    */
   SharedOutput(StreamedProcess program, String what) {
+    this(program, what, PATIENCE);
+  }
+
+  SharedOutput(StreamedProcess program, String what, Duration patience) {
+    this.patience = patience;
     this.program = program;
     this.what = what;
   }
@@ -65,9 +80,16 @@ final class SharedOutput {
     } catch (IOException e) {
       end = new Exec.Lost(String.valueOf(e.getMessage()));
     } finally {
-      failure = end.exitedWithZero() ? Optional.empty() : Optional.of(described(end));
-      handOut(END);
+      finish(end.exitedWithZero() ? Optional.empty() : Optional.of(described(end)));
     }
+  }
+
+  private void finish(Optional<Exec> failure) {
+    synchronized (this) {
+      isJoinable = false;
+      readers.forEach(reader -> reader.failure = failure);
+    }
+    handOut(END);
   }
 
   private void handOut(byte[] piece) {
@@ -76,7 +98,11 @@ final class SharedOutput {
     }
     try {
       for (Reader reader : readers) {
-        reader.pieces.put(piece);
+        while (!reader.pieces.offer(piece, patience.toMillis(), TimeUnit.MILLISECONDS)) {
+          if (readers.size() > 1) {
+            reader.drop(Optional.of(FELL_BEHIND));
+          }
+        }
       }
     } catch (InterruptedException e) {
       throw new IllegalStateException("nothing interrupts this thread", e);
@@ -92,7 +118,7 @@ final class SharedOutput {
 
   private final class Reader implements StreamCopier.Source {
     private final BlockingQueue<byte[]> pieces = new ArrayBlockingQueue<>(PIECES_AHEAD);
-    private volatile boolean isCancelled;
+    private volatile Optional<Exec> failure = Optional.empty();
 
     @Override
     public Optional<Exec> writeTo(OutputStream out) throws IOException {
@@ -104,13 +130,17 @@ final class SharedOutput {
         throw new InterruptedIOException();
       }
       out.flush();
-      return isCancelled ? Optional.empty() : failure;
+      return failure;
     }
 
     @Override
     public void cancel() {
-      isCancelled = true;
+      drop(Optional.empty());
+    }
+
+    private void drop(Optional<Exec> why) {
       leave(this);
+      failure = why;
       // At most one more piece arrives, so the others never wait for this reader again.
       pieces.clear();
       pieces.add(END);

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * Runs the steps of requests on the hosts of a run. Consecutive steps go in one round trip; a
@@ -232,7 +233,18 @@ final class StepRunner {
         }
         connections.begin(source.remote());
         try {
-          yield copy(remote, runAs, pipe, source, output);
+          Exec end =
+              copy(
+                  remote,
+                  runAs,
+                  pipe.command(),
+                  () ->
+                      ConcurrentSteps.isMarked(pipe)
+                          ? joinOrStart(source, output)
+                          : alone(source, output));
+          yield end.equals(SharedOutput.FELL_BEHIND) && !isInterrupted()
+              ? copy(remote, runAs, pipe.command(), () -> alone(source, output))
+              : end;
         } finally {
           connections.end(source.remote());
         }
@@ -251,23 +263,16 @@ final class StepRunner {
   }
 
   private Exec copy(
-      RemoteHost remote,
-      RunAs runAs,
-      Step.Pipe pipe,
-      StreamHost host,
-      StreamSource.CommandOutput output) {
+      RemoteHost remote, RunAs runAs, Command command, Supplier<StreamCopier.Source> start) {
     StreamCopier.Source source;
     try {
-      source =
-          ConcurrentSteps.isMarked(pipe)
-              ? joinOrStart(host, output)
-              : start(host, output).join().orElseThrow();
+      source = start.get();
     } catch (UnreachableException e) {
       // Not the host that the step runs on: that one stays reachable.
       return new Exec.Unread(Optional.empty(), e.reason().detail());
     }
     try {
-      return copy(remote, runAs, pipe.command(), source);
+      return copy(remote, runAs, command, source);
     } finally {
       source.cancel();
     }
@@ -283,6 +288,10 @@ final class StepRunner {
               sharedOutputs.put(output, started);
               return started.join().orElseThrow();
             });
+  }
+
+  private static StreamCopier.Source alone(StreamHost host, StreamSource.CommandOutput output) {
+    return start(host, output).join().orElseThrow();
   }
 
   private static SharedOutput start(StreamHost host, StreamSource.CommandOutput output) {

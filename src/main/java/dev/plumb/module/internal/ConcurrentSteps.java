@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Marks the steps of a cluster module that need not wait for the host before, such as downloads.
- * The hosts of marked pipes can share one run of their source.
+ * Marks the steps of a cluster module that need not wait for the previous host, such as downloads.
+ * The hosts of marked pipes can share one run of their source; a pipe that falls behind runs again.
  */
 public final class ConcurrentSteps {
   /** The hosts share a link, and the slowest one sets the pace of a stream. */
@@ -18,7 +18,9 @@ public final class ConcurrentSteps {
   /** The default timeout of a step, once for each host on the link. */
   private static final Duration TIMEOUT = Duration.ofMinutes(30L * MAX_HOSTS);
 
-  /** A variable, because the published records of steps cannot get another component. */
+  /**
+   * An environment variable, because the published records of steps cannot get another component.
+   */
   private static final String MARK = "PLUMB_CONCURRENT";
 
   private ConcurrentSteps() {}

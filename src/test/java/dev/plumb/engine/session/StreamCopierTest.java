@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -123,7 +124,8 @@ class StreamCopierTest {
       SharedOutput output =
           new SharedOutput(
               writer("until [ -e '" + joined + "' ]; do sleep 0.05; done; " + from),
-              "save on there");
+              "save on there",
+              Duration.ofHours(1));
       List<CompletableFuture<Exec>> ends = new ArrayList<>();
       for (String line : readers) {
         StreamCopier.Source source = output.join().orElseThrow();
@@ -150,6 +152,24 @@ class StreamCopierTest {
 
       assertThat(carry("echo a; echo gone >&2; exit 7", "cat", "cat"))
           .containsExactly(failure, failure);
+    }
+
+    @Test
+    void dropsAReaderThatHoldsUpTheOthers() throws IOException {
+      Path joined = folder.resolve("joined");
+      SharedOutput output =
+          new SharedOutput(
+              writer(
+                  "until [ -e '" + joined + "' ]; do sleep 0.05; done; head -c 9000000 /dev/zero"),
+              "save on there",
+              Duration.ofMillis(50));
+      StreamCopier.Source stalled = output.join().orElseThrow();
+      StreamCopier.Source healthy = output.join().orElseThrow();
+      Files.createFile(joined);
+
+      assertThat(StreamCopier.copy(reader("sleep 1; wc -c"), healthy))
+          .isEqualTo(Exec.Exited.of(0, "9000000\n", ""));
+      assertThat(StreamCopier.copy(reader("wc -c"), stalled)).isEqualTo(SharedOutput.FELL_BEHIND);
     }
 
     @Test

@@ -2,13 +2,13 @@ notes:
   - >-
     The labels `dev.plumb.image.*` record the inputs of a build: digests of the context (without the files of `.dockerignore`), the Dockerfile, the build arguments and the options, and the IDs of the base images. Of file modes, only the executable bit counts; modification times do not. An image without these labels is built again.
   - >-
-    Built, imported and loaded images are created on the first host that has the inputs and copied to the others, so all hosts have the same ID. Pulls run on every host. Four hosts pull or receive at a time. A missing base image is no reason to rebuild. A directory is imported once, and its content is not compared.
+    Built, imported and loaded images are created on the first host that has the inputs and copied to the others, so all hosts have the same ID. Pulls run on every host. Hosts pull or receive in groups of up to four, with a limit of two hours; with the keyword `timeout`, one after the other. A missing base image is no reason to rebuild. A directory is imported once, and its content is not compared.
   - >-
     A copy passes through the control machine and omits the layers of base images that both hosts have, if the archive has the layout of docker 24 or older. The source host then needs space for the image in `/var/tmp`.
   - >-
     Build arguments are passed in docker's environment and never shown. Docker writes those of the last stage into the image's history: use a secret in an earlier stage and copy the result, as `templates/ssh/Dockerfile.ftl` does.
   - >-
-    A check does not predict the effects of an image that an earlier task would replace: it sees the old base image and the old containers.
+    A check does not predict the effects of an image that an earlier task would replace: it sees the old base image and the old containers. So a saved plan stops at such a container; plan again.
 returns:
   image.Id, image.RepoTags: The image.
 differences:
