@@ -156,6 +156,13 @@ public record Command(
       }
       List<String> shown = new ArrayList<>(words.subList(3, words.size()));
       shown.set(0, words.get(2).lines().findFirst().orElseThrow().substring(2));
+      // A wrapper's last arguments are a command, which may be a script too.
+      int inner = shown.indexOf("/bin/sh");
+      if (inner > 0) {
+        return String.join(" ", shown.subList(0, inner))
+            + " "
+            + of(shown.subList(inner, shown.size()));
+      }
       return String.join(" ", shown);
     }
     return String.join(" ", words);

@@ -104,6 +104,14 @@ class ImagesLabTest {
           .toList();
     }
 
+    String message(String host) {
+      return list(report, "tasks").stream()
+          .filter(task -> at(task, "host").toString().equals(host))
+          .map(task -> at(task, "message").toString())
+          .findFirst()
+          .orElseThrow();
+    }
+
     List<String> ofHosts(String count) {
       return NODES.stream()
           .map(node -> at(at(at(report, "hosts"), node), count).toString())
@@ -268,7 +276,9 @@ class ImagesLabTest {
     Ran failed = plumb("apply", task);
 
     assertThat(failed.status()).isEqualTo(3);
-    assertThat(failed.said()).contains("no space on node1", "no space on node2");
+    assertThat(failed.message("node1")).contains("no space on node1");
+    assertThat(failed.message("node2")).contains("no space on node2");
+    assertThat(failed.said()).contains("docker save plumb-test-base:latest prints on node0");
 
     onEach("rm -f /run/full /run/saves");
 
