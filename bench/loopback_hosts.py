@@ -12,6 +12,9 @@ from collections.abc import Sequence
 
 SERVERS = 10  # sshd drops logins when ten are under way
 FIRST_PORT = 22500
+STATE = ".local/state/plumb"
+# Root's record is not below its home, and that of this machine must not get the benchmark's tasks.
+WITH_OWN_STATE = ["unshare", "--mount", "sh", "-c", 'mkdir -p /var/lib/plumb && mount --bind "$0" /var/lib/plumb && exec "$@"']
 TASKS = """- hosts: all
   gather_facts: false
   tasks:
@@ -27,6 +30,12 @@ TASKS = """- hosts: all
       changed_when: false
     - stat: {path: "${base}/${inventory_hostname}/name"}
 """
+
+
+def with_own_record(home: pathlib.Path) -> list[str]:
+    """Returns the wrapper for a server that keeps the record of applies below this home directory."""
+    (home / STATE).mkdir(parents=True)
+    return [*WITH_OWN_STATE, str(home / STATE)] if os.getuid() == 0 else []
 
 
 def servers(folder: pathlib.Path, stack: contextlib.ExitStack, settings: Sequence[str] = (), wrapper: Sequence[str] = ()) -> None:
