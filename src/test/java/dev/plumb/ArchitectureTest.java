@@ -40,6 +40,7 @@ class ArchitectureTest {
     "dev.plumb.state..",
     "dev.plumb.change..",
     "dev.plumb.module..",
+    "dev.plumb.restore..",
     "dev.plumb.builtin..",
     "dev.plumb.transport.shell..",
     "dev.plumb.language.jinja..",
@@ -119,8 +120,8 @@ class ArchitectureTest {
               "diagnostic"),
           // That no module knows another is a separate rule.
           row(
-              "module.reversal",
-              "Things that undo and prune restore; not published",
+              "restore",
+              "Things that undo and prune restore",
               "module.internal",
               "module",
               "host.*",
@@ -137,7 +138,7 @@ class ArchitectureTest {
           row(
               "builtin..",
               "The built-in modules, one package for each kind of thing managed",
-              "module.reversal",
+              "restore",
               "language.dialect",
               "module.internal",
               "language.function.python",
@@ -157,8 +158,8 @@ class ArchitectureTest {
               "host.*",
               "value",
               "diagnostic"),
-          row("project.vault", "Ansible Vault's formats", "value", "diagnostic"),
-          row("project.playbook.yaml", "YAML to values with their places", "value", "diagnostic"),
+          row("vault", "Ansible Vault's formats", "value", "diagnostic"),
+          row("yaml", "YAML to values with their places", "value", "diagnostic"),
           row(
               "project.playbook",
               "Playbooks as immutable values",
@@ -172,7 +173,7 @@ class ArchitectureTest {
               "module.internal",
               "language.dialect",
               "project.playbook",
-              "project.playbook.yaml",
+              "yaml",
               "module",
               "value",
               "diagnostic"),
@@ -180,7 +181,7 @@ class ArchitectureTest {
               "language.template.function",
               "FreeMarker's functions: signatures, documentation, arguments",
               "language.function..",
-              "project.playbook.yaml",
+              "yaml",
               "json",
               "value",
               "diagnostic"),
@@ -190,8 +191,8 @@ class ArchitectureTest {
               "language.function",
               "Filters, tests and lookups, for both template languages",
               "language.function.python",
-              "project.playbook.yaml",
-              "project.vault",
+              "yaml",
+              "vault",
               "json",
               "value",
               "diagnostic"),
@@ -208,13 +209,14 @@ class ArchitectureTest {
               "language.jinja..",
               "language.function..",
               "language.template.function",
-              "project.playbook.yaml",
+              "yaml",
               "json",
               "value",
               "diagnostic"),
           row(
               "tool.convert",
               "Ansible's files into plumb's",
+              "yaml",
               "language.jinja.syntax",
               "language.template..",
               "project.playbook..",
@@ -231,7 +233,7 @@ class ArchitectureTest {
               "change",
               "state",
               "remote",
-              "project.playbook.yaml",
+              "yaml",
               "json",
               "value",
               "diagnostic"),
@@ -245,13 +247,14 @@ class ArchitectureTest {
           row(
               "project.inventory",
               "Hosts, groups and their variables",
-              "project.playbook.yaml",
+              "yaml",
               "json",
               "value",
               "diagnostic"),
           row(
               "project.ansible",
               "Settings, collections and plugins of Ansible",
+              "yaml",
               "language.dialect",
               "module.internal",
               "project.inventory",
@@ -316,7 +319,7 @@ class ArchitectureTest {
           row(
               "engine.trace",
               "Measures round trips; describes commands without secrets",
-              "module.reversal",
+              "restore",
               "state",
               "engine.prepare",
               "engine.vars",
@@ -350,7 +353,7 @@ class ArchitectureTest {
               "What was last applied on each host",
               "module.internal",
               "openssl",
-              "module.reversal",
+              "restore",
               "engine.hook",
               "engine.session",
               "engine.prepare",
@@ -405,7 +408,7 @@ class ArchitectureTest {
               "engine.undo",
               "What a run saves on its hosts for an undo",
               "engine.handler",
-              "module.reversal",
+              "restore",
               "engine.drift",
               "engine.session",
               "engine.prepare",
@@ -450,7 +453,7 @@ class ArchitectureTest {
               "What a playbook made and no longer declares",
               "engine.vars",
               "engine.hook",
-              "module.reversal",
+              "restore",
               "engine.drift",
               "engine.session",
               "engine.prepare",
@@ -485,7 +488,7 @@ class ArchitectureTest {
               "engine.undo",
               "engine.validation",
               "engine.leftover",
-              "module.reversal",
+              "restore",
               "language.dialect",
               "module.internal",
               "engine.trace",
@@ -526,13 +529,25 @@ class ArchitectureTest {
               "Runs plays: their hosts, batches, handlers",
               "change",
               "state",
-              "module.reversal",
               "language.dialect",
               "engine.*",
               "project.inventory",
               "project.playbook",
               "language.template",
               "module",
+              "remote",
+              "value",
+              "diagnostic"),
+          row(
+              "reversal",
+              "Prune, undo and the review of records, as runs of the engine",
+              "engine..",
+              "restore",
+              "project.inventory",
+              "project.playbook",
+              "module",
+              "change",
+              "state",
               "remote",
               "value",
               "diagnostic"),
@@ -717,6 +732,11 @@ class ArchitectureTest {
   static final ArchRule packagesHaveNoCycles =
       slices().matching("dev.plumb.(**)").should().beFreeOfCycles();
 
+  /** The picture has the top-level packages, so its arrows all point down. */
+  @ArchTest
+  static final ArchRule thePictureHasNoCycles =
+      slices().matching("dev.plumb.(*)..").should().beFreeOfCycles();
+
   @ArchTest
   static final ArchRule modulesDoNotKnowEachOther =
       slices().matching("dev.plumb.builtin.(*)..").should().notDependOnEachOther();
@@ -794,8 +814,7 @@ class ArchitectureTest {
       only("language.template").mayUse("freemarker..");
 
   @ArchTest
-  static final ArchRule onlyTheYamlReaderKnowsSnakeYaml =
-      only("project.playbook.yaml").mayUse("org.yaml..");
+  static final ArchRule onlyTheYamlReaderKnowsSnakeYaml = only("yaml").mayUse("org.yaml..");
 
   @ArchTest
   static final ArchRule onlyTheCommandLineKnowsPicocli = only("cli..").mayUse("picocli..");

@@ -9,7 +9,6 @@ import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.files.LocalFiles;
 import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.engine.prepare.Preparer;
-import dev.plumb.engine.prepare.ProbeOptions;
 import dev.plumb.engine.prepare.StaticChecks;
 import dev.plumb.engine.prepare.TagFilter;
 import dev.plumb.engine.prepare.TaskExpressions;
@@ -29,7 +28,6 @@ import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.task.TaskMode;
 import dev.plumb.engine.task.Validations;
 import dev.plumb.engine.trace.Tracing;
-import dev.plumb.engine.undo.HostLogs;
 import dev.plumb.engine.undo.SavedRun;
 import dev.plumb.engine.undo.UndoRecorder;
 import dev.plumb.engine.vars.ConnectionOptions;
@@ -72,12 +70,14 @@ public final class Engine implements RunExecutor {
   private final Clock clock;
   private final Redaction redaction;
   private final BiFunction<String, Place, String> decryption;
+  private final Function<EngineRun, RunFollower> followers;
   private final Interruption interruption = new Interruption();
 
   /**
    * @param factNames whether a variable's name is that of a fact
    * @param events receives all events, from one thread at a time
    * @param redaction knows what must not be shown already, such as what was encrypted
+   * @param followers returns what follows a check or an apply
    */
   public Engine(
       ModuleRegistry modules,
@@ -87,7 +87,9 @@ public final class Engine implements RunExecutor {
       EventSink events,
       Clock clock,
       Redaction redaction,
-      BiFunction<String, Place, String> decryption) {
+      BiFunction<String, Place, String> decryption,
+      Function<EngineRun, RunFollower> followers) {
+    this.followers = followers;
     this.redaction = redaction;
     this.decryption = decryption;
     this.modules = modules;
@@ -118,86 +120,7 @@ public final class Engine implements RunExecutor {
                 newRun(playbooks, inventory, options.validating(), recording, sink).run(List.of()));
       }
     }
-    return run.run(new StaticChecks(modules, templates, false).check(playbooks));
-  }
-
-  /** Returns what runs an undo or a prune for playbooks, in place of their tasks. */
-  public RunExecutor reversing(Reversal reversal) {
-    return new RunExecutor() {
-      @Override
-      public Event.RunEnded run(
-          List<Playbook> playbooks, LiveInventory inventory, RunOptions options, RunHooks hooks) {
-        EngineRun run = newRun(playbooks, inventory, options, hooks);
-        return switch (reversal) {
-          case Reversal.Undo undo ->
-              new UndoRun(
-                      run,
-                      sink ->
-                          newRun(
-                                  playbooks,
-                                  inventory,
-                                  options.in(RunOptions.Mode.CHECK),
-                                  hooks,
-                                  sink)
-                              .acceptingUnknownNames())
-                  .undo(undo);
-          case Reversal.Prune prune ->
-              new PruneRun(
-                      run,
-                      prune,
-                      options.records(),
-                      new ProjectChecks(
-                          sink ->
-                              newRun(
-                                  playbooks,
-                                  inventory,
-                                  options.checking(ProbeOptions.Goal.PRUNE),
-                                  hooks,
-                                  sink),
-                          (other, hosts) -> other.check(hosts, options, hooks)))
-                  .run(new StaticChecks(modules, templates, false).check(playbooks));
-        };
-      }
-
-      @Override
-      public void interrupt() {
-        Engine.this.interrupt();
-      }
-    };
-  }
-
-  /** Reads and edits the records of the hosts of the playbooks, and of one more play. */
-  public Event.RunEnded review(
-      List<Playbook> playbooks,
-      Play others,
-      LiveInventory inventory,
-      RunOptions options,
-      RunHooks hooks,
-      RecordReview review) {
-    EngineRun run = newRun(playbooks, inventory, options, hooks);
-    List<Restorations.Work> hosts = run.work(others);
-    return run.report(
-        () ->
-            run.restorations()
-                .forEach(
-                    hosts, each -> review.visit(each.host(), run.restorations().shared().tasks())),
-        _ -> Optional.empty());
-  }
-
-  /** Passes on what the hosts of the playbooks and of one more play have saved for an undo. */
-  public Event.RunEnded savedRuns(
-      List<Playbook> playbooks,
-      Play others,
-      LiveInventory inventory,
-      RunOptions options,
-      Consumer<HostLogs> found) {
-    EngineRun run = newRun(playbooks, inventory, options, RunHooks.NONE);
-    List<Restorations.Work> hosts = run.work(others);
-    return run.report(
-        () ->
-            run.restorations()
-                .forEach(hosts, each -> found.accept(new HostLogs(each.host().session()))),
-        _ -> Optional.empty());
+    return run.run(problemsBeforeRun(playbooks));
   }
 
   /**
@@ -237,6 +160,11 @@ public final class Engine implements RunExecutor {
     return newRun(playbooks, inventory, options, RunHooks.NONE)::hostPattern;
   }
 
+  /** Returns the problems of playbooks that a run reports before its first connection. */
+  public List<Diagnostic> problemsBeforeRun(List<Playbook> playbooks) {
+    return new StaticChecks(modules, templates, false).check(playbooks);
+  }
+
   /** Everything that can be found wrong in playbooks without a host. */
   public List<Diagnostic> staticProblems(List<Playbook> playbooks) {
     return new StaticChecks(modules, templates, true).check(playbooks);
@@ -269,7 +197,7 @@ public final class Engine implements RunExecutor {
   public List<List<HostName>> hostsOfPlays(
       List<Playbook> playbooks, LiveInventory inventory, RunOptions options, RunHooks hooks) {
     return newRun(playbooks, inventory, options, hooks)
-        .rehearse(new StaticChecks(modules, templates, false).check(playbooks))
+        .rehearse(problemsBeforeRun(playbooks))
         .stream()
         .map(target -> target.hosts().stream().map(HostRun::name).toList())
         .toList();
@@ -288,12 +216,13 @@ public final class Engine implements RunExecutor {
     return newRun(List.of(), inventory, options, RunHooks.NONE).gatherFacts(pattern, unreachable);
   }
 
-  private EngineRun newRun(
+  /** Prepares a run, for a caller that takes it through its steps. */
+  public EngineRun newRun(
       List<Playbook> playbooks, LiveInventory inventory, RunOptions options, RunHooks hooks) {
     return newRun(playbooks, inventory, options, hooks, events);
   }
 
-  EngineRun newRun(
+  public EngineRun newRun(
       List<Playbook> playbooks,
       LiveInventory inventory,
       RunOptions options,
@@ -408,7 +337,8 @@ public final class Engine implements RunExecutor {
             options.forceHandlers(),
             hooks.accepts()),
         modules,
-        options);
+        options,
+        followers);
   }
 
   /** Returns variables of Ansible that the inventory and playbooks may override. */

@@ -8,7 +8,6 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.HostSummary;
 import dev.plumb.engine.event.Status;
-import dev.plumb.engine.leftover.Candidate;
 import dev.plumb.engine.prepare.ProbeOptions;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.task.HostRun;
@@ -47,7 +46,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** One run of the engine: resolves hosts, renders ahead, runs the plays, and summarizes. */
-final class EngineRun {
+public final class EngineRun {
 
   private final List<Playbook> playbooks;
   private final LiveInventory inventory;
@@ -58,7 +57,8 @@ final class EngineRun {
   private final PlayContext shared;
   private final TaskContext context;
   private final RunOptions options;
-  private final Restorations restorations;
+  private final ModuleRegistry modules;
+  private final Function<EngineRun, RunFollower> followers;
   private final OutageCheck outages;
   private final List<PlayRun> plays = new ArrayList<>();
   private final NavigableMap<HostName, List<String>> undone = new TreeMap<>();
@@ -76,9 +76,11 @@ final class EngineRun {
       Instant began,
       PlayContext shared,
       ModuleRegistry modules,
-      RunOptions options) {
+      RunOptions options,
+      Function<EngineRun, RunFollower> followers) {
     this.options = options;
-    this.restorations = new Restorations(shared, vars, modules);
+    this.modules = modules;
+    this.followers = followers;
     this.playbooks = playbooks;
     this.inventory = inventory;
     this.vars = vars;
@@ -114,52 +116,31 @@ final class EngineRun {
    * @param found problems of the playbooks; warnings are published at the beginning
    * @throws BadInputException with them and everything else that is wrong, if there is an error
    */
-  Event.RunEnded run(List<Diagnostic> found) {
-    return run(
-        found,
-        Set.of(),
-        search ->
-            LeftoverSearch.publish(
-                search.find(Optional.empty()), !context.mode().check(), context.events()));
+  public Event.RunEnded run(List<Diagnostic> found) {
+    return run(found, Set.of(), followers.apply(this));
   }
 
-  /** Runs a check, and returns what a prune can remove or must leave. */
-  SortedMap<HostName, List<Candidate>> leftovers(List<Diagnostic> found, Reversal.Prune prune) {
-    SortedMap<HostName, List<Candidate>> leftovers = new TreeMap<>();
-    Event.RunEnded _ =
-        run(found, Set.of(), search -> leftovers.putAll(search.find(Optional.of(prune))));
+  /** Fails if the hosts of a play have turned out to be unknown. */
+  public void requireKnownHosts() {
     targets.requireKnownHosts();
-    return leftovers;
-  }
-
-  /** Runs a check for a prune, without the pending handlers of these markers. */
-  EngineRun checked(Set<String> markers) {
-    Event.RunEnded _ = run(List.of(), markers, _ -> {});
-    return this;
-  }
-
-  LeftoverSearch search() {
-    return new LeftoverSearch(
-        playbooks,
-        plays,
-        shared,
-        restorations.modules(),
-        options.limit().isPresent() || isUnasked());
   }
 
   /**
    * Such a playbook may lack variables. That fails a task at its turn, so the earlier ones count.
    */
-  private boolean isUnasked() {
+  public boolean isUnasked() {
     return options.probes().goal() == ProbeOptions.Goal.PRUNE_OF_OTHER;
   }
 
-  Optional<HostRun> host(HostName name) {
+  public Optional<HostRun> host(HostName name) {
     return shared.hosts().find(name);
   }
 
-  private Event.RunEnded run(
-      List<Diagnostic> found, Set<String> ignoredMarkers, Consumer<LeftoverSearch> atEnd) {
+  /**
+   * @param ignoredMarkers those of pending handlers that the run passes over
+   */
+  public Event.RunEnded run(
+      List<Diagnostic> found, Set<String> ignoredMarkers, RunFollower follower) {
     List<PlayTargets.PlayTarget> resolved = resolve(found, false);
     shared.hosts().all().forEach(host -> host.handlers().addOwnMarkers(ignoredMarkers));
     List<Diagnostic> early =
@@ -168,7 +149,7 @@ final class EngineRun {
             : preRender(
                 resolved, found, (host, task, moment) -> host.prepared().prepare(task, moment));
     plays.addAll(plays(resolved));
-    FailureUndo failures = new FailureUndo(restorations, options.records(), outages, undone::put);
+
     return report(
         () -> {
           early.stream()
@@ -176,32 +157,32 @@ final class EngineRun {
               .forEach(context.events()::warn);
           Stream.concat(found.stream(), targets.warnings().stream())
               .forEach(context.events()::warn);
-          boolean isComplete = passesPreflight() && runPlaysOrEnd(failures);
+          boolean isComplete = passesPreflight() && runPlaysOrEnd(follower);
           if (!context.services().isEmpty()) {
             // It may put the files of sshd back, and start it again.
             confirmLogins();
-            failures.atEnd(plays);
+            follower.afterServices(plays, outages.atEnd(plays.getLast().target().play()));
           }
           context.validations().finish(context, shared.hosts(), this::hasStopped);
           if (isComplete
               && context.applied().findsLeftovers()
               && !context.interruption().isRequested()) {
-            atEnd.accept(search());
+            follower.afterWholeRun();
           }
         },
-        failures::end);
+        follower::endOfLog);
   }
 
-  private boolean runPlaysOrEnd(FailureUndo failures) {
+  private boolean runPlaysOrEnd(RunFollower follower) {
     try {
-      return runPlays(failures);
+      return runPlays(follower);
     } catch (BadInputException e) {
       throw new BadInputException(e.diagnostics().stream().map(ProblemKind::duringRun).toList());
     }
   }
 
   /** Returns whether the run has reached its end. */
-  private boolean runPlays(FailureUndo failures) {
+  private boolean runPlays(RunFollower follower) {
     if (context.preparer().looksAhead()) {
       plays.forEach(PlayRun::probeMarkers);
     }
@@ -227,7 +208,7 @@ final class EngineRun {
       if (!down.isEmpty()) {
         play.stopIfFailed(moreBatches);
       }
-      boolean isUndone = failures.afterBatch(plays.subList(0, i + 1), down) || !down.isEmpty();
+      boolean isUndone = follower.afterBatch(plays.subList(0, i + 1), down) || !down.isEmpty();
       while (play.playEnded()
           && i + 1 < plays.size()
           && plays.get(i + 1).target().equals(play.target())) {
@@ -260,7 +241,8 @@ final class EngineRun {
   }
 
   /** Does work between the first and the last event of the run. */
-  Event.RunEnded report(Runnable work, Function<Set<HostName>, Optional<UndoRecorder.End>> logs) {
+  public Event.RunEnded report(
+      Runnable work, Function<Set<HostName>, Optional<UndoRecorder.End>> logs) {
     context
         .events()
         .publish(
@@ -364,49 +346,66 @@ final class EngineRun {
   }
 
   /** Lets the check of an undo pass a group that only a change would fill. */
-  EngineRun acceptingUnknownNames() {
+  public EngineRun acceptingUnknownNames() {
     targets.acceptUnknownNames();
     return this;
   }
 
-  Restorations restorations() {
-    return restorations;
+  public PlayContext shared() {
+    return shared;
   }
 
-  /**
-   * Returns nothing to do yet for each host of the playbooks, with the connection of its last play.
-   */
-  List<Restorations.Work> work(Play others) {
-    return work(
+  public List<Playbook> playbooks() {
+    return playbooks;
+  }
+
+  public ModuleRegistry modules() {
+    return modules;
+  }
+
+  public RunOptions options() {
+    return options;
+  }
+
+  public OutageCheck outages() {
+    return outages;
+  }
+
+  /** Notes for the summary that the changes of a host were taken back, except for some. */
+  public void noteUndone(HostName host, List<String> remaining) {
+    undone.put(host, remaining);
+  }
+
+  /** Gives each host of the playbooks, and of one more play, the connection of its last play. */
+  public Map<HostRun, Play> connect(Play others) {
+    return connect(
         targets.resolveAll(
             Stream.concat(Stream.of(new Playbook("", List.of(others))), playbooks.stream())
                 .toList(),
             false));
   }
 
-  /** Returns nothing to do yet for each host of these plays, which can be those of another run. */
-  List<Restorations.Work> work(List<PlayTargets.PlayTarget> resolved) {
+  /** Does the same for the hosts of these plays, which can be those of another run. */
+  public Map<HostRun, Play> connect(List<PlayTargets.PlayTarget> resolved) {
     Map<HostRun, Play> last = new LinkedHashMap<>();
     for (PlayTargets.PlayTarget target : resolved) {
       names(target.hosts())
           .forEach(name -> last.put(targets.adopt(name, target.play()), target.play()));
     }
     last.forEach((host, play) -> host.begin(play, context.sessions()));
-    return last.entrySet().stream()
-        .map(each -> new Restorations.Work(each.getKey(), each.getValue()))
-        .toList();
+    return last;
   }
 
   String hostPattern(Play play) {
     return targets.patternOf(play);
   }
 
-  List<PlayRun> resolvePlays() {
+  public List<PlayRun> resolvePlays() {
     return plays(resolve(List.of(), false));
   }
 
   /** Returns the plays that it has run, or would have. */
-  List<PlayRun> plays() {
+  public List<PlayRun> plays() {
     return plays;
   }
 
@@ -442,7 +441,7 @@ final class EngineRun {
     return batch.target().usesHostVars() && !batch.target().equals(current.target());
   }
 
-  static List<HostName> names(List<HostRun> hosts) {
+  public static List<HostName> names(List<HostRun> hosts) {
     return hosts.stream().map(HostRun::name).toList();
   }
 
@@ -499,12 +498,12 @@ final class EngineRun {
     return String.join("-", Digits.ofTime(began, "", ""));
   }
 
-  RunVars vars() {
+  public RunVars vars() {
     return vars;
   }
 
   /** Takes over the hosts and variables of a check, for handlers. */
-  void adoptVariables(EngineRun check) {
+  public void adoptVariables(EngineRun check) {
     context.preparer().inputs().setInventory(check.vars.inventory());
     for (HostRun host : check.shared.hosts().all()) {
       context
@@ -515,7 +514,7 @@ final class EngineRun {
   }
 
   /** Returns whether failures of other hosts have kept one from its tasks. */
-  boolean hasStopped(HostName host) {
+  public boolean hasStopped(HostName host) {
     return stopped.contains(host) || notAttempted.contains(host);
   }
 }

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides when an apply compares the services of its hosts, and reports those that are down. */
-final class OutageCheck {
+public final class OutageCheck {
 
   /** Names the results among those of tasks. */
   private static final String TASK = "services";
@@ -159,7 +159,7 @@ final class OutageCheck {
   }
 
   /** Starts the services that an undo has left down, and finds out which are back. */
-  void afterUndo(List<HostRun> hosts, Play play) {
+  public void afterUndo(List<HostRun> hosts, Play play) {
     List<ChangedMachine> machines =
         context.services().changedBy(EngineRun.names(hosts)).stream()
             .filter(
@@ -216,7 +216,7 @@ final class OutageCheck {
   }
 
   /** Describes the services that are down on the machines that a host has changed. */
-  List<String> remaining(HostName host) {
+  public List<String> remaining(HostName host) {
     List<ChangedMachine> machines = context.services().changedBy(List.of(host));
     List<String> all = new ArrayList<>();
     outages.forEach(

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
  * @param forceHandlers whether every play runs handlers also on hosts where a task failed
  * @param accepts whether to run the task of this name, as the user decides meanwhile
  */
-record PlayContext(
+public record PlayContext(
     TaskContext tasks,
     RunHosts hosts,
     InventoryUpdater inventory,

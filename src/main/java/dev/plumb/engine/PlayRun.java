@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  * Decides which hosts of one batch run what: each task on all hosts before the next one, then the
  * notified handlers. {@link TaskRunner} runs it.
  */
-final class PlayRun {
+public final class PlayRun {
 
   private final PlayTargets.PlayTarget target;
   private final Play play;
@@ -44,7 +44,7 @@ final class PlayRun {
   private boolean isStopped;
   private boolean playEnded;
 
-  PlayRun(PlayTargets.PlayTarget target, List<HostRun> hosts, PlayContext shared) {
+  public PlayRun(PlayTargets.PlayTarget target, List<HostRun> hosts, PlayContext shared) {
     this.target = target;
     this.play = target.play();
     this.instances = target.tasks();
@@ -57,11 +57,11 @@ final class PlayRun {
     this.failures = new BatchFailures(hosts, target.maxFailPercentage());
   }
 
-  PlayTargets.PlayTarget target() {
+  public PlayTargets.PlayTarget target() {
     return target;
   }
 
-  List<HostRun> hosts() {
+  public List<HostRun> hosts() {
     return hosts;
   }
 
@@ -78,7 +78,7 @@ final class PlayRun {
   /**
    * @param moreBatches whether the play continues with other hosts
    */
-  void run(boolean moreBatches) {
+  public void run(boolean moreBatches) {
     context
         .events()
         .publish(
@@ -299,7 +299,7 @@ final class PlayRun {
     hosts.forEach(handlers::probeMarkers);
   }
 
-  PlayHandlers handlers() {
+  public PlayHandlers handlers() {
     return handlers;
   }
 }

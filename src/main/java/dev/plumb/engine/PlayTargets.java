@@ -42,7 +42,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Resolves which hosts and tasks take part in which play. */
-final class PlayTargets {
+public final class PlayTargets {
 
   private final LiveInventory inventory;
   private final RunVars vars;
@@ -75,7 +75,7 @@ final class PlayTargets {
    * @param sessions those of the hosts, as far as they are known before the play
    * @param usesHostVars whether earlier plays can change its hosts or batches by setting variables
    */
-  record PlayTarget(
+  public record PlayTarget(
       Play play,
       List<HostRun> hosts,
       Supplier<List<HostRun>> outsideLimit,

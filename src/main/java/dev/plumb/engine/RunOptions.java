@@ -208,7 +208,7 @@ public record RunOptions(
   }
 
   /** Returns the options of a check that a prune makes. */
-  RunOptions checking(ProbeOptions.Goal goal) {
+  public RunOptions checking(ProbeOptions.Goal goal) {
     return new RunOptions(
         Mode.CHECK,
         limit,

@@ -39,7 +39,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Runs one task, handler or include on the hosts that {@link PlayRun} has chosen. */
-final class TaskRunner {
+public final class TaskRunner {
   /** What a task asks of its play: to run further tasks, or an action for some hosts. */
   record Requests(List<TaskInclusion> inclusions, Map<PlayAction, List<HostRun>> actions) {
     static final Requests NONE = new Requests(List.of(), Map.of());
@@ -314,7 +314,7 @@ final class TaskRunner {
   }
 
   /** Counts a host as unreachable that is lost between tasks. */
-  static void catchingUnreachable(TaskContext context, HostRun host, Runnable work) {
+  public static void catchingUnreachable(TaskContext context, HostRun host, Runnable work) {
     try {
       work.run();
     } catch (UnreachableException e) {

@@ -3,10 +3,10 @@ package dev.plumb.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.diagnostic.Ciphertext;
-import dev.plumb.project.vault.Vault;
-import dev.plumb.project.vault.VaultPassword;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.Secret;
+import dev.plumb.vault.Vault;
+import dev.plumb.vault.VaultPassword;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

@@ -27,6 +27,7 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.RemoteHost;
 import dev.plumb.remote.ScriptedHost;
+import dev.plumb.reversal.Aftercare;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Value;
@@ -159,7 +160,8 @@ public final class EngineFixture {
             events::add,
             Clock.fixed(Instant.parse("2026-01-02T03:04:05Z"), ZoneOffset.UTC),
             redaction,
-            (text, _) -> text.lines().skip(1).collect(Collectors.joining("\n")));
+            (text, _) -> text.lines().skip(1).collect(Collectors.joining("\n")),
+            Aftercare::new);
     return engine.run(
         List.of(new PlaybookLoader(MODULES).load(folder.resolve("site.yml"))),
         new InventoryLoader()

@@ -2,8 +2,8 @@ package dev.plumb.lab;
 
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.SourceText;
-import dev.plumb.project.playbook.yaml.YamlReader;
 import dev.plumb.value.Value;
+import dev.plumb.yaml.YamlReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.plumb.builtin.system;
 
 import dev.plumb.change.Change;
-import dev.plumb.module.reversal.Restorer;
-import dev.plumb.module.reversal.Thing;
-import dev.plumb.module.reversal.UndoScope;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
+import dev.plumb.restore.Restorer;
+import dev.plumb.restore.Thing;
+import dev.plumb.restore.UndoScope;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.UserName;

@@ -2,10 +2,10 @@ package dev.plumb.cli.command;
 
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
-import dev.plumb.project.playbook.yaml.Decryption;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
+import dev.plumb.yaml.Decryption;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

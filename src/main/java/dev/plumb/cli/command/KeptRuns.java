@@ -9,6 +9,7 @@ import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.undo.HostLogs;
 import dev.plumb.engine.undo.SavedRun;
 import dev.plumb.process.ExitStatus;
+import dev.plumb.reversal.Reversals;
 import dev.plumb.tool.history.RunHistory;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
@@ -44,8 +45,7 @@ final class KeptRuns {
   KeptRuns(LoadedProject project) {
     Queue<HostLogs> logs = new ConcurrentLinkedQueue<>();
     asked =
-        project
-            .engine(problems::add)
+        new Reversals(project.engine(problems::add))
             .savedRuns(
                 project.playbooks(),
                 project.allHosts(),

@@ -4,12 +4,13 @@ import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.run.Wiring;
 import dev.plumb.diagnostic.Diagnostic;
-import dev.plumb.engine.RecordReview;
 import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.RunOptions;
 import dev.plumb.engine.event.Event;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
+import dev.plumb.reversal.RecordReview;
+import dev.plumb.reversal.Reversals;
 import dev.plumb.value.Redaction;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -69,8 +70,7 @@ public final class RecordCommand implements Subcommand<RecordCommand.Options> {
     Queue<RecordReview.Holding> found = new ConcurrentLinkedQueue<>();
     List<Diagnostic> problems = new ArrayList<>();
     Event.RunEnded ended =
-        project
-            .engine(problems::add)
+        new Reversals(project.engine(problems::add))
             .review(
                 project.playbooks(),
                 project.allHosts(),

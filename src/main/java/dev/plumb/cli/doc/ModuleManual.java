@@ -2,8 +2,8 @@ package dev.plumb.cli.doc;
 
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.SourceText;
-import dev.plumb.project.playbook.yaml.YamlReader;
 import dev.plumb.value.Value;
+import dev.plumb.yaml.YamlReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

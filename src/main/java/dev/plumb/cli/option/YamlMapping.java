@@ -5,9 +5,9 @@ import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.SourceText;
-import dev.plumb.project.playbook.yaml.Decryption;
-import dev.plumb.project.playbook.yaml.YamlReader;
 import dev.plumb.value.Value;
+import dev.plumb.yaml.Decryption;
+import dev.plumb.yaml.YamlReader;
 import java.nio.file.Path;
 import java.util.Map;
 

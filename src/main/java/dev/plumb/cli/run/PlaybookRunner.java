@@ -4,7 +4,6 @@ import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.HostOptions.Fleet;
 import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.cli.option.RetryFile;
-import dev.plumb.engine.Reversal;
 import dev.plumb.engine.RunExecutor;
 import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.event.Event;
@@ -18,6 +17,8 @@ import dev.plumb.project.catalog.Modules;
 import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.report.RunSubject;
+import dev.plumb.reversal.Reversal;
+import dev.plumb.reversal.Reversals;
 import dev.plumb.tool.history.LateQuestions;
 import dev.plumb.tool.history.RunRecorder;
 import java.time.InstantSource;
@@ -137,8 +138,9 @@ public record PlaybookRunner(
           reversal
               .map(
                   what ->
-                      Wiring.engine(modules, sink, asking, hosts.vault(), hosts.project())
-                          .reversing(what.apply(asking.prompter())))
+                      new Reversals(
+                              Wiring.engine(modules, sink, asking, hosts.vault(), hosts.project()))
+                          .executor(what.apply(asking.prompter())))
               .orElseGet(() -> executor(sink, reports::note, asking));
       Runnable interrupt =
           () -> {

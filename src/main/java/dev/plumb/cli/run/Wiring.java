@@ -20,9 +20,9 @@ import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.catalog.Modules;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.project.playbook.read.PlaybookLoader;
-import dev.plumb.project.playbook.yaml.Decryption;
 import dev.plumb.remote.RemoteHost;
 import dev.plumb.remote.Target;
+import dev.plumb.reversal.Aftercare;
 import dev.plumb.tool.convert.Converter;
 import dev.plumb.tool.history.GitCheckout;
 import dev.plumb.transport.ControlMachine;
@@ -37,6 +37,7 @@ import dev.plumb.value.Bytes;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
+import dev.plumb.yaml.Decryption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -130,7 +131,8 @@ public final class Wiring {
         events,
         steadyClock(),
         environment.redaction(),
-        (text, place) -> decrypt(text, place, decryption));
+        (text, place) -> decrypt(text, place, decryption),
+        Aftercare::new);
   }
 
   public static Templates templates(ControllerAccess access, ProjectOptions project) {

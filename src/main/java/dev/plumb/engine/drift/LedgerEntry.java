@@ -1,8 +1,8 @@
 package dev.plumb.engine.drift;
 
-import dev.plumb.module.reversal.CompoundName;
-import dev.plumb.module.reversal.Thing;
-import dev.plumb.module.reversal.Words;
+import dev.plumb.restore.CompoundName;
+import dev.plumb.restore.Thing;
+import dev.plumb.restore.Words;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;

@@ -1,9 +1,9 @@
 package dev.plumb.engine.drift;
 
 import dev.plumb.engine.prepare.TaskInstance;
-import dev.plumb.module.reversal.Words;
 import dev.plumb.project.playbook.Role;
 import dev.plumb.project.playbook.Task;
+import dev.plumb.restore.Words;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.Value;
 import java.util.List;

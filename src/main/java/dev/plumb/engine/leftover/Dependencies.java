@@ -1,8 +1,8 @@
 package dev.plumb.engine.leftover;
 
 import dev.plumb.module.Resource;
-import dev.plumb.module.reversal.PathThings;
-import dev.plumb.module.reversal.Thing;
+import dev.plumb.restore.PathThings;
+import dev.plumb.restore.Thing;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -8,7 +8,7 @@ import dev.plumb.engine.drift.Ledger;
 import dev.plumb.engine.drift.LedgerEntry;
 import dev.plumb.engine.leftover.UnreachedTasks.Preview;
 import dev.plumb.engine.prepare.TaskInstance;
-import dev.plumb.module.reversal.Thing;
+import dev.plumb.restore.Thing;
 import dev.plumb.value.HostName;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

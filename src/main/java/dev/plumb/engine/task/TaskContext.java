@@ -11,7 +11,7 @@ import dev.plumb.engine.session.HostSessions;
 import dev.plumb.engine.session.Interruption;
 import dev.plumb.engine.session.StepResults;
 import dev.plumb.engine.undo.UndoRecorder;
-import dev.plumb.module.reversal.ProbedCall;
+import dev.plumb.restore.ProbedCall;
 import dev.plumb.value.HostName;
 import java.util.List;
 import java.util.Optional;

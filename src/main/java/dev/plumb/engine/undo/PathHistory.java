@@ -1,7 +1,7 @@
 package dev.plumb.engine.undo;
 
-import dev.plumb.module.reversal.FileState;
-import dev.plumb.module.reversal.FormerFile;
+import dev.plumb.restore.FileState;
+import dev.plumb.restore.FormerFile;
 import dev.plumb.value.RemotePath;
 import java.util.HashMap;
 import java.util.HashSet;

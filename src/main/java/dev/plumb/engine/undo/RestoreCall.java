@@ -1,10 +1,10 @@
 package dev.plumb.engine.undo;
 
 import dev.plumb.module.Resource;
-import dev.plumb.module.reversal.Restoration;
-import dev.plumb.module.reversal.Thing;
-import dev.plumb.module.reversal.UndoScope;
 import dev.plumb.remote.RunAs;
+import dev.plumb.restore.Restoration;
+import dev.plumb.restore.Thing;
+import dev.plumb.restore.UndoScope;
 import java.util.Optional;
 
 /** An item of an undo or a prune, with the user who runs it. */

@@ -2,7 +2,7 @@ package dev.plumb.engine.undo;
 
 import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.session.HostSession;
-import dev.plumb.module.reversal.Words;
+import dev.plumb.restore.Words;
 import dev.plumb.value.Bytes;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.plumb.engine.undo;
 
-import dev.plumb.module.reversal.Restoration;
-import dev.plumb.module.reversal.Thing;
-import dev.plumb.module.reversal.Words;
+import dev.plumb.restore.Restoration;
+import dev.plumb.restore.Thing;
+import dev.plumb.restore.Words;
 import dev.plumb.value.UserName;
 import java.util.ArrayList;
 import java.util.HashMap;

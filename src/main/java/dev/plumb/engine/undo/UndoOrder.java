@@ -1,9 +1,9 @@
 package dev.plumb.engine.undo;
 
 import dev.plumb.module.Resource;
-import dev.plumb.module.reversal.FileState;
-import dev.plumb.module.reversal.FormerFile;
 import dev.plumb.remote.RunAs;
+import dev.plumb.restore.FileState;
+import dev.plumb.restore.FormerFile;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

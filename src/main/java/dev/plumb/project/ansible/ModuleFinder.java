@@ -2,8 +2,8 @@ package dev.plumb.project.ansible;
 
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.SourceText;
-import dev.plumb.project.playbook.yaml.YamlReader;
 import dev.plumb.value.Value;
+import dev.plumb.yaml.YamlReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;

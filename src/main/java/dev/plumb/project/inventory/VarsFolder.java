@@ -2,9 +2,9 @@ package dev.plumb.project.inventory;
 
 import dev.plumb.diagnostic.Diagnostics;
 import dev.plumb.diagnostic.Place;
-import dev.plumb.project.playbook.yaml.Decryption;
-import dev.plumb.project.playbook.yaml.YamlReader;
 import dev.plumb.value.Value;
+import dev.plumb.yaml.Decryption;
+import dev.plumb.yaml.YamlReader;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

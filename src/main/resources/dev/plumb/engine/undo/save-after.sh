@@ -3,7 +3,7 @@
 # usage: RUN.PROJECT.HOST
 # Describes the paths that save-before.sh has noted, and what is below its trees now.
 # include undo-directory.sh
-# include module/reversal/describe.sh
+# include restore/describe.sh
 newline='
 '
 present='' files=

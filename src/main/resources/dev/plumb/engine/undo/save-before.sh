@@ -4,8 +4,8 @@
 # Flags: c content, t everything below, f also the target of a link, x extended attributes, s secret.
 # UndoLog describes the output. The file "pending" passes the paths, without links, to save-after.sh.
 # include undo-directory.sh
-# include module/reversal/describe.sh
-# include module/reversal/copy-access-list.sh
+# include restore/describe.sh
+# include restore/copy-access-list.sh
 
 # note PATH
 note() {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.plumb.process.Prompter;
-import dev.plumb.project.vault.Vault;
-import dev.plumb.project.vault.VaultPassword;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.Secret;
+import dev.plumb.vault.Vault;
+import dev.plumb.vault.VaultPassword;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

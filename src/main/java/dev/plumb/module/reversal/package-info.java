@@ -1,5 +1,0 @@
-/** Things that undo and prune restore, and the module that does it. Not published. */
-@NullMarked
-package dev.plumb.module.reversal;
-
-import org.jspecify.annotations.NullMarked;

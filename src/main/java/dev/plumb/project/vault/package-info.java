@@ -1,8 +1,0 @@
-/**
- * The formats 1.1 and 1.2 of Ansible Vault. Read {@link dev.plumb.project.vault.Vault} first.
- * Loaded only if a vault password is given.
- */
-@NullMarked
-package dev.plumb.project.vault;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,81 @@
+package dev.plumb.restore;
+
+import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
+import dev.plumb.module.Footprint;
+import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.ModuleRegistry;
+import dev.plumb.module.SharesState;
+import dev.plumb.module.TaskModule;
+import dev.plumb.state.Probe;
+import dev.plumb.value.Bytes;
+import dev.plumb.value.Content;
+import java.util.List;
+import java.util.Optional;
+
+/** The module whose calls are the items of an undo or a prune. Playbooks cannot name it. */
+public record RestoreModule(ModuleRegistry modules)
+    implements TaskModule<RestoreModule.Spec, Restoration.Outlook>,
+        Reversible<RestoreModule.Spec, Restoration.Outlook>,
+        SharesState<RestoreModule.Spec, Restoration.Outlook> {
+
+  /**
+   * @param secret whether the thing may hold a secret
+   */
+  public record Spec(Restoration item, boolean secret) {}
+
+  @Override
+  public ModuleInfo<Spec> info() {
+    return ModuleInfo.of("restore", Spec.class, "Gives a thing an earlier state.");
+  }
+
+  /** Each item is planned for its place among the others, so a check has nothing to predict. */
+  @Override
+  public Footprint footprint(Spec spec) {
+    return Footprint.NONE;
+  }
+
+  @Override
+  public Probe<Restoration.Outlook> probe(Spec spec) {
+    return spec.item().probe(modules);
+  }
+
+  @Override
+  public Plan<Restoration.Outlook> plan(Spec spec, Restoration.Outlook found) {
+    List<Change> changes =
+        found.plan() instanceof Plan.Needed<?> needed ? needed.changes() : List.of();
+    Optional<Bytes> written =
+        changes.stream()
+            .flatMap(change -> change.file().stream())
+            .findFirst()
+            .map(file -> file.after() instanceof Content.Inline(Bytes text) ? text : null);
+    return found
+        .plan()
+        .map(
+            _ ->
+                new Restoration.Outlook(
+                    Plan.inSync(), UndoScope.NOTHING, _ -> Optional.empty(), written));
+  }
+
+  @Override
+  public Optional<UndoScope> undoScope(
+      Spec spec, Restoration.Outlook before, Restoration.Outlook after) {
+    return Optional.of(before.scope());
+  }
+
+  /** The removals of paths share a request, and so do those of parts, which come file by file. */
+  @Override
+  public Optional<Restoration.Outlook> after(
+      Spec spec, Restoration.Outlook found, Spec other, Restoration.Outlook expected) {
+    if (!(spec.item() instanceof Restoration.OfThing(Thing thing, _))
+        || !(other.item() instanceof Restoration.OfThing(Thing last, _))
+        || thing.file().isEmpty()
+        || last.file().isEmpty()
+        || thing.isPath() != last.isPath()) {
+      return Optional.empty();
+    }
+    return thing.file().equals(last.file()) && !thing.equals(last)
+        ? expected.written().flatMap(found.withText())
+        : Optional.of(found);
+  }
+}

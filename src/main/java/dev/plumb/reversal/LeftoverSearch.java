@@ -1,0 +1,295 @@
+package dev.plumb.reversal;
+
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.EngineRun;
+import dev.plumb.engine.PlayContext;
+import dev.plumb.engine.PlayRun;
+import dev.plumb.engine.drift.DriftTracker;
+import dev.plumb.engine.drift.RecordUsers;
+import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.Excuse;
+import dev.plumb.engine.event.Leftover;
+import dev.plumb.engine.event.RoundTrip;
+import dev.plumb.engine.event.Status;
+import dev.plumb.engine.leftover.Candidate;
+import dev.plumb.engine.leftover.Dependencies;
+import dev.plumb.engine.leftover.HostSurvey;
+import dev.plumb.engine.leftover.Inspection;
+import dev.plumb.engine.leftover.UnreachedTasks;
+import dev.plumb.engine.leftover.UnreachedTasks.Cause;
+import dev.plumb.engine.leftover.UnreachedTasks.Gap;
+import dev.plumb.engine.leftover.UnreachedTasks.Preview;
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.task.EventPublisher;
+import dev.plumb.engine.task.HostRun;
+import dev.plumb.engine.task.TaskContext;
+import dev.plumb.engine.vars.Moment;
+import dev.plumb.module.ModuleRegistry;
+import dev.plumb.module.ModuleTrait;
+import dev.plumb.project.playbook.Play;
+import dev.plumb.project.playbook.Playbook;
+import dev.plumb.project.playbook.Role;
+import dev.plumb.project.playbook.Task;
+import dev.plumb.remote.UnreachableException;
+import dev.plumb.restore.Thing;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.HostName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the leftovers on the hosts of a run whose plays have ended. */
+record LeftoverSearch(
+    List<Playbook> playbooks,
+    List<PlayRun> plays,
+    PlayContext shared,
+    ModuleRegistry modules,
+    boolean isLimited) {
+
+  static LeftoverSearch of(EngineRun run) {
+    return new LeftoverSearch(
+        run.playbooks(),
+        run.plays(),
+        run.shared(),
+        run.modules(),
+        run.options().limit().isPresent() || run.isUnasked());
+  }
+
+  /** Only a host that has reached the end shows what the playbook declares. */
+  private List<HostRun> finished() {
+    return shared.hosts().all().stream().filter(host -> !host.isFailed()).toList();
+  }
+
+  HostSurvey survey(HostRun host, List<DriftTracker.Owner> records) {
+    Map<HostRun, List<Preview>> once = new HashMap<>();
+    return new HostSurvey(
+        host.name(),
+        host.coverage(),
+        () -> once.computeIfAbsent(host, this::gaps),
+        shared.tasks().applied(),
+        records,
+        shared.tasks().preparer().inputs().inventory().vars().keySet());
+  }
+
+  private List<Preview> gaps(HostRun host) {
+    UnreachedTasks unreached = host.coverage().unreached();
+    List<Gap> gaps =
+        new ArrayList<>(
+            unreached.gaps(isLimited || finished().size() < shared.hosts().all().size()).toList());
+    Set<Object> seen =
+        unreached.ended().stream()
+            .map(each -> use(each.task()))
+            .collect(Collectors.toCollection(HashSet::new));
+    List<PlayRun> own = plays.stream().filter(play -> play.hosts().contains(host)).toList();
+    for (PlayRun run : own) {
+      Play play = run.target().play();
+      Function<List<TaskInstance>, List<Task>> missed =
+          all ->
+              all.stream()
+                  .flatMap(each -> each.tasks(unreached.ended()::contains))
+                  .filter(task -> seen.add(use(task)))
+                  .toList();
+      Stream.of(
+              TaskInstance.of(play, missed.apply(run.target().tasks())),
+              TaskInstance.of(play, missed.apply(TaskInstance.of(play, play.tasks()))),
+              TaskInstance.ofHandlers(play, missed.apply(run.handlers().all())))
+          .flatMap(List::stream)
+          .forEach(task -> gaps.addAll(items(task, host)));
+    }
+    // With groups that tasks fill, even an apply does not show that the host has left a play.
+    boolean hostsVary =
+        plays.stream()
+            .anyMatch(
+                play ->
+                    play.target().usesHostVars()
+                        || play.target().tasks().stream()
+                            .flatMap(TaskInstance::withIncluded)
+                            .anyMatch(each -> each.task().has(ModuleTrait.CHANGES_INVENTORY)));
+    playbooks.stream()
+        .flatMap(playbook -> playbook.plays().stream())
+        .filter(
+            play ->
+                own.stream().noneMatch(each -> each.target().play().place().equals(play.place())))
+        .flatMap(play -> TaskInstance.of(play, play.tasks()).stream())
+        .filter(task -> !seen.contains(use(task.task())))
+        .forEach(
+            task ->
+                gaps.add(
+                    new Gap(
+                        task,
+                        Optional.empty(),
+                        hostsVary ? Cause.VARYING_LOOP : Cause.OTHER_PLAY)));
+    return gaps.stream()
+        .filter(
+            gap ->
+                gap.instance().potential().includes()
+                    || !shared.tasks().preparer().isReadOnly(gap.instance()))
+        .map(
+            gap ->
+                Preview.of(
+                    gap,
+                    value ->
+                        shared
+                            .tasks()
+                            .expressions()
+                            .preview(
+                                value,
+                                gap.instance(),
+                                host.vars(),
+                                gap.instance().loopVars(0, gap.item()),
+                                _ -> false)))
+        .toList();
+  }
+
+  /** Returns the items of a task whose turn has never come. */
+  private List<Gap> items(TaskInstance task, HostRun host) {
+    Cause skip =
+        task.isHandler() || task.runsOnce() || task.task().isGuarded()
+            ? Cause.CONDITIONAL
+            : Cause.SKIPPED;
+    Cause cause = host.isFailed() ? Cause.UNKNOWN : skip;
+    return task.task().loop().isEmpty()
+        ? List.of(new Gap(task, Optional.empty(), cause))
+        : host
+            .prepared()
+            .duringRun(task, Moment.speculative(Set.of(), Map.of()).withNotYetSet(_ -> true))
+            .items()
+            .stream()
+            .map(item -> new Gap(task, item.item(), cause))
+            .toList();
+  }
+
+  /** A role that a play names twice with the same values runs once. */
+  private static Object use(Task task) {
+    return List.of(
+        task.location().place().toString(),
+        task.inherited().vars(),
+        task.location().role().map(Role::params));
+  }
+
+  /**
+   * @param prune it also reads the records that no task leads to
+   */
+  SortedMap<HostName, List<Candidate>> find(Optional<Reversal.Prune> prune) {
+    SortedMap<HostName, List<Candidate>> found = new ConcurrentSkipListMap<>();
+    shared
+        .tasks()
+        .executor()
+        .runUntilBlocked(
+            finished(),
+            host -> {
+              try {
+                find(host, prune).ifPresent(all -> found.put(host.name(), all));
+              } catch (UnreachableException e) {
+                // Leftovers change no status of a check or an apply.
+                if (prune.isPresent()) {
+                  host.count(Status.UNREACHABLE, Excuse.NONE);
+                  shared.tasks().events().warn(e.reason());
+                }
+              }
+            });
+    return found;
+  }
+
+  /** Returns empty, after a warning, if a record cannot be used. */
+  private Optional<List<Candidate>> find(HostRun host, Optional<Reversal.Prune> prune) {
+    TaskContext context = shared.tasks();
+    List<DriftTracker.Owner> records =
+        prune.isPresent() || (context.mode().check() && host.coverage().mayMissRecords())
+            ? allRecords(host, context)
+            : List.of();
+    HostSurvey survey = survey(host, records);
+    if (!context.mode().check()) {
+      survey.noteDropped();
+    }
+    List<Candidate> listed = survey.find(prune.isPresent());
+    Optional<Diagnostic> problem =
+        Stream.concat(records.stream(), listed.stream().map(Candidate::owner))
+            .flatMap(owner -> context.applied().problem(owner).stream())
+            .findFirst();
+    if (problem.isPresent()) {
+      context.events().warn(problem.get());
+      return Optional.empty();
+    }
+    Inspection inspection =
+        new Inspection(
+            context.applied().ownership(),
+            modules,
+            prune.map(Reversal.Prune::named).orElse(List.of()));
+    Set<String> paths =
+        listed.stream()
+            .map(Candidate::now)
+            .filter(Thing::isPath)
+            .map(Thing::file)
+            .collect(Collectors.toSet());
+    List<Candidate> found = new ArrayList<>();
+    for (DriftTracker.Owner owner : listed.stream().map(Candidate::owner).distinct().toList()) {
+      Probe<List<Candidate>> probe =
+          Probe.all(
+              listed.stream()
+                  .filter(each -> each.owner().equals(owner))
+                  .map(each -> inspection.probe(each, paths))
+                  .toList());
+      switch (owner
+          .session()
+          .queryNow(
+              RoundTrip.Cause.LAST_APPLIED,
+              owner.as(),
+              RecordUsers.TRUSTED.and(probe, (_, seen) -> seen))) {
+        case Reading.Observed<List<Candidate>>(var seen) -> found.addAll(seen);
+        case Reading.Unreadable<List<Candidate>>(String why) -> {
+          context.events().warn(unknown(host, why));
+          return Optional.empty();
+        }
+      }
+    }
+    found.removeIf(survey::declares);
+    found.replaceAll(
+        each ->
+            each.owner().session().equals(host.session())
+                ? survey.need(each, false).map(each::doubted).orElse(each)
+                : each.staying("the host's last play has another connection"));
+    return Optional.of(found);
+  }
+
+  static List<DriftTracker.Owner> allRecords(HostRun host, TaskContext context) {
+    return RecordUsers.with(
+            "managed",
+            host.session(),
+            as ->
+                context
+                    .events()
+                    .warn(unknown(host, "plumb cannot become " + as + " to read that record.")))
+        .stream()
+        .map(as -> new DriftTracker.Owner(host.session(), as))
+        .toList();
+  }
+
+  private static Diagnostic unknown(HostRun host, String why) {
+    return Diagnostic.warning("Leftovers unknown", Place.NONE, "On " + host.name() + ": " + why);
+  }
+
+  static void publish(
+      SortedMap<HostName, List<Candidate>> found, boolean isBrief, EventPublisher events) {
+    List<Leftover> all = new ArrayList<>();
+    found.forEach(
+        (host, candidates) ->
+            Dependencies.settle(candidates).reversed().stream()
+                .filter(each -> !each.now().isAbsent())
+                .forEach(each -> all.add(each.on(host))));
+    if (!all.isEmpty()) {
+      events.publish(new Event.LeftoversFound(all, isBrief));
+    }
+  }
+}

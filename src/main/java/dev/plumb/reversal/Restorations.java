@@ -1,0 +1,265 @@
+package dev.plumb.reversal;
+
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.EngineRun;
+import dev.plumb.engine.PlayContext;
+import dev.plumb.engine.PlayRun;
+import dev.plumb.engine.PlayTargets;
+import dev.plumb.engine.TaskRunner;
+import dev.plumb.engine.drift.DriftTracker;
+import dev.plumb.engine.event.RoundTrip;
+import dev.plumb.engine.handler.HandlerMarkers;
+import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.PreparedTask;
+import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.engine.session.HostLockedException;
+import dev.plumb.engine.session.HostSession;
+import dev.plumb.engine.task.HostRun;
+import dev.plumb.engine.task.TaskContext;
+import dev.plumb.engine.undo.RestoreCall;
+import dev.plumb.engine.vars.RunVars;
+import dev.plumb.module.ModuleRegistry;
+import dev.plumb.project.playbook.Play;
+import dev.plumb.project.playbook.Task;
+import dev.plumb.remote.Exec;
+import dev.plumb.remote.RunAs;
+import dev.plumb.remote.Step;
+import dev.plumb.restore.RestoreModule;
+import dev.plumb.value.HostName;
+import dev.plumb.value.Value;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Runs the items of an undo or a prune as tasks of the engine, and then their handlers. */
+record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules) {
+  /**
+   * What one host is to do.
+   *
+   * @param play decides its connection
+   * @param handlers the users who write the markers, by marker
+   * @param recordLines what each user's record gets before the first change
+   */
+  record Work(
+      HostRun host,
+      Play play,
+      List<RestoreCall> calls,
+      Map<String, RunAs> handlers,
+      Map<RunAs, String> recordLines) {
+    Work(HostRun host, Play play) {
+      this(host, play, new ArrayList<>(), new TreeMap<>(), new HashMap<>());
+    }
+
+    /** Returns nothing to do yet for each host. */
+    static List<Work> of(Map<HostRun, Play> hosts) {
+      return hosts.entrySet().stream()
+          .map(each -> new Work(each.getKey(), each.getValue()))
+          .toList();
+    }
+  }
+
+  static Restorations of(EngineRun run) {
+    return new Restorations(run.shared(), run.vars(), run.modules());
+  }
+
+  /**
+   * @param plays those that may have the handlers, of this or another run
+   */
+  void run(String name, List<Work> all, List<PlayRun> plays) {
+    findHandlers(all, plays, shared.tasks().events()::warn);
+    announce(all);
+    runCalls(name, all);
+    runHandlers(all, plays);
+  }
+
+  /** Replaces the recorded markers by those of today's handlers, which may be in another role. */
+  void findHandlers(List<Work> all, List<PlayRun> plays, Consumer<Diagnostic> warn) {
+    Set<String> existing = new HashSet<>();
+    Map<HostName, Set<String>> handlers = new HashMap<>();
+    for (PlayRun play : plays) {
+      List<String> markers =
+          play.handlers().all().stream()
+              .map(handler -> HandlerMarkers.name(handler.task()))
+              .toList();
+      existing.addAll(markers);
+      play.hosts()
+          .forEach(
+              host -> handlers.computeIfAbsent(host.name(), _ -> new HashSet<>()).addAll(markers));
+    }
+    for (Work work : all) {
+      Set<String> own = handlers.getOrDefault(work.host().name(), Set.of());
+      Map<String, RunAs> missing = new TreeMap<>(work.handlers());
+      missing.keySet().removeAll(own);
+      missing.forEach(
+          (marker, as) -> {
+            List<String> namesakes =
+                own.stream()
+                    .filter(each -> HandlerMarkers.label(each).equals(HandlerMarkers.label(marker)))
+                    .toList();
+            if (namesakes.size() == 1 && !existing.contains(marker)) {
+              work.handlers().put(namesakes.getFirst(), as);
+            } else {
+              warn.accept(
+                  Diagnostic.warning(
+                      "Handler not run",
+                      Place.NONE,
+                      "A check of the playbook finds no handler \"%s\" for %s. Run it by hand if a service must read the change."
+                          .formatted(HandlerMarkers.label(marker), work.host().name())));
+            }
+          });
+      work.handlers().keySet().retainAll(existing);
+    }
+  }
+
+  /** Does something on each host that has not failed; one that is lost or locked drops out. */
+  void forEach(List<Work> all, Consumer<Work> action) {
+    shared
+        .tasks()
+        .executor()
+        .runUntilBlocked(
+            all.stream().filter(work -> !work.host().isFailed()).toList(),
+            work ->
+                TaskRunner.catchingUnreachable(
+                    shared.tasks(), work.host(), () -> action.accept(work)));
+  }
+
+  /**
+   * Writes markers and records first, so that neither a watcher nor an interruption leaves half of
+   * it.
+   */
+  void announce(List<Work> all) {
+    if (!shared.tasks().mode().check()) {
+      forEach(all, this::announce);
+    }
+  }
+
+  private void announce(Work work) {
+    TaskContext context = shared.tasks();
+    HostSession session = work.host().session();
+    for (RunAs as : Set.copyOf(work.handlers().values())) {
+      Step write =
+          HandlerMarkers.write(
+              work.handlers().keySet().stream()
+                  .filter(marker -> as.equals(work.handlers().get(marker)))
+                  .toList());
+      if (session.executeBookkeeping(RoundTrip.Cause.HANDLER_MARKERS, as, List.of(write)).getLast()
+          instanceof Exec.Exited written) {
+        work.host().handlers().addOwnMarkers(written.out().lines().toList());
+      }
+    }
+    work.recordLines()
+        .forEach(
+            (as, lines) -> {
+              lock(session, as);
+              DriftTracker.Owner owner = new DriftTracker.Owner(session, as);
+              context
+                  .undo()
+                  .note(
+                      owner,
+                      context.applied().amend(owner, lines),
+                      work.host().name(),
+                      work.handlers().keySet());
+              context.applied().save(owner, List.of());
+            });
+  }
+
+  static void lock(HostSession session, RunAs as) {
+    try {
+      session.lock(as);
+    } catch (HostLockedException.OutdatedProbesException _) {
+      // The run has the lock, and each item is probed again.
+    }
+  }
+
+  void runCalls(String name, List<Work> all) {
+    RestoreModule module = new RestoreModule(modules);
+    Task task =
+        Task.plain(name, Value.nothing(), Place.NONE, new ModuleRegistry(List.of()), Set.of(), ".");
+    Map<Place, List<Work>> byPlay =
+        all.stream()
+            .filter(work -> !work.calls().isEmpty())
+            .collect(
+                Collectors.groupingBy(
+                    work -> work.play().place(), LinkedHashMap::new, Collectors.toList()));
+    for (List<Work> together : byPlay.values()) {
+      Play play = together.getFirst().play();
+      TaskInstance instance = TaskInstance.of(play, List.of(task)).getFirst();
+      for (Work work : together) {
+        List<PreparedTask.Item> items = new ArrayList<>();
+        work.calls()
+            .forEach(
+                call ->
+                    items.add(
+                        new PreparedTask.Item.Ready(
+                            ModuleCall.of(
+                                instance,
+                                items.size(),
+                                call.item().describe(),
+                                module,
+                                new RestoreModule.Spec(call.item(), call.secret()),
+                                call.as(),
+                                call.isHidden()))));
+        work.host().prepared().provide(instance, items);
+      }
+      newRun(play, together, List.of(instance)).run(false);
+    }
+  }
+
+  void runHandlers(List<Work> all, List<PlayRun> plays) {
+    Map<HostName, Work> byHost = new HashMap<>();
+    for (Work work : all) {
+      byHost.put(work.host().name(), work);
+      work.host()
+          .withdraw(
+              work.calls().stream()
+                  .flatMap(call -> call.stopped().stream())
+                  .collect(Collectors.toSet()));
+    }
+    for (PlayRun play : plays) {
+      runHandlers(
+          play,
+          play.hosts().stream()
+              .flatMap(host -> Stream.ofNullable(byHost.get(host.name())))
+              .filter(work -> !work.host().isFailed())
+              .toList());
+    }
+  }
+
+  private void runHandlers(PlayRun play, List<Work> all) {
+    List<Task> handlers = play.handlers().all().stream().map(TaskInstance::task).toList();
+    List<String> markers = handlers.stream().map(HandlerMarkers::name).toList();
+    List<Work> due =
+        all.stream()
+            .filter(work -> !Collections.disjoint(work.handlers().keySet(), markers))
+            .toList();
+    if (!due.isEmpty()) {
+      PlayRun run = newRun(play.target().play(), due, List.of());
+      run.handlers().addIncluded(TaskInstance.ofHandlers(play.target().play(), handlers));
+      due.forEach(work -> run.handlers().notifyMarked(work.host(), work.handlers()));
+      vars.playHosts(
+          EngineRun.names(play.target().hosts()), EngineRun.names(play.hosts()), _ -> false);
+      run.run(false);
+    }
+  }
+
+  private PlayRun newRun(Play play, List<Work> all, List<TaskInstance> tasks) {
+    List<HostRun> hosts = all.stream().map(Work::host).toList();
+    hosts.forEach(host -> host.upcoming().set(tasks, true, hosts.size() == 1));
+    return new PlayRun(
+        new PlayTargets.PlayTarget(
+            play, hosts, List::of, List.of(hosts), Optional.empty(), tasks, List.of(), false),
+        hosts,
+        shared);
+  }
+}

@@ -1,0 +1,31 @@
+package dev.plumb.reversal;
+
+import dev.plumb.engine.undo.SavedRun;
+import dev.plumb.project.playbook.Play;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+
+/** What a run does in place of the tasks of its playbooks. */
+public sealed interface Reversal {
+  /**
+   * @param named what is to go although it goes only by name
+   * @param forgotten what is to stay, and is no longer to be listed
+   * @param confirms whether to remove so many things
+   * @param others reads the other playbooks of the project
+   */
+  record Prune(
+      List<String> named,
+      List<String> forgotten,
+      IntPredicate confirms,
+      Supplier<List<OtherPlaybook>> others)
+      implements Reversal {}
+
+  /**
+   * @param hosts a play for all hosts that may have a log
+   * @param resumed the unfinished undo of the same run
+   */
+  record Undo(SavedRun run, Play hosts, Optional<SavedRun> resumed, boolean partial)
+      implements Reversal {}
+}

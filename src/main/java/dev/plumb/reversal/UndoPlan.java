@@ -1,0 +1,343 @@
+package dev.plumb.reversal;
+
+import dev.plumb.change.Plan;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.PlayRun;
+import dev.plumb.engine.TaskRunner;
+import dev.plumb.engine.drift.DriftTracker;
+import dev.plumb.engine.event.RoundTrip;
+import dev.plumb.engine.handler.HandlerMarkers;
+import dev.plumb.engine.session.HostSession;
+import dev.plumb.engine.task.HostRun;
+import dev.plumb.engine.task.TaskContext;
+import dev.plumb.engine.undo.HostLogs;
+import dev.plumb.engine.undo.RestoreCall;
+import dev.plumb.engine.undo.SavedRun;
+import dev.plumb.engine.undo.UndoLog;
+import dev.plumb.engine.undo.UndoOrder;
+import dev.plumb.remote.RunAs;
+import dev.plumb.restore.FormerFile;
+import dev.plumb.restore.PathThings;
+import dev.plumb.restore.Restoration;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.HostName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the logs of a run ask of some hosts, and what stands in the way. */
+final class UndoPlan {
+  private static final String TASK = "undo";
+  private static final String IMPOSSIBLE = "Cannot be undone";
+
+  private final Restorations restorations;
+  private final TaskContext context;
+  private final List<Restorations.Work> work;
+  private final Map<HostName, Map<RunAs, UndoLog>> logs = new ConcurrentHashMap<>();
+  private final Map<HostName, List<RestoreCall>> refusals = new ConcurrentHashMap<>();
+  private final Map<HostName, Set<String>> stays = new ConcurrentHashMap<>();
+
+  /** Those that stay because of foreign content, which is no obstacle. */
+  private final Map<HostName, List<String>> directories = new ConcurrentHashMap<>();
+
+  /** Removes the markers of dropped handlers, once their host is restored. */
+  private final Queue<Map.Entry<HostRun, Runnable>> needless = new ConcurrentLinkedQueue<>();
+
+  /**
+   * Reads the logs, and probes each item.
+   *
+   * @param isOwn whether the run is the current one, which knows its logs
+   */
+  UndoPlan(Restorations restorations, SavedRun run, List<Restorations.Work> work, boolean isOwn) {
+    this.restorations = restorations;
+    this.context = restorations.shared().tasks();
+    this.work = work;
+    Function<HostName, List<UndoLog.Pointer>> known =
+        host -> isOwn ? context.undo().references(host) : List.of();
+    restorations.forEach(work, each -> read(run, each, known.apply(each.host().name())));
+    Set<String> found =
+        logs.values().stream()
+            .flatMap(byUser -> byUser.values().stream())
+            .flatMap(log -> log.ids().stream())
+            .collect(Collectors.toSet());
+    Map<String, Restorations.Work> byName =
+        work.stream().collect(Collectors.toMap(each -> each.host().name().value(), each -> each));
+    logs.forEach(
+        (host, byUser) -> {
+          Stream.concat(
+                  known.apply(host).stream(),
+                  byUser.values().stream().flatMap(log -> log.others().stream()))
+              .filter(other -> !found.contains(other.id()))
+              .forEach(
+                  other ->
+                      stays(host)
+                          .add(
+                              "the changes on %s as %s, whose log is missing or was not read"
+                                  .formatted(
+                                      other.host(),
+                                      other.user().isEmpty() ? RunAs.LOGIN : other.user())));
+          byUser.forEach(
+              (as, log) ->
+                  log.handlers()
+                      .forEach(
+                          (name, markers) ->
+                              Optional.ofNullable(byName.get(name))
+                                  .ifPresent(
+                                      each ->
+                                          markers.forEach(
+                                              marker -> each.handlers().putIfAbsent(marker, as)))));
+        });
+  }
+
+  private Set<String> stays(HostName host) {
+    return stays.computeIfAbsent(host, _ -> new LinkedHashSet<>());
+  }
+
+  private void refuse(HostName host, String what, Diagnostic why) {
+    refusals
+        .computeIfAbsent(host, _ -> new ArrayList<>())
+        .add(new RestoreCall(RunAs.LOGIN, new Restoration.Refusal(what, why), false));
+  }
+
+  private void read(SavedRun run, Restorations.Work each, List<UndoLog.Pointer> known) {
+    HostName host = each.host().name();
+    HostLogs stored = new HostLogs(each.host().session());
+    Map<RunAs, UndoLog> byUser = stored.read(run, known, context.mode().diff());
+    // Without a log, the trouble may be why. With one, the log names the others that matter.
+    stored.problems().stream()
+        .filter(_ -> byUser.isEmpty())
+        .forEach(problem -> refuse(host, "saved state", problem));
+    logs.put(host, byUser);
+    List<RestoreCall> calls = UndoOrder.of(byUser);
+    Map<String, RestoreCall> latest = new HashMap<>();
+    calls.forEach(call -> latest.putIfAbsent(call.item().describe(), call));
+    Set<String> refused = new HashSet<>();
+    byUser.forEach(
+        (as, log) -> {
+          stays(host).addAll(log.stays());
+          List<Restoration> own =
+              calls.stream()
+                  .filter(
+                      call ->
+                          call.as().equals(as)
+                              && call.equals(latest.get(call.item().describe()))
+                              && call.repeated().isEmpty())
+                  .map(RestoreCall::item)
+                  .toList();
+          List<Plan<?>> plans = plans(each.host().session(), as, own);
+          for (int i = 0; i < own.size(); i++) {
+            Plan<?> plan =
+                plans.get(i) instanceof Plan.Needed
+                    ? laterOwner(
+                            own.get(i), run, log, new DriftTracker.Owner(each.host().session(), as))
+                        .<Plan<?>>map(
+                            playbook ->
+                                Plan.refused(
+                                    "Declared since",
+                                    "The playbook %s has declared it after the run, so it stays. An undo with --partial restores the rest."
+                                        .formatted(playbook)))
+                        .orElse(plans.get(i))
+                    : plans.get(i);
+            if (plan instanceof Plan.Refused<?>(Diagnostic why, _)) {
+              if (why.isError()) {
+                refuse(host, own.get(i).describe(), why);
+              } else {
+                context.events().warn(why);
+                directories
+                    .computeIfAbsent(host, _ -> new ArrayList<>())
+                    .add(own.get(i).describe());
+              }
+              refused.add(own.get(i).describe());
+            } else if (!(plans.get(i) instanceof Plan.InSync)) {
+              each.recordLines().put(as, log.recordLines());
+            }
+          }
+        });
+    // A directory stays with what stays in it.
+    calls.stream()
+        .filter(call -> !refused.contains(call.item().describe()))
+        .filter(
+            call ->
+                !(call.item() instanceof FormerFile file)
+                    || file.before().isDirectory()
+                    || refused.stream().noneMatch(path -> path.startsWith(file.path() + "/")))
+        .forEach(each.calls()::add);
+  }
+
+  /**
+   * Returns another playbook that has found a new path in place. The log has the entries that the
+   * run knew.
+   */
+  private Optional<String> laterOwner(
+      Restoration item, SavedRun run, UndoLog log, DriftTracker.Owner owner) {
+    return !(item instanceof FormerFile file) || file.before().mode() != 0
+        ? Optional.empty()
+        : context.applied().ledger(owner).of(PathThings.id(file.path())).entrySet().stream()
+            .filter(entry -> !log.recordLines().contains(entry.getKey()))
+            .map(entry -> entry.getValue().holder().playbook())
+            .filter(playbook -> !playbook.equals(run.by().playbook()))
+            .findFirst();
+  }
+
+  private List<Plan<?>> plans(HostSession session, RunAs as, List<Restoration> items) {
+    Probe<List<Plan<?>>> all =
+        Probe.all(
+            items.stream()
+                .map(item -> item.probe(restorations.modules()))
+                .map(
+                    probe ->
+                        new Probe<Plan<?>>(
+                            probe.questions(),
+                            answers ->
+                                Reading.<Plan<?>>of(
+                                    switch (probe.read(answers)) {
+                                      case Reading.Observed<Restoration.Outlook>(var outlook) ->
+                                          outlook.plan();
+                                      case Reading.Unreadable<Restoration.Outlook>(String why) ->
+                                          Plan.refused("State unknown", why);
+                                    })))
+                .toList());
+    return session.queryNow(RoundTrip.Cause.LATER_PROBES, as, all)
+            instanceof Reading.Observed<List<Plan<?>>>(var plans)
+        ? plans
+        : List.of();
+  }
+
+  /** Returns whether the hosts have something to restore. */
+  boolean hasChanges() {
+    return work.stream().anyMatch(each -> !each.recordLines().isEmpty());
+  }
+
+  /** Describes what the undo has not taken back on a host. */
+  List<String> remaining(HostRun host) {
+    List<String> all = new ArrayList<>(stays(host.name()));
+    refusals.getOrDefault(host.name(), List.of()).forEach(call -> all.add(call.item().describe()));
+    all.addAll(directories.getOrDefault(host.name(), List.of()));
+    if (host.isFailed()) {
+      all.add("what the undo did not finish");
+    }
+    return all.stream().map(context.events()::withoutSecrets).toList();
+  }
+
+  boolean hasHandlers() {
+    return work.stream().anyMatch(each -> !each.handlers().isEmpty());
+  }
+
+  boolean isComplete() {
+    return work.stream().allMatch(each -> stays(each.host().name()).isEmpty())
+        && refusals.isEmpty();
+  }
+
+  /**
+   * Drops the handlers that the current run has not reached: their services never saw the change.
+   */
+  void dropUnreachedHandlers() {
+    restorations.forEach(
+        work,
+        each ->
+            Map.copyOf(each.handlers())
+                .forEach(
+                    (marker, as) -> {
+                      HostRun host = each.host();
+                      if (!host.handlers().hasStarted(marker)) {
+                        each.handlers().remove(marker);
+                        if (host.handlers().isOwnMarker(marker)
+                            && !refusals.containsKey(host.name())
+                            && logs.getOrDefault(host.name(), Map.of()).values().stream()
+                                .noneMatch(log -> log.stillDue().contains(marker))) {
+                          needless.add(
+                              Map.entry(
+                                  host,
+                                  () ->
+                                      host.session()
+                                          .executeBookkeeping(
+                                              RoundTrip.Cause.HANDLER_MARKERS,
+                                              as,
+                                              List.of(HandlerMarkers.remove(List.of(marker))))));
+                        }
+                      }
+                    }));
+  }
+
+  /** Restores all that it can, after a warning about the rest. */
+  void run(List<PlayRun> plays, String remedy) {
+    Map<Set<String>, List<HostName>> hosts = new LinkedHashMap<>();
+    work.forEach(
+        each ->
+            hosts
+                .computeIfAbsent(stays(each.host().name()), _ -> new ArrayList<>())
+                .add(each.host().name()));
+    hosts.remove(Set.<String>of());
+    hosts.forEach(
+        (all, names) ->
+            context
+                .events()
+                .warn(
+                    Diagnostic.warning(
+                        IMPOSSIBLE,
+                        Place.NONE,
+                        "On " + HostName.join(names) + ", " + list(all) + remedy)));
+    restorations.run(TASK, work, plays);
+    needless.stream()
+        .filter(each -> !each.getKey().isFailed())
+        .forEach(each -> TaskRunner.catchingUnreachable(context, each.getKey(), each.getValue()));
+  }
+
+  /** Leaves out what only makes sense after a change. */
+  void dropRestarts() {
+    work.forEach(
+        each -> {
+          each.handlers().clear();
+          each.calls().removeIf(call -> call.repeated().isPresent());
+        });
+  }
+
+  private static String list(Set<String> all) {
+    return "plumb cannot take back:\n    " + String.join("\n    ", all);
+  }
+
+  /** Reports all obstacles, and changes nothing. */
+  void refuseAll() {
+    stays.forEach(
+        (host, all) -> {
+          if (!all.isEmpty()) {
+            refuse(
+                host,
+                "the whole run",
+                Diagnostic.error(
+                    IMPOSSIBLE,
+                    list(all) + "\nNothing was changed. To undo the rest, add --partial."));
+          }
+        });
+    reportRefusals();
+  }
+
+  void reportRefusals() {
+    restorations.runCalls(
+        TASK,
+        work.stream()
+            .map(
+                each ->
+                    new Restorations.Work(
+                        each.host(),
+                        each.play(),
+                        refusals.getOrDefault(each.host().name(), List.of()),
+                        Map.of(),
+                        Map.of()))
+            .toList());
+  }
+}
