@@ -3,6 +3,7 @@ package dev.plumb.engine;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
+import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.RunOptions.Mode;
@@ -294,9 +295,17 @@ public final class PlayTargets {
   }
 
   private List<HostName> members(Play play, HostScope scope, Consumer<Diagnostic> unmatched) {
-    return inventory
-        .current()
-        .match(pattern(templates.render(play.hosts(), scope)), play.hosts().place(), unmatched);
+    Value named = templates.render(play.hosts(), scope);
+    // A list that an expression leaves empty is no typing mistake, as long as other plays have
+    // hosts.
+    if (named instanceof Value.Items items
+        && items.list().isEmpty()
+        && play.hosts() instanceof Value.Text
+        && play.place().language() == Language.FREEMARKER
+        && !hosts.all().isEmpty()) {
+      return List.of();
+    }
+    return inventory.current().match(pattern(named), play.hosts().place(), unmatched);
   }
 
   /** Returns the host pattern of a play, as far as it is known before the run. */

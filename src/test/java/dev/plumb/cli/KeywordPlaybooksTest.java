@@ -34,10 +34,10 @@ class KeywordPlaybooksTest {
   @TempDir private Path tmp;
 
   static Stream<String> keywords() {
-    // These have no effect on a local host: see LostWorkerTest and LoginGuardLabTest.
+    // These change no output on a local host: see LostWorkerTest, LoginGuardLabTest, LookaheadTest.
     return PlaybookKeywords.all().stream()
         .map(Keyword::name)
-        .filter(name -> !List.of("retry", "allow_lockout").contains(name))
+        .filter(name -> !List.of("retry", "allow_lockout", "lookahead").contains(name))
         .distinct()
         .sorted();
   }

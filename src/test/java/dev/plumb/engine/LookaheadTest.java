@@ -53,6 +53,17 @@ class LookaheadTest {
   }
 
   @Test
+  void probesNothingAheadOfATaskThatForbidsIt() {
+    for (int i = 0; i < 3; i++) {
+      node.expect(get("t" + i), is("1"));
+    }
+
+    run.apply(things(2) + "      lookahead: false\n    - thing: {name: t2, value: '1'}\n");
+
+    assertThat(run.summary("node").roundTrips()).isEqualTo(2);
+  }
+
+  @Test
   void sendsTheFactsThatAPlayMentionsWithTheFirstRequest() {
     run.expectFacts("node", "one");
     node.expect(get("t0"), is("1"));

@@ -102,7 +102,10 @@ final class ClusterModuleRun<S extends Record, T> {
     Map<HostName, Outcome> outcomes =
         firstProbe() instanceof Next.Done done ? done.outcomes() : checkRounds();
     if (context.mode().check()) {
-      fallback.ifPresent(daemons -> outcomes.replaceAll(daemons::predicted));
+      fallback.ifPresent(
+          daemons ->
+              outcomes.replaceAll(
+                  (host, outcome) -> daemons.predicted(host, outcome, hosts.observed())));
     }
     Map<HostName, List<Change>> changes = new TreeMap<>();
     outcomes.forEach(

@@ -10,9 +10,11 @@ import dev.plumb.engine.session.CallSteps;
 import dev.plumb.engine.session.HostLockedException;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.session.StepFailure;
+import dev.plumb.engine.task.ObservedChanges;
 import dev.plumb.engine.task.Outcome;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
+import dev.plumb.module.internal.Observes;
 import dev.plumb.module.internal.RunsDaemon;
 import dev.plumb.module.internal.RunsDaemon.Daemon;
 import dev.plumb.remote.Command;
@@ -335,7 +337,7 @@ final class DaemonFallback<S extends Record, T> {
    * Returns the outcome of a check on a host. The plan has seen the files as they are, not as
    * earlier tasks would leave them; and later tasks see the daemon as it is.
    */
-  Outcome predicted(HostName host, Outcome outcome) {
+  Outcome predicted(HostName host, Outcome outcome, ObservedChanges observed) {
     if (!progress.states().containsKey(host)) {
       return outcome;
     }
@@ -346,13 +348,18 @@ final class DaemonFallback<S extends Record, T> {
         outcome.status() != Status.OK
             ? outcome
             : pending
-                .findForQuery(daemon.watched().stream().map(RemotePath::value).toList())
+                .findForQuery(
+                    Stream.concat(
+                            daemon.watched().stream(),
+                            Observes.of(module).inputs(member.call().spec()).stream())
+                        .map(RemotePath::value)
+                        .toList())
                 .map(earlier -> Outcome.unknownUntilApply("an earlier task " + earlier.change()))
                 .orElse(outcome);
     if (predicted.status() == Status.CHANGED || predicted.status() == Status.UNKNOWN) {
-      pending.add(
-          member.call().instance(),
-          ResourceUse.of(Resource.of(Resource.RUNNING_SERVICE, daemon.unit()), true));
+      Resource service = Resource.of(Resource.RUNNING_SERVICE, daemon.unit());
+      observed.add(service, member.call());
+      pending.add(member.call().instance(), ResourceUse.of(service, true));
       pending.addUnplanned(
           member.call().instance(), List.of("/etc/systemd/system/" + daemon.unit()));
     }

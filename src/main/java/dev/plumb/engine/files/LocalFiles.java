@@ -360,7 +360,7 @@ public final class LocalFiles {
     SearchPath beside = SearchPath.of(task, playbook);
     Set<Path> tried =
         new LinkedHashSet<>(kind.equals("files") ? beside.files(name) : beside.templates(name));
-    tried.add(folder(playbook).resolve("..").resolve(kind).resolve(name).normalize());
+    tried.addAll(SearchPath.shared(playbook, kind, name));
     for (Path named : tried) {
       Path candidate = paths.locate(named);
       if (wanted.test(candidate)) {
@@ -398,12 +398,6 @@ public final class LocalFiles {
             + (Files.isRegularFile(path)
                 ? " is a file, but a directory is required here."
                 : " is a pipe, a socket or a device."));
-  }
-
-  /** The playbook's directory; the working directory for a task from the command line. */
-  private static Path folder(String playbook) {
-    Path folder = Path.of(playbook).getParent();
-    return folder == null ? Path.of("") : folder;
   }
 
   private Content content(Path path, Place place) {

@@ -117,7 +117,9 @@ public final class UpcomingTasks {
     private boolean visit(List<TaskInstance> tasks) {
       for (TaskInstance instance : tasks) {
         if (runs.test(instance)
-            && (isOutdated(instance) || !visitor.test(instance, items(instance)))) {
+            && (isOutdated(instance)
+                || !instance.task().inherited().options().lookahead()
+                || !visitor.test(instance, items(instance)))) {
           return false;
         }
         passed.add(instance.potential());

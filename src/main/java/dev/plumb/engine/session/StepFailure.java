@@ -2,10 +2,12 @@ package dev.plumb.engine.session;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.internal.MissingPackages;
+import dev.plumb.module.internal.RefusingStep;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Redaction;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Explains why a step failed, and which steps completed before it. */
@@ -32,6 +34,11 @@ public final class StepFailure {
   static Diagnostic explain(List<Step> steps, List<Exec> endings, Redaction redaction) {
     int failed = Math.max(0, endings.size() - 1);
     Step step = steps.get(failed);
+    Optional<String> refusal = RefusingStep.message(step);
+    if (refusal.isPresent() && endings.get(failed) instanceof Exec.Exited) {
+      return Diagnostic.error(
+          "Repair needs a person", refusal.get() + completedSteps(steps, failed));
+    }
     return Diagnostic.error(
         switch (step) {
           case Step.Run _ -> "Command failed";

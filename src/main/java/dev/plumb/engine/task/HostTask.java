@@ -274,7 +274,9 @@ public final class HostTask {
   }
 
   /** Applies {@code failed_when} and {@code changed_when} to an outcome, and notifies handlers. */
-  public Outcome evaluate(ModuleCall<?, ?> call, Outcome outcome, Notification notification) {
+  public Outcome evaluate(ModuleCall<?, ?> call, Outcome found, Notification notification) {
+    Outcome outcome =
+        on.context().mode().check() ? hosts.observed().predicted(this, call, found) : found;
     hasModuleFailed = outcome.failed();
     hasPendingItem |= outcome.open();
     if (on.context().mode().repair().isPresent() && !checks() && !outcome.changes().isEmpty()) {

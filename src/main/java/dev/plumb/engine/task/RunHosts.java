@@ -16,6 +16,7 @@ public final class RunHosts {
   private final SortedMap<HostName, HostRun> hosts = new ConcurrentSkipListMap<>();
   private final Map<HostSession, MadeChanges> made = new ConcurrentHashMap<>();
   private final RollingRepair repair = new RollingRepair();
+  private final ObservedChanges observed = new ObservedChanges();
   private volatile boolean havePendingChange;
 
   public HostRun computeIfAbsent(HostName name, Function<HostName, HostRun> added) {
@@ -42,6 +43,10 @@ public final class RunHosts {
 
   MadeChanges madeChanges(HostSession session) {
     return made.computeIfAbsent(session, _ -> new MadeChanges());
+  }
+
+  public ObservedChanges observed() {
+    return observed;
   }
 
   RollingRepair repair() {

@@ -6,6 +6,7 @@ import dev.plumb.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -105,6 +106,20 @@ public final class LiveInventory {
 
   private void apply(AddedHost added) {
     read.tree().addHost(added.host(), added.groups(), added.vars());
+  }
+
+  /** Returns for each host the variables of its groups by their source, the weakest first. */
+  public List<List<Map<String, Value>>> groupLayers() {
+    Map<HostName, List<List<Map<String, Value>>>> all = new LinkedHashMap<>();
+    Inventory _ =
+        loader.assemble(
+            read,
+            playbookFolders,
+            (host, layers) -> all.computeIfAbsent(host, _ -> new ArrayList<>()).add(layers));
+    // The host's own come last.
+    return all.values().stream()
+        .map(layers -> layers.subList(0, layers.size() - 1).stream().flatMap(List::stream).toList())
+        .toList();
   }
 
   /** Returns the variables of a host by their source, the weakest first. */

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param throttle the maximum number of concurrent hosts
  * @param timeout the timeout of each command in seconds; 0 means the default
  * @param allowLockout whether its changes stay although plumb can no longer log in
+ * @param lookahead whether it and the tasks after it may be probed before its turn
  */
 public record ExecutionOptions(
     Optional<Value> delegateTo,
@@ -28,7 +29,8 @@ public record ExecutionOptions(
     Optional<Value> throttle,
     Optional<Value> timeout,
     Repetition retry,
-    boolean allowLockout) {
+    boolean allowLockout,
+    boolean lookahead) {
 
   /** Whether a command may run again after the worker that ran it was lost. */
   public enum Repetition {
@@ -49,5 +51,6 @@ public record ExecutionOptions(
           Optional.empty(),
           Optional.empty(),
           Repetition.NEVER,
-          false);
+          false,
+          true);
 }

@@ -61,6 +61,7 @@ final class KeywordList {
       run_once | Whether to run on one host on behalf of all. | true
       any_errors_fatal | Whether a failure on one host stops the play on all hosts. | true
       throttle | The maximum number of hosts that run it concurrently. | 1
+      lookahead | false: neither this task nor a later one is probed before the tasks above it have ended. | false
       timeout | The timeout of each command, in seconds. | 30
       retry | In a fleet: safe repeats a command whose worker was lost; never (default) stops its host. | safe
       check_mode | true: only check, also in an apply. | true

@@ -2,6 +2,8 @@ package dev.plumb.project.playbook;
 
 import dev.plumb.diagnostic.Language;
 import dev.plumb.language.dialect.AnsibleRule;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -11,8 +13,7 @@ import java.util.Set;
 
 /**
  * The candidate paths of a task's files and templates: in its role, beside its file, beside the
- * playbook; in each first in the folder {@code files} or {@code templates}. Does not access the
- * file system.
+ * playbook; in each first in the folder {@code files} or {@code templates}. It opens no file.
  */
 public final class SearchPath {
 
@@ -29,7 +30,7 @@ public final class SearchPath {
     List<Path> folders = new ArrayList<>();
     roles.forEach(role -> folders.add(Path.of(role.folder())));
     folders.add(Path.of(taskFolder));
-    folders.add(Path.of(parentFolder(Path.of(playbookFile))));
+    folders.addAll(playbookFolders(playbookFile));
     return new SearchPath(folders);
   }
 
@@ -71,6 +72,25 @@ public final class SearchPath {
       paths.add(folder.resolve(name).normalize());
     }
     return List.copyOf(paths);
+  }
+
+  /** Returns the candidates beside the playbook's folder, which a project's playbooks share. */
+  public static List<Path> shared(String playbookFile, String part, String name) {
+    return playbookFolders(playbookFile).stream()
+        .map(folder -> folder.resolve("..").resolve(part).resolve(name).normalize())
+        .toList();
+  }
+
+  /** Returns the folder of a playbook and, if that is a link, its target. */
+  private static List<Path> playbookFolders(String playbookFile) {
+    Path folder = Path.of(parentFolder(Path.of(playbookFile)));
+    try {
+      return Files.isSymbolicLink(folder)
+          ? List.of(folder, folder.resolveSibling(Files.readSymbolicLink(folder)))
+          : List.of(folder);
+    } catch (IOException _) {
+      return List.of(folder);
+    }
   }
 
   /** Returns the folder of a file. */

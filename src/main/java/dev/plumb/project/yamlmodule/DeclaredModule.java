@@ -11,8 +11,12 @@ import dev.plumb.module.Argument;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ManagedPart;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ExplainsChange;
 import dev.plumb.module.internal.NamesItsFiles;
+import dev.plumb.module.internal.Observes;
+import dev.plumb.module.internal.RefusingStep;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.project.yamlmodule.DeclaredState.Answer;
 import dev.plumb.remote.Exec;
@@ -23,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A module that a file declares.
@@ -42,6 +47,8 @@ record DeclaredModule(
     Templates templates)
     implements TaskModule<DeclaredSpec, DeclaredState>,
         Warns<DeclaredSpec, DeclaredState>,
+        ExplainsChange<DeclaredSpec, DeclaredState>,
+        Observes<DeclaredSpec>,
         ManagedPart.Definition,
         NamesItsFiles {
 
@@ -66,6 +73,24 @@ record DeclaredModule(
   }
 
   @Override
+  public List<Resource> observed(DeclaredSpec spec) {
+    return declaredFootprint
+        .map(declared -> declared.observed(environment(spec)))
+        .orElse(List.of());
+  }
+
+  /** Returns the messages with which an apply would refuse. */
+  @Override
+  public String explain(DeclaredSpec spec, DeclaredState found, DeclaredState expected) {
+    return plan(spec, found) instanceof Plan.Needed<DeclaredState>(List<Change> changes, _)
+        ? changes.stream()
+            .flatMap(change -> change.steps().stream())
+            .flatMap(step -> RefusingStep.message(step).stream())
+            .collect(Collectors.joining("\n"))
+        : "";
+  }
+
+  @Override
   public Probe<DeclaredState> probe(DeclaredSpec spec) {
     return probeWithoutResult(spec).unshared();
   }
@@ -75,6 +100,7 @@ record DeclaredModule(
   public Probe<DeclaredState> probeWithoutResult(DeclaredSpec spec) {
     // An argument that makes the footprint invalid must fail an apply as it fails a check.
     footprint(spec);
+    observed(spec);
     Environment environment = environment(spec);
     List<String> names = List.copyOf(probes.keySet());
     return Probe.all(probes.values().stream().map(probe -> probe.probe(environment)).toList())

@@ -19,21 +19,27 @@ import java.util.stream.Stream;
 record FootprintDeclaration(List<Entry> entries) {
 
   private static final String RESOURCE = "resource";
+  private static final String OBSERVES = "observes";
   private static final String INSTALLS = "installs_packages";
 
   private static final List<String> ACCESSES =
       Stream.of(PathUse.Access.values()).map(FootprintDeclaration::key).toList();
   private static final List<String> KINDS =
-      Stream.concat(ACCESSES.stream(), Stream.of(RESOURCE, INSTALLS)).toList();
+      Stream.concat(ACCESSES.stream(), Stream.of(RESOURCE, OBSERVES, INSTALLS)).toList();
   private static final List<String> KEYS =
       Stream.concat(KINDS.stream(), Stream.of("when", "tree", "to", "name", "state", "settings"))
           .toList();
 
   private static final Map<String, ResourceUse.Access> STATES =
       Map.of(
-          "present", ResourceUse.Access.KEEPS,
-          "absent", ResourceUse.Access.REMOVES,
-          "needed", ResourceUse.Access.NEEDS);
+          "present",
+          ResourceUse.Access.KEEPS,
+          "absent",
+          ResourceUse.Access.REMOVES,
+          "needed",
+          ResourceUse.Access.NEEDS,
+          "affected",
+          ResourceUse.Access.AFFECTS);
 
   /** One item of the list, which counts only if its condition is true. */
   record Entry(Optional<Value> when, Use use) {}
@@ -45,6 +51,8 @@ record FootprintDeclaration(List<Entry> entries) {
 
     record OfResource(String kind, Value name, Value state, Map<String, Value> settings)
         implements Use {}
+
+    record Observed(String kind, Value names) implements Use {}
 
     record Installs() implements Use {}
   }
@@ -78,6 +86,14 @@ record FootprintDeclaration(List<Entry> entries) {
           fields.onlyWith(kind, "when").flag(kind, false)
               ? Optional.of(new Use.Installs())
               : Optional.empty();
+      case OBSERVES ->
+          fields
+              .onlyWith(kind, "when", "name")
+              .scalar(kind)
+              .map(
+                  written ->
+                      new Use.Observed(
+                          written.toString(), fields.value("name").orElse(Value.text(""))));
       case RESOURCE ->
           fields
               .onlyWith(kind, "when", "name", "state", "settings")
@@ -114,11 +130,24 @@ record FootprintDeclaration(List<Entry> entries) {
             switch (entry.use()) {
               case Use.OfPath use -> footprint.with(path(use, environment));
               case Use.OfResource use -> footprint.with(resource(use, environment));
+              case Use.Observed _ -> footprint;
               case Use.Installs _ -> footprint.with(Footprint.Reach.INSTALLS_PACKAGES);
             };
       }
     }
     return footprint;
+  }
+
+  /** Returns the resources of any host on which a task depends. */
+  List<Resource> observed(Environment environment) {
+    List<Resource> all = new ArrayList<>();
+    for (Entry entry : entries) {
+      if (entry.use() instanceof Use.Observed(String kind, Value names)
+          && entry.when().map(environment::holds).orElse(true)) {
+        environment.words(List.of(names)).forEach(name -> all.add(Resource.of(kind, name)));
+      }
+    }
+    return all;
   }
 
   private static PathUse path(Use.OfPath use, Environment environment) {
@@ -143,7 +172,7 @@ record FootprintDeclaration(List<Entry> entries) {
     ResourceUse.Access access = STATES.get(state);
     if (access == null) {
       throw new IllegalArgumentException(
-          "must be present, absent or needed, but was \"" + state + "\"");
+          "must be present, absent, needed or affected, but was \"" + state + "\"");
     }
     return access;
   }

@@ -13,9 +13,9 @@ import java.util.regex.PatternSyntaxException;
 /** Reads the probes that a module declares. */
 final class ProbeReader {
 
-  private static final List<String> SOURCES = List.of("command", "file", "stat");
+  private static final List<String> SOURCES = List.of("command", "script", "file", "stat");
   private static final List<String> KEYS =
-      List.of("command", "file", "stat", "input", "read", "regex", "statuses", "missing");
+      List.of("command", "script", "file", "stat", "input", "read", "regex", "statuses", "missing");
 
   private ProbeReader() {}
 
@@ -35,11 +35,12 @@ final class ProbeReader {
   private static Optional<ProbeDeclaration> probe(ModuleFields fields) {
     Value missing = fields.value("missing").orElse(Value.text(""));
     AnswerFormat format = format(fields);
-    return switch (fields.one(SOURCES)) {
-      case "command" ->
+    String source = fields.one(SOURCES);
+    return switch (source) {
+      case "command", ScriptFile.KEY ->
           Optional.of(
               new ProbeDeclaration.Program(
-                  fields.words("command"),
+                  source.equals("command") ? fields.words(source) : ScriptFile.words(fields),
                   fields.scalar("input"),
                   statuses(fields, format),
                   format,

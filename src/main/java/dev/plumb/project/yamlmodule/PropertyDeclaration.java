@@ -4,6 +4,7 @@ import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
 import dev.plumb.change.Property;
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.module.internal.RefusingStep;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -39,7 +40,10 @@ record PropertyDeclaration(
           "\"%s\" must change from %s to %s, but the condition of none of its steps holds. Correct the module."
               .formatted(name, describe(before), describe(after)));
     }
-    Change change = new Change(name, describe(before), describe(after), moves, Optional.empty());
+    String refused =
+        RefusingStep.message(moves.getFirst()).map(_ -> " (an apply refuses)").orElse("");
+    Change change =
+        new Change(name, describe(before), describe(after) + refused, moves, Optional.empty());
     // The engine reads the old texts if a diff is requested.
     List<FileText> files =
         moves.stream()

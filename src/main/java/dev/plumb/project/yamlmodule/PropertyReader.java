@@ -11,11 +11,13 @@ import java.util.Optional;
 /** Reads the properties that a module declares, with their steps. */
 final class PropertyReader {
 
-  private static final List<String> KEYS = List.of("when", "now", "wanted", "steps");
-  private static final List<String> ACTIONS = List.of("run", "write", "directory", "remove");
+  private static final List<String> KEYS = List.of("when", "now", "wanted", "steps", "refuse");
+  private static final List<String> ACTIONS =
+      List.of("run", "script", "write", "directory", "remove");
   private static final List<String> STEP_KEYS =
       List.of(
           "run",
+          "script",
           "write",
           "directory",
           "remove",
@@ -46,12 +48,21 @@ final class PropertyReader {
           Optional<Value> when = fields.expression("when");
           Optional<Value> now = fields.requiredExpression("now");
           Optional<Value> wanted = fields.requiredExpression("wanted");
-          List<StepDeclaration> steps = steps(name, fields);
+          List<StepDeclaration> steps =
+              fields.has("refuse") ? refusal(fields) : steps(name, fields);
           if (now.isPresent() && wanted.isPresent()) {
             properties.add(new PropertyDeclaration(name, when, now.get(), wanted.get(), steps));
           }
         });
     return properties;
+  }
+
+  private static List<StepDeclaration> refusal(ModuleFields fields) {
+    Optional<Value> message = fields.onlyWith("refuse", "when", "now", "wanted").scalar("refuse");
+    message.ifPresent(fields::checkTemplates);
+    return message.stream()
+        .map(text -> new StepDeclaration(Optional.empty(), new Action.Refuse(text)))
+        .toList();
   }
 
   private static List<StepDeclaration> steps(String property, ModuleFields fields) {
@@ -81,6 +92,10 @@ final class PropertyReader {
           Optional.of(
               new StepDeclaration(
                   when, new Action.Run(fields.words("run"), fields.scalar("input"))));
+      case ScriptFile.KEY ->
+          Optional.of(
+              new StepDeclaration(
+                  when, new Action.Run(ScriptFile.words(fields), fields.scalar("input"))));
       case "write" -> {
         Optional<Value> path = fields.scalar("write");
         Optional<Value> content = fields.required("content");

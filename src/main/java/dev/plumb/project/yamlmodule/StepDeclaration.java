@@ -2,6 +2,7 @@ package dev.plumb.project.yamlmodule;
 
 import dev.plumb.host.files.FileCommands;
 import dev.plumb.host.files.Permissions;
+import dev.plumb.module.internal.RefusingStep;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Bytes;
@@ -32,6 +33,9 @@ record StepDeclaration(Optional<Value> when, Action action) {
     /** Removes a file or a link, unless it is missing. */
     record Remove(Value path) implements Action {}
 
+    /** Fails with a message. */
+    record Refuse(Value message) implements Action {}
+
     /** Writes a file. */
     record Write(
         Value path,
@@ -57,6 +61,7 @@ record StepDeclaration(Optional<Value> when, Action action) {
                     .map(text -> command.withInput(Bytes.utf8(environment.text(text))))
                     .orElse(command));
           }
+          case Action.Refuse(Value message) -> RefusingStep.of(environment.text(message));
           case Action.Directory directory -> step(directory, environment);
           case Action.Remove(Value path) ->
               FileCommands.remove(environment.typed(path, RemotePath::of), false);

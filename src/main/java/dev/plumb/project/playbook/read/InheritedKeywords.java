@@ -191,7 +191,8 @@ record InheritedKeywords(
             ? Optional.of(inner.number("timeout", 0))
             : inner.has("async") ? Optional.of(inner.number("async", 0)) : outer.timeout(),
         retry(inner).orElse(outer.retry()),
-        inner.flag("allow_lockout").orElse(outer.allowLockout()));
+        inner.flag("allow_lockout").orElse(outer.allowLockout()),
+        inner.flag("lookahead").orElse(outer.lookahead()));
   }
 
   private static Optional<ExecutionOptions.Repetition> retry(Fields fields) {
