@@ -5,8 +5,11 @@ import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.ClusterModule;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Resource;
 import dev.plumb.module.internal.BlockedByHosts;
+import dev.plumb.module.internal.Observes;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
@@ -21,7 +24,7 @@ import java.util.function.Function;
 
 /** As {@link ClientModule}, for a module that plans all hosts together. */
 public record ClientClusterModule<S extends Record & DockerClient.Owner, T>(
-    ClusterModule<S, T> module) implements BlockedByHosts<S, T> {
+    ClusterModule<S, T> module) implements BlockedByHosts<S, T>, Observes<S> {
 
   @Override
   public ModuleInfo<S> info() {
@@ -89,5 +92,15 @@ public record ClientClusterModule<S extends Record & DockerClient.Owner, T>(
   @Override
   public List<Secret> secrets(T state) {
     return module.secrets(state);
+  }
+
+  @Override
+  public List<Resource> observed(S spec) {
+    return Observes.of(module).observed(spec);
+  }
+
+  @Override
+  public Footprint outputs(S spec) {
+    return Observes.of(module).outputs(spec);
   }
 }

@@ -1,5 +1,7 @@
 package dev.plumb.builtin.docker;
 
+import dev.plumb.module.Resource;
+
 /**
  * The name of an image with its tag or digest, in docker's form.
  *
@@ -29,8 +31,17 @@ public record ImageName(String value) {
     }
   }
 
+  /** Returns the resource of an image as a Dockerfile or a task names it. */
+  public static Resource resource(String name) {
+    return Resource.of("image", hasTag(name) ? name : name + ":latest");
+  }
+
   boolean hasTag() {
-    return value.contains("@") || value.lastIndexOf(':') > value.lastIndexOf('/');
+    return hasTag(value);
+  }
+
+  private static boolean hasTag(String name) {
+    return name.contains("@") || name.lastIndexOf(':') > name.lastIndexOf('/');
   }
 
   /** Returns the name with this tag, unless it has a tag or digest. */

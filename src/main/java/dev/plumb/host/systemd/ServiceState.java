@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A unit and the files that it reads when it starts, as found.
@@ -132,24 +133,38 @@ public record ServiceState(
             (path, wanted) -> {
               if (files.get(path) instanceof TextFile.Present(Bytes found)) {
                 if (!found.utf8().equals(wanted)) {
-                  writes.add(
-                      write(path, "differs", Optional.of(new Content.Inline(found)), wanted));
+                  writes.add(write(path, Optional.of(found), wanted));
                 }
               } else {
-                writes.add(write(path, "absent", Optional.empty(), wanted));
+                writes.add(write(path, Optional.empty(), wanted));
               }
             });
     return writes;
   }
 
-  private static Change write(
-      RemotePath path, String before, Optional<Content> found, String wanted) {
+  private static Change write(RemotePath path, Optional<Bytes> found, String wanted) {
     Content after = Content.utf8(wanted);
     return Change.of(
             path.value(),
-            before,
-            "as declared",
+            found.map(old -> difference(old.utf8(), wanted)).orElse("absent"),
+            "written",
             Step.Write.of(path, after, Optional.of(FileMode.of("0644"))))
-        .withFileText(new FileText(path, found, after));
+        .withFileText(new FileText(path, found.map(Content.Inline::new), after));
+  }
+
+  /** Names the settings whose lines differ. Values can be secret; a diff has them. */
+  private static String difference(String found, String wanted) {
+    List<String> before = found.lines().toList();
+    List<String> after = wanted.lines().toList();
+    List<String> keys =
+        Stream.concat(before.stream(), after.stream())
+            .filter(
+                line ->
+                    line.matches("[\\w.-]+=.*") && before.contains(line) != after.contains(line))
+            .map(line -> line.substring(0, line.indexOf('=')))
+            .distinct()
+            .sorted()
+            .toList();
+    return "differs in " + (keys.isEmpty() ? "comments or layout" : String.join(", ", keys));
   }
 }

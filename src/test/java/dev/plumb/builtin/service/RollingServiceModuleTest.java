@@ -30,11 +30,11 @@ class RollingServiceModuleTest {
         .plan()
         .leadsTo(
             """
-            a: up to date: started before /etc/web changed -> yes
+            a: process: started before /etc/web changed -> restarted
               run systemctl restart -- web.service
               wait until cat /run/web
             then
-            b: up to date: started before /etc/web changed -> yes
+            b: process: started before /etc/web changed -> restarted
               run systemctl restart -- web.service
               wait until cat /run/web
             then

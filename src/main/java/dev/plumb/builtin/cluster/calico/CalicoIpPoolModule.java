@@ -13,6 +13,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
+import dev.plumb.value.IpNetwork;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,10 +39,10 @@ public final class CalicoIpPoolModule implements ClusterModule<CalicoIpPoolSpec,
     return PoolProbe.of(spec);
   }
 
-  /** One for the pool itself, then one for each other pool to remove. */
+  /** One for each pool to write or to remove. */
   @Override
   public int rounds(int hosts) {
-    return 8;
+    return 64;
   }
 
   @Override
@@ -77,37 +78,42 @@ public final class CalicoIpPoolModule implements ClusterModule<CalicoIpPoolSpec,
   private record Round(CalicoIpPoolSpec spec, HostName host, Pools found, int unseen) {
 
     ClusterPlan<PoolsState> plan(Map<HostName, Pools> seen) {
-      List<Pool> same =
-          found.pools().stream().filter(pool -> pool.cidr().equals(spec.cidr())).toList();
       if (spec.state() == Presence.ABSENT) {
+        List<Pool> same = withRange(spec.cidr());
         return same.isEmpty() ? new ClusterPlan.InSync<>() : remove(same.getFirst(), seen);
       }
       if (spec.ipip() == Ipip.CROSS_SUBNET && !found.isolated().isEmpty()) {
         return new ClusterPlan.Blocked<>(isolated(found.isolated()), true);
       }
-      Pool wanted =
-          new Pool(spec.cidr().toString(), spec.ipip(), spec.natOutgoing(), spec.disabled());
-      Optional<Pool> is =
-          same.stream().filter(pool -> pool.name().equals(wanted.name())).findFirst();
       Optional<Pool> other = spec.only() ? other() : Optional.empty();
       if (other.isPresent() && !(remove(other.get(), seen) instanceof ClusterPlan.Needed)) {
         // Before the new pool is created: after a CIDR typo, neither change is wanted.
         return remove(other.get(), seen);
       }
-      if (is.isEmpty() || !is.get().equals(wanted)) {
-        return needed(PoolChanges.write(spec, found, is, wanted), with(is, wanted), seen);
-      }
-      if (same.size() > 1) {
-        // Docker finds no pool that is stored with host bits. Its addresses are in the wanted one.
-        return delete(same.stream().filter(pool -> !pool.equals(wanted)).findFirst().get(), seen);
+      for (Pool wanted : spec.pools()) {
+        List<Pool> same = withRange(wanted.cidr());
+        Optional<Pool> is =
+            same.stream().filter(pool -> pool.name().equals(wanted.name())).findFirst();
+        if (is.isEmpty() || !is.get().equals(wanted)) {
+          return needed(PoolChanges.write(spec, found, is, wanted), with(is, wanted), seen);
+        }
+        if (same.size() > 1) {
+          // Docker finds no pool that is stored with host bits. Its addresses are in the wanted
+          // one.
+          return delete(same.stream().filter(pool -> !pool.equals(wanted)).findFirst().get(), seen);
+        }
       }
       return other.isPresent() ? remove(other.get(), seen) : new ClusterPlan.InSync<>();
+    }
+
+    private List<Pool> withRange(IpNetwork range) {
+      return found.pools().stream().filter(pool -> pool.cidr().equals(range)).toList();
     }
 
     /** Returns a pool to remove, the one with the most users first. */
     private Optional<Pool> other() {
       return found.pools().stream()
-          .filter(pool -> !pool.cidr().equals(spec.cidr()))
+          .filter(pool -> spec.pools().stream().noneMatch(kept -> kept.cidr().equals(pool.cidr())))
           .filter(pool -> pool.cidr().isV6() == spec.cidr().isV6())
           .max(Comparator.comparing(pool -> PoolProbe.users(found, pool.cidr()).size()));
     }
@@ -248,14 +254,15 @@ public final class CalicoIpPoolModule implements ClusterModule<CalicoIpPoolSpec,
   }
 
   private static String describe(CalicoIpPoolSpec spec) {
-    return "%s (ipip %s, nat_outgoing %s, disabled %s, only %s, %s)"
+    return "%s (ipip %s, nat_outgoing %s, disabled %s, only %s, %s)%s"
         .formatted(
             spec.cidr(),
             PoolProbe.modeName(spec.ipip()),
             spec.natOutgoing(),
             spec.disabled(),
             spec.only(),
-            spec.state() == Presence.PRESENT ? "present" : "absent");
+            spec.state() == Presence.PRESENT ? "present" : "absent",
+            spec.others().isEmpty() ? "" : " with " + spec.others());
   }
 
   @Override

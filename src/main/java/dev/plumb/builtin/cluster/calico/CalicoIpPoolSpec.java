@@ -7,7 +7,9 @@ import dev.plumb.module.Resource;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.IpNetwork;
 import dev.plumb.value.RemotePath;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The arguments of module {@code calico_ip_pool}. */
 record CalicoIpPoolSpec(
@@ -56,7 +58,13 @@ record CalicoIpPoolSpec(
             doc = "calicoctl's configuration file, which overrides etcd_endpoints if it exists.",
             example = "/etc/calico/calicoctl.cfg",
             defaultValue = "/etc/calico/calicoctl.cfg")
-        RemotePath config)
+        RemotePath config,
+    @Canonical.Added
+        @Arg(
+            doc =
+                "Further pools to keep, each with cidr and optionally ipip, nat_outgoing and disabled. \"only\" does not remove them.",
+            example = "[{cidr: 198.51.100.0/24, nat_outgoing: true}]")
+        List<FurtherPool> others)
     implements ManagedPart.Source {
 
   enum Ipip {
@@ -65,14 +73,47 @@ record CalicoIpPoolSpec(
     CROSS_SUBNET
   }
 
+  /** An element of {@code others}. */
+  record FurtherPool(
+      @Arg(doc = "The address range.", example = "198.51.100.0/24") IpNetwork cidr,
+      @Arg(doc = "As for the first pool.", example = "always", defaultValue = "never") Ipip ipip,
+      @Arg(doc = "As for the first pool.") boolean natOutgoing,
+      @Arg(doc = "As for the first pool.") boolean disabled) {
+    FurtherPool {
+      cidr = cidr.network();
+      check(cidr, ipip, !disabled);
+    }
+  }
+
   CalicoIpPoolSpec {
     if (etcdEndpoints.isEmpty()) {
       throw new IllegalArgumentException("must have \"etcd_endpoints\"");
     }
     // Calico itself treats 192.0.2.7/24 and 192.0.2.0/24 as two pools.
     cidr = cidr.network();
+    check(cidr, ipip, state == Presence.PRESENT && !disabled);
+    List<IpNetwork> ranges = new ArrayList<>(List.of(cidr));
+    for (FurtherPool other : others) {
+      for (IpNetwork range : ranges) {
+        if (range.contains(other.cidr()) || other.cidr().contains(range)) {
+          throw new IllegalArgumentException(
+              "must have pools that do not overlap, but was given %s and %s"
+                  .formatted(range, other.cidr()));
+        }
+      }
+      ranges.add(other.cidr());
+    }
+    if (state == Presence.ABSENT && !others.isEmpty()) {
+      throw new IllegalArgumentException("cannot have \"others\" with \"state: absent\"");
+    }
+    if (state == Presence.ABSENT && only) {
+      throw new IllegalArgumentException("cannot have \"only: true\" with \"state: absent\"");
+    }
+  }
+
+  private static void check(IpNetwork cidr, Ipip ipip, boolean assigns) {
     int smallest = cidr.isV6() ? 122 : 26;
-    if (state == Presence.PRESENT && !disabled && cidr.prefix() > smallest) {
+    if (assigns && cidr.prefix() > smallest) {
       throw new IllegalArgumentException(
           "must have a \"cidr\" of at least /%d, but was given %s: Calico assigns addresses to hosts in blocks of 64"
               .formatted(smallest, cidr));
@@ -80,13 +121,31 @@ record CalicoIpPoolSpec(
     if (cidr.isV6() && ipip != Ipip.NEVER) {
       throw new IllegalArgumentException("cannot use \"ipip\" with an IPv6 pool");
     }
-    if (state == Presence.ABSENT && only) {
-      throw new IllegalArgumentException("cannot have \"only: true\" with \"state: absent\"");
-    }
+  }
+
+  /** Returns all pools that the task declares. */
+  List<PoolsState.Pool> pools() {
+    return Stream.concat(
+            Stream.of(new PoolsState.Pool(cidr.toString(), ipip, natOutgoing, disabled)),
+            others.stream()
+                .map(
+                    other ->
+                        new PoolsState.Pool(
+                            other.cidr().toString(),
+                            other.ipip(),
+                            other.natOutgoing(),
+                            other.disabled())))
+        .toList();
   }
 
   @Override
   public List<ManagedPart> managed() {
-    return List.of(new ManagedPart(Resource.of("Calico pools"), only ? "" : "pool/" + cidr, true));
+    return pools().stream()
+        .map(
+            pool ->
+                new ManagedPart(
+                    Resource.of("Calico pools"), only ? "" : "pool/" + pool.name(), true))
+        .distinct()
+        .toList();
   }
 }

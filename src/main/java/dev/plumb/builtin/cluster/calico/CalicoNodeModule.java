@@ -4,6 +4,7 @@ import dev.plumb.builtin.cluster.calico.CalicoNodeState.CalicoctlConfig;
 import dev.plumb.builtin.cluster.calico.CalicoNodeState.DockerUnavailable;
 import dev.plumb.builtin.cluster.calico.CalicoNodeState.Registration;
 import dev.plumb.builtin.cluster.calico.CalicoNodeState.Snapshot;
+import dev.plumb.builtin.docker.ImageName;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
@@ -14,10 +15,12 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Observes;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
+import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -28,7 +31,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Runs Calico's node on a host: the container calico-node, its processes and its registration. */
-public final class CalicoNodeModule implements TaskModule<CalicoNodeSpec, CalicoNodeState> {
+public final class CalicoNodeModule
+    implements TaskModule<CalicoNodeSpec, CalicoNodeState>, Observes<CalicoNodeSpec> {
 
   @Override
   public ModuleInfo<CalicoNodeSpec> info() {
@@ -248,5 +252,25 @@ public final class CalicoNodeModule implements TaskModule<CalicoNodeSpec, Calico
       }
     }
     return result;
+  }
+
+  @Override
+  public List<Resource> observed(CalicoNodeSpec spec) {
+    return spec.state() == Presence.PRESENT
+        ? List.of(ImageName.resource(spec.nodeImage()))
+        : List.of();
+  }
+
+  @Override
+  public List<RemotePath> inputs(CalicoNodeSpec spec) {
+    return NodeContainer.calicoctlEnvironment(spec).entrySet().stream()
+        .filter(
+            variable ->
+                variable.getKey().endsWith("_FILE")
+                    && variable.getValue().startsWith("/")
+                    && spec.state() == Presence.PRESENT)
+        .map(variable -> RemotePath.of(variable.getValue()))
+        .sorted()
+        .toList();
   }
 }

@@ -241,6 +241,17 @@ final class ClusterView {
             MemberConfig.environment(config(host), MemberConfig.unit(spec(host))));
   }
 
+  /** Describes a process that {@link #needsRestart}. Values can be secret, so it has only names. */
+  String whyOutdated(HostName host) {
+    List<String> names =
+        MemberConfig.differingNames(
+            state(host).environment(),
+            MemberConfig.environment(config(host), MemberConfig.unit(spec(host))));
+    return names.isEmpty()
+        ? "runs a program that was replaced"
+        : "started before " + String.join(", ", names) + " changed";
+  }
+
   boolean peerUrlsDiffer(HostName host, Member member) {
     return !member.peerUrls().equals(MemberConfig.urls(spec(host).peerUrls()));
   }

@@ -6,10 +6,12 @@ import dev.plumb.value.RemotePath;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The unit and settings file of a member. The module writes them instead of a template, because the
@@ -210,6 +212,16 @@ final class MemberConfig {
   /** Returns whether the member must be restarted. */
   static boolean needRestart(Map<String, String> running, Map<String, String> wanted) {
     return !restartRelevant(running).equals(restartRelevant(wanted));
+  }
+
+  /** Returns the sorted names of the settings that make a restart necessary. */
+  static List<String> differingNames(Map<String, String> running, Map<String, String> wanted) {
+    return Stream.of(running, wanted)
+        .flatMap(settings -> restartRelevant(settings).keySet().stream())
+        .filter(name -> !Objects.equals(running.get(name), wanted.get(name)))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   private static Map<String, String> restartRelevant(Map<String, String> settings) {

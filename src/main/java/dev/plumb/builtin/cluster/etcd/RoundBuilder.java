@@ -187,7 +187,8 @@ final class RoundBuilder {
   RoundBuilder restart(HostName host) {
     Step healthy = Etcdctl.healthy(view.spec(host));
     loadUnit(host);
-    change(host, "up to date", "no", "yes", systemctl("restart", host), healthy);
+    change(
+        host, "process", view.whyOutdated(host), "restarted", systemctl("restart", host), healthy);
     expected.started(host, view.state(host).status().orElseThrow().ids());
     return this;
   }

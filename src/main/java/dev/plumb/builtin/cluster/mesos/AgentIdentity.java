@@ -33,7 +33,9 @@ final class AgentIdentity {
                   part ->
                       MesosValue.same(
                           part, declared.getOrDefault(part, ""), wanted.getOrDefault(part, "")))
-          ? Optional.of(new RollingMember.RestartReason("the agent", "different", "as declared"))
+          ? Optional.of(
+              new RollingMember.RestartReason(
+                  "one of " + String.join(", ", PARTS), "recorded with its id", "another value"))
           : Optional.empty();
     }
     Map<String, String> had = found.flags().orElse(declared);

@@ -99,7 +99,12 @@ record PreflightSpec(
             doc = "Strings to report as a warning. Empty strings are ignored.",
             example = "['etcd_tls is not set.']")
         @Canonical.Added
-        List<String> warnings) {
+        List<String> warnings,
+    @Arg(
+            doc = "Strings that refuse the run with status 6. Empty strings are ignored.",
+            example = "['The data directory cannot move.']")
+        @Canonical.Added
+        List<String> refusals) {
 
   enum PublicAddress {
     ALLOW,

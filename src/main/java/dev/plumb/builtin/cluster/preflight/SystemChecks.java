@@ -40,6 +40,7 @@ record SystemChecks(PreflightFindings refusals, PreflightFindings warnings) {
 
   private void check(HostName host, PreflightSpec spec, ObservedHost is) {
     spec.warnings().forEach(text -> warnings.add(host, text));
+    spec.refusals().forEach(text -> refusals.add(host, text));
     PreflightFindings doubts = is.runsAUnitOf(spec) ? warnings : refusals;
     checkPlatform(host, spec, is, doubts);
     HostSystem system = is.system();

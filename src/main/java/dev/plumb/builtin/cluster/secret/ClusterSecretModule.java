@@ -6,7 +6,9 @@ import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.ClusterModule;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.internal.Observes;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
@@ -28,7 +30,8 @@ import java.util.function.Function;
  * Keeps one secret in a file on all hosts. The hosts are its only store, so a check from any
  * control machine gives the same result.
  */
-public final class ClusterSecretModule implements ClusterModule<ClusterSecretSpec, SecretFile> {
+public final class ClusterSecretModule
+    implements ClusterModule<ClusterSecretSpec, SecretFile>, Observes<ClusterSecretSpec> {
 
   /** Represents, in an expected state, the secret that a step generates. */
   private static final Secret GENERATED = Secret.of("known after apply");
@@ -163,5 +166,10 @@ public final class ClusterSecretModule implements ClusterModule<ClusterSecretSpe
     return state instanceof Stored file
         ? Map.of("secret", Value.text(file.secret().reveal()))
         : Map.of();
+  }
+
+  @Override
+  public Footprint outputs(ClusterSecretSpec spec) {
+    return Footprint.NONE.affects(spec.path());
   }
 }

@@ -187,7 +187,10 @@ public final class ZookeeperModule
     var writes = daemon.fileChanges(spec.files());
     Optional<RollingMember.RestartReason> due = Optional.empty();
     if (daemon.running() && !writes.isEmpty()) {
-      due = Optional.of(new RollingMember.RestartReason("settings", "different", "as declared"));
+      due =
+          Optional.of(
+              RollingMember.RestartReason.startedBefore(
+                  RemotePath.of(writes.getFirst().property())));
     } else if (daemon.running() && daemon.changedSinceStart().isPresent()) {
       due = daemon.changedSinceStart().map(RollingMember.RestartReason::startedBefore);
     } else if (daemon.running()) {

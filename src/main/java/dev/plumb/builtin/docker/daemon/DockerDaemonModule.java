@@ -8,6 +8,7 @@ import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.internal.BlockedByHosts;
+import dev.plumb.module.internal.Observes;
 import dev.plumb.module.internal.RunsDaemon;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
@@ -28,7 +29,9 @@ import java.util.TreeMap;
  * a time restarts: each host's changes end with a wait until it is healthy.
  */
 public final class DockerDaemonModule
-    implements BlockedByHosts<DaemonSpec, DaemonState>, RunsDaemon<DaemonSpec, DaemonState> {
+    implements BlockedByHosts<DaemonSpec, DaemonState>,
+        RunsDaemon<DaemonSpec, DaemonState>,
+        Observes<DaemonSpec> {
 
   @Override
   public ModuleInfo<DaemonSpec> info() {
@@ -198,5 +201,10 @@ public final class DockerDaemonModule
         List.of(),
         DaemonHealth.awaitHealthy(store),
         true);
+  }
+
+  @Override
+  public List<RemotePath> inputs(DaemonSpec spec) {
+    return spec.storeCertificates();
   }
 }

@@ -1,14 +1,20 @@
 package dev.plumb.builtin.docker.image;
 
+import dev.plumb.builtin.docker.ImageName;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.docker.DockerInspection;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Resource;
+import dev.plumb.module.ResourceUse;
 import dev.plumb.module.internal.BlockedByHosts;
+import dev.plumb.module.internal.Observes;
 import dev.plumb.remote.Command;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -18,7 +24,8 @@ import java.util.TreeMap;
  * Maintains a docker image on hosts: created on one of them when its sources changed, and copied
  * from there to the others.
  */
-public final class DockerImageModule implements BlockedByHosts<ImageSpec, ImageState> {
+public final class DockerImageModule
+    implements BlockedByHosts<ImageSpec, ImageState>, Observes<ImageSpec> {
 
   private static final String DIGEST =
       """
@@ -43,6 +50,14 @@ public final class DockerImageModule implements BlockedByHosts<ImageSpec, ImageS
     Probe<ImageState> images =
         DockerInspection.probe("image", spec.inspectedNames())
             .and(Probe.output("uname", "-m"), ImageState::of);
+    if (KeptDockerfile.appliesTo(spec)) {
+      return images.and(
+          KeptDockerfile.probe(spec),
+          (state, text) ->
+              state instanceof ImageState.Images found
+                  ? new ImageState.Images(found.images(), found.architecture(), "", text)
+                  : state);
+    }
     return spec.hostDirectory()
         .filter(_ -> spec.forceSource())
         .map(
@@ -113,5 +128,16 @@ public final class DockerImageModule implements BlockedByHosts<ImageSpec, ImageS
                     "Id", Value.text(images.at(spec.image()).get().id()),
                     "RepoTags", Value.texts(spec.names()))))
         : Map.of();
+  }
+
+  @Override
+  public List<Resource> observed(ImageSpec spec) {
+    return spec.baseImages().stream().map(ImageName::resource).toList();
+  }
+
+  @Override
+  public Footprint outputs(ImageSpec spec) {
+    return Footprint.NONE.with(
+        spec.names().stream().map(name -> ResourceUse.of(ImageName.resource(name), spec.state())));
   }
 }

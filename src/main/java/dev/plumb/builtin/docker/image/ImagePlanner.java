@@ -181,7 +181,12 @@ final class ImagePlanner {
         found(host)
             .map(old -> differences(old, marks, bases))
             .orElse(List.of(Change.of("image", "absent", sourceVerb())));
-    Change.withSteps(why, List.of(step)).forEach(change -> change(host, change));
+    Change.withSteps(
+            why,
+            KeptDockerfile.appliesTo(spec)
+                ? List.of(step, KeptDockerfile.keep(spec))
+                : List.of(step))
+        .forEach(change -> change(host, change));
   }
 
   private String sourceVerb() {
@@ -200,15 +205,22 @@ final class ImagePlanner {
     }
     marks.forEach(
         (label, wanted) -> {
-          if (!old.label(label).equals(wanted)) {
+          if (label.equals(ImageFingerprint.DOCKERFILE) && !old.label(label).equals(wanted)) {
+            differences.add(
+                KeptDockerfile.change(
+                    spec,
+                    hosts.values().stream()
+                        .map(Images::dockerfile)
+                        .filter(text -> text.sha256().hex().equals(old.label(label)))
+                        .findFirst()));
+          } else if (!old.label(label).equals(wanted)) {
             // The digest of a short secret would reveal it by brute force.
-            boolean shown =
-                label.equals(ImageFingerprint.CONTEXT) || label.equals(ImageFingerprint.DOCKERFILE);
+            boolean shown = label.equals(ImageFingerprint.CONTEXT);
             differences.add(
                 Change.of(
                     ImageFingerprint.propertyName(label),
-                    shown ? shortId(old.label(label)) : "different",
-                    shown ? shortId(wanted) : "as declared"));
+                    shown ? shortId(old.label(label)) : "those of the last build",
+                    shown ? shortId(wanted) : "the declared ones"));
           }
         });
     String[] before = old.label(ImageFingerprint.BASE).split(",", -1);

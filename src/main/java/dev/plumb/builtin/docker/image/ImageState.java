@@ -2,6 +2,7 @@ package dev.plumb.builtin.docker.image;
 
 import dev.plumb.host.docker.DockerInspection;
 import dev.plumb.host.text.JsonView;
+import dev.plumb.value.Bytes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +20,14 @@ sealed interface ImageState {
    * @param images by the names of the task, as far as they exist
    * @param architecture that of the host
    * @param context the digest of a context on the host, if the task compares it
+   * @param dockerfile the one of the last build on this host, if it was kept
    */
-  record Images(Map<String, Image> images, String architecture, String context)
+  record Images(Map<String, Image> images, String architecture, String context, Bytes dockerfile)
       implements ImageState {
+    Images(Map<String, Image> images, String architecture, String context) {
+      this(images, architecture, context, Bytes.EMPTY);
+    }
+
     Images(Map<String, Image> images, String architecture) {
       this(images, architecture, "");
     }
@@ -37,13 +43,13 @@ sealed interface ImageState {
     Images with(List<String> names, Image image) {
       Map<String, Image> all = new LinkedHashMap<>(images);
       names.forEach(name -> all.put(name, image));
-      return new Images(all, architecture, context);
+      return new Images(all, architecture, context, dockerfile);
     }
 
     Images without(List<String> names) {
       Map<String, Image> all = new LinkedHashMap<>(images);
       names.forEach(all::remove);
-      return new Images(all, architecture, context);
+      return new Images(all, architecture, context, dockerfile);
     }
   }
 

@@ -2,12 +2,16 @@ package dev.plumb.builtin.docker.service;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.plumb.builtin.docker.ImageName;
 import dev.plumb.builtin.docker.service.SwarmServiceState.Managed;
 import dev.plumb.change.Change;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.ClusterModule;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Resource;
+import dev.plumb.module.internal.Observes;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
@@ -21,7 +25,7 @@ import java.util.stream.Collectors;
 
 /** Maintains a service of a docker swarm, through one of the managers among the task's hosts. */
 public final class DockerSwarmServiceModule
-    implements ClusterModule<SwarmServiceSpec, SwarmServiceState> {
+    implements ClusterModule<SwarmServiceSpec, SwarmServiceState>, Observes<SwarmServiceSpec> {
 
   @Override
   public ModuleInfo<SwarmServiceSpec> info() {
@@ -117,5 +121,15 @@ public final class DockerSwarmServiceModule
       result.put("swarm_service", ServiceFields.describe(service));
     }
     return result;
+  }
+
+  @Override
+  public List<Resource> observed(SwarmServiceSpec spec) {
+    return spec.imageOfManager().stream().map(ImageName::resource).toList();
+  }
+
+  @Override
+  public Footprint outputs(SwarmServiceSpec spec) {
+    return Footprint.NONE.manages(Resource.of("swarm service", spec.name()), spec.state());
   }
 }

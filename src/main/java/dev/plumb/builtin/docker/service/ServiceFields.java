@@ -1,6 +1,7 @@
 package dev.plumb.builtin.docker.service;
 
 import dev.plumb.builtin.docker.ByteSize;
+import dev.plumb.builtin.docker.ImageName;
 import dev.plumb.builtin.docker.service.ServiceField.Kind;
 import dev.plumb.builtin.docker.service.ServiceOptions.Decimal;
 import dev.plumb.builtin.docker.service.ServiceOptions.Logging;
@@ -37,7 +38,7 @@ final class ServiceFields {
    */
   static List<ServiceField> of(SwarmServiceSpec spec, Map<String, String> ids) {
     ServiceFields all = new ServiceFields();
-    all.container(spec);
+    all.container(spec, ids);
     all.connections(spec, ids);
     all.scheduling(spec);
     return List.copyOf(all.fields);
@@ -65,8 +66,15 @@ final class ServiceFields {
                 : Value.number(spec.object("Mode").object("Replicated").number("Replicas")));
   }
 
-  private void container(SwarmServiceSpec spec) {
-    add("image", CONTAINER + "Image", Kind.IMAGE, spec.image().map(one -> one.withTag("latest")));
+  private void container(SwarmServiceSpec spec, Map<String, String> ids) {
+    add(
+        "image",
+        CONTAINER + "Image",
+        Kind.IMAGE,
+        Optional.ofNullable(ids.get(SwarmServiceState.IMAGE))
+            .map(ImageName::of)
+            .or(spec::image)
+            .map(one -> one.withTag("latest")));
     add("command", CONTAINER + "Command", spec.command().map(ServiceOptions::words));
     add("args", CONTAINER + "Args", spec.args());
     add("env", CONTAINER + "Env", Kind.VARIABLES, spec.env().map(ServiceOptions::variables));

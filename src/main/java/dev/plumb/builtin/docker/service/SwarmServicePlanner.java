@@ -54,6 +54,14 @@ final class SwarmServicePlanner {
                       Optional.empty()))
           .orElseGet(ClusterPlan.InSync::new);
     }
+    if (spec.imageOfManager().isPresent() && !found.ids().containsKey(SwarmServiceState.IMAGE)) {
+      return new ClusterPlan.Blocked<>(
+          Diagnostic.error(
+              "Image not found",
+              "The manager %s has no image %s. Build or pull it first: module docker_image."
+                  .formatted(manager, spec.imageOfManager().get())),
+          true);
+    }
     for (Attachment network : spec.attachments()) {
       if (!found.ids().containsKey(network.name())) {
         return new ClusterPlan.Blocked<>(

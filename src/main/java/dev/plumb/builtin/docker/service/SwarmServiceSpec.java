@@ -146,6 +146,11 @@ record SwarmServiceSpec(
                 "Accepted for Ansible compatibility if false: the name of the image is stored as it is.",
             example = "false")
         Optional<Boolean> resolveImage,
+    @Canonical.Added
+        @Arg(
+            doc =
+                "Whether the service gets the id that the image has on the manager. No node then asks a registry, and a rebuilt image replaces the tasks. Each node must have the image.")
+        boolean localImage,
     @Canonical.Added @Canonical.Omitted Language language,
     EngineApi api,
     DockerClient client)
@@ -185,6 +190,13 @@ record SwarmServiceSpec(
     command.ifPresent(ServiceOptions::words);
     env.ifPresent(ServiceOptions::variables);
     networks.orElse(List.of()).forEach(Attachment::of);
+  }
+
+  /** Returns the name of the image whose id the service gets. */
+  Optional<String> imageOfManager() {
+    return image
+        .filter(_ -> localImage && state == Presence.PRESENT)
+        .map(name -> name.withTag("latest").value());
   }
 
   List<Attachment> attachments() {

@@ -70,6 +70,9 @@ sealed interface SwarmServiceState {
     }
   }
 
+  /** The key of the manager's image among the ids. No network has such a name. */
+  String IMAGE = "local image";
+
   ShellScript SCRIPT =
       ShellScript.of(SwarmServiceState.class, "swarm-service-state.sh")
           .with("NO_CURL", String.valueOf(EngineApi.NO_CURL));
@@ -79,13 +82,29 @@ sealed interface SwarmServiceState {
         Stream.concat(Stream.of(spec.name()), spec.attachments().stream().map(Attachment::name))
             .toArray(String[]::new);
     Command command = SCRIPT.command(names);
-    return Probe.of(
-        spec.api()
-            .limited(
-                spec.storedFiles().isEmpty()
-                    ? command
-                    : command.withEnvironment(Map.of("PLUMB_STORED_FILES", "yes"))),
-        ended -> read(spec, ended));
+    Probe<SwarmServiceState> service =
+        Probe.of(
+            spec.api()
+                .limited(
+                    spec.storedFiles().isEmpty()
+                        ? command
+                        : command.withEnvironment(Map.of("PLUMB_STORED_FILES", "yes"))),
+            ended -> read(spec, ended));
+    return spec.imageOfManager()
+        .map(
+            name ->
+                service.and(
+                    DockerInspection.probe("image", List.of(name)), SwarmServiceState::withImage))
+        .orElse(service);
+  }
+
+  private static SwarmServiceState withImage(SwarmServiceState state, DockerInspection image) {
+    if (!(state instanceof Managed managed && image instanceof DockerInspection.Shown(var found))) {
+      return state;
+    }
+    Map<String, String> ids = new TreeMap<>(managed.ids());
+    found.values().forEach(shown -> ids.put(IMAGE, shown.text("Id")));
+    return new Managed(managed.swarmId(), ids, managed.service());
   }
 
   private static Reading<SwarmServiceState> read(SwarmServiceSpec spec, Exec.Exited ended) {

@@ -8,7 +8,7 @@ notes:
   - >-
     Build arguments are passed in docker's environment and never shown. Docker writes those of the last stage into the image's history: use a secret in an earlier stage and copy the result, as `templates/ssh/Dockerfile.ftl` does.
   - >-
-    A check does not predict the effects of an image that an earlier task would replace: it sees the old base image and the old containers. So a saved plan stops at such a container; plan again.
+    If an earlier task would replace a base image, a check reports the build as known after apply. The building host keeps the Dockerfile in `/var/lib/plumb/dockerfiles`, so that `--diff` and a plan show its changed lines.
 returns:
   image.Id, image.RepoTags: The image.
 differences:

@@ -61,6 +61,22 @@ class CalicoIpPoolModuleTest {
     }
 
     @Test
+    void createsAndKeepsFurtherPools() {
+      String args = "cidr: 192.0.2.0/24, only: true, others: [{cidr: 198.51.100.0/24}]";
+
+      both(args, used(PLAIN))
+          .plan()
+          .leadsTo(
+              """
+              node0: pool 198.51.100.0/24: absent -> present
+                run /usr/local/bin/calicoctl apply --filename=- --config=/etc/calico/calicoctl.cfg
+              then
+              in sync
+              """);
+      both(args, used(PLAIN, OTHER)).plan().isInSync();
+    }
+
+    @Test
     void ignoresHostBitsAndDefaults() {
       both("cidr: 192.0.2.77/24, ipip: never", found(PLAIN)).plan().isInSync();
     }

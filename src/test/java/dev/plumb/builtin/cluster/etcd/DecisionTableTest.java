@@ -199,12 +199,16 @@ class DecisionTableTest {
     hosts.leader = hosts.ids().get("node1");
     List.of(1, 2, 3).forEach(this::changedByHand);
 
-    assertThat(plan()).containsExactly("node2: up to date: no -> yes");
+    assertThat(plan())
+        .containsExactly("node2: process: started before ETCD_SNAPSHOT_COUNT changed -> restarted");
     host(2).runsWith = MemberConfig.environment(host(2).settings, host(2).unit);
-    assertThat(plan()).containsExactly("node3: up to date: no -> yes");
+    assertThat(plan())
+        .containsExactly("node3: process: started before ETCD_SNAPSHOT_COUNT changed -> restarted");
     host(3).runsWith = MemberConfig.environment(host(3).settings, host(3).unit);
     assertThat(plan())
-        .containsExactly("node1: leader: node1 -> another", "node1: up to date: no -> yes");
+        .containsExactly(
+            "node1: leader: node1 -> another",
+            "node1: process: started before ETCD_SNAPSHOT_COUNT changed -> restarted");
   }
 
   @Test
@@ -364,7 +368,11 @@ class DecisionTableTest {
     cluster(1, 2, 3);
     hosts.specs.put(name(2), Specs.read(Specs.yaml(2).replace(":2379", ":4379")));
 
-    assertThat(plan()).hasSize(2).last().isEqualTo("node2: up to date: no -> yes");
+    assertThat(plan())
+        .hasSize(2)
+        .last()
+        .isEqualTo(
+            "node2: process: started before ETCD_ADVERTISE_CLIENT_URLS, ETCD_LISTEN_CLIENT_URLS changed -> restarted");
   }
 
   // ---- 9 and 10: members that stopped, or lost their data
@@ -699,7 +707,10 @@ class DecisionTableTest {
     host(1).settings += "ETCD_FORCE_NEW_CLUSTER=true\n";
     host(1).runsWith = MemberConfig.environment(host(1).settings, host(1).unit);
 
-    assertThat(plan()).hasSize(2).last().isEqualTo("node1: up to date: no -> yes");
+    assertThat(plan())
+        .hasSize(2)
+        .last()
+        .isEqualTo("node1: process: started before ETCD_FORCE_NEW_CLUSTER changed -> restarted");
   }
 
   @Test

@@ -101,7 +101,7 @@ class MesosAgentModuleTest {
           .plan()
           .leadsTo(
               """
-              a: /etc/mesos/agent.env: differs -> as declared
+              a: /etc/mesos/agent.env: differs in MESOS_EXECUTOR_REGISTRATION_TIMEOUT -> written
                 write /etc/mesos/agent.env
                   |# Written by plumb.
                   |MESOS_CONTAINERIZERS=docker,mesos
@@ -115,7 +115,7 @@ class MesosAgentModuleTest {
                 run systemctl restart -- mesos-agent.service
                 %s
               then
-              b: /etc/mesos/agent.env: differs -> as declared
+              b: /etc/mesos/agent.env: differs in MESOS_EXECUTOR_REGISTRATION_TIMEOUT -> written
                 write /etc/mesos/agent.env
                   |# Written by plumb.
                   |MESOS_CONTAINERIZERS=docker,mesos
@@ -163,7 +163,7 @@ class MesosAgentModuleTest {
           .plan()
           .leadsTo(
               """
-              a: /etc/mesos/agent.env: differs -> as declared
+              a: /etc/mesos/agent.env: differs in MESOS_ATTRIBUTES -> written
                 write /etc/mesos/agent.env
                   |# Written by plumb.
                   |MESOS_ATTRIBUTES=rack:2
@@ -196,7 +196,7 @@ class MesosAgentModuleTest {
           .plan()
           .needs(
               """
-              a: /etc/mesos/agent.env: differs -> as declared
+              a: /etc/mesos/agent.env: differs in MESOS_ATTRIBUTES, MESOS_RESOURCES -> written
                 write /etc/mesos/agent.env
                   |# Written by plumb.
                   |MESOS_ATTRIBUTES=rack:1
@@ -246,7 +246,7 @@ class MesosAgentModuleTest {
           .plan()
           .needs(
               """
-              a: /etc/mesos/agent.env: differs -> as declared
+              a: /etc/mesos/agent.env: differs in MESOS_ATTRIBUTES -> written
                 write /etc/mesos/agent.env
                   |# Written by plumb.
                   |MESOS_ATTRIBUTES=rack:1
@@ -275,7 +275,7 @@ class MesosAgentModuleTest {
           .plan()
           .leadsTo(
               """
-              a: the agent: different -> as declared
+              a: one of hostname, port, attributes, resources: recorded with its id -> another value
                 run systemctl stop -- mesos-agent.service
                 run rm -f /var/lib/mesos/agent/meta/slaves/latest
                 run systemctl start -- mesos-agent.service
@@ -296,7 +296,7 @@ class MesosAgentModuleTest {
           .plan()
           .needs(
               """
-              a: /etc/mesos/agent.env: differs -> as declared
+              a: /etc/mesos/agent.env: differs in MESOS_ATTRIBUTES -> written
                 write /etc/mesos/agent.env
                   |# Written by plumb.
                   |MESOS_ATTRIBUTES="rack:2;zone:a"

@@ -65,10 +65,11 @@ class DockerDaemonModuleTest {
                   |  "cluster-advertise": "192.168.199.108:2375",
                   |  "cluster-store": "etcd://192.168.199.108:2379"
                   |}
-              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
+              node0: dockerd: running, with 3 containers -> restarted
                 run systemctl reset-failed -- docker.service
                 run systemctl restart -- docker.service
                 %s
+              node0: containers: running -> stopped; those with a restart policy start again
               """
                   .formatted(WAIT));
     }
@@ -88,10 +89,11 @@ class DockerDaemonModuleTest {
           .needs(
               """
               node0: certificate: has not read /tls/renewed.crt since it changed -> read
-              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
+              node0: dockerd: running, with 3 containers -> restarted
                 run systemctl reset-failed -- docker.service
                 run systemctl restart -- docker.service
                 %s
+              node0: containers: running -> stopped; those with a restart policy start again
               """
                   .formatted(WAIT));
     }
@@ -109,10 +111,11 @@ class DockerDaemonModuleTest {
                   |  "cluster-store": "etcd://192.168.199.108:2379",
                   |  "log-level": "warn"
                   |}
-              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
+              node0: dockerd: running, with 3 containers -> restarted
                 run systemctl reset-failed -- docker.service
                 run systemctl restart -- docker.service
                 %s
+              node0: containers: running -> stopped; those with a restart policy start again
               """
                   .formatted(WAIT));
     }
@@ -136,10 +139,11 @@ class DockerDaemonModuleTest {
                   |  "debug": false,
                   |  "log-level": "warn"
                   |}
-              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
+              node0: dockerd: running, with 3 containers -> restarted
                 run systemctl reset-failed -- docker.service
                 run systemctl restart -- docker.service
                 %s
+              node0: containers: running -> stopped; those with a restart policy start again
               """
                   .formatted(WAIT));
     }
@@ -177,10 +181,11 @@ class DockerDaemonModuleTest {
                   |  "cluster-store": "etcd://192.0.2.1:2379"
                   |}
               node0: cluster-store: etcd://192.168.199.108:2379 -> etcd://192.0.2.1:2379
-              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
+              node0: dockerd: running, with 3 containers -> restarted
                 run systemctl reset-failed -- docker.service
                 run systemctl restart -- docker.service
                 wait until dockerd answers and is connected to its store etcd://192.0.2.1:2379
+              node0: containers: running -> stopped; those with a restart policy start again
               """);
     }
 
@@ -213,11 +218,12 @@ class DockerDaemonModuleTest {
       plan(settings(""), DaemonFixture.running().fileChanged("1795613742.900000000"))
           .needs(
               """
-              node0: up to date: has not read /etc/docker/daemon.json since it changed -> yes
-              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
+              node0: /etc/docker/daemon.json: changed since dockerd read it -> read again
+              node0: dockerd: running, with 3 containers -> restarted
                 run systemctl reset-failed -- docker.service
                 run systemctl restart -- docker.service
                 %s
+              node0: containers: running -> stopped; those with a restart policy start again
               """
                   .formatted(WAIT));
     }
@@ -240,10 +246,11 @@ class DockerDaemonModuleTest {
           .needs(
               """
               node0: cluster-store in use: etcd://192.0.2.9:2379 -> etcd://192.168.199.108:2379
-              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
+              node0: dockerd: running, with 3 containers -> restarted
                 run systemctl reset-failed -- docker.service
                 run systemctl restart -- docker.service
                 %s
+              node0: containers: running -> stopped; those with a restart policy start again
               """
                   .formatted(WAIT));
     }
@@ -272,10 +279,11 @@ class DockerDaemonModuleTest {
                   |  "cluster-store": "etcd://192.168.199.108:2379",
                   |  "mtu": 1400
                   |}
-              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
+              node0: dockerd: running, with 3 containers -> restarted
                 run systemctl reset-failed -- docker.service
                 run systemctl restart -- docker.service
                 %s
+              node0: containers: running -> stopped; those with a restart policy start again
               """
                   .formatted(WAIT, WAIT));
       daemon
@@ -326,12 +334,12 @@ class DockerDaemonModuleTest {
                   |ExecStart=
                   |ExecStart=/usr/sbin/dockerd --containerd=/run/containerd/containerd.sock --label=a=1 "--label=b=$$ 2" --debug=true
                 run systemctl daemon-reload
-              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
+              node0: dockerd: running, with 3 containers -> restarted
                 run systemctl reset-failed -- docker.service
                 run systemctl restart -- docker.service
                 wait until dockerd answers and is connected to its store
-              """
-                  .replace("its store\n", "its store \n"));
+              node0: containers: running -> stopped; those with a restart policy start again
+              """);
     }
 
     @Test
@@ -342,11 +350,12 @@ class DockerDaemonModuleTest {
           .needs(
               """
               node0: command line: /usr/sbin/dockerd -H fd:// --debug --containerd=/run/containerd/containerd.sock -> /usr/sbin/dockerd -H fd:// --containerd=/run/containerd/containerd.sock
-              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
+              node0: dockerd: running, with 3 containers -> restarted
                 run systemctl stop -- docker.service docker.socket
                 run systemctl reset-failed -- docker.service
                 run systemctl start -- docker.service
                 %s
+              node0: containers: running -> stopped; those with a restart policy start again
               """
                   .formatted(WAIT));
     }
@@ -433,12 +442,12 @@ class DockerDaemonModuleTest {
                   |{
                   |  "new-setting": 1
                   |}
-              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
+              node0: dockerd: running, with 3 containers -> restarted
                 run systemctl reset-failed -- docker.service
                 run systemctl restart -- docker.service
                 wait until dockerd answers and is connected to its store
-              """
-                  .replace("its store\n", "its store \n"));
+              node0: containers: running -> stopped; those with a restart policy start again
+              """);
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.remote.StreamSource;
 import dev.plumb.state.Reading;
+import dev.plumb.value.Bytes;
 import dev.plumb.value.Content;
 import dev.plumb.value.FileTree;
 import dev.plumb.value.HostName;
@@ -97,6 +98,7 @@ class DockerImageModuleTest {
               """
               node0: image: absent -> built
                 run docker build 1 false base:latest --tag app:1 --file Dockerfile --force-rm %s on the directory app
+                run keep the Dockerfile of app:1
               node1: image: absent -> as on node0
                 run docker load on what docker save app:1 sha256:bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb prints on node0
               node2: image: absent -> as on node0
@@ -158,15 +160,30 @@ class DockerImageModuleTest {
         delimiter = '|',
         textBlock =
             """
-            {path: app, args: {A: secret}}    | args: different -> as declared
-            {path: app, target: last}         | options: different -> as declared
-            {path: app, labels: {team: a}}    | options: different -> as declared
+            {path: app, args: {A: secret}}    | args: those of the last build -> the declared ones
+            {path: app, target: last}         | options: those of the last build -> the declared ones
+            {path: app, labels: {team: a}}    | options: those of the last build -> the declared ones
             {path: app, nocache: true}        |
             {path: app, pull: true}           |
             """)
     void namesWhatElseChanged(String build, String told) {
       assertThat(told("name: app:1\nsource: build\nbuild: " + build, with(BUILD, NEW)))
           .isEqualTo(told == null ? List.of() : List.of(told));
+    }
+
+    @Test
+    void showsTheChangedLinesOfTheDockerfile() {
+      Bytes built = Bytes.utf8("FROM base\nCOPY . /\n");
+      Images found = new Images(with(BUILD, NEW).images(), "x86_64", "", built);
+      image.withFolder(
+          new FileTree(
+              "app",
+              List.of(file("Dockerfile", "FROM base\nENV A=1\nCOPY . /\n"), file("a", "hello"))));
+
+      assertThat(told(BUILD, found))
+          .contains("dockerfile: 2 lines -> 3 lines, changed from line 2");
+      assertThat(told(BUILD, new Images(found.images(), "x86_64")))
+          .contains("dockerfile: lines that no host has kept -> 3 lines");
     }
 
     @Test
@@ -212,6 +229,7 @@ class DockerImageModuleTest {
               """
               node1: image: absent -> built
                 run docker build 1 false base:latest --tag app:1 --file Dockerfile --force-rm %s on the directory app
+                run keep the Dockerfile of app:1
               """
                   .formatted(
                       String.join(
@@ -434,14 +452,21 @@ class DockerImageModuleTest {
       return image
           .module()
           .probe(image.read(BUILD))
-          .read(List.of(Exec.Exited.of(status, out, err), Exec.Exited.of(0, "x86_64\n", "")));
+          .read(
+              List.of(
+                  Exec.Exited.of(status, out, err),
+                  Exec.Exited.of(0, "x86_64\n", ""),
+                  Exec.Exited.of(0, "", "")));
     }
 
     @Test
     void inspectsTheImageAndItsBaseInOneCommand() {
       assertThat(image.module().probe(image.read(BUILD)).questions())
           .map(Object::toString)
-          .containsExactly("docker inspect --type image -- app:1 base:latest", "uname -m");
+          .containsExactly(
+              "docker inspect --type image -- app:1 base:latest",
+              "uname -m",
+              "read the Dockerfile of app:1");
     }
 
     @Test

@@ -89,6 +89,19 @@ class DockerSwarmServiceModuleTest {
   }
 
   @Test
+  void givesTheServiceTheIdOfALocalImage() {
+    String task = "{name: web, image: app, local_image: true}";
+    String id = "sha256:" + "1".repeat(64);
+
+    assertThat(
+            body(
+                plan(
+                    task, new Managed("s", Map.of(SwarmServiceState.IMAGE, id), Optional.empty()))))
+        .contains("\"Image\":\"" + id + "\"");
+    plan(task, EMPTY).isBlocked("Image not found").fixableByEarlierTask();
+  }
+
+  @Test
   void findsNoDifferenceInWhatDockerStored() {
     plan(WEB + "wait_timeout: 0", recorded()).isInSync();
   }

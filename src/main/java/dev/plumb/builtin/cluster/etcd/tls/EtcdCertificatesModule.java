@@ -3,15 +3,19 @@ package dev.plumb.builtin.cluster.etcd.tls;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.module.ClusterModule;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.PathUse;
+import dev.plumb.module.internal.Observes;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Keeps the CA of an etcd cluster on its members' hosts, and issues certificates from it. */
 public final class EtcdCertificatesModule
-    implements ClusterModule<CertificatesSpec, HostCertificates> {
+    implements ClusterModule<CertificatesSpec, HostCertificates>, Observes<CertificatesSpec> {
 
   @Override
   public ModuleInfo<CertificatesSpec> info() {
@@ -43,5 +47,13 @@ public final class EtcdCertificatesModule
   public int rounds(int hosts) {
     // One creates the CA, one issues, and one is for a host with two members.
     return 3;
+  }
+
+  /** etcd reads the files of a member again for each connection; its clients do not. */
+  @Override
+  public Footprint outputs(CertificatesSpec spec) {
+    return Footprint.NONE.with(
+        PathUse.Access.AFFECTS,
+        Stream.of("ca.crt", "client.crt", "client.key").map(spec.directory()::child));
   }
 }
