@@ -1,4 +1,4 @@
-# Your three hosts. Edit the addresses and the login. The hosts of `plumb lab up` are in lab.yml.
+# Three hosts for runs in this checkout; "plumb init --cluster" writes a project of your own. The hosts of `plumb lab up` are in lab.yml.
 #
 #     ./plumb check playbooks/cluster.yml -i inventory/hosts.yml
 #     ./plumb up -i inventory/hosts.yml

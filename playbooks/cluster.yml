@@ -17,6 +17,7 @@
 - import_playbook: ports.yml
 - import_playbook: notebook-files.yml
 - import_playbook: secrets.yml
+- import_playbook: backup-schedule.yml
 - import_playbook: swarm.yml
   when: stack == "swarm"
 - import_playbook: etcd.yml

@@ -1,6 +1,6 @@
 # Saves all keys of etcd, those of the v2 API included, in a file on the control machine. The cluster keeps running.
 #
-#     ./plumb apply playbooks/etcd-backup.yml -e etcd_backup_file=$PWD/etcd.tar.gz
+#     plumb apply playbooks/etcd-backup.yml -e etcd_backup_file=$PWD/etcd.tar.gz
 #
 # It reads the first host of the group etcd; --limit chooses another.
 

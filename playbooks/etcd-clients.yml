@@ -1,7 +1,7 @@
 # A part of both restores.
 # Docker and Calico watch etcd from an index that the restored cluster has not reached. Calico restarts with dockerd.
 - name: reconnect the clients of etcd
-  hosts: etcd:~docker$
+  hosts: ~(etcd|docker)$
   gather_facts: false
   serial: 1
   tasks:

@@ -1,14 +1,13 @@
 # Installs etcd on the hosts of the group etcd, as one cluster. Docker stores its networks in it.
 
 - name: etcd
-  hosts: etcd
+  hosts: ${groups.etcd![]}
   gather_facts: false
   roles:
     - etcd
 
-# The regular expression selects the group docker, and is no error in an inventory without it.
 - name: etcd clients
-  hosts: etcd:~docker$
+  hosts: ~(etcd|docker)$
   gather_facts: false
   tasks:
     - import_role: {name: etcd, tasks_from: certificates}

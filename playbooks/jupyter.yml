@@ -13,7 +13,7 @@
       when: bool(notebook_keep_files)
 
 - name: services on Mesos
-  hosts: mesos_framework
+  hosts: ${groups.mesos_framework![]}
   gather_facts: false
   pre_tasks:
     - import_role: {name: notebook, tasks_from: memory}
@@ -21,14 +21,22 @@
   roles:
     - mesos_service
 
+- name: former agents
+  hosts: >-
+    ${(groups.mesos_agent![])?has_content?then(difference(unique(flatten(["etcd", "docker", "zookeeper", "mesos_master", "mesos_framework", "proxy"]
+    ?map(group -> groups[group]![]))), groups.mesos_agent), [])}
+  gather_facts: false
+  tasks:
+    - import_role: {name: mesos_agent, tasks_from: retire}
+
 - name: leftovers of services
-  hosts: mesos_agent
+  hosts: ${groups.mesos_agent![]}
   gather_facts: false
   tasks:
     - import_role: {name: mesos_agent, tasks_from: leftovers}
 
 - name: wait for the services
-  hosts: mesos_framework
+  hosts: ${groups.mesos_framework![]}
   gather_facts: false
   tasks:
     - import_role: {name: mesos_service, tasks_from: wait}

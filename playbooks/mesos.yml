@@ -4,19 +4,19 @@
 - import_playbook: zookeeper.yml
 
 - name: mesos masters
-  hosts: mesos_master
+  hosts: ${groups.mesos_master![]}
   gather_facts: false
   roles:
     - mesos_master
 
 - name: credential of a running scheduler
-  hosts: mesos_framework
+  hosts: ${groups.mesos_framework![]}
   gather_facts: false
   tasks:
     - import_role: {name: mesos_service, tasks_from: resubscribe}
 
 - name: mesos agents
-  hosts: mesos_agent
+  hosts: ${groups.mesos_agent![]}
   gather_facts: false
   roles:
     - mesos_agent

@@ -2,7 +2,7 @@
 # In a new cluster, a problem of one host stops all. A running cluster is repaired without a host that is unreachable or not ready.
 
 - name: preflight
-  hosts: etcd:docker:zookeeper:mesos_master:mesos_agent:mesos_framework:proxy
+  hosts: ~(etcd|docker|zookeeper|mesos_master|mesos_agent|mesos_framework|proxy)$
   gather_facts: false
   roles:
     - preflight

@@ -1,11 +1,11 @@
 # Takes a host out of the cluster, with all its roles. Its programs are stopped and disabled; its files stay.
 #
-#     ./plumb apply playbooks/remove-host.yml -e remove_host=node1
+#     plumb apply playbooks/remove-host.yml -e remove_host=node1
 #
 # Afterwards, delete the host from the inventory and run the command that this playbook prints.
 
 - name: check the removal
-  hosts: etcd:docker:zookeeper:mesos_master:mesos_agent:mesos_framework:proxy
+  hosts: ~(etcd|docker|zookeeper|mesos_master|mesos_agent|mesos_framework|proxy)$
   gather_facts: false
   any_errors_fatal: true
   roles: [cluster]
@@ -62,7 +62,7 @@
       when: bool(notebook_keep_files)
 
 - name: remove its member of etcd
-  hosts: ~etcd$
+  hosts: ${groups.etcd![]}
   gather_facts: false
   any_errors_fatal: true
   tasks:
@@ -73,12 +73,14 @@
       when: stack == "mesos"
 
 - name: stop its programs
-  hosts: etcd:docker:zookeeper:mesos_master:mesos_agent:mesos_framework:proxy
+  hosts: ~(etcd|docker|zookeeper|mesos_master|mesos_agent|mesos_framework|proxy)$
   gather_facts: false
   roles: [cluster]
   tasks:
     - when: inventory_hostname == remove_host
       block:
+        - import_role: {name: backup, tasks_from: absent}
+
         - name: find the units
           stat: {path: "/etc/systemd/system/${item}.service"}
           loop: [http-proxy, jupyter-relay, mesos-scheduler, mesos-master, zookeeper, calico-addresses, notebook-sync]

@@ -1,6 +1,6 @@
 # Brings up the cluster from a file of backup.yml. The hosts may be new.
 #
-#     ./plumb apply playbooks/restore.yml -e backup_file=$PWD/cluster.gpg -e backup_password_file=$HOME/backup-password -e restore=yes
+#     plumb apply playbooks/restore.yml -e backup_file=$PWD/cluster.gpg -e backup_password_file=$HOME/backup-password -e restore=yes
 #
 # The backup replaces the secrets and the keys of etcd. Its notebook files are added to those that the hosts have.
 
@@ -8,7 +8,7 @@
 - import_playbook: stack.yml
 
 - name: restore the files and secrets
-  hosts: etcd:docker:zookeeper:mesos_master:mesos_agent:mesos_framework:proxy
+  hosts: ~(etcd|docker|zookeeper|mesos_master|mesos_agent|mesos_framework|proxy)$
   gather_facts: false
   any_errors_fatal: true
   tasks:
@@ -18,7 +18,7 @@
 - import_playbook: notebook-files.yml
 
 - name: restore etcd
-  hosts: ~etcd$
+  hosts: ${groups.etcd![]}
   gather_facts: false
   any_errors_fatal: true
   tasks:

@@ -1,4 +1,4 @@
-# Refuses hosts that run the other stack, and a swarm that has lost its quorum, before anything is installed.
+# Refuses hosts that run the other stack, a swarm that has lost its quorum, and edits that need a procedure, before any change.
 
 - name: stack
   hosts: docker
@@ -7,3 +7,9 @@
     - import_role: {name: stack}
     - import_role: {name: swarm, tasks_from: quorum}
       when: stack == "swarm"
+
+- name: edits that need a procedure
+  hosts: ~(etcd|docker|zookeeper|mesos_master|mesos_agent|mesos_framework|proxy)$
+  gather_facts: false
+  tasks:
+    - import_role: {name: stack, tasks_from: changes}

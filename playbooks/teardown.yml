@@ -1,14 +1,14 @@
 # Removes everything that cluster.yml sets up, in reverse order: services, Mesos, ZooKeeper, containers, images, networks, docker, etcd,
 # with their data, packages and users. It requires a confirmation:
 #
-#     ./plumb apply playbooks/teardown.yml -e teardown=yes
+#     plumb apply playbooks/teardown.yml -e teardown=yes
 #
 # What stays: the notebook's files, unless you pass -e teardown_notebooks=true;
-# curl, python3, rsync, socat and iptables, which other programs may use; backups of etcd in /var/backups/etcd; the journal. With
-# -e teardown_autoremove=false, automatically installed packages stay too.
+# curl, python3, rsync, socat and iptables, which other programs may use; the backups in /var/backups, and their password in
+# /etc/plumb-backup; the journal. With -e teardown_autoremove=false, automatically installed packages stay too.
 
 - name: confirm the teardown
-  hosts: etcd:docker:zookeeper:mesos_master:mesos_agent:mesos_framework:proxy
+  hosts: ~(etcd|docker|zookeeper|mesos_master|mesos_agent|mesos_framework|proxy)$
   gather_facts: false
   any_errors_fatal: true
   tasks:
@@ -18,6 +18,12 @@
         fail_msg: >-
           This ends the cluster: it removes the services, the swarm, Mesos, ZooKeeper, docker with all of its containers, images and volumes, and etcd
           from these hosts, data included. To confirm, pass: -e teardown=yes
+
+- name: end the scheduled backups
+  hosts: docker
+  gather_facts: false
+  tasks:
+    - import_role: {name: backup, tasks_from: absent}
 
 - name: remove the HTTP proxy
   hosts: proxy
@@ -42,25 +48,25 @@
 
 # On all hosts, because the scheduler may have moved since the inventory was written.
 - name: remove the Mesos framework
-  hosts: etcd:docker:zookeeper:mesos_master:mesos_agent:mesos_framework:proxy
+  hosts: ~(etcd|docker|zookeeper|mesos_master|mesos_agent|mesos_framework|proxy)$
   gather_facts: false
   tasks:
     - import_role: {name: mesos_service, tasks_from: absent}
 
 - name: remove the Mesos agents
-  hosts: mesos_agent
+  hosts: ${groups.mesos_agent![]}
   gather_facts: false
   tasks:
     - import_role: {name: mesos_agent, tasks_from: absent}
 
 - name: remove the Mesos masters
-  hosts: mesos_master
+  hosts: ${groups.mesos_master![]}
   gather_facts: false
   tasks:
     - import_role: {name: mesos_master, tasks_from: absent}
 
 - name: remove ZooKeeper
-  hosts: zookeeper
+  hosts: ${groups.zookeeper![]}
   gather_facts: false
   tasks:
     - import_role: {name: zookeeper, tasks_from: absent}
@@ -80,7 +86,7 @@
       vars: {container_network: calico}
 
 - name: open the ports
-  hosts: etcd:docker:zookeeper:mesos_master:mesos_agent:mesos_framework:proxy
+  hosts: ~(etcd|docker|zookeeper|mesos_master|mesos_agent|mesos_framework|proxy)$
   gather_facts: false
   tasks:
     - import_role: {name: cluster_ports, tasks_from: absent}
@@ -95,7 +101,7 @@
       when: docker_source.stdout != "other" || !docker_packages?seq_contains("docker.io")
 
 - name: remove etcd
-  hosts: etcd
+  hosts: ${groups.etcd![]}
   gather_facts: false
   tasks:
     - import_role: {name: etcd, tasks_from: absent}
@@ -113,7 +119,7 @@
     - import_role: {name: notebook, tasks_from: absent}
 
 - name: remove what all hosts share
-  hosts: etcd:docker:zookeeper:mesos_master:mesos_agent:mesos_framework:proxy
+  hosts: ~(etcd|docker|zookeeper|mesos_master|mesos_agent|mesos_framework|proxy)$
   gather_facts: false
   tasks:
     - import_role: {name: cluster_secrets, tasks_from: absent}

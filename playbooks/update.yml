@@ -1,7 +1,7 @@
 # Upgrades the packages of each host and reboots it, one host at a time. It stops if the cluster does not recover.
 #
-#     ./plumb apply playbooks/update.yml
-#     ./plumb apply playbooks/update.yml -e '{update_hosts: [node2]}'
+#     plumb apply playbooks/update.yml
+#     plumb apply playbooks/update.yml -e '{update_hosts: [node2]}'
 #
 # The notebook moves before its host is updated, which ends its kernels. That host comes last, so the notebook moves once.
 

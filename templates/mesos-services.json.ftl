@@ -19,8 +19,11 @@
 <#if (service.image!"") != jupyter_image>
 <#return service>
 <#elseif (service.ip!"") == jupyter_address>
-<#local limited = (jupyter_cpus?number gt 0)?then({"parameters": {"cpus": "" + jupyter_cpus} + (service.parameters!{})}, {})>
-<#return {"health": cluster_notebook_health} + with_mounts(service, cluster_notebook_mounts) + limited>
+<#local shared = ((service.mem!128)?number * int(jupyter_shared_memory_percent) / 100)?ceiling>
+<#local parameters = (jupyter_cpus?number gt 0)?then({"cpus": "" + jupyter_cpus}, {}) + bool(jupyter_init)?then({"init": "true"}, {})
+  + (shared gt 0)?then({"shm-size": shared + "m"}, {})>
+<#return {"health": cluster_notebook_health} + with_mounts(service, cluster_notebook_mounts)
+  + parameters?has_content?then({"parameters": parameters + (service.parameters!{})}, {})>
 </#if>
 <#return bool(jupyter_authentication)?then(with_mounts(service, [cluster_mounts.token]), service)>
 </#function>

@@ -40,6 +40,10 @@ $(for host in "${hosts[@]}"; do printf '    %s:\n      ansible_host: %s\n' "$hos
     base_image_path: /srv/lab-base
     jupyter_from: debian
     jupyter_memory: auto
+    jupyter_shared_memory_percent: 50
+    jupyter_init: true
+    jupyter_trash: false
+    backup_schedule: daily
     ssh_password: plumb-lab
     # Stand-ins, for programs that the lab cannot download. Nothing else differs from a run with the real ones.
     calicoctl_url: file:///opt/lab/stand-ins/calicoctl

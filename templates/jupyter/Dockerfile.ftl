@@ -1,4 +1,6 @@
 <#assign token = bool(jupyter_authentication) pip = jupyter_from == "pip">
+<#-- Jupyter Notebook 7 deletes a directory with files only if it may; Debian 12's version 6 never does without a trash. -->
+<#assign options = bool(jupyter_trash)?then([], ["--FileContentsManager.delete_to_trash=False"] + pip?then(["--FileContentsManager.always_delete_dir=True"], []))>
 <#function words packages>
 <#return packages?map(name -> quote(name))?join(" ")>
 </#function>
@@ -54,7 +56,7 @@ EXPOSE ${jupyter_port}
 # No notebook can be saved while the database of signatures is damaged, so it is not among the copied files.
 <#if token>
 # An empty token would turn authentication off, so the notebook does not start without one.
-CMD ["sh", "-c", "export JUPYTER_TOKEN=\"$(cat /run/secrets/jupyter-token)\" && test -n \"$JUPYTER_TOKEN\" && exec jupyter notebook --ip=${notebook_listen_address} --port=${jupyter_port} --no-browser --NotebookNotary.db_file=:memory:"]
+CMD ["sh", "-c", "export JUPYTER_TOKEN=\"$(cat /run/secrets/jupyter-token)\" && test -n \"$JUPYTER_TOKEN\" && exec jupyter notebook --ip=${notebook_listen_address} --port=${jupyter_port} --no-browser --NotebookNotary.db_file=:memory:<#list options as option> ${option}</#list>"]
 <#else>
-CMD ["jupyter", "notebook", "--NotebookApp.token=", "--ip=${notebook_listen_address}", "--port=${jupyter_port}", "--no-browser", "--NotebookNotary.db_file=:memory:"]
+CMD ["jupyter", "notebook", "--NotebookApp.token=", "--ip=${notebook_listen_address}", "--port=${jupyter_port}", "--no-browser", "--NotebookNotary.db_file=:memory:"<#list options as option>, "${option}"</#list>]
 </#if>

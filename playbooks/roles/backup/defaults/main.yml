@@ -1,4 +1,4 @@
-# Variables of backup.yml and restore.yml.
+# Variables of backup.yml and restore.yml. roles/cluster/defaults/main.yml has the schedule.
 
 # The backup on the control machine, with an absolute path.
 backup_file: ''
@@ -8,3 +8,6 @@ backup_password: ${backup_password_file?has_content?then(file(backup_password_fi
 
 # Where a host packs and unpacks it. It needs room for the notebook's files.
 backup_dir: /var/backups/plumb-cluster
+
+# The password of the scheduled backups, if you want to choose it. Keep it in a vault. Otherwise it is generated once, on the hosts.
+backup_schedule_password: ''

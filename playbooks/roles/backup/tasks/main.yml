@@ -9,9 +9,21 @@
 - name: connect to the hosts
   ping:
 
+- name: compare the free space with the size of the backup
+  command:
+    argv: [bash, -s, room]
+    stdin: ${file("cluster-archive")}
+  environment: ${backup_environment}
+  register: backup_room
+  changed_when: false
+  check_mode: false
+
+# The size is an estimate, so the first host still tries if none seems to have room.
 - name: choose the host that packs
   set_fact:
-    backup_host: ${(intersect(backup_hosts, ansible_play_hosts)?first)!""}
+    backup_host: ${((able?filter(host -> !hostvars[host].backup_room.stdout?has_content) + able)?first)!""}
+  vars:
+    able: ${intersect(backup_hosts, ansible_play_hosts)}
 
 - when: inventory_hostname == backup_host
   block:
@@ -52,4 +64,6 @@
       - mkdir -p /var/lib/plumb-cluster && printf '{"time":%s,"file":%s}\n' "$(date +%s)" "$0" >/var/lib/plumb-cluster/last-backup.json
       - ${to_json(backup_file)}
   changed_when: true
-  when: ansible_play_hosts?filter(host -> hostvars[host].backup_made??)?has_content
+  when:
+    - ansible_play_hosts?filter(host -> hostvars[host].backup_made??)?has_content
+    - inventory_hostname == backup_host || !backup_room.stdout?has_content

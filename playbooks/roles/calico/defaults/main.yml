@@ -1,4 +1,4 @@
-# Defaults for Calico. Override them in inventory/group_vars/docker.yml or with -e.
+# Defaults for Calico. Override them in the inventory or with -e.
 
 # The image of calico/node. For hosts without access to a registry: the path on the host of an archive made by `docker save`.
 calico_node_image: quay.io/calico/node:v1.1.3
@@ -32,8 +32,6 @@ calico_egress: [{action: allow}]
 
 # Whether traffic that leaves the pools gets the address of the host (NAT).
 calico_nat_outgoing: true
-# Whether to remove other pools. A pool in use is never removed.
-calico_only_pool: true
 
 # How long to wait for a healthy node, in seconds.
 calico_patience: 60

@@ -11,4 +11,6 @@ properties:
     now: left?has_content?then(left?replace("\n", ", "), "none")
     wanted: '"none"'
     steps: [{run: ["${program}", release, "${of}", "${node}", "${addresses}"]}]
-footprint: []
+footprint:
+  - {observes: running containers}
+  - {observes: running service, name: [docker.service]}

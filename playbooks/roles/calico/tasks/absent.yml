@@ -29,6 +29,11 @@
     state: absent
   when: docker_look.stdout == "answers" && calico_answers.stdout == "yes"
 
+- name: remove the docker networks of the further pools
+  docker_network: {name: "${item.network}", state: absent}
+  loop: ${calico_pools?filter(pool -> pool.network??)}
+  when: docker_look.stdout == "answers" && calico_answers.stdout == "yes"
+
 - name: find the program that releases addresses
   stat: {path: "${calico_addresses_program}"}
   register: calico_releaser

@@ -76,6 +76,9 @@
     cidr: ${container_cidr}
     ipip: ${calico_ipip}
     nat_outgoing: ${calico_nat_outgoing}
+    others: >-
+      ${calico_pools?map(pool -> {"cidr": pool.cidr, "ipip": pool.ipip!calico_ipip, "nat_outgoing": pool.nat_outgoing!calico_nat_outgoing,
+      "disabled": pool.disabled!false})}
     only: ${calico_only_pool}
     etcd_endpoints: ${calico_etcd_endpoints}
     etcd_ca_cert_file: ${calico_certificates.ETCD_CA_CERT_FILE!omit}
@@ -100,3 +103,23 @@
     driver: calico
     ipam_driver: calico-ipam
     ipam_config: [{subnet: "${container_cidr}"}]
+
+- name: set what reaches the containers of the further pools
+  calico_profile:
+    name: ${item.network}
+    ingress: ${calico_ingress}
+    egress: ${calico_egress}
+    calicoctl: ${calicoctl}
+  environment: ${calico_environment}
+  loop: &networks ${calico_pools?filter(pool -> pool.network??)}
+  loop_control: {label: "${item.network}"}
+  run_once: true
+
+- name: create the docker networks of the further pools
+  docker_network:
+    name: ${item.network}
+    driver: calico
+    ipam_driver: calico-ipam
+    ipam_config: [{subnet: "${item.cidr}"}]
+  loop: *networks
+  loop_control: {label: "${item.network}"}

@@ -1,4 +1,4 @@
-# Defaults that several roles share; each of them depends on this role. Override them in inventory/group_vars/all.yml or with -e.
+# Defaults that several roles share; each of them depends on this role. Override them in the inventory or with -e.
 
 # mesos or swarm; see docs/cluster.md.
 stack: mesos
@@ -33,6 +33,30 @@ cluster_refuse_drop_ins: false
 # Whether etcd, ZooKeeper and the Mesos masters may have an even number of members, which tolerates no more failures than one fewer.
 cluster_allow_even: false
 
+# ---- the container network
+
+# The addresses of containers. playbooks/remove-network.yml prepares a running cluster for another range.
+container_cidr: 192.0.2.0/24
+# The docker network that spans all hosts, in the stack mesos.
+container_network: ${network_provider}
+# Further pools of Calico. With "network", a docker network of that name uses the pool. ipip and nat_outgoing are those of the first pool
+# unless an entry has them.
+#
+#     - {cidr: 198.51.100.0/24, network: batch}
+#     - {cidr: 203.0.113.0/24, nat_outgoing: false, disabled: true}
+calico_pools: []
+# Whether to remove pools that are not declared. A pool in use is never removed.
+calico_only_pool: true
+
+# ---- backups
+
+# When each host makes a backup, as an event of systemd.time(7), such as daily or "Sun 03:00". Empty: never.
+backup_schedule: ''
+# How many of them each host keeps.
+backup_generations: 7
+# `plumb status` reports a last backup that is older. With 0, the limit follows from the schedule, and there is none without one.
+backup_max_age_hours: 0
+
 # ---- ports
 
 etcd_client_port: 2379
@@ -65,13 +89,24 @@ jupyter_apt_packages: []
 jupyter_memory: 512
 # The cores that it may use, such as 1.5. With 0 it can use all of its host.
 jupyter_cpus: 0
+# The size of its /dev/shm, as a part of that memory; 50 in a new project. With 0, it has docker's 64 MB.
+jupyter_shared_memory_percent: 0
+# Whether an init process collects the background jobs that have ended, as in a new project. The swarm always has one.
+jupyter_init: false
+# Whether the file browser moves deleted files to the hidden .local/share/Trash, which nothing empties. A new project has no trash.
+jupyter_trash: true
+# In the stack mesos, the address of its container, which must be in container_cidr.
+jupyter_address: 192.0.2.100
+jupyter_port: 8888
+# The agents that may run it. Default: all but the first; all in a new project.
+jupyter_hosts: ${(groups.mesos_agent![])?filter(host -> host != groups.mesos_agent?sort?first)}
 # The address on which it listens in its container.
 notebook_listen_address: ${jupyter_address}
 
 # Whether the notebook's home directory is kept on all docker hosts. Default: true, unless mesos_services gives the notebook a writable
 # volume, whose files belong to another user id than notebook_uid.
 notebook_keep_files: ${stack == "swarm" || !cluster_notebook_volumes?filter(volume -> !volume?ends_with(":ro"))?has_content}
-# The files are in its subdirectory "files".
+# The files are in its subdirectory "files". After a change, an apply moves them.
 notebook_dir: /var/lib/plumb-notebooks
 # The id of their owner and group, on the hosts and in the container.
 notebook_uid: 28888
@@ -106,7 +141,7 @@ weave_url: https://github.com/weaveworks/weave/releases/download/v1.9.8/weave
 weave_checksum: ''
 weave: /usr/local/bin/weave
 
-# Mesos comes from aventer-mesos, the package of ClusterD, which continues Apache Mesos. Set one source in inventory/group_vars/all.yml,
+# Mesos comes from aventer-mesos, the package of ClusterD, which continues Apache Mesos. Set one source in the inventory,
 # for masters and agents:
 #
 #     mesos_package_file: /home/me/aventer-mesos.deb     # on the control machine

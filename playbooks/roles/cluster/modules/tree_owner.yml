@@ -12,16 +12,11 @@ args:
     default: false
     doc: Whether the user must also be able to read and write all of them.
     example: true
-vars:
-  # -ignore_readdir_race does not cover a directory that a running job deletes.
-  search: |
-    [ -d "$1" ] && [ ! -h "$1" ] || exit 0
-    { errors=$(LC_ALL=C find "$@" -quit 2>&1 >&3); } 3>&1 || ! printf '%s\n' "$errors" | grep -v ': No such file or directory$' >&2
 probes:
   locked:
-    command: [sh, -c, '${writable?then(search, "true")}', sh, "${path}", (, -type, d, '!', -perm, '-700', -o, '!', -perm, '-600', ), -printf, '%m, of %p']
+    script: [tree_owner.sh, '${writable?then(path, "")}', (, -type, d, '!', -perm, '-700', -o, '!', -perm, '-600', ), -printf, '%m, of %p']
   other:
-    command: [sh, -c, "${search}", sh, "${path}", '!', -user, "${owner}", -printf, '%u, of %p']
+    script: [tree_owner.sh, "${path}", '!', -user, "${owner}", -printf, '%u, of %p']
 properties:
   owner:
     now: other?has_content?then(other, owner)

@@ -1,4 +1,4 @@
-# Variables of the role cluster_ports, which runs with cluster_firewall: true. Override them in inventory/group_vars/all.yml or with -e.
+# Variables of the role cluster_ports, which runs with cluster_firewall: true. Override them in the inventory or with -e.
 
 # Further addresses or networks that can reach the closed ports and the containers: administrators, monitoring, a container that uses etcd.
 cluster_trusted: []

@@ -38,5 +38,5 @@
       ${cluster_ports_ipv4
       + cluster_ports_hosts?filter(host -> !host?contains(":"))?map(host ->
       {"destination": host, "protocol": "tcp", "destination_ports": cluster_tcp_ports + cluster_random_ports, "syn": "match", "jump": "DROP"})
-      + (stack == "swarm" || !container_cidr??)?then([],
-      [{"source": "!" + container_cidr, "destination": container_cidr, "ctstate": ["NEW"], "jump": "DROP"}])}
+      + cluster_ports_between_pools
+      + cluster_ports_pools?map(pool -> {"source": "!" + pool, "destination": pool, "ctstate": ["NEW"], "jump": "DROP"})}

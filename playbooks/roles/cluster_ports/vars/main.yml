@@ -36,3 +36,8 @@ cluster_ports_chains:
   - {chain: INPUT, name: cluster, ip_version: ipv4}
   - {chain: INPUT, name: cluster, ip_version: ipv6}
   - {chain: FORWARD, name: containers, ip_version: ipv4}
+
+cluster_ports_pools: ${(stack == "swarm")?then([], [container_cidr] + calico_pools?map(pool -> pool.cidr))}
+cluster_ports_between_pools: >-
+  ${product(cluster_ports_pools, cluster_ports_pools)?filter(pair -> pair[0] != pair[1])
+  ?map(pair -> {"source": pair[0], "destination": pair[1], "jump": "RETURN"})}

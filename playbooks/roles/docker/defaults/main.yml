@@ -1,4 +1,4 @@
-# Defaults for docker. Override them in inventory/group_vars/docker.yml or with -e.
+# Defaults for docker. Override them in the inventory or with -e.
 
 # The address at which the other hosts reach this one; overlay networks use it.
 docker_address: ${cluster_own_address}

@@ -1,12 +1,8 @@
 doc: Disconnects the endpoints that a shared network still has after the containers of all hosts were removed, as after a restore of etcd.
 args:
   network: {doc: The network. It need not exist., example: calico}
-vars:
-  list: |
-    all=$(docker network ls --format '{{.Name}}') || exit
-    ! echo "$all" | grep -qxF -- "$1" || docker network inspect --format '{{range .Containers}}{{.Name}} {{end}}' -- "$1"
 probes:
-  found: {command: [sh, -c, "${list}", sh, "${network}"]}
+  found: {script: [docker_dead_endpoints.sh, "${network}"]}
 properties:
   endpoints:
     now: found?trim?has_content?then(found?trim, "none")

@@ -4,7 +4,7 @@
 - name: restart a dockerd that hangs, which ends its containers
   answering_daemon: {name: docker, request: [docker, "--host=unix:///run/docker.sock", ps, --quiet], patience: 45}
 
-# plumb sends the probes of later tasks early, but not past a task with another connection. Each would wait for a hanging dockerd.
+# The probes of later tasks would each wait for a hanging dockerd.
 - name: note that docker was asked
   set_fact: {docker_asked: true}
-  vars: {ansible_connection: local}
+  lookahead: false

@@ -40,6 +40,7 @@
     settings: ${docker_log_settings + docker_settings}
     config_file: ${docker_daemon_file}
   when: docker_settings?has_content
+  register: docker_configured
 
 # Without docker_settings, the file belongs to the host: its other settings and its choice of a driver stay.
 - when: docker_log_settings?has_content && !docker_settings?has_content
@@ -58,10 +59,6 @@
       vars:
         present: ${from_json((docker_file.stdout)!"{}")}
       when: '["json-file", "local"]?seq_contains(present["log-driver"]!"json-file")'
+      register: docker_logs_limited
 
-- name: verify that containers can start
-  docker_runtime: {}
-
-- name: verify docker's packet filter rules
-  docker_packet_filter: {config_file: "${docker_daemon_file}"}
-  throttle: 1
+- import_tasks: repair_runtime.yml

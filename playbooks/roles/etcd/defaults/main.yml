@@ -1,5 +1,5 @@
-# Variables of the role etcd with their defaults. Override them in inventory/group_vars/etcd.yml, for a single host in
-# inventory/host_vars, or with -e. `plumb doc etcd_member` describes the arguments behind them.
+# Variables of the role etcd with their defaults. Override them in the inventory or with -e.
+# `plumb doc etcd_member` describes the arguments behind them.
 
 # Debian 12 provides 3.4. The role needs the v2 API, which etcd 3.6 removed.
 etcd_packages: [etcd-server, etcd-client]

@@ -1,4 +1,4 @@
-# Defaults for the HTTP proxy. Override them in inventory/group_vars/proxy.yml or with -e.
+# Defaults for the HTTP proxy. Override them in the inventory or with -e.
 
 http_proxy_packages: [nodejs, curl]
 # The npm that installs it, for Debian 12's node.js.

@@ -6,12 +6,11 @@ args:
   names: {type: list, doc: The server's names and addresses., example: "[localhost, 127.0.0.1]"}
   days: {type: int, doc: How long a new certificate is valid., example: 730}
   renew_days: {type: int, doc: How long before its end it is renewed., example: 90}
-  script: {doc: The text of files/issue-certificate., example: exit 1}
 vars:
   alternatives: ${names?map(name -> name?matches("[0-9.]+|.*:.*")?then("IP:", "DNS:") + name)?join(",")}
   words: ["${secret_file}", "${ca}", "${path}", "${alternatives}"]
 probes:
-  found: {command: [bash, -s, state, "${words}", "${renew_days}"], input: "${script}"}
+  found: {script: [issued_certificate.sh, state, "${words}", "${renew_days}"]}
 requires:
   - that: days > renew_days
     message: A new certificate must be valid for more than the ${renew_days} days in which it is renewed. Raise http_proxy_tls_days.
@@ -19,7 +18,7 @@ properties:
   certificate:
     now: found
     wanted: '"valid"'
-    steps: [{run: [bash, -s, issue, "${words}", "${days}"], input: "${script}"}]
+    steps: [{script: [issued_certificate.sh, issue, "${words}", "${days}"]}]
 footprint:
   - reads: ${secret_file}
   - writes: ${ca}

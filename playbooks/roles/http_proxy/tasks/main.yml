@@ -5,40 +5,7 @@
       The proxy's API needs a token of at least 16 characters, so that nobody else on the host can redirect requests. Remove
       http_proxy_token, and plumb generates one.
 
-# npm as one file from its registry: the distribution's package pulls in 400 others. The first change: if the download fails,
-# nothing has been stopped yet.
-- name: download npm
-  get_url:
-    url: ${http_proxy_npm_url}
-    checksum: ${http_proxy_npm_checksum}
-    dest: ${http_proxy_npm}
-    mode: '0644'
-    owner: root
-    group: root
-
-- name: install the packages
-  apt:
-    name: ${http_proxy_packages}
-    update_cache: true
-    install_recommends: false
-
-- name: verify the files of node.js
-  package_files: {name: "${http_proxy_packages}"}
-
-- name: install configurable-http-proxy
-  locked_npm_package:
-    name: configurable-http-proxy
-    version: ${http_proxy_version}
-    lock: ${file("package-lock.json")}
-    npm: ${http_proxy_npm}
-    registry: ${http_proxy_registry}
-
-- name: link the proxy's program
-  file:
-    path: /usr/local/bin/configurable-http-proxy
-    src: ../lib/node_modules/configurable-http-proxy/bin/configurable-http-proxy
-    state: link
-    force: true
+- import_tasks: install.yml
 
 - name: create the token's directory
   file:
@@ -74,13 +41,7 @@
     dest: ${http_proxy_unit_file}
     mode: '0644'
 
-- import_tasks: ../../cluster/tasks/drop_ins.yml
-  vars: {cluster_unit: http-proxy}
-
-- name: restart a proxy that hangs
-  answering_daemon:
-    name: http-proxy
-    request: [curl, -q, --noproxy, '*', "http://127.0.0.1:${http_proxy_api_port}/"]
+- import_tasks: repair.yml
 
 # The proxy keeps running if it cannot listen, so both ports must answer.
 - name: run the proxy
@@ -95,11 +56,7 @@
     api: http://127.0.0.1:${http_proxy_api_port}/
     health: ${bool(http_proxy_tls)?then("https", "http")}://127.0.0.1:${http_proxy_port}/_chp_healthz
 
-- name: restart a relay that hangs
-  answering_daemon:
-    name: jupyter-relay
-    request: [curl, -q, --noproxy, '*', "http://127.0.0.1:${swarm_relay_port}/api"]
-  when: stack == "swarm" && swarm_relay_port??
+- import_tasks: repair_relay.yml
 
 - name: declare the routes
   http_proxy:

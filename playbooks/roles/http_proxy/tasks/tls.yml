@@ -31,4 +31,3 @@
         names: ${unique([ansible_host!inventory_hostname, cluster_addresses[inventory_hostname], inventory_hostname, "localhost", "127.0.0.1"] + http_proxy_tls_names)}
         days: ${http_proxy_tls_days}
         renew_days: ${http_proxy_tls_renew_days}
-        script: ${file("issue-certificate")}

@@ -32,6 +32,14 @@
       template: jupyter/Dockerfile.ftl
   register: images_jupyter
 
+- name: provide the further images
+  docker_image:
+    name: ${item.name}
+    source: ${(item.build??)?then("build", "pull")}
+    build: ${item.build!omit}
+  loop: ${container_images}
+  loop_control: {label: "${item.name}"}
+
 # An image that only some hosts get is a copy of the one in use.
 - name: note the images that would be replaced
   set_fact:

@@ -1,4 +1,4 @@
-# Defaults for Mesos agents. Override them in inventory/group_vars/mesos_agent.yml or with -e.
+# Defaults for Mesos agents. Override them in the inventory or with -e.
 
 # curl queries the agent's state.
 mesos_agent_packages: [curl]

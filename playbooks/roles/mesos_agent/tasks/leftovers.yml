@@ -5,8 +5,7 @@
 
 - name: replace containers that have an old image
   mesos_task_images:
-    images: ${(hostvars[groups.mesos_framework?first].mesos_services![])?map(service -> service.image) + [ssh_image]}
-    rebuilt: ${images_rebuilt![]}
+    images: ${(hostvars[groups.mesos_framework?first].mesos_services![])?map(service -> service.image) + [jupyter_image, ssh_image]}
 
 - name: note that the host is up
   set_fact:

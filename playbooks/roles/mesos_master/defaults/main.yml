@@ -1,4 +1,4 @@
-# Defaults for Mesos masters. Override them in inventory/group_vars/mesos_master.yml or with -e.
+# Defaults for Mesos masters. Override them in the inventory or with -e.
 
 # curl queries the master's state.
 mesos_master_packages: [curl]

@@ -1,4 +1,4 @@
-# Defaults for the framework that keeps services running on Mesos. Override them in inventory/group_vars/mesos_framework.yml or with -e.
+# Defaults for the framework that keeps services running on Mesos. Override them in the inventory or with -e.
 
 # The services to run, one container each. A changed service is relaunched, a removed one is killed.
 #
@@ -18,7 +18,8 @@
 #                                        # runs in the container, which is replaced after so many failures in a row
 #
 # The service with jupyter_image and jupyter_address also gets the notebook's token, files, ssh key and health check.
-mesos_services: []
+mesos_services:
+  - {name: jupyter, image: "${jupyter_image}", network: "${container_network}", ip: "${jupyter_address}", cpus: 0.5, mem: "${cluster_notebook_memory}", hosts: "${jupyter_hosts}"}
 
 mesos_framework_name: plumb
 mesos_framework_user: root

@@ -14,4 +14,9 @@ properties:
     now: found?replace("\n", "; ")
     wanted: '"all services run"'
     steps: [{run: ["${scheduler}", wait, "--config=${config}", "--seconds=${patience}", "${exceptions}"]}]
-footprint: []
+footprint:
+  - {observes: running containers}
+  - {observes: Calico node}
+  - {observes: Weave router}
+  - {observes: running service, name: [docker.service, zookeeper.service, mesos-master.service, mesos-agent.service, mesos-scheduler.service]}
+  - {resource: running containers, state: affected}

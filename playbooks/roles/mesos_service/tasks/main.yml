@@ -29,12 +29,29 @@
 
 - import_tasks: credential.yml
 
+- name: read the services that are declared now
+  command:
+    argv: [sh, -c, 'python3 -IS -m json.tool "$0" 2>/dev/null || echo "{}"', "${mesos_scheduler_config}"]
+  register: mesos_declared_before
+  changed_when: false
+  check_mode: false
+  when: ansible_check_mode
+
 # The running scheduler rereads the file by itself: no restart.
 - name: declare the services
   template:
     src: mesos-services.json.ftl
     dest: ${mesos_scheduler_config}
     mode: '0644'
+  register: mesos_declared
+
+- name: note whether the notebook would be replaced
+  set_fact:
+    mesos_notebook_replaced: ${before?filter(service -> service.image == jupyter_image && !after?map(other -> to_json(other))?seq_contains(to_json(service)))?has_content}
+  vars:
+    before: ${from_json(mesos_declared_before.stdout).services![]}
+    after: ${from_json(template("../templates/mesos-services.json.ftl")).services}
+  when: ansible_check_mode && mesos_declared.changed
 
 - name: write the unit
   template:

@@ -15,4 +15,6 @@ properties:
     steps:
       - run: [systemctl, restart, notebook-sync.service]
       - run: ["${program}", "--seconds=${patience}", settle, "${hosts}"]
-footprint: []
+footprint:
+  - {observes: running containers}
+  - {observes: running service, name: [docker.service, notebook-sync.service]}

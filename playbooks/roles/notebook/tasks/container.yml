@@ -3,7 +3,4 @@
     mounts: ${cluster_notebook_mounts}
     # A container with the work in it is replaced after that is copied.
     only_with: ${bool(notebook_keep_files)?then(cluster_mounts.files, cluster_mounts.token).target}
-    renewed: ${(new_token?size == ansible_play_hosts?size)?then([cluster_token_file], [])}
-    restored: ${new_token?seq_contains(inventory_hostname)?then([cluster_token_file], [])}
-  vars:
-    new_token: ${ansible_play_hosts?filter(host -> ansible_check_mode && ((hostvars[host].cluster_token.changed)!false))}
+    token_file: ${bool(jupyter_authentication)?then(cluster_token_file, omit)}

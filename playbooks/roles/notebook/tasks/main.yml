@@ -1,4 +1,5 @@
 # Keeps the notebook's files on all hosts: the host of the notebook makes snapshots, and the others fetch them with rsync.
+- import_tasks: move.yml
 - import_tasks: rescue.yml
 
 - name: install rsync

@@ -1,5 +1,5 @@
 # Variables of the role preflight, which checks the hosts before a run changes anything. Override them in
-# inventory/group_vars/all.yml or with -e. `plumb doc preflight` describes the arguments behind them.
+# the inventory or with -e. `plumb doc preflight` describes the arguments behind them.
 
 # Whether to refuse hosts with a packet filter that drops what no rule accepts.
 preflight_packet_filter: true

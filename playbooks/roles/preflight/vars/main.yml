@@ -3,6 +3,7 @@
 preflight_swarm: ${stack == "swarm"}
 preflight_has: '${items2dict(preflight_groups?map(group -> {"key": group, "value": true}))}'
 preflight_store: ${preflight_has.docker?? && !preflight_swarm}
+preflight_missing_groups: ${difference(["etcd", "docker", "zookeeper", "mesos_master", "mesos_agent", "mesos_framework", "proxy"], groups?keys)}
 preflight_docker_names: ${docker_packages?map(package -> package?keep_before("="))}
 preflight_docker_pins: ${docker_packages?filter(package -> package?matches("docker([.]io|-ce)=.*"))}
 
@@ -108,6 +109,9 @@ preflight_all_parts:
 
   - if: ${preflight_has.proxy?? && http_proxy_tls_certificate?has_content && !hostvars[inventory_hostname].http_proxy_tls??}
     warning: "http_proxy_tls_certificate has no effect, and the proxy serves plain HTTP. Set http_proxy_tls: true."
+
+  - if: ${stack == "mesos" && preflight_missing_groups?has_content}
+    warning: The inventory lacks groups that the stack mesos needs, so their plays do nothing. Add ${preflight_missing_groups?join(", ")}.
 
   - if: ${!["mesos", "swarm"]?seq_contains(stack)}
     problem: stack is "${stack}", but must be mesos or swarm.

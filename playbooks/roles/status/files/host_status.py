@@ -11,6 +11,8 @@ import sys
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from datetime import datetime
+from itertools import pairwise
 from pathlib import Path
 from typing import Any
 
@@ -22,18 +24,29 @@ LAST_BACKUP = Path("/var/lib/plumb-cluster/last-backup.json")
 ETCD_TLS = "/etc/etcd/tls"
 
 
-def run(*words: str, statuses: tuple[int, ...] = (0,)) -> str:
+def execute(*words: str) -> subprocess.CompletedProcess[str]:
     try:
-        ended = subprocess.run(words, capture_output=True, text=True, errors="replace", timeout=PATIENCE, check=False)
+        return subprocess.run(words, capture_output=True, text=True, errors="replace", timeout=PATIENCE, check=False)
     except subprocess.TimeoutExpired as problem:
         raise OSError(f"no answer within {PATIENCE} s") from problem
-    if ended.returncode not in statuses:
+
+
+def run(*words: str) -> str:
+    ended = execute(*words)
+    if ended.returncode:
         raise OSError((ended.stderr.strip() or f"{words[0]} ended with status {ended.returncode}").splitlines()[-1])
     return ended.stdout.strip()
 
 
 def curl(*words: str) -> str:
     return run("curl", "-q", "--silent", "--show-error", "--fail", "--noproxy", "*", *words)
+
+
+def longest_pause(schedule: str) -> int:
+    """Returns the most seconds between the coming events of a schedule."""
+    shown = run("env", "TZ=UTC", "systemd-analyze", "calendar", "--iterations=50", "--", schedule)
+    times = [datetime.fromisoformat(text) for text in re.findall(r"^ *(?:Next elapse|Iter\S* #\d+): \w+ (\S+ \S+)", shown, re.MULTILINE)]
+    return int(max(((later - earlier).total_seconds() for earlier, later in pairwise(times)), default=0))
 
 
 class Host:
@@ -46,8 +59,9 @@ class Host:
         self.services: dict[str, str] = {}
         self.roles: dict[str, str] = {}
         self.members: dict[str, list[str]] = {}
-        self.problems: list[str] = []
-        self.parts: dict[str, Any] = dict.fromkeys(("runs_notebook", "url", "files", "last_backup", "disks", "certificates"))
+        # The kind of each problem, by its text.
+        self.problems: dict[str, str] = {}
+        self.parts: dict[str, Any] = dict.fromkeys(("runs_notebook", "url", "files", "last_backup", "backup_max_age", "disks", "certificates"))
 
     def report(self) -> dict[str, Any]:
         # The group, its unit, and what to ask if that runs. A request to a stopped dockerd would start it.
@@ -78,27 +92,32 @@ class Host:
             "roles": self.roles,
             "members": self.members,
             **self.parts,
-            "problems": sorted(set(self.problems)),
+            "problems": sorted(self.problems),
+            "problem_kinds": self.problems,
         }
+
+    def add(self, kind: str, *texts: str) -> None:
+        """Adds problems. The kinds "availability", "backup" and "renewal" leave the cluster working."""
+        self.problems.update((re.sub(r"\[Errno -?\d+\] ", "", text), kind) for text in texts)
 
     def attempt(self, name: str, reader: Callable[[], None]) -> None:
         try:
             reader()
         except (OSError, ValueError, LookupError, TypeError) as problem:
-            self.problems.append(f"{name}: {problem}")
+            self.add(name, f"{name}: {problem}")
 
     def is_active(self, unit: str) -> bool:
         lines = run("systemctl", "show", "--property=LoadState,ActiveState", "--", unit + ".service").splitlines()
         shown = dict(line.split("=", 1) for line in lines)
         self.services[unit] = "absent" if shown["LoadState"] == "not-found" else shown["ActiveState"]
         if self.services[unit] != "active":
-            self.problems.append(f"the service {unit} is {self.services[unit]}")
+            self.add("service", f"the service {unit} is {self.services[unit]}")
         return self.services[unit] == "active"
 
     def take_role(self, name: str, role: str, works: bool) -> None:
         self.roles[name] = role
         if not works:
-            self.problems.append(f"{name}: {role}")
+            self.add(name, f"{name}: {role}")
 
     def read_etcd(self) -> None:
         tls = self.settings["etcd_tls"]
@@ -107,7 +126,7 @@ class Host:
         if tls:
             etcdctl += [f"--cacert={ETCD_TLS}/ca.crt", f"--cert={ETCD_TLS}/client.crt", f"--key={ETCD_TLS}/client.key"]
         status = json.loads(run(*etcdctl, "endpoint", "status"))[0]["Status"]
-        self.problems.extend("etcd: " + error for error in status.get("errors", []) if "no leader" not in error)
+        self.add("etcd", *("etcd: " + error for error in status.get("errors", []) if "no leader" not in error))
         if not status.get("leader"):
             self.take_role("etcd", "no quorum", False)
         elif status["leader"] == status["header"]["member_id"]:
@@ -139,9 +158,9 @@ class Host:
         self.take_role("agent", "ok" if registered else "no master", registered)
 
     def read_scheduler(self) -> None:
-        shown = run(self.settings["scheduler"], "status", "--config", self.settings["scheduler_config"], statuses=(0, 1))
-        if shown != "all services run":
-            self.problems.extend("scheduler: " + line for line in shown.splitlines() or ["its state is unreadable"])
+        ended = execute(self.settings["scheduler"], "status", "--config", self.settings["scheduler_config"])
+        if ended.returncode:
+            self.add("scheduler", *("scheduler: " + line for line in ended.stdout.splitlines() or ["its state is unreadable"]))
 
     def read_docker(self) -> None:
         if self.in_swarm:
@@ -165,11 +184,10 @@ class Host:
             self.roles["swarm"] = "leader" if leads else "follower"
             if leads:
                 self.members["swarm"] = sorted(node["Hostname"] for node in nodes)
-                self.problems.extend(
-                    f"swarm: the node {node['Hostname']} is {node['Status']}, with availability {node['Availability']}"
-                    for node in nodes
-                    if (node["Status"], node["Availability"]) != ("Ready", "Active")
-                )
+                for node in nodes:
+                    if (node["Status"], node["Availability"]) != ("Ready", "Active"):
+                        self.add("availability" if node["Status"] == "Ready" else "swarm",
+                                 f"swarm: the node {node['Hostname']} is {node['Status']}, with availability {node['Availability']}")
 
     def read_proxy(self) -> None:
         scheme, port = "https" if self.settings["proxy_pem"] else "http", self.settings["proxy_port"]
@@ -185,9 +203,16 @@ class Host:
             if os.path.exists(FILES_PROGRAM):
                 self.parts["files"] = json.loads(run(FILES_PROGRAM, "status"))
                 if problem := self.parts["files"]["problem"]:
-                    self.problems.append(f"files: {problem}")
+                    self.add("files", f"files: {problem}")
 
     def read_backup(self) -> None:
+        schedule = self.settings["backup_schedule"]
+        self.parts["backup_max_age"] = self.settings["backup_max_age_hours"] * 3600 or (2 * longest_pause(schedule) + 3600 if schedule else None)
+        if schedule and os.path.exists("/etc/systemd/system/plumb-backup.timer"):
+            if execute("systemctl", "is-active", "plumb-backup.timer").returncode:
+                self.add("backup", "the timer of the backups is stopped. Run plumb up")
+            if not execute("systemctl", "is-failed", "plumb-backup.service").returncode:
+                self.add("backup", "the last scheduled backup has failed. To see why, run there: journalctl -u plumb-backup -n 20")
         # Unlike exists(), this does not take a lack of permission for an absence.
         try:
             self.parts["last_backup"] = json.loads(LAST_BACKUP.read_bytes())
@@ -200,7 +225,7 @@ class Host:
             paths.setdefault(os.stat(path).st_dev, path)
         usages = {path: shutil.disk_usage(path) for path in paths.values()}
         self.parts["disks"] = [{"path": path, "free": usage.free, "size": usage.total} for path, usage in usages.items()]
-        self.problems.extend(f"only {usage.free >> 20} MiB are free in {path}" for path, usage in usages.items() if usage.free < LOW_DISK)
+        self.add("disk", *(f"only {usage.free >> 20} MiB are free in {path}" for path, usage in usages.items() if usage.free < LOW_DISK))
 
     def read_certificates(self) -> None:
         files = {}
@@ -215,11 +240,13 @@ class Host:
             try:
                 ends = ssl.cert_time_to_seconds(run("openssl", "x509", "-noout", "-enddate", "-in", path).partition("=")[2])
             except OSError:
-                self.problems.append(f"the certificate {path} is missing or unreadable")
+                self.add("certificate", f"the certificate {path} is missing or unreadable")
                 continue
             self.parts["certificates"].append({"name": name, "ends": ends})
-            if ends < time.time() + ENDS_SOON:
-                self.problems.append(f"the certificate {path} " + ("has ended" if ends < time.time() else "ends within 14 days"))
+            if ends < time.time():
+                self.add("certificate", f"the certificate {path} has ended")
+            elif ends < time.time() + ENDS_SOON:
+                self.add("renewal", f"the certificate {path} ends within 14 days")
 
 
 if __name__ == "__main__":

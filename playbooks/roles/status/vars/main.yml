@@ -17,3 +17,5 @@ status_settings:
   proxy_host: ${ipwrap(ansible_host!inventory_hostname)}
   proxy_port: ${int(http_proxy_port)}
   proxy_pem: ${bool(http_proxy_tls)?then(cluster_proxy_pem, "")}
+  backup_schedule: ${bool(notebook_keep_files)?then(backup_schedule, "")}
+  backup_max_age_hours: ${int(backup_max_age_hours)}

@@ -1,4 +1,4 @@
-# Defaults for the stack "swarm". Override them in inventory/group_vars/all.yml or with -e.
+# Defaults for the stack "swarm". Override them in the inventory or with -e.
 
 # The managers; the other hosts of the group docker are workers. Three managers survive the loss of one, five that of two.
 # Default: the group swarm_manager, else the docker hosts of mesos_master, else the first three docker hosts.

@@ -3,12 +3,9 @@ args:
   host: {doc: The node's name in the inventory., example: node1}
   availability: {type: [active, pause, drain, keep], doc: As for "docker node update". drain ends the node's tasks; keep changes nothing., example: active}
 vars:
-  list: |
-    systemctl is-active --quiet docker.service || exit 0
-    timeout 30 docker node ls --filter "node.label=plumb.host=$1" --format '{{.ID}} {{.Availability}}'
   present: ${node?keep_after(" ")?lower_case}
 probes:
-  node: {command: [sh, -c, "${list}", sh, "${host}"], regex: '^(.+)$'}
+  node: {script: [swarm_availability.sh, "${host}"], regex: '^(.+)$'}
 expects:
   - that: availability != "keep" || !node?has_content || present == "active"
     message: The node ${host} has the availability ${present}, and gets no tasks. Set swarm_availability for it to active, or to ${present} to accept that.
@@ -18,4 +15,5 @@ properties:
     now: present
     wanted: (availability == "keep")?then(present, availability)
     steps: [{run: [docker, node, update, "--availability=${availability}", '${node?keep_before(" ")}']}]
-footprint: []
+footprint:
+  - {resource: running containers, state: affected}

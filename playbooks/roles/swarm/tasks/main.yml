@@ -57,14 +57,15 @@
 - name: run the notebook
   docker_swarm_service:
     name: jupyter
-    # With a name, each node would ask Docker Hub first, and a rebuilt image would not replace the task.
-    # The name is for a check, which builds nothing, and for an unreachable host, which has no result.
-    image: ${(images_rebuilt![])?seq_contains(jupyter_image)?then(jupyter_image, (images_jupyter.image.Id)!jupyter_image)}
+    image: ${jupyter_image}
+    local_image: true
     replicas: 1
     networks: ["${swarm_network}"]
     # One task needs no load balancer, and so no IPVS.
     endpoint_mode: dnsrr
-    mounts: ${cluster_notebook_mounts}
+    mounts: >-
+      ${cluster_notebook_mounts + (int(jupyter_shared_memory_percent) > 0)?then(
+      [{"type": "tmpfs", "target": "/dev/shm", "tmpfs_size": (cluster_notebook_memory * int(jupyter_shared_memory_percent) / 100)?ceiling + "M"}], [])}
     healthcheck:
       test: [CMD-SHELL, "${cluster_notebook_health.command}"]
       interval: ${cluster_notebook_health.interval}s
@@ -82,6 +83,7 @@
     init: true
     wait_timeout: ${swarm_timeout}
   when: swarm_state == "present"
+  register: swarm_notebook
 
 # One on each node that takes tasks.
 - name: run the ssh containers

@@ -2,7 +2,8 @@
   docker_swarm_service:
     name: ${item.name}
     state: ${(bool(ssh_containers) && active?seq_contains(item.host))?then("present", "absent")}
-    image: ${(images_rebuilt![])?seq_contains(ssh_image)?then(ssh_image, (images_ssh.image.Id)!ssh_image)}
+    image: ${ssh_image}
+    local_image: true
     replicas: 1
     hostname: ${item.name}
     networks: ["${swarm_network}"]

@@ -1,4 +1,4 @@
-# Defaults for Weave. Override them in inventory/group_vars/docker.yml or with -e.
+# Defaults for Weave. Override them in the inventory or with -e.
 
 # The program downloads its images itself. For hosts without access to a registry: the names of the images (weaveworks/weave:1.9.8,
 # weaveworks/weaveexec:1.9.8, weaveworks/plugin:1.9.8 and weaveworks/weavedb:latest), and the path on the host of an archive of all of

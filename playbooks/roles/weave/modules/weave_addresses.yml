@@ -18,3 +18,7 @@ properties:
   lost_peers: {when: kind == "lost", now: "found[kind]", wanted: '"none"', steps: *repair}
   wrong_host_address: {when: kind == "host", now: "found[kind]", wanted: '"none"', steps: *repair}
   reserved_without_container: {when: kind == "leaked", now: "found[kind]", wanted: '"none"', steps: *repair}
+footprint:
+  - {observes: running containers}
+  - {observes: Weave router}
+  - {observes: running service, name: [docker.service]}

@@ -1,4 +1,4 @@
-# Defaults for ZooKeeper. Override them in inventory/group_vars/zookeeper.yml or with -e.
+# Defaults for ZooKeeper. Override them in the inventory or with -e.
 
 # The library package contains the server. The package zookeeper pulls in a Java with desktop libraries; zookeeperd starts a server at
 # once, with its data in /tmp. So this role brings its own unit, user and logging.

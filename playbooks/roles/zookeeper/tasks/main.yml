@@ -20,20 +20,7 @@
     install_recommends: false
   register: zookeeper_installed
 
-- name: verify the files of ZooKeeper
-  package_files: {name: "${zookeeper_packages}"}
-
-# No package has this link among its files, and systemd would not name it.
-- name: find Java
-  stat: {path: /usr/bin/java, follow: true, get_checksum: false}
-  register: zookeeper_java
-
-- name: require Java
-  assert:
-    that: zookeeper_installed.changed || zookeeper_java.stat.exists
-    fail_msg: >-
-      ZooKeeper cannot start, because /usr/bin/java is missing. Run "update-alternatives --auto java" on the host, or reinstall the package
-      of the Java runtime.
+- import_tasks: repair_packages.yml
 
 - name: create the user
   user:
@@ -68,15 +55,7 @@
     group: zookeeper
     mode: '0750'
 
-- name: give ZooKeeper its data
-  tree_owner: {path: "${zookeeper_data_dir}/version-2", owner: zookeeper, writable: true}
-
-- name: let ZooKeeper read its settings
-  readable_file: {path: "${item}", user: zookeeper}
-  loop: ["${zookeeper_config}", "${zookeeper_data_dir}/myid"]
-
-- import_tasks: ../../cluster/tasks/drop_ins.yml
-  vars: {cluster_unit: zookeeper}
+- import_tasks: repair_files.yml
 
 - import_tasks: ../../cluster/tasks/announce_restart.yml
   vars:

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -82,6 +83,7 @@ public final class ClusterStatus implements EventSink {
     if (!withRole("docker").isEmpty()) {
       requireOne(notebooks(), "the notebook", problems);
     }
+    oldBackup().ifPresent(problems::add);
     return problems;
   }
 
@@ -91,6 +93,25 @@ public final class ClusterStatus implements EventSink {
     } else if (found.size() > 1) {
       problems.add("several hosts run " + what + ": " + String.join(", ", found));
     }
+  }
+
+  /** Only an inventory with a schedule or a limit makes the age of the backup a problem. */
+  private Optional<String> oldBackup() {
+    long limit = latest("backup_max_age");
+    if (limit == 0) {
+      return Optional.empty();
+    }
+    String remedy = ". To make one now, apply playbooks/backup.yml";
+    if (!(lastBackup() instanceof Value.Entries backup)) {
+      return Optional.of("no host that answered knows of a backup" + remedy);
+    }
+    long age = latest("time") - StatusText.seconds(new JsonView(backup), "time");
+    return Optional.of("the last backup is %d hours old".formatted(age / 3600) + remedy)
+        .filter(_ -> age > limit);
+  }
+
+  private long latest(String key) {
+    return hosts.values().stream().mapToLong(host -> StatusText.seconds(host, key)).max().orElse(0);
   }
 
   private Value lastBackup() {

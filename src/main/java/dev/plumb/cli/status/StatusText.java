@@ -79,11 +79,18 @@ public final class StatusText {
 
   private void addSummary() {
     String notebook = status.text("notebook");
+    List<String> urls =
+        hosts.values().stream()
+            .map(host -> host.text("url"))
+            .filter(url -> !url.isEmpty())
+            .toList();
     add(
         "Notebook",
         Stream.concat(
             Stream.of(notebook.isEmpty() ? "not found" : "runs on " + notebook),
-            hosts.values().stream().map(host -> host.text("url")).filter(url -> !url.isEmpty())));
+            urls.isEmpty()
+                ? Stream.of("No proxy serves it. To bring it back, run: plumb up")
+                : urls.stream()));
     add(
         "Files",
         hosts.entrySet().stream()

@@ -65,6 +65,27 @@ class ClusterStatusTest {
   }
 
   @Test
+  void reportsAMissingOrOldBackupIfTheInventorySetsALimit() {
+    String report = "{\"time\": 900000, \"backup_max_age\": %s, \"last_backup\": %s}";
+
+    reports("a", report.formatted(null, null));
+    assertThat(status.problems()).isEmpty();
+    reports("a", report.formatted(7200, null));
+    assertThat(status.problems())
+        .singleElement()
+        .asString()
+        .startsWith("no host that answered knows of a backup");
+    reports("a", report.formatted(7200, "{\"time\": 889200}"));
+    assertThat(status.problems())
+        .singleElement()
+        .asString()
+        .startsWith("the last backup is 3 hours old");
+    reports("b", report.formatted(7200, "{\"time\": 899000}"));
+    assertThat(status.problems()).isEmpty();
+    assertThat(StatusText.of(status.json())).anyMatch(line -> line.endsWith("run: plumb up"));
+  }
+
+  @Test
   void doesNotTakeAnEmptyInventoryForAHealthyCluster() {
     assertThat(status.problems()).singleElement().asString().startsWith("no host has reported");
   }

@@ -2,7 +2,7 @@
 # A server's certificate from the CA whose private number is a secret of cluster_secret. Each host makes its own certificate of that CA.
 # All have the same key and subject, so a browser that trusts one trusts every host, also after a restore.
 #
-# usage: issue-certificate state|issue SECRET_FILE CA_FILE PEM_FILE NAMES DAYS    DAYS: those that must be left, or of a new certificate
+# usage: state|issue SECRET_FILE CA_FILE PEM_FILE NAMES DAYS    DAYS: those that must be left, or of a new certificate
 set -euo pipefail
 secret=$2 ca=$3 pem=$4 names=$5 days=$6
 

@@ -1,0 +1,21 @@
+doc: Runs the scheduled backup on a host that has none yet, and warns if the last one has failed.
+args:
+  directory: {type: path, doc: The directory of the backups., example: /var/backups/plumb-cluster/generations}
+  unit_file: {type: path, doc: The file of the unit plumb-backup., example: /etc/systemd/system/plumb-backup.service}
+  host: {doc: "The name of the host, for the warning.", example: node0}
+probes:
+  unit: {stat: "${unit_file}"}
+  found: {command: [sh, -c, '[ ! -d "$1" ] || find "$1" -name "*.gpg" -print -quit', sh, "${directory}"]}
+  ended: {command: [systemctl, show, --property=Result, --value, plumb-backup.service]}
+expects:
+  - that: ended == "success" || !found?has_content
+    message: "The last scheduled backup of ${host} has failed. To see why, run there: journalctl -u plumb-backup -n 20"
+properties:
+  backup:
+    when: unit.exists
+    now: found?has_content?then("present", "none")
+    wanted: '"present"'
+    steps:
+      - run: [sh, -c, "# make a backup\nsystemctl start plumb-backup || { journalctl -qu plumb-backup -n 8 -o cat >&2; exit 1; }", sh]
+footprint:
+  - reads: ${unit_file}

@@ -1,0 +1,13 @@
+# Ends the schedule. The backups and their password stay.
+- name: check for the timer of the backups
+  stat: {path: "${backup_timer_file}", get_checksum: false}
+  register: backup_timer
+
+- when: backup_timer.stat.exists
+  block:
+    - name: stop the timer of the backups
+      service: {name: plumb-backup.timer, state: stopped, enabled: false}
+
+    - name: remove the units of the backups
+      file: {path: "${item}", state: absent}
+      loop: ["${backup_unit_file}", "${backup_timer_file}"]

@@ -1,0 +1,6 @@
+- name: verify that containers can start
+  docker_runtime: {}
+
+- name: verify docker's packet filter rules
+  docker_packet_filter: {config_file: "${docker_daemon_file}"}
+  throttle: 1

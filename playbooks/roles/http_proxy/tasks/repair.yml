@@ -1,0 +1,7 @@
+- import_tasks: ../../cluster/tasks/drop_ins.yml
+  vars: {cluster_unit: http-proxy}
+
+- name: restart a proxy that hangs
+  answering_daemon:
+    name: http-proxy
+    request: [curl, -q, --noproxy, '*', "http://127.0.0.1:${http_proxy_api_port}/"]

@@ -1,0 +1,6 @@
+# Written by plumb from templates/plumb-backup.timer.ftl; the next apply overwrites manual changes.
+[Timer]
+OnCalendar=${backup_schedule}
+
+[Install]
+WantedBy=timers.target
