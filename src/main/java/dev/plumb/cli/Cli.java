@@ -29,6 +29,7 @@ import dev.plumb.cli.doc.DocCommand;
 import dev.plumb.cli.doc.SchemaCommand;
 import dev.plumb.cli.fleet.FleetCommand;
 import dev.plumb.cli.fleet.WorkerCommand;
+import dev.plumb.cli.option.LinkedProject;
 import dev.plumb.cli.run.AbortedRun;
 import dev.plumb.cli.startup.TrainCommand;
 import dev.plumb.diagnostic.BadInputException;
@@ -181,6 +182,7 @@ public final class Cli {
     }
     if (spec.userObject() instanceof Subcommand<?> command) {
       try {
+        LinkedProject.follow(environment);
         List<String> defaults = command.defaults(innermost, environment);
         if (!defaults.isEmpty()) {
           List<String> words = new ArrayList<>(List.of(args));

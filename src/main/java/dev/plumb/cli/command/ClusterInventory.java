@@ -3,8 +3,10 @@ package dev.plumb.cli.command;
 import dev.plumb.cli.option.Flags;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -13,9 +15,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * What the options of {@code plumb init --cluster} change in the example inventory.
+ * The inventory of a new cluster project, with all its settings.
  *
- * @param hosts empty to keep those of the example
+ * @param hosts empty for those of the example
  */
 record ClusterInventory(List<Host> hosts, Optional<String> user, String stack) {
 
@@ -35,7 +37,7 @@ record ClusterInventory(List<Host> hosts, Optional<String> user, String stack) {
   }
 
   static ClusterInventory read(ParseResult given) {
-    for (String option : List.of("--hosts", "--user", "--stack")) {
+    for (String option : List.of("--hosts", "--user", "--stack", "--linked")) {
       if (Flags.has(given, option) && !Flags.has(given, "--cluster")) {
         throw Flags.invalid(option, "requires --cluster");
       }
@@ -102,9 +104,16 @@ record ClusterInventory(List<Host> hosts, Optional<String> user, String stack) {
     }
   }
 
-  /** Returns the text of the inventory. The example's other variables stay. */
-  String appliedTo(String example) {
-    String text = example.replace("    stack: mesos\n", "    stack: " + stack + "\n");
+  /** Returns whether no option has set a part of it. */
+  boolean isExample() {
+    return hosts.isEmpty() && user.isEmpty() && stack.equals("mesos");
+  }
+
+  /** Returns the text of the inventory. */
+  String text() {
+    byte[] token = new byte[8];
+    new SecureRandom().nextBytes(token);
+    String text = settings().replace("@TOKEN@", "etcd-" + HexFormat.of().formatHex(token));
     if (user.isPresent() || !hosts.isEmpty()) {
       text =
           text.replace(
@@ -114,24 +123,47 @@ record ClusterInventory(List<Host> hosts, Optional<String> user, String stack) {
     if (user.equals(Optional.of("root"))) {
       text = text.replace("ansible_become: true", "ansible_become: false");
     }
-    return hosts.isEmpty() ? text : groups() + text.substring(text.indexOf("\n  vars:\n") + 1);
+    return groups(
+            hosts.isEmpty() ? hosts("192.168.199.108,192.168.199.109,192.168.199.110") : hosts)
+        + text;
   }
 
-  private String groups() {
+  /** A line such as "@mesos" or "@all" begins the settings of a stack. */
+  private String settings() {
+    StringBuilder text = new StringBuilder();
+    String part = "@all";
+    for (String line : StarterProject.read("cluster/settings.yml", "").lines().toList()) {
+      if (line.startsWith("@")) {
+        part = line;
+      } else if (part.equals("@all") || part.equals("@" + stack)) {
+        text.append(line).append('\n');
+      }
+    }
+    return text.toString();
+  }
+
+  private String groups(List<Host> hosts) {
     StringBuilder text =
         new StringBuilder(
-            "# The hosts of the cluster. Do not change their names once it exists.\n\ncluster:\n  children:\n");
+            """
+            # The hosts of the cluster, and below them its settings. Do not change the names of the hosts once it exists.
+            # After an edit, "plumb up -C" shows the changes and "plumb up" makes them. playbooks/README.md shows where each setting acts.
+
+            cluster:
+              children:
+            """);
     int voters = hosts.size() < 3 ? 1 : 3;
-    // A swarm has the groups of Mesos too, because some playbooks name them.
     for (String group :
-        List.of(
-            "etcd",
-            "docker",
-            "zookeeper",
-            "mesos_master",
-            "mesos_agent",
-            "mesos_framework",
-            "proxy")) {
+        stack.equals("swarm")
+            ? List.of("docker", "proxy")
+            : List.of(
+                "etcd",
+                "docker",
+                "zookeeper",
+                "mesos_master",
+                "mesos_agent",
+                "mesos_framework",
+                "proxy")) {
       int size =
           switch (group) {
             case "etcd", "zookeeper", "mesos_master" -> voters;

@@ -1,49 +1,93 @@
 package dev.plumb.cli.command;
 
+import dev.plumb.cli.option.LinkedProject;
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.process.ProcessEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The files of a new cluster project. */
-final class ClusterProject {
+/** Writes a cluster project: its settings, and a copy of the playbooks or a link to them. */
+record ClusterProject(Path target, ClusterInventory inventory, ProcessEnvironment environment) {
 
-  private static final List<String> COPIED =
-      List.of("playbooks", "templates", "inventory/group_vars");
   private static final String INVENTORY = "inventory/hosts.yml";
+  private static final List<String> PAGES =
+      List.of("cluster.md", "cluster-reference.md", "notebook.md");
 
-  private ClusterProject() {}
+  /** A link to a page of the manual that a project lacks. */
+  private static final Pattern OTHER_PAGE =
+      Pattern.compile(
+          "\\[([^\\]]*)]\\((?!#|https?:|cluster\\.md|cluster-reference\\.md|notebook\\.md|playbooks/)[^)]*\\)");
 
-  /** Reads the project from the directory of the launcher; every installed form has it there. */
-  static NewFiles shippedWith(
-      Optional<Path> launcherDirectory, Path target, ClusterInventory inventory) {
-    Path home = launcherDirectory.orElseThrow(() -> incomplete("plumb runs without its launcher"));
-    NewFiles project = new NewFiles();
+  /** Writes a project with its own playbooks, and returns the number of files. */
+  int copy() {
+    Path home = home();
+    NewFiles files = settings();
     try {
-      for (String top : COPIED) {
+      for (String top : List.of("playbooks", "templates")) {
         try (Stream<Path> tree = Files.walk(home.resolve(top))) {
           for (Path file : tree.filter(ClusterProject::isSource).toList()) {
-            project.add(home.relativize(file), Files.readAllBytes(file));
+            files.add(home.relativize(file), Files.readAllBytes(file));
           }
         }
       }
-      project.add(
-          INVENTORY,
-          inventory.appliedTo(Files.readString(home.resolve(INVENTORY)).replace("\r\n", "\n")));
-      for (String page : List.of("cluster.md", "cluster-reference.md", "notebook.md")) {
-        project.add(Path.of(page), Files.readAllBytes(home.resolve("docs").resolve(page)));
+      for (String page : PAGES) {
+        String text = Files.readString(home.resolve("docs").resolve(page));
+        files.add(
+            page,
+            OTHER_PAGE.matcher(text.replace("](../playbooks/", "](playbooks/")).replaceAll("$1"));
       }
     } catch (IOException e) {
       throw incomplete(e.getMessage() + " cannot be read");
     }
-    project.add(
+    files.add(
+        "inventory/group_vars/all.yml",
+        "# The settings are in ../hosts.yml. A variable in this file would take precedence.\n");
+    return files.writeTo(target);
+  }
+
+  /** Returns whether the directory has an inventory already, as a copied project does. */
+  boolean hasSettings() {
+    return Files.exists(target.resolve(INVENTORY));
+  }
+
+  /** Writes a linked project around the settings, or with new ones; returns the number of files. */
+  int link() {
+    if (!Files.isDirectory(home().resolve(LinkedProject.PLAYBOOKS))) {
+      throw incomplete(LinkedProject.PLAYBOOKS + " is missing");
+    }
+    if (Files.exists(target.resolve(LinkedProject.PLAYBOOKS), LinkOption.NOFOLLOW_LINKS)) {
+      throw new BadInputException(
+          "Project exists",
+          "%s exists, and plumb init replaces no file. To turn a copied project into a linked one, first move its directories playbooks and templates away."
+              .formatted(target.resolve(LinkedProject.PLAYBOOKS)));
+    }
+    NewFiles files = hasSettings() && inventory.isExample() ? new NewFiles() : settings();
+    files.add(LinkedProject.SITE, StarterProject.read("cluster/site.yml", ""));
+    files.add(
+        "templates/jupyter/Dockerfile.ftl", StarterProject.read("cluster/Dockerfile.ftl", ""));
+    int written = files.writeTo(target);
+    LinkedProject.create(environment.in(target, environment.prompter()));
+    return written + 1;
+  }
+
+  private NewFiles settings() {
+    NewFiles files = new NewFiles();
+    files.add(INVENTORY, inventory.text());
+    files.add(
         "plumb.yml",
         "# Defaults for options.\ninventory: inventory/hosts.yml\nkeep_undo: 10\nvalidate: true\n"
             + StarterProject.projectSetting(target));
-    return project;
+    return files;
+  }
+
+  /** Every installed form has the cluster's files in the directory of the launcher. */
+  private Path home() {
+    return environment.home().orElseThrow(() -> incomplete("plumb runs without its launcher"));
   }
 
   private static boolean isSource(Path file) {

@@ -24,7 +24,11 @@ public final class InitCommand implements Subcommand<InitCommand.Options> {
    * @param role the role to add to the project in the directory
    */
   public record Options(
-      Path directory, boolean cluster, Optional<String> role, ClusterInventory inventory) {}
+      Path directory,
+      boolean cluster,
+      boolean linked,
+      Optional<String> role,
+      ClusterInventory inventory) {}
 
   private final Supplier<Value> schema;
 
@@ -45,6 +49,8 @@ public final class InitCommand implements Subcommand<InitCommand.Options> {
     Flags.positional(spec, "0..1", "DIRECTORY", "Directory of the project (default: here).");
     Flags.value(spec, "NAME", "Add only a role, in roles/NAME.", "--role");
     Flags.flag(spec, "Write the playbooks, templates and inventory of the cluster.", "--cluster");
+    Flags.flag(
+        spec, "Write only its settings, and use the playbooks of the installed plumb.", "--linked");
     ClusterInventory.declare(spec);
   }
 
@@ -70,6 +76,7 @@ public final class InitCommand implements Subcommand<InitCommand.Options> {
     return new Options(
         Path.of(Flags.positionals(given).stream().findFirst().orElse(".")),
         Flags.has(given, "--cluster"),
+        Flags.has(given, "--linked"),
         role,
         ClusterInventory.read(given));
   }
@@ -79,7 +86,7 @@ public final class InitCommand implements Subcommand<InitCommand.Options> {
     Path target = environment.workingDirectory().resolve(options.directory()).normalize();
     String next;
     if (options.cluster()) {
-      next = writeCluster(target, options, environment.home());
+      next = writeCluster(target, options, environment);
     } else if (options.role().isPresent()) {
       next = writeRole(target, options.directory(), options.role().get());
     } else {
@@ -120,8 +127,13 @@ public final class InitCommand implements Subcommand<InitCommand.Options> {
         .formatted(files, shown.resolve(role).normalize(), name);
   }
 
-  private static String writeCluster(Path target, Options options, Optional<Path> home) {
-    int files = ClusterProject.shippedWith(home, target, options.inventory()).writeTo(target);
+  private static String writeCluster(Path target, Options options, ProcessEnvironment environment) {
+    ClusterProject project = new ClusterProject(target, options.inventory(), environment);
+    if (options.linked() && project.hasSettings()) {
+      return "Wrote %d files to %s, and kept its settings. To see what the installed playbooks would change, run there:\n    plumb up -C\n"
+          .formatted(project.link(), options.directory());
+    }
+    int files = options.linked() ? project.link() : project.copy();
     List<String> steps = new ArrayList<>(options.inventory().remainingSteps());
     steps.add(
         "plumb up -C    shows what would change; for hosts that ssh does not know, add --host-keys accept-new");
@@ -134,6 +146,8 @@ public final class InitCommand implements Subcommand<InitCommand.Options> {
     for (int i = 0; i < steps.size(); i++) {
       text.append("    %d. %s\n".formatted(i + 1, steps.get(i).replace("\n", "\n       ")));
     }
-    return text + "cluster.md there is the manual.\n";
+    return text
+        + (options.linked() ? ".plumb/installed/docs/" : "")
+        + "cluster.md there is the manual.\n";
   }
 }

@@ -34,6 +34,7 @@ import dev.plumb.report.DiagnosticPrinter;
 import dev.plumb.report.TextStyle;
 import dev.plumb.tool.lint.Lint;
 import dev.plumb.tool.lint.LintRule;
+import dev.plumb.tool.lint.OverriddenVariables;
 import dev.plumb.tool.lint.SkippedRules;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.UnknownValueException;
@@ -241,6 +242,9 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
     Set<Value> values = Collections.newSetFromMap(new IdentityHashMap<>());
     inventory.current().vars().values().forEach(vars -> values.addAll(vars.values()));
     found.addAll(lint.checkVariables(values));
+    found.addAll(
+        OverriddenVariables.in(
+            inventory.groupLayers(), options.project().layout().mergesMappings()));
     found.addAll(
         engine.problems(
             VarsPrompts.unanswered(playbooks),

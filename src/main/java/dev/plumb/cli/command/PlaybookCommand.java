@@ -2,6 +2,7 @@ package dev.plumb.cli.command;
 
 import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.option.HostOptions;
+import dev.plumb.cli.option.LinkedProject;
 import dev.plumb.cli.option.ProjectOptions;
 import dev.plumb.cli.option.ProjectSettings;
 import dev.plumb.cli.option.ReportOptions;
@@ -32,6 +33,7 @@ import dev.plumb.project.playbook.read.PlaybookLoader;
 import dev.plumb.tool.history.RunHistory;
 import dev.plumb.tool.savedplan.PlanUse;
 import dev.plumb.yaml.Decryption;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -207,7 +209,10 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
     @Override
     public void declare(CommandSpec spec) {
       Flags.positional(
-          spec, "0..1", "PLAYBOOK", "Playbook to apply (default: " + DEFAULT_PLAYBOOK + ").");
+          spec,
+          "0..1",
+          "PLAYBOOK",
+          "Playbook to apply (default: " + DEFAULT_PLAYBOOK + "; in a linked project, site.yml).");
       Flags.flag(spec, "Change nothing, like plumb check.", "-C", "--check");
       Flags.flag(spec, "Start the lab, three local hosts, and run on it.", "--lab");
       Flags.value(
@@ -228,6 +233,10 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
     }
 
     private static String defaultPlaybook(ProcessEnvironment environment) {
+      if (LinkedProject.isHere(environment)
+          && Files.exists(environment.workingDirectory().resolve(LinkedProject.SITE))) {
+        return LinkedProject.SITE;
+      }
       return environment
           .findFile(DEFAULT_PLAYBOOK)
           .orElseThrow(

@@ -65,7 +65,7 @@ final class StarterProject {
     return "# yaml-language-server: $schema=" + pathToProject + SCHEMA + "\n";
   }
 
-  private static String read(String file, String role) {
+  static String read(String file, String role) {
     try (InputStream in = StarterProject.class.getResourceAsStream("starter/" + file)) {
       return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
           .replace("@ROLE@", role)

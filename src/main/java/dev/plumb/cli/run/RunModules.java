@@ -1,5 +1,6 @@
 package dev.plumb.cli.run;
 
+import dev.plumb.cli.option.LinkedProject;
 import dev.plumb.cli.option.ProjectOptions;
 import dev.plumb.cli.option.ProjectSettings;
 import dev.plumb.cli.option.ProjectSettings.ModuleLocations;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Finds the modules that a command knows: plumb's own, and those that module files declare. */
 public final class RunModules {
@@ -88,8 +90,11 @@ public final class RunModules {
     List<PlumbModule<?, ?>> compiled = loader.apply(locations.jars());
     List<Path> directories =
         DeclaredModules.directories(
-            playbooks.stream()
-                .map(file -> Optional.ofNullable(file.getParent()).orElse(Path.of("")))
+            Stream.concat(
+                    playbooks.stream()
+                        .map(file -> Optional.ofNullable(file.getParent()).orElse(Path.of(""))),
+                    Stream.of(LinkedProject.PLAYBOOKS)
+                        .filter(_ -> LinkedProject.isHere(environment)))
                 .distinct()
                 .toList(),
             locations.directories());

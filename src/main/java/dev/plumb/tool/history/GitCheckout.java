@@ -74,7 +74,11 @@ public final class GitCheckout implements ProjectCheckout {
                 directory.startsWith(working) && Files.exists(working.resolve("plumb.yml"))
                     ? working
                     : directory);
-    this.history = new GitHistory(directory, repository().isPresent(), environment.variables());
+    this.history =
+        new GitHistory(
+            Files.isSymbolicLink(directory) ? root : directory,
+            repository().isPresent(),
+            environment.variables());
     this.paths = ControlPaths.LOCAL;
     this.submitted = Optional.empty();
     this.name = names.apply(directory);

@@ -22,6 +22,7 @@ public enum LintRule {
   LITERAL_SECRET("Secret in plain text"),
   MISSING_MODE("Missing mode"),
   NO_CHANGED_WHEN("Command runs every time"),
+  OVERRIDDEN_VARIABLE("Variable is always overridden"),
   PACKAGE_LATEST("Version not fixed"),
   RISKY_SHELL_PIPE("Failure hidden by a pipe"),
   SHADOWED_VARIABLE("Shadowed variable"),

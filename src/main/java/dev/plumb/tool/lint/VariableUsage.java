@@ -181,7 +181,7 @@ final class VariableUsage {
   private static List<Path> paths(String name, Task task, String playbook) {
     List<Path> paths = new ArrayList<>(SearchPath.of(task, playbook).templates(name));
     // As in the engine, the templates may be beside the directory of the playbooks.
-    paths.add(Path.of(playbook).resolveSibling("../templates").resolve(name).normalize());
+    paths.addAll(SearchPath.shared(playbook, "templates", name));
     return paths;
   }
 

@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +46,24 @@ class InitCommandTest {
                 "up", project.resolve("playbooks/cluster.yml").toString(), "-C", "--syntax-check"))
         .as(output())
         .isZero();
+  }
+
+  @Test
+  void givesEachProjectItsOwnTokenAndNoDeadLink() throws IOException {
+    assertThat(plumb("init", "--cluster", folder + "/a")).isZero();
+    assertThat(plumb("init", "--cluster", folder + "/b")).isZero();
+
+    assertThat(Files.readString(folder.resolve("a/inventory/hosts.yml")))
+        .isNotEqualTo(Files.readString(folder.resolve("b/inventory/hosts.yml")));
+    for (String page : List.of("cluster.md", "cluster-reference.md", "notebook.md")) {
+      assertThat(
+              Pattern.compile("]\\((?!https?:)([^#)]+)")
+                  .matcher(Files.readString(folder.resolve("a").resolve(page)))
+                  .results()
+                  .map(link -> folder.resolve("a").resolve(link.group(1))))
+          .isNotEmpty()
+          .allMatch(Files::exists);
+    }
   }
 
   @Test
@@ -90,8 +110,8 @@ class InitCommandTest {
     Path inventory = folder.resolve("inventory/hosts.yml");
     assertThat(inventory)
         .content()
-        .contains(
-            "    mesos_master:\n      hosts:\n        node0:\n        'no':\n        node2:\n    mesos_agent:");
+        .contains("    docker:\n      hosts:\n        node0:\n        'no':\n        node2:\n")
+        .doesNotContain("mesos", "etcd", "calico");
     assertThat(plumb("inventory", "host", "no", "-i", inventory.toString())).as(output()).isZero();
     assertThat(output().replaceAll("[\" ]", ""))
         .contains(

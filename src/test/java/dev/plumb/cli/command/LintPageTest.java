@@ -46,6 +46,14 @@ class LintPageTest {
     if (playbook.startsWith("# with --ansible")) {
       words.add("--ansible");
     }
+    if (playbook.startsWith("# inventory")) {
+      Files.writeString(file, "- hosts: all\n  tasks:\n    - debug: {msg: '${stack}'}\n");
+      Files.writeString(
+          Files.createDirectories(folder.resolve("group_vars")).resolve("all.yml"),
+          "stack: mesos\n");
+      words.addAll(
+          List.of("-i", Files.writeString(folder.resolve("hosts.yml"), playbook).toString()));
+    }
     new Cli(TestEnvironments.of(stream, stream, false, Map.of(), folder, Optional.empty()))
         .run(words.toArray(String[]::new));
     return out.toString(StandardCharsets.UTF_8)
