@@ -4,11 +4,11 @@
 
 readonly files=/var/lib/plumb-notebooks/files token_file=/etc/plumb-cluster/jupyter-token
 # The host whose proxy and token the requests use.
-via=node0
+via=node0 scheme=http
 
 api() {
-  curl -fsS --noproxy '*' --max-time 20 -H @<(echo "Authorization: token $(on "$via" cat $token_file)") "${@:2}" \
-    "http://$(address_of "$via"):8888/$1"
+  curl -kfsS --noproxy '*' --max-time 20 -H @<(echo "Authorization: token $(on "$via" cat $token_file)") "${@:2}" \
+    "$scheme://$(address_of "$via"):8888/$1"
 }
 
 # Saves a file with a new random text, and keeps a copy.

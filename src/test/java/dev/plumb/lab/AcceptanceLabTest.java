@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * minutes; by itself the script kills five times.
  */
 @OnTheLab
+@Tag("long")
 class AcceptanceLabTest {
 
   @ParameterizedTest
@@ -21,7 +22,6 @@ class AcceptanceLabTest {
     shows("cluster/foundation", part);
   }
 
-  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"drift", "killed"})
   void holdsWhenDisturbed(String part) {

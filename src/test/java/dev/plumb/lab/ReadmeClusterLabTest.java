@@ -8,18 +8,21 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The README's first command on new hosts, and what a check of that cluster costs. If a count grows
- * on purpose, measure with bench/cluster-check, and raise it.
+ * The README's first command on new hosts, what a check of that cluster costs, and its repair. If a
+ * count grows on purpose, measure with bench/cluster-check, and raise it.
  */
 @OnTheLab
 @Order(LabHosts.ON_THE_CLUSTER - 1)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReadmeClusterLabTest {
 
   private static final int ROUND_TRIPS = 27;
@@ -74,6 +77,48 @@ class ReadmeClusterLabTest {
                     .filter(line -> !line.endsWith("shared objects file"))
                     .count(),
                 CLASSES_NOT_IN_THE_CACHE));
+  }
+
+  /** Last, because the other tests need a cluster that nothing has disturbed. */
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void namesFiveFaultsInOneCheckAndRepairsThemInOneApply() {
+    LabHosts.output("node1", "systemctl stop etcd");
+    LabHosts.output(
+        "node2", "sed -i '0,/{/s//{\"max-concurrent-downloads\": 7,/' /etc/docker/daemon.json");
+    LabHosts.output(
+        "node0",
+        """
+        export ETCD_ENDPOINTS=https://127.0.0.1:2379 ETCD_CA_CERT_FILE=/etc/etcd/tls/ca.crt
+        export ETCD_CERT_FILE=/etc/etcd/tls/client.crt ETCD_KEY_FILE=/etc/etcd/tls/client.key
+        calicoctl delete ipPool 192.0.2.0/24 && docker rm --force calico-node""");
+    LabHosts.output("node2", "systemctl stop http-proxy");
+
+    String check = LabHosts.launchWith("", "up", "--lab", "-C").endedWith(2).out();
+
+    assertThat(check)
+        .containsPattern(drift("node1", "configure the cluster members", "running: no -> yes"))
+        .containsPattern(drift("node2", "configure and run dockerd", "max-concurrent-downloads: 7"))
+        .containsPattern(drift("node0", "run the Calico node", "absent"))
+        .containsPattern(drift("node0", "create the IP pool", "pool 192.0.2.0/24: absent"))
+        .containsPattern(drift("node2", "run the proxy", "running: no -> yes"));
+
+    LabHosts.launchWith("", "up", "--lab").endedWith(0);
+
+    LabHosts.output("node1", "systemctl is-active etcd");
+    LabHosts.output("node2", "! grep max-concurrent-downloads /etc/docker/daemon.json");
+    LabHosts.output("node0", "docker top calico-node");
+    LabHosts.output(
+        "node0",
+        """
+        cd /etc/etcd/tls && curl -fsS --noproxy '*' --cacert ca.crt --cert client.crt --key client.key \\
+          https://127.0.0.1:2379/v2/keys/calico/v1/ipam/v4/pool/192.0.2.0-24""");
+    List.of("node0", "node1", "node2").forEach(this::servesTheNotebookThroughEachProxy);
+  }
+
+  /** Returns a pattern for a line among the changes of a task. */
+  private static String drift(String host, String task, String change) {
+    return "would change +%s +%s\n(?: .*\n)*? .*%s.*\\(drift\\)".formatted(host, task, change);
   }
 
   private static long count(List<String> lines, String part) {
