@@ -44,6 +44,12 @@ public enum ProblemKind {
   /** The summary of a failure that only a fleet's worker has. It is neither ignored nor rescued. */
   public static final String NO_CONTROL_MACHINE = "Control machine not available";
 
+  /** The summary for a name in a host pattern that the inventory lacks. */
+  public static final String NO_HOST_MATCHES = "No host matches";
+
+  /** The summary of a warning that repeats what the user has chosen, and takes one line. */
+  public static final String UNCHECKED_HOST_KEYS = "Host keys are not checked";
+
   /** The summary of a safe apply that would revert the work of a newer commit. */
   public static final String CHECKOUT_BEHIND = "Checkout is behind";
 
@@ -80,6 +86,10 @@ public enum ProblemKind {
   public static boolean mayLackFile(Diagnostic problem) {
     return Stream.of(FILE_NOT_FOUND, DIRECTORY_NOT_FOUND, HOME_NOT_FOUND, LOOKUP_FAILED)
         .anyMatch(kind -> kind.matches(problem));
+  }
+
+  public static boolean isUnmatchedPattern(Diagnostic problem) {
+    return PLAY_WITHOUT_HOSTS.matches(problem) || problem.summary().equals(NO_HOST_MATCHES);
   }
 
   public static boolean lacksControlMachine(Diagnostic problem) {

@@ -260,7 +260,7 @@ public final class EngineRun {
     RootCauses.warning(shared.hosts().all())
         .map(Event.Warned::new)
         .ifPresent(context.events()::publish);
-    RootCauses.uncheckedCommands(shared.hosts().all())
+    RootCauses.uncheckedCommands(shared.hosts().all(), context.mode().verbosity() > 0)
         .map(Event.Warned::new)
         .ifPresent(context.events()::publish);
     Event.RunEnded ended =

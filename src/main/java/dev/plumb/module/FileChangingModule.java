@@ -80,6 +80,11 @@ final class FileChangingModule<S extends Record, T>
   }
 
   @Override
+  public Footprint footprint(S spec, Found<T> found) {
+    return module.footprint(spec, found.state());
+  }
+
+  @Override
   public Findings findings(S spec, Found<T> found) {
     return module.findings(spec, found.state);
   }

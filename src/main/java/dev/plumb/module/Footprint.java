@@ -85,6 +85,19 @@ public record Footprint(List<PathUse> paths, List<ResourceUse> resources, Reach 
     return with(PathUse.of(PathUse.Access.READS, file));
   }
 
+  /** Adds a resource of another task whose state the result depends on. */
+  public Footprint reads(Resource resource) {
+    return with(ResourceUse.reading(resource));
+  }
+
+  /**
+   * Adds a file or tree in which a program keeps what the task manages, such as /etc/group. Unlike
+   * with {@link #reads(RemotePath)}, only a task that names the path is taken to change it.
+   */
+  public Footprint storedIn(RemotePath path) {
+    return with(PathUse.of(PathUse.Access.NEEDS, path).withTree(true));
+  }
+
   /** Adds a path that the task reads with everything below it. */
   public Footprint readsTree(RemotePath path) {
     return with(PathUse.of(PathUse.Access.READS, path).withTree(true));
@@ -118,6 +131,11 @@ public record Footprint(List<PathUse> paths, List<ResourceUse> resources, Reach 
   /** Adds a path that the task may create or change as a side effect. */
   public Footprint affects(RemotePath path) {
     return with(PathUse.of(PathUse.Access.AFFECTS, path));
+  }
+
+  /** Adds a resource that the task may create, change or remove as a side effect. */
+  public Footprint affects(Resource resource) {
+    return with(ResourceUse.of(ResourceUse.Access.AFFECTS, resource));
   }
 
   /** Adds a resource that the task keeps present or absent. */

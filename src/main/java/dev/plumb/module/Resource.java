@@ -24,6 +24,14 @@ public record Resource(String kind, String name) {
     return new Resource(kind, "");
   }
 
+  /**
+   * Returns every resource of a kind, for a task that {@linkplain Footprint#reads(Resource) reads}
+   * or {@linkplain Footprint#affects(Resource) affects} them all.
+   */
+  public static Resource all(String kind) {
+    return new Resource(kind, "*");
+  }
+
   /** Returns the number of a user or group, by which files and accounts refer to it. */
   public Resource number() {
     return new Resource(kind + " ID", name);

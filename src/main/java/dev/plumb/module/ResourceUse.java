@@ -24,6 +24,9 @@ public record ResourceUse(Resource resource, Access access, Map<String, Object> 
     AFFECTS
   }
 
+  /** Released modules switch over {@link Access}, so it cannot get a constant for this. */
+  private static final Map<String, Object> READS = Map.of("reads", true);
+
   public ResourceUse {
     settings = Map.copyOf(settings);
   }
@@ -39,6 +42,16 @@ public record ResourceUse(Resource resource, Access access, Map<String, Object> 
 
   public static ResourceUse of(Resource resource, Presence state) {
     return of(resource, state == Presence.PRESENT);
+  }
+
+  /** Returns the use of a task whose result depends on the whole state of a resource. */
+  public static ResourceUse reading(Resource resource) {
+    return new ResourceUse(resource, Access.NEEDS, READS);
+  }
+
+  /** Returns whether any change of the resource can change the result of the task. */
+  public boolean reads() {
+    return access == Access.NEEDS && settings.equals(READS);
   }
 
   /** Adds a setting, unless it is an empty {@link Optional} or the resource is not kept. */

@@ -71,6 +71,15 @@ public non-sealed interface TaskModule<S extends Record, T> extends PlumbModule<
   }
 
   /**
+   * Returns the footprint with all else that the result depends on or changes, such as the files
+   * that a compose file names. Only predictions use it: a host's record has {@link
+   * #footprint(Record)}, whose paths must therefore stay as they were released. Optional; pure.
+   */
+  default Footprint footprint(S spec, T found) {
+    return footprint(spec);
+  }
+
+  /**
    * Returns what a state, found or expected, shows of the footprint. Optional: with it, a check
    * reports fewer later tasks as unknown. Pure.
    */

@@ -2,6 +2,7 @@ package dev.plumb.report;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.diagnostic.Severity;
 import dev.plumb.diagnostic.SourceText;
 import dev.plumb.value.Redaction;
@@ -36,7 +37,7 @@ public final class DiagnosticPrinter {
             .thenComparingInt(d -> d.place().line())
             .thenComparingInt(d -> d.place().column());
     StringBuilder out = new StringBuilder();
-    for (Diagnostic diagnostic : diagnostics.stream().sorted(byPlace).toList()) {
+    for (Diagnostic diagnostic : diagnostics.stream().distinct().sorted(byPlace).toList()) {
       if (!out.isEmpty()) {
         out.append('\n');
       }
@@ -69,8 +70,12 @@ public final class DiagnosticPrinter {
     UnaryOperator<String> mark = diagnostic.isError() ? style::error : style::warning;
     out.append(mark.apply(diagnostic.isError() ? "Error:" : "Warning:"))
         .append(' ')
-        .append(style.bold(diagnostic.summary()))
-        .append("\n\n");
+        .append(style.bold(diagnostic.summary()));
+    if (diagnostic.summary().equals(ProblemKind.UNCHECKED_HOST_KEYS)) {
+      out.append(". ").append(diagnostic.detail()).append('\n');
+      return;
+    }
+    out.append("\n\n");
     String where = Redaction.withoutControls(diagnostic.place().toString());
     String context = Redaction.withoutControls(diagnostic.context());
     if (!where.isEmpty() || !context.isEmpty()) {

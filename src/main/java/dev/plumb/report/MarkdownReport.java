@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -158,12 +159,14 @@ public final class MarkdownReport extends FileReport {
 
   private static List<String> entries(RunRecord run, Event.RunEnded ended) {
     Map<Section, List<String>> sections = new EnumMap<>(Section.class);
-    ReviewOrder.of(run.results())
+    AlreadyShown shown = new AlreadyShown();
+    ReviewOrder.of(run.results()).stream()
+        .sorted(Comparator.comparing(group -> Section.of(group.result())))
         .forEach(
             group ->
                 sections
                     .computeIfAbsent(Section.of(group.result()), _ -> new ArrayList<>())
-                    .add(text(group)));
+                    .add(text(group, shown)));
     sections.put(
         Section.NOT_VALIDATED,
         byText(
@@ -206,7 +209,7 @@ public final class MarkdownReport extends FileReport {
             hosts.stream().map(HostName::value).sorted().collect(Collectors.joining(", ")));
   }
 
-  private static String text(EqualResults.Group group) {
+  private static String text(EqualResults.Group group, AlreadyShown shown) {
     TaskResult result = group.result();
     String headline =
         "<b>%s</b> %s: %s%s"
@@ -218,7 +221,7 @@ public final class MarkdownReport extends FileReport {
                     ? " (" + Markup.escape(result.place().toString()) + ")"
                     : "");
     List<String> details = new ArrayList<>(result.declared().orElse("").lines().toList());
-    details.addAll(Markup.details(group));
+    details.addAll(Markup.details(group, shown));
     for (TaskResult.PropertyChange change : result.differences()) {
       // The message explains what the change only counts.
       String explanation = result.message().orElse("").lines().findFirst().orElse("");

@@ -44,13 +44,18 @@ final class Markup {
 
   /** The changes that the results have in common, and the reason of their failure. */
   static List<String> details(EqualResults.Group group) {
+    return details(group, new AlreadyShown());
+  }
+
+  /** As {@link #details(EqualResults.Group)}, for a report that is read from its beginning. */
+  static List<String> details(EqualResults.Group group, AlreadyShown shown) {
     TaskResult result = group.result();
     List<String> lines = new ArrayList<>();
     for (TaskResult.PropertyChange difference : result.differences()) {
       lines.add(difference.describe());
-      lines.addAll(difference.diff());
+      lines.addAll(shown.diff(result, difference));
     }
-    lines.addAll(result.lastApplied());
+    lines.addAll(shown.lastApplied(result));
     group
         .problem()
         .ifPresent(

@@ -43,7 +43,7 @@ public record TextStyle(boolean colors) {
     return styled("1;31", text);
   }
 
-  String warning(String text) {
+  public String warning(String text) {
     return styled("1;33", text);
   }
 

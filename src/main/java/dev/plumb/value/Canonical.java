@@ -39,8 +39,9 @@ public final class Canonical {
   public @interface Omitted {}
 
   /**
-   * Marks a list that was a single value in a released plumb. A list of one item is written as that
-   * item, so stored digests stay valid.
+   * Marks a list that was a single value in a released plumb, or an optional boolean that was a
+   * plain one. A list of one item is written as that item, and an empty optional as false, so
+   * stored digests stay valid.
    */
   @Retention(RetentionPolicy.RUNTIME)
   @Target(ElementType.RECORD_COMPONENT)
@@ -170,11 +171,13 @@ public final class Canonical {
     try {
       component.getAccessor().setAccessible(true);
       Object value = component.getAccessor().invoke(structure);
-      return value instanceof List<?> list
-              && list.size() == 1
-              && component.isAnnotationPresent(Widened.class)
-          ? list.getFirst()
-          : value;
+      Object narrow =
+          switch (value) {
+            case List<?> list when list.size() == 1 -> list.getFirst();
+            case Optional<?> optional when optional.isEmpty() -> false;
+            default -> value;
+          };
+      return narrow != value && component.isAnnotationPresent(Widened.class) ? narrow : value;
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }

@@ -222,7 +222,7 @@ class EverydayPlaybooksTest {
         """;
 
     assertThat(plumb("check", playbook))
-        .contains("known after apply: \"c.rc\" depends on an earlier task\n");
+        .contains("known after applying \"command\"\n    \"c.rc\" depends on an earlier task\n");
   }
 
   @Test

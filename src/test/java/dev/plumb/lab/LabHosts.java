@@ -239,7 +239,7 @@ public final class LabHosts {
     }
   }
 
-  private static Ran run(ProcessBuilder program) {
+  static Ran run(ProcessBuilder program) {
     try {
       Process process =
           program.redirectErrorStream(true).redirectInput(Path.of("/dev/null").toFile()).start();

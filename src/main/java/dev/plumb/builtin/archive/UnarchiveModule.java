@@ -25,6 +25,7 @@ import dev.plumb.value.FileOrUrl;
 import dev.plumb.value.FileSource;
 import dev.plumb.value.FileTree;
 import dev.plumb.value.RemotePath;
+import dev.plumb.value.Samples;
 import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
 import java.time.Duration;
@@ -161,11 +162,12 @@ public final class UnarchiveModule
    * What the host has.
    *
    * @param files the paths in the archive, if they were asked for
+   * @param difference what differs, if the directory does
    */
-  record Found(Comparison directory, List<String> files, FileEntry dest) {
+  record Found(Comparison directory, List<String> files, String difference, FileEntry dest) {
 
     Found(Comparison directory, List<String> files) {
-      this(directory, files, new FileEntry.Missing());
+      this(directory, files, UnarchiveModule.difference(List.of()), new FileEntry.Missing());
     }
   }
 
@@ -213,15 +215,37 @@ public final class UnarchiveModule
             UnarchiveModule::parse)
         .and(
             FileEntry.probeFollowingLinks(spec.dest().value()),
-            (found, dest) -> new Found(found.directory(), found.files(), dest));
+            (found, dest) -> new Found(found.directory(), found.files(), found.difference(), dest));
   }
 
   private static Reading<Found> parse(Exec.Exited answer) {
     List<String> lines = answer.out().lines().toList();
-    return answer.succeeded() && !lines.isEmpty()
-        ? Reading.of(
-            new Found(Comparison.valueOf(lines.getFirst()), lines.subList(1, lines.size())))
-        : Reading.unreadable("The directory could not be compared: " + answer.err().strip());
+    if (!answer.succeeded() || lines.isEmpty()) {
+      return Reading.unreadable("The directory could not be compared: " + answer.err().strip());
+    }
+    Comparison comparison = Comparison.valueOf(lines.getFirst());
+    List<String> rest = lines.subList(1, lines.size());
+    return Reading.of(
+        comparison == Comparison.DIFFERENT
+            ? new Found(comparison, List.of(), difference(rest), new FileEntry.Missing())
+            : new Found(comparison, rest));
+  }
+
+  /**
+   * @param lines none if this archive was never unpacked; else an empty one, and sha256sum's
+   *     failures
+   */
+  private static String difference(List<String> lines) {
+    List<String> files =
+        lines.stream()
+            .filter(line -> !line.isEmpty())
+            .map(line -> line.replaceFirst("^\\./", "").replaceFirst(": FAILED.*", ""))
+            .toList();
+    return lines.isEmpty()
+        ? "not unpacked from this archive"
+        : files.isEmpty()
+            ? "other permissions, or a link or directory is missing"
+            : "missing or edited (" + Samples.of(files) + ")";
   }
 
   @Override
@@ -244,7 +268,7 @@ public final class UnarchiveModule
                           : "program for its compression"));
       case DIFFERENT ->
           Plan.of(
-              List.of(Change.of("files", "absent or different", "as in the archive", unpack(spec))),
+              List.of(Change.of("files", found.difference(), "as in the archive", unpack(spec))),
               new Found(Comparison.SAME, List.of()));
     };
   }

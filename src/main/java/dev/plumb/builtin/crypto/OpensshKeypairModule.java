@@ -151,6 +151,11 @@ public final class OpensshKeypairModule
   }
 
   @Override
+  public Footprint footprint(Spec spec, Found found) {
+    return footprint(spec).storedIn(spec.path()).storedIn(spec.publicPath());
+  }
+
+  @Override
   public Probe<Found> probe(Spec spec) {
     return spec.setsPublicMode()
         ? Probe.combine(

@@ -233,6 +233,11 @@ public final class OpensslPrivatekeyModule
   }
 
   @Override
+  public Footprint footprint(Spec spec, Found found) {
+    return footprint(spec).storedIn(spec.path());
+  }
+
+  @Override
   public Probe<Found> probe(Spec spec) {
     return Probe.combine(
         FileEntry.probeFollowingLinks(spec.path().value()),

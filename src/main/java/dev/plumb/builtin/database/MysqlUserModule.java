@@ -233,6 +233,13 @@ public final class MysqlUserModule
   }
 
   @Override
+  public Footprint footprint(Spec spec, Found found) {
+    return spec.hostAll()
+        ? footprint(spec).reads(Resource.all("MySQL user")).affects(Resource.all("MySQL user"))
+        : footprint(spec);
+  }
+
+  @Override
   public Probe<Found> probe(Spec spec) {
     String account = "QUOTE(User), '@', QUOTE(Host)";
     // The hash comes last and in hexadecimal, because its salt can contain any byte.

@@ -3,6 +3,7 @@ package dev.plumb.builtin.database;
 import static dev.plumb.builtin.database.PostgresLogin.literal;
 import static dev.plumb.builtin.database.PostgresLogin.quoted;
 
+import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
@@ -160,6 +161,17 @@ public final class PostgresqlPrivsModule
           .collect(Collectors.joining(", "));
     }
 
+    /** Returns what is granted or revoked, for people. */
+    String subject() {
+      String what =
+          switch (type) {
+            case GROUP -> "membership in " + String.join(", ", objs);
+            case DEFAULT_PRIVS -> String.join(", ", privs) + " on new " + String.join(", ", objs);
+            default -> String.join(", ", privs) + " on " + objects().replace("\"", "");
+          };
+      return what + " for " + String.join(", ", roles);
+    }
+
     private String objects() {
       List<String> names = objs.isEmpty() ? List.of(database) : objs;
       if (names.equals(List.of(ALL_IN_SCHEMA))) {
@@ -288,6 +300,22 @@ public final class PostgresqlPrivsModule
         .needs(Resource.of("PostgreSQL database", spec.database()));
   }
 
+  @Override
+  public Footprint footprint(Spec spec, Boolean found) {
+    Footprint all =
+        footprint(spec)
+            .with(
+                spec.roles().stream()
+                    .map(
+                        role ->
+                            ResourceUse.of(
+                                ResourceUse.Access.NEEDS, Resource.of("PostgreSQL role", role))));
+    // An extension brings tables and functions.
+    return spec.objs().contains(ALL_IN_SCHEMA)
+        ? all.reads(Resource.all("PostgreSQL extension"))
+        : all;
+  }
+
   /** Tries the statements in a transaction that is taken back, and compares the lists. */
   @Override
   public Probe<Boolean> probe(Spec spec) {
@@ -309,11 +337,17 @@ public final class PostgresqlPrivsModule
 
   @Override
   public Plan<Boolean> plan(Spec spec, Boolean asWanted) {
-    return Plan.converge(
-        "as declared",
-        asWanted,
-        true,
-        new Step.Run(spec.login().psql(spec.database(), spec.statements())));
+    boolean grants = spec.state() == Presence.PRESENT;
+    return asWanted
+        ? Plan.inSync()
+        : Plan.of(
+            List.of(
+                Change.of(
+                    spec.subject(),
+                    grants ? "not all granted" : "granted",
+                    grants ? "granted" : "revoked",
+                    new Step.Run(spec.login().psql(spec.database(), spec.statements())))),
+            true);
   }
 
   @Override

@@ -117,6 +117,16 @@ public final class FilesystemModule implements TaskModule<FilesystemModule.Spec,
         .with(Footprint.Reach.OTHER_FILES);
   }
 
+  @Override
+  public Footprint footprint(Spec spec, String found) {
+    return spec.resizefs()
+        ? footprint(spec)
+            .reads(Resource.all("logical volume"))
+            .reads(Resource.all("partition"))
+            .reads(spec.dev())
+        : footprint(spec);
+  }
+
   /** The type of the file system; empty without one. */
   @Override
   public Probe<String> probe(Spec spec) {

@@ -92,6 +92,11 @@ public final class LvgModule implements TaskModule<LvgModule.Spec, LvgModule.Sta
   }
 
   @Override
+  public Footprint footprint(Spec spec, State found) {
+    return spec.pvresize() ? footprint(spec).reads(Resource.all("partition")) : footprint(spec);
+  }
+
+  @Override
   public Probe<State> probe(Spec spec) {
     return Probe.combine(
         Lvm.probe(), Probe.all(spec.pvs().stream().map(LvgModule::device).toList()), State::new);

@@ -121,6 +121,12 @@ public final class LvolModule implements TaskModule<LvolModule.Spec, Lvm> {
         .with(Footprint.Reach.OTHER_FILES);
   }
 
+  /** A size can be a share of the group. */
+  @Override
+  public Footprint footprint(Spec spec, Lvm found) {
+    return footprint(spec).reads(Resource.of("volume group", spec.vg()));
+  }
+
   @Override
   public Probe<Lvm> probe(Spec spec) {
     return Lvm.probe();

@@ -38,6 +38,11 @@ public record ClientModule<S extends Record & DockerClient.Owner, T>(TaskModule<
   }
 
   @Override
+  public Footprint footprint(S spec, T found) {
+    return module.footprint(spec, found);
+  }
+
+  @Override
   public Probe<T> probe(S spec) {
     return spec.client().appliedTo(module.probe(spec));
   }

@@ -11,6 +11,7 @@ import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
+import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -71,6 +72,21 @@ public final class GetentModule implements TaskModule<GetentModule.Spec, List<St
         };
     return kind.flatMap(each -> spec.key().map(key -> Footprint.NONE.needs(Resource.of(each, key))))
         .orElse(Footprint.NONE);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec, List<String> found) {
+    Footprint all = footprint(spec).storedIn(RemotePath.of("/etc/" + spec.database()));
+    return switch (spec.database()) {
+      case "passwd", "shadow" ->
+          all.reads(
+              spec.key()
+                  .map(key -> Resource.of(Resource.USER, key))
+                  .orElse(Resource.all(Resource.USER)));
+      // A user's task changes the members.
+      case "group" -> all.reads(Resource.all(Resource.GROUP)).reads(Resource.all(Resource.USER));
+      default -> all;
+    };
   }
 
   /** The lines of the entries; none if the key is missing. */

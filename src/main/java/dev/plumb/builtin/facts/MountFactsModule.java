@@ -6,6 +6,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.ReadOnlyModule;
+import dev.plumb.module.Resource;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.state.Probe;
@@ -103,7 +104,7 @@ public final class MountFactsModule
 
   @Override
   public Footprint footprint(Spec spec) {
-    return Footprint.NONE;
+    return Footprint.NONE.reads(Resource.all("mount"));
   }
 
   @Override

@@ -9,12 +9,14 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.ReadOnlyModule;
+import dev.plumb.module.Resource;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Canonical;
+import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,6 +90,14 @@ public final class ServiceFactsModule
   @Override
   public Footprint footprint(Spec spec) {
     return Footprint.NONE;
+  }
+
+  @Override
+  public Footprint footprint(Spec spec, Found found) {
+    return footprint(spec)
+        .reads(Resource.all(Resource.RUNNING_SERVICE))
+        .reads(Resource.all(Resource.ENABLED_SERVICE))
+        .storedIn(RemotePath.of("/etc/systemd/system"));
   }
 
   @Override

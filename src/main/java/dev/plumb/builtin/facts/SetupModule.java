@@ -7,6 +7,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.ReadOnlyModule;
+import dev.plumb.module.internal.HostInputs;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
@@ -107,6 +108,14 @@ public final class SetupModule implements ReadOnlyModule<SetupModule.Spec, HostF
   @Override
   public Footprint footprint(Spec spec) {
     return Footprint.NONE;
+  }
+
+  @Override
+  public Footprint footprint(Spec spec, HostFacts found) {
+    return HostInputs.withSources(
+        footprint(spec),
+        Stream.of(spec.factPath().orElse("/etc/ansible/facts.d"))
+            .filter(_ -> spec.includes("ansible_local")));
   }
 
   @Override

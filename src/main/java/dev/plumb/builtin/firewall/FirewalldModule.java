@@ -18,6 +18,7 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Canonical;
+import dev.plumb.value.RemotePath;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -242,6 +243,13 @@ public final class FirewalldModule
                 .with("permanent", spec.permanent())
                 .with("immediate", spec.immediate()))
         .with(Footprint.Reach.OTHER_FILES);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec, State found) {
+    return footprint(spec)
+        .storedIn(RemotePath.of("/etc/firewalld"))
+        .reads(Resource.of(Resource.RUNNING_SERVICE, "firewalld.service"));
   }
 
   @Override

@@ -19,6 +19,7 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Canonical;
+import dev.plumb.value.RemotePath;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -305,6 +306,13 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
         Footprint.NONE
             .needs(Resource.of(Resource.PACKAGE, "ufw"))
             .with(Footprint.Reach.OTHER_FILES);
+    if (spec.state().equals(Optional.of(Firewall.RESET))) {
+      footprint =
+          footprint
+              .affects(Resource.all("ufw rule"))
+              .affects(Resource.all("ufw policy"))
+              .affects(Resource.all("ufw logging"));
+    }
     if (spec.rule().isPresent()) {
       Object rule =
           List.of(
@@ -343,6 +351,15 @@ public final class UfwModule implements TaskModule<UfwModule.Spec, UfwModule.Sta
                 .map(
                     level ->
                         ResourceUse.of(Resource.of("ufw logging"), true).with("level", level)));
+  }
+
+  @Override
+  public Footprint footprint(Spec spec, State found) {
+    Footprint all = footprint(spec).storedIn(RemotePath.of("/etc/default/ufw"));
+    for (String file : List.of("ufw.conf", "user.rules", "user6.rules", "applications.d")) {
+      all = all.storedIn(RemotePath.of("/etc/ufw/" + file));
+    }
+    return all;
   }
 
   @Override

@@ -156,6 +156,12 @@ public final class GitConfigModule implements TaskModule<GitConfigModule.Spec, L
   }
 
   @Override
+  public Footprint footprint(Spec spec, List<String> found) {
+    Footprint all = footprint(spec).storedIn(RemotePath.of("/etc/gitconfig"));
+    return spec.repo().map(repo -> all.storedIn(repo.child(".git").child("config"))).orElse(all);
+  }
+
+  @Override
   public Probe<List<String>> probe(Spec spec) {
     return Probe.of(
         spec.file()

@@ -11,6 +11,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.HostInputs;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -49,6 +50,11 @@ public final class GitModule implements TaskModule<GitSpec, GitState> {
         .with(PathUse.Access.WRITES, spec.archive().stream())
         .with(PathUse.Access.NEEDS, spec.keyFile().stream())
         .with(Footprint.Reach.OTHER_FILES);
+  }
+
+  @Override
+  public Footprint footprint(GitSpec spec, GitState found) {
+    return HostInputs.withSources(footprint(spec), Stream.of(spec.repo().toString()));
   }
 
   @Override

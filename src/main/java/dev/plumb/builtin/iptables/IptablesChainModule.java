@@ -12,6 +12,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.HostInputs;
 import dev.plumb.remote.Step;
 import dev.plumb.restore.ProbedCall;
 import dev.plumb.restore.Restorer;
@@ -68,6 +69,11 @@ public final class IptablesChainModule
                     spec.state())
                 .with("arguments", spec))
         .with(Footprint.Reach.OTHER_FILES);
+  }
+
+  @Override
+  public Footprint footprint(IptablesChainSpec spec, ObservedChain found) {
+    return HostInputs.withPacketFilterServices(footprint(spec));
   }
 
   @Override

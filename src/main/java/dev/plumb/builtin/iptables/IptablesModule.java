@@ -14,6 +14,7 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.SharesState;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.HostInputs;
 import dev.plumb.remote.Step;
 import dev.plumb.restore.Restorer;
 import dev.plumb.restore.Reversible;
@@ -62,6 +63,17 @@ public final class IptablesModule
                     spec.state())
                 .with("policy", spec.policy()))
         .with(Footprint.Reach.OTHER_FILES);
+  }
+
+  @Override
+  public Footprint footprint(IptablesSpec spec, ObservedTable found) {
+    Footprint all = HostInputs.withPacketFilterServices(footprint(spec));
+    return spec.flush()
+        ? all.reads(Resource.all("iptables rule"))
+            .reads(Resource.all("iptables chain"))
+            .affects(Resource.all("iptables rule"))
+            .affects(Resource.all("iptables chain"))
+        : all;
   }
 
   @Override

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Manages a network link in the running kernel and across reboots. */
 public final class NetworkLinkModule implements TaskModule<NetworkLinkSpec, ObservedLinks> {
@@ -49,6 +50,24 @@ public final class NetworkLinkModule implements TaskModule<NetworkLinkSpec, Obse
                     spec.state())
                 .with("arguments", spec))
         .with(Footprint.Reach.OTHER_FILES);
+  }
+
+  @Override
+  public Footprint footprint(NetworkLinkSpec spec, ObservedLinks found) {
+    String prefix = spec.namespace().map(in -> in + "/").orElse("");
+    return footprint(spec)
+        .with(
+            Stream.concat(
+                    Stream.of(spec.namespace(), spec.peerNamespace())
+                        .flatMap(Optional::stream)
+                        .map(name -> Resource.of("network namespace", name)),
+                    Stream.of(
+                            spec.master().stream(),
+                            spec.parent().stream(),
+                            spec.ports().stream().flatMap(List::stream))
+                        .flatMap(names -> names)
+                        .map(name -> Resource.of("network link", prefix + name)))
+                .map(other -> ResourceUse.of(ResourceUse.Access.NEEDS, other)));
   }
 
   @Override

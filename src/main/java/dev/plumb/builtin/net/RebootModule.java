@@ -6,6 +6,7 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.Reconnects;
 import dev.plumb.remote.Command;
@@ -103,6 +104,22 @@ public final class RebootModule implements TaskModule<RebootModule.Spec, String>
       cat /proc/sys/kernel/random/boot_id && stat -c %Y /proc/1
       """;
 
+  /** The kinds of resources that a host may lose or regain at a boot. */
+  private static final List<String> VOLATILE =
+      List.of(
+          Resource.RUNNING_SERVICE,
+          "container",
+          "compose project",
+          "iptables rule",
+          "iptables chain",
+          "firewalld setting",
+          "kernel module",
+          "kernel parameter",
+          "mount",
+          "network link",
+          "network namespace",
+          "supervisor program");
+
   @Override
   public ModuleInfo<Spec> info() {
     return ModuleInfo.of("reboot", Spec.class, "Reboots the host and waits until it is back.")
@@ -111,7 +128,11 @@ public final class RebootModule implements TaskModule<RebootModule.Spec, String>
 
   @Override
   public Footprint footprint(Spec spec) {
-    return Footprint.NONE.with(Footprint.Reach.OTHER_FILES);
+    Footprint all = Footprint.NONE.with(Footprint.Reach.OTHER_FILES);
+    for (String kind : VOLATILE) {
+      all = all.affects(Resource.all(kind));
+    }
+    return all;
   }
 
   /** The id of the running system, and when its first process started: containers share the id. */

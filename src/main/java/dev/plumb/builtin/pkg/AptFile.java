@@ -36,8 +36,7 @@ final class AptFile {
         (spec.allowDowngrade() || spec.overrides().force())
             && DebianVersion.compare(found.installed(), found.version()) > 0;
     List<Step> steps =
-        new ArrayList<>(
-            spec.updateCache() ? List.of(AptSteps.updateBeforeInstall(spec)) : List.of());
+        new ArrayList<>(spec.updates() ? List.of(AptSteps.updateBeforeInstall(spec)) : List.of());
     steps.add(AptSteps.installFile(spec));
     return (found.current() && !downgrades) || (spec.onlyUpgrade() && found.installed().isEmpty())
         ? Plan.inSync()

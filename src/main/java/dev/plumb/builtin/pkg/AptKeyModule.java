@@ -9,6 +9,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.HostInputs;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -115,6 +116,15 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
         .with(PathUse.Access.READS, spec.file().stream())
         .with(PathUse.Access.EDITS, spec.keyring().stream())
         .with(Footprint.Reach.OTHER_FILES);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec, State found) {
+    Footprint all = HostInputs.withSources(footprint(spec), spec.url().stream());
+    return spec.keyring().isPresent()
+        ? all
+        : all.storedIn(RemotePath.of("/etc/apt/trusted.gpg"))
+            .storedIn(RemotePath.of("/etc/apt/trusted.gpg.d"));
   }
 
   @Override

@@ -2,6 +2,8 @@ package dev.plumb.builtin.pkg;
 
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
+import dev.plumb.language.dialect.AnsibleRule;
+import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Findings;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
@@ -9,6 +11,8 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ExplainsChange;
+import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.restore.Reversible;
@@ -24,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +38,9 @@ import java.util.stream.Stream;
  * allows.
  */
 public final class AptModule
-    implements TaskModule<AptSpec, AptState>, Reversible<AptSpec, AptState> {
+    implements TaskModule<AptSpec, AptState>,
+        ExplainsChange<AptSpec, AptState>,
+        Reversible<AptSpec, AptState> {
 
   @Override
   public ModuleInfo<AptSpec> info() {
@@ -56,7 +63,7 @@ public final class AptModule
     return AptSources.footprint(
             spec.upgrades()
                 || spec.state() == AptSpec.State.LATEST
-                || (spec.updateCache() && spec.packages().isEmpty()))
+                || (spec.updates() && spec.packages().isEmpty()))
         .with(
             spec.packages().stream()
                 .map(
@@ -74,14 +81,46 @@ public final class AptModule
                 .stream())
         .with(
             Stream.of(ResourceUse.of(Resource.of("package lists"), true))
-                .filter(_ -> spec.updateCache()))
+                .filter(_ -> spec.updates()))
         .with(installs ? Footprint.Reach.INSTALLS_PACKAGES : Footprint.Reach.OTHER_FILES);
+  }
+
+  @Override
+  public Footprint footprint(AptSpec spec, AptState found) {
+    return AptInputs.addTo(footprint(spec), spec, found.ofPackages());
+  }
+
+  @Override
+  public AptState withPrerequisites(AptSpec spec, AptState found, EarlierTasks earlier) {
+    boolean isUpdated =
+        earlier instanceof Housekeeping.Earlier others
+            && others.wouldDo(Housekeeping.PACKAGE_LISTS);
+    return isUpdated && !spec.onlyUpdates() && !(found instanceof AptState.Interrupted)
+        ? new AptState.NewLists(
+            justUpdated(found.ofPackages()), !(found instanceof AptState.NoLists))
+        : found;
+  }
+
+  /** A check predicts the installation of a package that no list has yet: it may be a typo. */
+  @Override
+  public String explain(AptSpec spec, AptState found, AptState expected) {
+    AptState state =
+        found instanceof AptState.NewLists(AptState rest, boolean hasLists) && hasLists
+            ? rest
+            : found;
+    return state instanceof AptState.Packages seen && spec.fetchesMissingLists()
+        ? seen.packages().entrySet().stream()
+            .filter(each -> each.getValue() instanceof PackageState.Unlisted)
+            .map(each -> each.getKey() + ": not in the present package lists")
+            .sorted()
+            .collect(Collectors.joining("\n"))
+        : "";
   }
 
   @Override
   public Findings findings(AptSpec spec, AptState found) {
     Map<Resource, Object> packages = new HashMap<>();
-    if (found instanceof AptState.Packages known) {
+    if (found.ofPackages() instanceof AptState.Packages known) {
       known
           .packages()
           .forEach((name, state) -> packages.put(Resource.of(Resource.PACKAGE, name), state));
@@ -95,6 +134,11 @@ public final class AptModule
         spec.deb().isPresent()
             ? AptFile.probe(spec.deb().get())
             : AptUpgrade.verbs(spec).isEmpty() ? AptProbe.of(spec) : AptUpgrade.probe(spec);
+    if (spec.fetchesMissingLists()) {
+      packages =
+          packages.and(
+              AptProbe.lacksLists(), (state, lacks) -> lacks ? new AptState.NoLists(state) : state);
+    }
     return packages.and(
         AptProbe.interrupted(),
         (state, interrupted) -> interrupted ? new AptState.Interrupted(state) : state);
@@ -108,29 +152,68 @@ public final class AptModule
               "Host does not run Debian",
               "The module apt needs dpkg and apt-get, and the host has neither.");
       case AptState.Interrupted(AptState rest) -> planInterrupted(spec, rest);
+      case AptState.NoLists(AptState rest) -> onlyIfKnown(spec, plan(spec.withUpdate(), rest));
+      case AptState.NewLists(AptState.Packages seen, boolean hasLists) ->
+          planAfterUpdate(spec, planSeen(spec, seen, true), hasLists);
+      case AptState.NewLists(AptState rest, boolean hasLists) ->
+          planAfterUpdate(spec, plan(spec, rest), hasLists);
       case AptState.Pending pending -> AptUpgrade.plan(spec, pending);
       case AptState.FileVersion file -> AptFile.plan(spec, file);
-      case AptState.Packages seen -> planSeen(spec, seen);
+      case AptState.Packages seen -> planSeen(spec, seen, spec.updates());
     };
+  }
+
+  /** Without any lists, nothing shows which packages match a pattern or have newer versions. */
+  private static Plan<AptState> onlyIfKnown(AptSpec spec, Plan<AptState> plan) {
+    return plan instanceof Plan.Blocked || plan instanceof Plan.Waiting
+        ? AptSteps.updateFirst(spec, false)
+        : plan;
+  }
+
+  private static Plan<AptState> planAfterUpdate(
+      AptSpec spec, Plan<AptState> plan, boolean hasLists) {
+    return !hasLists && spec.followsLists() && plan instanceof Plan.InSync
+        ? AptSteps.updateFirst(spec, false)
+        : plan;
   }
 
   @Override
   public Plan<AptState> recheck(AptSpec spec, AptState after) {
-    return plan(
-        spec,
-        switch (after) {
-          case AptState.Packages seen -> seen.justUpdated();
-          case AptState.Pending(var packages, var _) ->
-              new AptState.Pending(packages, Optional.of(Duration.ZERO));
-          case AptState.FileVersion _, AptState.NoDpkg _, AptState.Interrupted _ -> after;
-        });
+    return plan(spec, justUpdated(after.ofPackages()));
+  }
+
+  private static AptState justUpdated(AptState state) {
+    return switch (state) {
+      case AptState.Packages seen -> seen.justUpdated();
+      case AptState.Pending(var packages, var _) ->
+          new AptState.Pending(packages, Optional.of(Duration.ZERO));
+      default -> state;
+    };
+  }
+
+  @Override
+  public Map<String, Value> result(AptSpec spec, AptState before, AptState after, List<Exec> ran) {
+    Map<String, Value> result = result(spec, after, ran);
+    if (keepsPackages(spec, before, after)) {
+      result.put("changed", Value.bool(false));
+    }
+    return result;
+  }
+
+  /** Returns whether Ansible content counts a task for packages that updates lists as no change. */
+  static boolean keepsPackages(AptSpec spec, AptState before, AptState after) {
+    return AnsibleRule.OLD_LISTS_ARE_NO_CHANGE.appliesTo(spec.language())
+        && !spec.packages().isEmpty()
+        && before.ofPackages() instanceof AptState.Packages old
+        && after.ofPackages() instanceof AptState.Packages now
+        && old.packages().equals(now.packages());
   }
 
   @Override
   public Map<String, Value> result(AptSpec spec, AptState state, List<Exec> ran) {
     Map<String, Value> result = output(ran);
     boolean same = keepsLists(spec, state, ran);
-    result.put("cache_updated", Value.bool(spec.updateCache() && !ran.isEmpty() && !same));
+    result.put("cache_updated", Value.bool(spec.updates() && !ran.isEmpty() && !same));
     if (same) {
       result.put("changed", Value.bool(false));
     }
@@ -188,7 +271,10 @@ public final class AptModule
     };
   }
 
-  private static Plan<AptState> planSeen(AptSpec spec, AptState.Packages seen) {
+  /**
+   * @param isUpdated whether this task or an earlier one updates the lists that the probe has seen
+   */
+  private static Plan<AptState> planSeen(AptSpec spec, AptState.Packages seen, boolean isUpdated) {
     if (spec.onlyUpdates()) {
       return new Plan.Action<>(
           List.of(lists("as they are", AptSteps.update(spec))), Plan.CheckVerdict.CHANGES);
@@ -220,7 +306,7 @@ public final class AptModule
                   .getOrDefault(asked.name(), seen.candidates().get(asked.name().split(":")[0])));
       if (asked.orNewer()
           && spec.state() != AptSpec.State.ABSENT
-          && !spec.updateCache()
+          && !isUpdated
           && !isPresent(asked, found)
           && candidate.filter(asked::acceptsVersion).isEmpty()) {
         return Plan.blocked(
@@ -230,13 +316,13 @@ public final class AptModule
       }
       if (found instanceof PackageState.Unlisted
           && spec.state() != AptSpec.State.ABSENT
-          && !spec.updateCache()) {
+          && !isUpdated) {
         return noCandidate(asked);
       }
       if (spec.state() == AptSpec.State.LATEST
           && candidate.isEmpty()
           && !isInstallableWithoutCandidate(found)
-          && !spec.updateCache()) {
+          && !isUpdated) {
         return noCandidate(asked);
       }
       Optional<PackageState> wanted = wanted(spec, asked, found, candidate);
@@ -260,10 +346,10 @@ public final class AptModule
     List<Change> changes = changes(spec, seen, names(spec, seen, requests), ask, moved);
     if (changes.isEmpty()
         && spec.state() == AptSpec.State.LATEST
-        && spec.updateCache()
+        && spec.updates()
         && seen.listsAge().isEmpty()) {
       // Only current lists show whether there is a newer version.
-      return AptSteps.updateFirst(spec);
+      return AptSteps.updateFirst(spec, true);
     }
     Optional<Duration> age = changes.isEmpty() ? seen.listsAge() : Optional.of(Duration.ZERO);
     return Plan.of(changes, new AptState.Packages(expected, seen.candidates(), age));
@@ -299,13 +385,13 @@ public final class AptModule
       changes.add(lists(before, steps.toArray(Step[]::new)));
     }
     // Updated lists may have a newer version of any of them.
-    List<String> asked = old && spec.state() == AptSpec.State.LATEST ? all : ask;
+    List<String> asked = spec.limitsListsAge() && spec.state() == AptSpec.State.LATEST ? all : ask;
     for (int i = 0; i < moved.size(); i++) {
       List<Step> steps = new ArrayList<>();
       // One apt-get installs all of them.
       if (i == 0) {
         // Lists that are recent enough for the task are not updated.
-        if (installs && spec.updateCache() && !spec.limitsListsAge()) {
+        if (installs && spec.updates() && !spec.limitsListsAge()) {
           steps.addAll(List.of(AptSteps.updateBeforeInstall(spec)));
         }
         steps.add(installs ? AptSteps.install(spec, asked) : AptSteps.remove(spec, ask));
@@ -388,7 +474,7 @@ public final class AptModule
   }
 
   private static Change lists(String before, Step... update) {
-    return Change.of("package lists", before, "current", update);
+    return Change.of(Housekeeping.PACKAGE_LISTS.property(), before, "current", update);
   }
 
   private static String word(PackageState state) {

@@ -59,6 +59,13 @@ final class AptProbe {
       esac
       """;
 
+  private static final String LACKS_LISTS =
+      """
+      # apt sources without lists
+      set -- /var/lib/apt/lists/*_Packages*
+      [ -e "$1" ] || [ -z "$(apt-get indextargets --no-release-info 2>/dev/null)" ] || echo yes
+      """;
+
   private static final ShellScript AGE = ShellScript.of(AptProbe.class, "apt-probe-age.sh");
 
   /** Simulates the removal of those of the packages that are installed. */
@@ -84,6 +91,11 @@ final class AptProbe {
                 ? Reading.of(ended.out().equals("interrupted\n"))
                 : Reading.unreadable(
                     "The journal of dpkg could not be read: " + ended.err().strip()));
+  }
+
+  /** Returns whether the host has sources, but none of their lists. */
+  static Probe<Boolean> lacksLists() {
+    return Probe.output(Command.shell(LACKS_LISTS)).map(answer -> !answer.isBlank());
   }
 
   /** Returns the age of the package lists, if there are any. */
@@ -124,7 +136,9 @@ final class AptProbe {
     if (!AnsibleRule.APT_PREFERS_REAL_PACKAGE.appliesTo(spec.language())) {
       return ":";
     }
-    return spec.updateCache() ? HAS_LISTS + " && " + HAS_NO_CANDIDATE : HAS_NO_CANDIDATE;
+    return spec.updates() || spec.fetchesMissingLists()
+        ? HAS_LISTS + " && " + HAS_NO_CANDIDATE
+        : HAS_NO_CANDIDATE;
   }
 
   private static Probe<Removal> removal(AptSpec spec) {

@@ -169,6 +169,22 @@ public final class AptRepositoryModule
     return source.edits(named.file());
   }
 
+  /** The line counts in any file. */
+  @Override
+  public Footprint footprint(Spec spec, Map<RemotePath, String> found) {
+    Spec named = spec.expanded(found).orElse(spec);
+    Footprint all = footprint(spec);
+    for (var file : found.entrySet()) {
+      if (hasLine(Map.of(file.getKey(), file.getValue()), line -> is(named, line))) {
+        all = all.storedIn(file.getKey());
+      }
+    }
+    return spec.state() == Presence.ABSENT
+        ? all.storedIn(RemotePath.of("/etc/apt/sources.list"))
+            .storedIn(RemotePath.of("/etc/apt/sources.list.d"))
+        : all;
+  }
+
   @Override
   public Probe<Map<RemotePath, String>> probe(Spec spec) {
     return AptSources.probe(
@@ -210,7 +226,11 @@ public final class AptRepositoryModule
               + "\n";
       after.put(spec.file(), text);
       changes.add(
-          Change.of("repository", "absent", "present", write(spec, files, text, spec.file())));
+          Change.of(
+              "repository",
+              "absent",
+              withoutLogin(normal(spec.repo())),
+              write(spec, files, text, spec.file())));
     }
     Optional<Ppa> ppa = Ppa.parse(task.repo());
     // As in Ansible, a PPA that the host has already keeps its key, wherever that is.
@@ -229,6 +249,10 @@ public final class AptRepositoryModule
       after.remove(task.marker());
     }
     return Plan.of(changes, after);
+  }
+
+  private static String withoutLogin(String line) {
+    return line.replaceFirst("://[^/\\s]*@", "://");
   }
 
   /** The marker makes the next run repeat an update that failed or was interrupted. */

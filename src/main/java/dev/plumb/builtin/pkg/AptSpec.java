@@ -3,6 +3,7 @@ package dev.plumb.builtin.pkg;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
+import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.value.Canonical;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,12 +27,14 @@ record AptSpec(
             example = "latest",
             defaultValue = "present")
         State state,
-    @Arg(
+    @Canonical.Widened
+        @Arg(
             doc =
                 "Whether to update the package lists before installing. With state present, a task whose packages are"
-                    + " all installed updates nothing.",
+                    + " all installed updates nothing. Default: false; in Ansible content, true on a host without lists.",
+            example = "true",
             aliases = {"update-cache"})
-        boolean updateCache,
+        Optional<Boolean> updateCache,
     @Arg(
             doc =
                 "The age of the package lists, in seconds, from which they are"
@@ -88,7 +91,8 @@ record AptSpec(
             doc =
                 "Whether to delete all downloaded packages. With \"name\": only if the task changes packages.")
         boolean clean,
-    @Canonical.Added Language language) {
+    @Canonical.Added Language language)
+    implements Housekeeping.FollowsLists {
 
   enum State {
     PRESENT,
@@ -113,7 +117,7 @@ record AptSpec(
     deb = deb.filter(file -> !file.isEmpty());
     defaultRelease = defaultRelease.filter(release -> !release.isEmpty());
     name = name.filter(names -> !names.equals(List.of("")));
-    updateCache |= cacheValidTime.isPositive();
+    updateCache = cacheValidTime.isPositive() ? Optional.of(true) : updateCache;
     if (deb.isPresent() && state != State.PRESENT && state != State.LATEST) {
       throw new IllegalArgumentException(
           "must have \"state: present\" for \"deb\"; remove a package by its \"name\"");
@@ -145,7 +149,7 @@ record AptSpec(
     return new AptSpec(
         Optional.empty(),
         State.PRESENT,
-        true,
+        Optional.of(true),
         Duration.ZERO,
         Optional.empty(),
         Upgrade.NO,
@@ -191,13 +195,51 @@ record AptSpec(
         .toList();
   }
 
+  boolean updates() {
+    return updateCache.orElse(false);
+  }
+
+  /** Whether a host without any lists gets them. Ansible fetches them to install python3-apt. */
+  boolean fetchesMissingLists() {
+    return state != State.ABSENT
+        && updateCache.orElse(AnsibleRule.APT_FETCHES_MISSING_LISTS.appliesTo(language))
+        && (name.isPresent() || deb.isPresent() || upgrades());
+  }
+
+  /** Returns the same task with {@code update_cache}. */
+  AptSpec withUpdate() {
+    return new AptSpec(
+        name,
+        state,
+        Optional.of(true),
+        cacheValidTime,
+        deb,
+        upgrade,
+        purge,
+        autoremove,
+        autoclean,
+        onlyUpgrade,
+        installRecommends,
+        defaultRelease,
+        allowDowngrade,
+        overrides,
+        lockTimeout,
+        clean,
+        language);
+  }
+
+  @Override
+  public boolean followsLists() {
+    return upgrades() || state == State.LATEST;
+  }
+
   boolean upgrades() {
     return upgrade != Upgrade.NO && upgrade != Upgrade.FALSE;
   }
 
   /** Whether the task does nothing but update the package lists, however new they are. */
   boolean onlyUpdates() {
-    return updateCache
+    return updates()
         && !limitsListsAge()
         && packages().isEmpty()
         && deb.isEmpty()
@@ -211,6 +253,6 @@ record AptSpec(
 
   /** Whether the age of the package lists matters. */
   boolean limitsListsAge() {
-    return updateCache && cacheValidTime.isPositive();
+    return cacheValidTime.isPositive();
   }
 }

@@ -19,6 +19,29 @@ sealed interface AptState {
   record Interrupted(AptState rest) implements AptState {}
 
   /**
+   * The host has no package lists, and the task fetches them if it has something to do.
+   *
+   * @param rest the state of the packages
+   */
+  record NoLists(AptState rest) implements AptState {}
+
+  /**
+   * An earlier task of a check would update the package lists.
+   *
+   * @param hasLists whether the host has any now
+   */
+  record NewLists(AptState rest, boolean hasLists) implements AptState {}
+
+  /** Returns the state of the packages, whatever the lists are. */
+  default AptState ofPackages() {
+    return switch (this) {
+      case NoLists(AptState rest) -> rest;
+      case NewLists(AptState rest, _) -> rest;
+      default -> this;
+    };
+  }
+
+  /**
    * What apt-get would do without the names of packages.
    *
    * @param packages those that it would upgrade or remove

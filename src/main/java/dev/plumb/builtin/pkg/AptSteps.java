@@ -4,6 +4,7 @@ import static java.util.regex.Matcher.quoteReplacement;
 
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.remote.Cleanup;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
@@ -63,7 +64,7 @@ final class AptSteps {
   private AptSteps() {}
 
   /** Without it, apt-get only warns when a repository cannot be read. Older ones ignore it. */
-  private static final String STRICT = "APT::Update::Error-Mode=any";
+  private static final String STRICT = Housekeeping.OF_APT_UPDATE;
 
   /**
    * apt verifies signatures in temporary files, which it leaves behind on a disk that becomes
@@ -85,20 +86,21 @@ final class AptSteps {
     words.addAll(List.of("-q", "-o", STRICT, "update"));
     Command update = command(spec, APT_GET.text(), words);
     return new Step[] {
-      new Step.Run(update.withEnvironment(IN_MEMORY)),
-      new Step.Run(Command.of("touch", "-c", "/var/lib/apt/lists"))
+      new Step.Run(update.withEnvironment(IN_MEMORY)), Housekeeping.MARK_APT_UPDATE
     };
   }
 
   /**
    * Returns a plan that updates the package lists, which is no change; the engine then plans again.
+   *
+   * @param hasLists whether the host has lists, by which the task has nothing to do
    */
-  static Plan<AptState> updateFirst(AptSpec spec) {
+  static Plan<AptState> updateFirst(AptSpec spec, boolean hasLists) {
     return new Plan.Waiting<>(
         new Step.Await(updateOnce(), spec.lockTimeout(), Duration.ofSeconds(1)),
         Diagnostic.error(
             "Package lists cannot be updated", "To see why, run on the host:\n    apt-get update"),
-        true);
+        hasLists);
   }
 
   /** Updates the package lists as a question that may be repeated. */

@@ -130,11 +130,11 @@ final class AptUpgrade {
 
   static Plan<AptState> plan(AptSpec spec, Pending found) {
     boolean old =
-        spec.updateCache()
+        spec.updates()
             && found.listsAge().map(age -> age.compareTo(spec.cacheValidTime()) > 0).orElse(true);
     if (found.packages().isEmpty()) {
       // Only current lists show whether there is something to upgrade.
-      return old ? AptSteps.updateFirst(spec) : Plan.inSync();
+      return old ? AptSteps.updateFirst(spec, true) : Plan.inSync();
     }
     List<Step> steps = new ArrayList<>();
     if (old) {

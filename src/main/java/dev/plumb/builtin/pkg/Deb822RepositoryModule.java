@@ -14,6 +14,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ExplainsChange;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -35,7 +36,8 @@ import java.util.Optional;
 
 /** Manages a repository in apt's sources, in the format deb822. */
 public final class Deb822RepositoryModule
-    implements TaskModule<Deb822RepositoryModule.Spec, Deb822RepositoryModule.State>,
+    implements ExplainsChange<Deb822RepositoryModule.Spec, Deb822RepositoryModule.State>,
+        TaskModule<Deb822RepositoryModule.Spec, Deb822RepositoryModule.State>,
         Reversible<Deb822RepositoryModule.Spec, Deb822RepositoryModule.State> {
 
   record Spec(
@@ -242,6 +244,27 @@ public final class Deb822RepositoryModule
     return Plan.of(
         changes,
         new State(spec.text(), key, now.keyExists() || spec.hasKeyText() || spec.downloadsKey()));
+  }
+
+  @Override
+  public String explain(Spec spec, State found, State expected) {
+    return found.sources().equals(expected.sources())
+        ? ""
+        : "repository: "
+            + otherFields(found.sources(), expected.sources())
+            + " -> "
+            + otherFields(expected.sources(), found.sources());
+  }
+
+  /** Returns the fields of a file that another one lacks. */
+  private static String otherFields(String text, String other) {
+    List<String> lines =
+        text.lines()
+            .filter(line -> line.matches("[\\w-]+: .*") && other.lines().noneMatch(line::equals))
+            .toList();
+    return text.isEmpty()
+        ? "absent"
+        : lines.isEmpty() ? "no other field" : String.join("; ", lines);
   }
 
   private static Step write(RemotePath path, String text, FileMode mode) {

@@ -109,6 +109,12 @@ public final class DebconfModule implements TaskModule<DebconfModule.Spec, Debco
         .with(Footprint.Reach.OTHER_FILES);
   }
 
+  /** A purge deletes the answers of a package. */
+  @Override
+  public Footprint footprint(Spec spec, State found) {
+    return footprint(spec).needs(Resource.of(Resource.PACKAGE, spec.name()));
+  }
+
   @Override
   public Probe<State> probe(Spec spec) {
     return Probe.of(Command.shell(QUERY, spec.name(), spec.question()), DebconfModule::parse);

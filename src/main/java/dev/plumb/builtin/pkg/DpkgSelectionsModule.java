@@ -22,6 +22,8 @@ import java.util.Map;
 /** Sets what dpkg may do with a package: hold keeps it at its version. */
 public final class DpkgSelectionsModule implements TaskModule<DpkgSelectionsModule.Spec, String> {
 
+  static final String SELECTION = "package selection";
+
   /** The selections of dpkg. */
   enum Selection {
     INSTALL,
@@ -64,10 +66,15 @@ public final class DpkgSelectionsModule implements TaskModule<DpkgSelectionsModu
   public Footprint footprint(Spec spec) {
     return Footprint.NONE
         .with(
-            ResourceUse.of(Resource.of("package selection", spec.name()), true)
+            ResourceUse.of(Resource.of(SELECTION, spec.name()), true)
                 .with("selection", spec.selection()))
         .needs(Resource.of(Resource.PACKAGE, spec.name()))
         .with(Footprint.Reach.OTHER_FILES);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec, String found) {
+    return footprint(spec).reads(Resource.of(Resource.PACKAGE, spec.name()));
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.HostInputs;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -147,6 +148,18 @@ public final class NpmModule implements TaskModule<NpmModule.Spec, NpmModule.Fou
             spec.state() == State.ABSENT
                 ? Footprint.Reach.OTHER_FILES
                 : Footprint.Reach.INSTALLS_PACKAGES);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec, Found found) {
+    Footprint all = HostInputs.withSources(footprint(spec), spec.name().stream());
+    for (RemotePath path : spec.path().stream().toList()) {
+      all = all.needs(path.child("node_modules"));
+      if (spec.name().isEmpty()) {
+        all = all.storedIn(path.child("package.json")).storedIn(path.child("package-lock.json"));
+      }
+    }
+    return spec.state() == State.ABSENT ? all.reads(Resource.all("npm package")) : all;
   }
 
   @Override

@@ -48,7 +48,7 @@ enum PackageManager {
                 "PLUMB_MANAGER",
                 spec.manager(),
                 "PLUMB_REFRESH",
-                spec.updateCache() && spec.state() == PackageModule.State.LATEST ? "yes" : "",
+                spec.updates() && spec.state() == PackageModule.State.LATEST ? "yes" : "",
                 "ADVISORIES",
                 String.join("\n", spec.options().advisories()),
                 "APK_OPTIONS",

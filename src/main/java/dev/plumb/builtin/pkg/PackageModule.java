@@ -5,12 +5,15 @@ import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Language;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.Arg;
+import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Findings;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ExplainsChange;
+import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
 import dev.plumb.restore.ProbedCall;
@@ -28,12 +31,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Manages packages with the package manager that the host has; on Debian as {@code apt} does. */
 public final class PackageModule
     implements TaskModule<PackageModule.Spec, PackageModule.Found>,
         Reversible<PackageModule.Spec, PackageModule.Found>,
+        ExplainsChange<PackageModule.Spec, PackageModule.Found>,
         Restorer {
 
   /** Stands for the packages that nothing requires, also in the probe's script. */
@@ -67,12 +72,14 @@ public final class PackageModule
               example = "latest",
               defaultValue = "present")
           State state,
-      @Arg(
+      @Canonical.Widened
+          @Arg(
               doc =
                   "Whether to update the package lists before installing. A task whose packages are"
-                      + " all installed updates nothing. With state latest, apk and pacman always do, which is a change.",
+                      + " all installed updates nothing. With state latest, apk and pacman always do, which is a change. Default: false; in Ansible content, true on a Debian host without lists.",
+              example = "true",
               aliases = {"update-cache", "refresh", "expire-cache"})
-          boolean updateCache,
+          Optional<Boolean> updateCache,
       @Arg(
               doc = "On Debian: the age of package lists from which they are updated, in seconds.",
               example = "86400",
@@ -133,7 +140,8 @@ public final class PackageModule
           Optional<Duration> lockTimeout,
       @Canonical.Added AptOverrides overrides,
       @Canonical.Added ManagerOptions options,
-      @Canonical.Added Language language) {
+      @Canonical.Added Language language)
+      implements Housekeeping.FollowsLists {
 
     Spec {
       name =
@@ -158,6 +166,15 @@ public final class PackageModule
               "must have names of packages, but was given \"%s\"".formatted(one));
         }
       }
+    }
+
+    boolean updates() {
+      return updateCache.orElse(false);
+    }
+
+    @Override
+    public boolean followsLists() {
+      return state == State.LATEST;
     }
 
     List<String> names() {
@@ -251,7 +268,7 @@ public final class PackageModule
   @Override
   public Footprint footprint(Spec spec) {
     boolean present = !spec.state().isAbsent();
-    return AptSources.footprint(spec.updateCache() && spec.names().isEmpty())
+    return AptSources.footprint(spec.updates() && spec.names().isEmpty())
         .with(
             spec.names().stream()
                 .map(
@@ -260,7 +277,7 @@ public final class PackageModule
                             Resource.of(Resource.PACKAGE, name.split("[ <=>]", 2)[0]), present)))
         .with(
             Stream.of(ResourceUse.of(Resource.of("package lists"), true))
-                .filter(_ -> spec.updateCache()))
+                .filter(_ -> spec.updates()))
         .with(
             present && spec.name().isPresent()
                 ? Footprint.Reach.INSTALLS_PACKAGES
@@ -268,10 +285,43 @@ public final class PackageModule
   }
 
   @Override
+  public Footprint footprint(Spec spec, Found found) {
+    return onDebian(
+            spec, found, (apt, state) -> AptInputs.addTo(footprint(spec), apt, state.ofPackages()))
+        .orElseGet(() -> footprint(spec));
+  }
+
+  @Override
+  public Found withPrerequisites(Spec spec, Found found, EarlierTasks earlier) {
+    return onDebian(
+            spec, found, (apt, state) -> new AptModule().withPrerequisites(apt, state, earlier))
+        .<Found>map(Found.Debian::new)
+        .orElse(found);
+  }
+
+  @Override
+  public String explain(Spec spec, Found found, Found expected) {
+    return onDebian(spec, found, (apt, state) -> new AptModule().explain(apt, state, state))
+        .orElse("");
+  }
+
+  private static <R> Optional<R> onDebian(
+      Spec spec, Found found, BiFunction<AptSpec, AptState, R> answer) {
+    try {
+      return found instanceof Found.Debian(AptState state)
+          ? Optional.of(answer.apply(spec.apt(), state))
+          : Optional.empty();
+    } catch (IllegalArgumentException _) {
+      // Not the name of a Debian package, which the plan reports.
+      return Optional.empty();
+    }
+  }
+
+  @Override
   public Findings findings(Spec spec, Found found) {
     Map<Resource, Object> packages = new HashMap<>();
     switch (found) {
-      case Found.Debian(AptState.Packages known) ->
+      case Found.Debian(AptState apt) when apt.ofPackages() instanceof AptState.Packages known ->
           known
               .packages()
               .forEach((name, state) -> packages.put(Resource.of(Resource.PACKAGE, name), state));
@@ -329,7 +379,7 @@ public final class PackageModule
   private static Plan<Found> other(
       Spec spec, PackageManager manager, Map<String, Installation> packages) {
     boolean sweeps = packages.get(UNNEEDED) == Installation.INSTALLED;
-    if (spec.names().isEmpty() && spec.updateCache() && !sweeps) {
+    if (spec.names().isEmpty() && spec.updates() && !sweeps) {
       return new Plan.Action<>(
           List.of(Change.of("package lists", "as they are", "current", manager.refresh(spec))),
           Plan.CheckVerdict.CHANGES);
@@ -341,7 +391,7 @@ public final class PackageModule
     }
     // These never update their lists by themselves, so the probe saw only old versions.
     if (isLatest(spec)
-        && spec.updateCache()
+        && spec.updates()
         && (manager == PackageManager.APK || manager == PackageManager.PACMAN)) {
       return new Plan.Action<>(
           List.of(
@@ -388,7 +438,7 @@ public final class PackageModule
       return Plan.inSync();
     }
     List<Step> steps = new ArrayList<>();
-    if (spec.updateCache() && wanted == Installation.INSTALLED) {
+    if (spec.updates() && wanted == Installation.INSTALLED) {
       steps.add(manager.refresh(spec));
     }
     if (!missing.isEmpty()) {
@@ -404,7 +454,7 @@ public final class PackageModule
       steps.add(manager.autoremove(spec));
     }
     // An update of the lists alone is due again after each run.
-    return spec.options().downloadOnly() || (spec.names().isEmpty() && spec.updateCache())
+    return spec.options().downloadOnly() || (spec.names().isEmpty() && spec.updates())
         ? new Plan.Action<>(Change.withSteps(changes, steps), Plan.CheckVerdict.CHANGES)
         : Plan.of(Change.withSteps(changes, steps), new Found.Other(manager, expected));
   }
@@ -434,7 +484,13 @@ public final class PackageModule
                 "packages",
                 changes.stream().map(Change::property).filter(spec.names()::contains).toList())
             .map());
-    if (keepsLists(spec, before instanceof Found.Other ? before : after, ran)) {
+    if (keepsLists(spec, before instanceof Found.Other ? before : after, ran)
+        || (after instanceof Found.Debian(AptState now)
+            && onDebian(
+                    spec,
+                    before,
+                    (apt, old) -> !changes.isEmpty() && AptModule.keepsPackages(apt, old, now))
+                .orElse(false))) {
       result.put("changed", Value.bool(false));
     }
     return result;
@@ -443,7 +499,7 @@ public final class PackageModule
   /** Returns whether Ansible counts a task that only updates the package lists as no change. */
   private static boolean keepsLists(Spec spec, Found found, List<Exec> ran) {
     if (!AnsibleRule.UPDATE_CHANGES_ONLY_WITH_NEW_LISTS.appliesTo(spec.language())
-        || !spec.updateCache()
+        || !spec.updates()
         || !spec.names().isEmpty()) {
       return false;
     }

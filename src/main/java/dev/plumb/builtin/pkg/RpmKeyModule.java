@@ -7,6 +7,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.HostInputs;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Manages the signing keys that rpm trusts. */
 public final class RpmKeyModule implements TaskModule<RpmKeyModule.Spec, Boolean> {
@@ -77,6 +79,11 @@ public final class RpmKeyModule implements TaskModule<RpmKeyModule.Spec, Boolean
     return Footprint.NONE
         .manages(Resource.of("rpm key", spec.key()), spec.state())
         .with(Footprint.Reach.OTHER_FILES);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec, Boolean found) {
+    return HostInputs.withSources(footprint(spec), Stream.of(spec.key()));
   }
 
   @Override

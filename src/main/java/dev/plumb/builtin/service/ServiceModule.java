@@ -18,6 +18,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -43,8 +44,6 @@ public final class ServiceModule
         Warns<ServiceSpec, ServiceFound>,
         Reversible<ServiceSpec, ServiceFound>,
         Restorer {
-
-  private static final String RELOAD = "daemon_reload";
 
   @Override
   public ModuleInfo<ServiceSpec> info() {
@@ -92,6 +91,29 @@ public final class ServiceModule
   }
 
   @Override
+  public Footprint footprint(ServiceSpec spec, ServiceFound found) {
+    return footprint(spec)
+        .with(
+            PathUse.Access.NEEDS,
+            spec.unit().stream()
+                .flatMap(
+                    unit ->
+                        Stream.of(
+                                Stream.of(
+                                    "/lib/systemd/system/",
+                                    "/usr/lib/systemd/system/",
+                                    "/usr/local/lib/systemd/system/"),
+                                Stream.of("multi-user", "timers", "sockets", "default")
+                                    .filter(_ -> spec.enabled().isPresent())
+                                    .map(
+                                        target ->
+                                            "/etc/systemd/system/" + target + ".target.wants/"))
+                            .flatMap(directories -> directories)
+                            .map(directory -> RemotePath.of(directory + unit)))
+                .filter(_ -> found.unit() instanceof UnitState.Found));
+  }
+
+  @Override
   public Findings findings(ServiceSpec spec, ServiceFound found) {
     if (!(found.unit() instanceof UnitState.Found state)
         || spec.unit().isEmpty()
@@ -130,7 +152,9 @@ public final class ServiceModule
   public ServiceFound withPrerequisites(
       ServiceSpec spec, ServiceFound found, EarlierTasks earlier) {
     if (!(found.unit() instanceof UnitState.NotFound)) {
-      return found;
+      return earlier instanceof Housekeeping.Earlier others
+          ? new ServiceFound(PendingReload.of(spec, found.unit(), others), found.properties())
+          : found;
     }
     // A package of that name may have started the unit by then.
     Optional<UnitState> written =
@@ -259,7 +283,8 @@ public final class ServiceModule
   }
 
   static Change reload(ServiceSpec spec) {
-    return Change.of(RELOAD, "outdated", "current", spec.scope().reload());
+    return Change.of(
+        Housekeeping.DAEMON_RELOAD.property(), "outdated", "current", spec.scope().reload());
   }
 
   @Override
@@ -308,8 +333,7 @@ public final class ServiceModule
   private static boolean leavesUnitAlone(ServiceSpec spec, UnitState before) {
     return switch (planUnit(spec, before)) {
       case Plan.InSync<UnitState> _ -> true;
-      case Plan.Needed<UnitState> needed ->
-          needed.changes().stream().allMatch(change -> change.property().equals(RELOAD));
+      case Plan.Needed<UnitState> needed -> Housekeeping.isAll(needed.changes());
       default -> false;
     };
   }

@@ -172,9 +172,9 @@ final class ServicePlanner {
     if (restartIsDue() && spec.state().filter(s -> s != State.STARTED).isEmpty()) {
       changes.add(
           Change.of(
-              "up to date",
+              "process",
               "started before " + found.changedSinceStart().get() + " changed",
-              "yes",
+              "restarted",
               launch("restart")));
       return Optional.empty();
     }

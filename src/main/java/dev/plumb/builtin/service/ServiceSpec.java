@@ -99,6 +99,11 @@ record ServiceSpec(
     public static NamedUnit of(String written) {
       return new NamedUnit(written, UnitName.of(written));
     }
+
+    @Override
+    public String toString() {
+      return written;
+    }
   }
 
   /** What a unit can be asked to do. */

@@ -160,6 +160,17 @@ public final class SupervisorctlModule
   }
 
   @Override
+  public Footprint footprint(Spec spec, State found) {
+    Footprint all =
+        footprint(spec)
+            .storedIn(RemotePath.of("/etc/supervisor"))
+            .storedIn(RemotePath.of("/etc/supervisord.d"))
+            .reads(Resource.of(Resource.RUNNING_SERVICE, "supervisor.service"))
+            .reads(Resource.of(Resource.RUNNING_SERVICE, "supervisord.service"));
+    return spec.config().map(all::storedIn).orElse(all);
+  }
+
+  @Override
   public Probe<State> probe(Spec spec) {
     return Probe.of(spec.command("status"), SupervisorctlModule::parse);
   }

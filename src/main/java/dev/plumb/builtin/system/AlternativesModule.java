@@ -162,6 +162,17 @@ public final class AlternativesModule
         .with(Footprint.Reach.OTHER_FILES);
   }
 
+  /** Packages register their programs, which only a manual selection withstands. */
+  @Override
+  public Footprint footprint(Spec spec, State found) {
+    Footprint all =
+        footprint(spec)
+            .storedIn(RemotePath.of("/etc/alternatives/" + spec.name()))
+            .with(PathUse.Access.NEEDS, spec.link().stream())
+            .with(PathUse.Access.READS, spec.path().stream());
+    return spec.state() == Selection.SELECTED ? all : all.reads(Resource.all(Resource.PACKAGE));
+  }
+
   @Override
   public Probe<State> probe(Spec spec) {
     return Probe.combine(

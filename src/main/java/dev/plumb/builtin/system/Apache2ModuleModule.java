@@ -15,6 +15,7 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Canonical;
+import dev.plumb.value.RemotePath;
 import java.util.Optional;
 
 /** Enables and disables modules of Apache on Debian and its relatives. */
@@ -59,6 +60,16 @@ public final class Apache2ModuleModule implements TaskModule<Apache2ModuleModule
     return Footprint.NONE
         .manages(Resource.of("Apache module", spec.name()), spec.state())
         .with(Footprint.Reach.OTHER_FILES);
+  }
+
+  /** A package enables its module, and a module those that it depends on. */
+  @Override
+  public Footprint footprint(Spec spec, Boolean found) {
+    Footprint all =
+        footprint(spec).needs(RemotePath.of("/etc/apache2/mods-enabled/" + spec.name() + ".load"));
+    return spec.state() == Presence.ABSENT
+        ? all.reads(Resource.all("Apache module")).reads(Resource.all(Resource.PACKAGE))
+        : all;
   }
 
   @Override

@@ -22,6 +22,7 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.ExplainsChange;
+import dev.plumb.module.internal.HostInputs;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -219,6 +220,29 @@ public final class AuthorizedKeyModule
         .needs(Resource.of(Resource.USER, spec.user()))
         .with(PathUse.Access.EDITS, spec.path().stream())
         .with(Footprint.Reach.OTHER_FILES);
+  }
+
+  /** Tasks can write the same key in different ways, and one with "exclusive" concerns all keys. */
+  @Override
+  public Footprint footprint(Spec spec, Found found) {
+    String kind = "authorized keys of " + spec.user();
+    Footprint all = HostInputs.withSources(footprint(spec), Stream.of(spec.key().strip()));
+    if (spec.path().isEmpty() && found.path().isPresent()) {
+      all = all.storedIn(found.path().get());
+    }
+    if (spec.exclusive()) {
+      return all.reads(Resource.all(kind)).affects(Resource.all(kind));
+    }
+    return all.with(
+        found
+            .fetched()
+            .orElse(spec.key())
+            .lines()
+            .filter(line -> !isComment(line))
+            .map(
+                line ->
+                    ResourceUse.of(Resource.of(kind, data(line)), spec.state())
+                        .with("line", spec.line(line.strip()))));
   }
 
   @Override

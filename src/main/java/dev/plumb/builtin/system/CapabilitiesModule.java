@@ -17,6 +17,7 @@ import dev.plumb.state.Probe;
 import dev.plumb.value.RemotePath;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -74,6 +75,15 @@ public final class CapabilitiesModule
         .with(PathUse.of(PathUse.Access.ADJUSTS, spec.path()))
         .manages(
             Resource.of("file capability", spec.path() + " " + spec.capability()), spec.state());
+  }
+
+  /** The kernel clears the capabilities of a file that gets another owner. */
+  @Override
+  public Footprint footprint(Spec spec, SortedMap<String, String> found) {
+    return footprint(spec)
+        .with(
+            PathUse.of(PathUse.Access.NEEDS, spec.path())
+                .withPermissions(Set.of(PathUse.Permission.OWNER)));
   }
 
   @Override

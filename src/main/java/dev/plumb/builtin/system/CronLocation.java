@@ -81,6 +81,16 @@ record CronLocation(Optional<UserName> user, Optional<String> cronFile) {
         .with(Footprint.Reach.OTHER_FILES);
   }
 
+  /** Adds where Debian and Red Hat keep the crontab of a user, who is usually root. */
+  Footprint withSpool(Footprint footprint) {
+    String name = user.map(UserName::value).orElse("root");
+    return cronFile.isPresent()
+        ? footprint
+        : footprint
+            .storedIn(RemotePath.of("/var/spool/cron/crontabs/" + name))
+            .storedIn(RemotePath.of("/var/spool/cron/" + name));
+  }
+
   Probe<State> probe() {
     return file().isPresent()
         ? TextFile.probe(file().get()).map(file -> new State.Table(Crontab.of(file.content())))

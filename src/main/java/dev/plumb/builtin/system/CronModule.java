@@ -194,6 +194,11 @@ public final class CronModule
   }
 
   @Override
+  public Footprint footprint(Spec spec, State found) {
+    return spec.location().withSpool(footprint(spec));
+  }
+
+  @Override
   public Probe<State> probe(Spec spec) {
     return spec.location().probe();
   }

@@ -84,6 +84,11 @@ public final class CronvarModule
   }
 
   @Override
+  public Footprint footprint(Spec spec, CronModule.State found) {
+    return spec.location().withSpool(footprint(spec));
+  }
+
+  @Override
   public Probe<CronModule.State> probe(Spec spec) {
     return spec.location().probe();
   }

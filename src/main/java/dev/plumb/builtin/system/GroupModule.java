@@ -19,6 +19,7 @@ import dev.plumb.restore.Thing;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.Canonical;
+import dev.plumb.value.RemotePath;
 import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
 import java.util.LinkedHashMap;
@@ -101,6 +102,11 @@ public final class GroupModule
                             ResourceUse.Access.AFFECTS,
                             Resource.of(Resource.GROUP, spec.name()).number())))
         .with(Footprint.Reach.OTHER_FILES);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec, State found) {
+    return footprint(spec).storedIn(RemotePath.of("/etc/group"));
   }
 
   @Override

@@ -96,6 +96,13 @@ public final class TimezoneModule
   }
 
   @Override
+  public Footprint footprint(Spec spec, State found) {
+    return spec.name().isPresent()
+        ? footprint(spec).storedIn(LINK).storedIn(FILE)
+        : footprint(spec).storedIn(ADJTIME);
+  }
+
+  @Override
   public Probe<State> probe(Spec spec) {
     Probe<Zone> zone =
         Probe.combine(

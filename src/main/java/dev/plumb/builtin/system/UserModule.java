@@ -115,6 +115,18 @@ public final class UserModule
   }
 
   @Override
+  public Footprint footprint(UserSpec spec, UserState found) {
+    Footprint all =
+        footprint(spec)
+            .storedIn(RemotePath.of("/etc/passwd"))
+            .storedIn(RemotePath.of("/etc/shadow"))
+            .storedIn(RemotePath.of("/etc/group"));
+    return spec.state() == Presence.PRESENT && spec.createHome()
+        ? all.needs(spec.home().orElse(RemotePath.of("/home/" + spec.name())))
+        : all;
+  }
+
+  @Override
   public Findings findings(UserSpec spec, UserState found) {
     boolean hasGroup = !(found instanceof UserState.Absent(boolean ownGroup)) || ownGroup;
     Findings findings =

@@ -286,11 +286,13 @@ public final class ProjectSettings {
   private static void addSettingsOfAnsible(
       ParseResult given, ProcessEnvironment environment, List<String> words) {
     AnsibleConfig config = ProjectOptions.config(environment);
+    boolean runsPlugins =
+        Flags.has(given, ProjectOptions.PLUGINS) || words.contains(ProjectOptions.PLUGINS);
     environment.printProblems(
         config.warnings(
-            Flags.has(given, ProjectOptions.PLUGINS) || words.contains(ProjectOptions.PLUGINS)));
+            runsPlugins, Flags.has(given, "--inventory") || words.contains("--inventory")));
     config
-        .note()
+        .note(runsPlugins)
         .ifPresent(line -> environment.printError(_ -> Redaction.withoutControls(line) + "\n"));
     config
         .options()

@@ -13,6 +13,7 @@ import picocli.CommandLine.ParseResult;
  * How a run is reported.
  *
  * @param verbosity how often {@code -v} is given
+ * @param isForReview whether a check prints each result in full
  * @param adHoc the format of results, for a task without a playbook
  */
 public record ReportOptions(
@@ -21,6 +22,7 @@ public record ReportOptions(
     boolean profile,
     boolean live,
     boolean isBringUp,
+    boolean isForReview,
     Differences differences,
     Optional<AdHocReport.Format> adHoc) {
 
@@ -82,6 +84,7 @@ public record ReportOptions(
         Flags.has(given, "--profile"),
         Flags.has(given, "--live"),
         given.commandSpec().name().equals("up"),
+        Flags.has(given, "--diff") || List.of("plan", "show").contains(given.commandSpec().name()),
         new Differences(Flags.has(given, "--drift-only"), Flags.all(given, "--ignore")),
         Optional.empty());
   }
@@ -94,12 +97,13 @@ public record ReportOptions(
         false,
         false,
         false,
+        false,
         new Differences(false, List.of()),
         Optional.empty());
   }
 
   public ReportOptions withAdHoc(AdHocReport.Format format) {
     return new ReportOptions(
-        files, verbosity, profile, live, isBringUp, differences, Optional.of(format));
+        files, verbosity, profile, live, isBringUp, isForReview, differences, Optional.of(format));
   }
 }

@@ -71,6 +71,9 @@ final class RunReports implements EventSink, AutoCloseable {
       this.sinks.add(new AdHocReport(screen, style, options.adHoc().get()));
     } else {
       TerminalReport terminal = new TerminalReport(screen, style, options.verbosity() > 0);
+      if (options.isForReview()) {
+        terminal.forReview();
+      }
       this.flush = terminal::flush;
       this.sinks.add(options.isBringUp() ? terminal.withoutNewProperties() : terminal);
     }

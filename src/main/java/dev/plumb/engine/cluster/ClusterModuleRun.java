@@ -6,6 +6,7 @@ import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.predict.Dependency;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.session.Batch;
 import dev.plumb.engine.session.CallSteps;
@@ -15,8 +16,10 @@ import dev.plumb.engine.session.StepResults;
 import dev.plumb.engine.task.Outcome;
 import dev.plumb.engine.task.RunHosts;
 import dev.plumb.engine.task.TaskContext;
+import dev.plumb.engine.task.UnknownCause;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.module.ClusterModule;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.internal.BlockedByHosts;
 import dev.plumb.module.internal.ConcurrentSteps;
 import dev.plumb.module.internal.RunsDaemon;
@@ -141,9 +144,12 @@ final class ClusterModuleRun<S extends Record, T> {
         case ClusterPlan.Blocked<T>(Diagnostic reason, boolean fixable) -> {
           if (fixable && (pendingBefore || !progress.changedNothing())) {
             Map<HostName, Diagnostic> obstacles = obstacles();
-            return obstacles.isEmpty()
-                ? progress.checkOutcomes(Optional.of("known after apply: " + reason.summary()))
-                : progress.unknownBecauseOf(obstacles);
+            return withCauses(
+                obstacles.isEmpty()
+                    ? progress.checkOutcomes(Optional.of("known after apply: " + reason.summary()))
+                    : progress.unknownBecauseOf(obstacles),
+                reason,
+                obstacles);
           }
           if (blocked(reason) instanceof Next.Done done) {
             return done.outcomes();
@@ -561,5 +567,26 @@ final class ClusterModuleRun<S extends Record, T> {
       // The steps will fail as well, and report it.
       return change.change();
     }
+  }
+
+  /** Names the earlier task that a blocked host waits for, where one is likely. */
+  private Map<HostName, Outcome> withCauses(
+      Map<HostName, Outcome> outcomes, Diagnostic reason, Map<HostName, Diagnostic> obstacles) {
+    for (ClusterProgress.Participant<S, T> member : progress.participants()) {
+      Diagnostic own = obstacles.isEmpty() ? reason : obstacles.get(member.name());
+      Outcome outcome = outcomes.get(member.name());
+      if (own != null && outcome != null && outcome.status() == Status.UNKNOWN) {
+        Optional<Dependency> cause =
+            member
+                .lookahead()
+                .session()
+                .pendingChanges()
+                .findCause(member.call().instance(), Footprint.NONE, List.of(), own.summary())
+                .filter(found -> !found.isGuess());
+        outcomes.put(
+            member.name(), new UnknownCause(context, member.host()).despite(own.summary(), cause));
+      }
+    }
+    return outcomes;
   }
 }

@@ -41,6 +41,9 @@ public record TaskResult(
     boolean isHandler,
     Optional<String> declared) {
 
+  /** Begins the message that names the tasks on which a predicted change relies. */
+  public static final String AFTER = "after ";
+
   /** The result of a task outside roles and handlers. */
   public TaskResult(
       String play,

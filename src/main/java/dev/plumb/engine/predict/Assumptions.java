@@ -1,8 +1,8 @@
 package dev.plumb.engine.predict;
 
-import dev.plumb.module.EarlierTasks;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.Resource;
+import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
 import java.util.LinkedHashSet;
@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Answers one task's questions about earlier tasks, and records the tasks that it relies on. */
-public final class Assumptions implements EarlierTasks {
+public final class Assumptions implements Housekeeping.Earlier {
 
   private final PendingChanges pending;
   private final Footprint footprint;
@@ -72,6 +72,16 @@ public final class Assumptions implements EarlierTasks {
       pending.provider(file, false).ifPresent(dependencies::add);
     }
     return text;
+  }
+
+  @Override
+  public boolean wouldDo(Housekeeping work) {
+    return pending.housekeeping().contains(work);
+  }
+
+  @Override
+  public boolean wouldNeed(Housekeeping work, RemotePath path) {
+    return pending.findSince(work, path).isPresent();
   }
 
   /** Returns the changes behind the positive answers, as far as a task is known for them. */

@@ -11,6 +11,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.remote.Step;
 import dev.plumb.value.FoundFile;
 import dev.plumb.value.RemotePath;
@@ -57,7 +58,8 @@ public final class Impact {
         plan instanceof Plan.Needed<T>(_, T expected)
             ? module.findings(spec, expected)
             : Findings.NONE;
-    Footprint declared = module.footprint(spec);
+    Footprint declared =
+        state.map(found -> module.footprint(spec, found)).orElseGet(() -> module.footprint(spec));
     Optional<GuessedFootprint> guess =
         declared.reach() == Footprint.Reach.UNDECLARED
             ? Optional.of(new GuessedFootprint(call))
@@ -313,9 +315,6 @@ public final class Impact {
 
   /** Returns whether the plan may install something, and does not only update the package lists. */
   public boolean installsPackages() {
-    return footprint.reach() == Footprint.Reach.INSTALLS_PACKAGES
-        && !(steps().size() == 1
-            && !after.resources().isEmpty()
-            && after.resources().equals(before.resources()));
+    return footprint.reach() == Footprint.Reach.INSTALLS_PACKAGES && !Housekeeping.isAll(changes);
   }
 }

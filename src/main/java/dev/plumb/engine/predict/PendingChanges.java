@@ -1,11 +1,14 @@
 package dev.plumb.engine.predict;
 
 import dev.plumb.change.FileText;
+import dev.plumb.change.Plan;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.module.Footprint;
+import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
+import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Step;
 import dev.plumb.value.Bytes;
@@ -23,6 +26,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,7 +34,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -67,6 +71,15 @@ public final class PendingChanges {
   private final Map<Step, TaskInstance> commands = new HashMap<>();
   private int providedCount;
 
+  /** The paths whose content changes after each housekeeping, or since the run began. */
+  private final Map<Housekeeping, NavigableMap<String, TaskInstance>> sinceHousekeeping =
+      new EnumMap<>(Housekeeping.class);
+
+  /** The commands and installations, which may make anything. */
+  private final Set<TaskInstance> opaque = new LinkedHashSet<>();
+
+  private final Set<Housekeeping> done = EnumSet.noneOf(Housekeeping.class);
+
   private final PendingResources resources = new PendingResources();
 
   private final UnplannedTasks unplanned = new UnplannedTasks();
@@ -74,6 +87,31 @@ public final class PendingChanges {
   /** Adds a task of which only the text of its arguments or command is known. */
   public synchronized void addUnplanned(TaskInstance task, List<String> texts) {
     unplanned.add(task, texts);
+    if (task.task().has(ModuleTrait.TAKES_COMMAND_LINE)) {
+      opaque.add(task);
+    }
+  }
+
+  /** Adds the housekeeping of a plan, whether or not the check reports it. */
+  public synchronized void addHousekeeping(Plan<?> plan) {
+    for (Housekeeping work : Housekeeping.in(plan)) {
+      done.add(work);
+      sinceHousekeeping.remove(work);
+    }
+  }
+
+  /** Returns the housekeeping that earlier tasks would do. */
+  public synchronized Set<Housekeeping> housekeeping() {
+    return Set.copyOf(done);
+  }
+
+  /** Returns a change at or below a path that no housekeeping of this kind follows. */
+  synchronized Optional<Dependency> findSince(Housekeeping work, RemotePath path) {
+    NavigableMap<String, TaskInstance> changed =
+        sinceHousekeeping.getOrDefault(work, new TreeMap<>());
+    return Optional.ofNullable(changed.get(path.value()))
+        .or(() -> below(changed, path.value()).values().stream().findFirst())
+        .map(task -> new Dependency(task, "changes " + path));
   }
 
   /** Adds a resource that a task without a footprint would or may change. */
@@ -88,7 +126,11 @@ public final class PendingChanges {
 
   /** Returns a task of {@link #addUnplanned} that names what a plan depends on. */
   public synchronized Optional<Dependency> findUnplanned(Impact impact) {
-    return unplanned.find(impact.footprint());
+    return findUnplanned(impact.footprint());
+  }
+
+  private Optional<Dependency> findUnplanned(Footprint footprint) {
+    return unplanned.find(footprint);
   }
 
   /** Returns the pending change of a path or resource that the arguments of a query name. */
@@ -98,6 +140,17 @@ public final class PendingChanges {
         .flatMap(
             word -> (word.startsWith("/") ? findForPath(word) : resources.findNamed(word)).stream())
         .findFirst();
+  }
+
+  /** Returns the pending change of the settings of a program that a query runs. */
+  public synchronized Optional<Dependency> findForProgram(List<String> words) {
+    return ProgramSettings.programs(words)
+        .flatMap(
+            program ->
+                below(paths, "/etc").keySet().stream()
+                    .filter(path -> ProgramSettings.belongsTo(path, program)))
+        .findFirst()
+        .flatMap(this::findForPath);
   }
 
   private Optional<Dependency> findForPath(String path) {
@@ -131,6 +184,9 @@ public final class PendingChanges {
   public synchronized void add(Impact impact, boolean onPendingContent) {
     resources.add(impact);
     addCommands(impact);
+    if (impact.installsPackages()) {
+      opaque.add(impact.task());
+    }
     if (impact.hasChanges()) {
       addFile(impact);
     }
@@ -275,6 +331,63 @@ public final class PendingChanges {
         .or(() -> resources.packages().find("what is missing", names(footprint)));
   }
 
+  /**
+   * Returns the earlier task that most likely removes the reason why a task cannot work now.
+   *
+   * @param known the tasks that its module has relied on
+   * @param error may name a program that a package brings
+   */
+  public synchronized Optional<Dependency> findCause(
+      TaskInstance blocked, Footprint footprint, List<Dependency> known, String error) {
+    List<Dependency> candidates =
+        Stream.of(
+                known.stream(),
+                possibleProvider(footprint).stream(),
+                findUnplanned(footprint).stream(),
+                resources
+                    .packages()
+                    .find(
+                        "what is missing",
+                        (error + " " + blocked.task().name()).toLowerCase(Locale.ROOT))
+                    .stream())
+            .flatMap(each -> each)
+            .filter(each -> !each.task().equals(blocked))
+            .toList();
+    List<TaskInstance> others = opaque.stream().filter(each -> !each.equals(blocked)).toList();
+    return candidates.stream()
+        .filter(each -> !each.isGuess())
+        .findFirst()
+        .or(() -> findByTitle(footprint, others))
+        .or(
+            () ->
+                others.reversed().stream()
+                    .findFirst()
+                    .map(task -> new Dependency(task, "may make it", others.size() > 1)));
+  }
+
+  /** "Install docker" is the likely origin of the group docker. */
+  private static Optional<Dependency> findByTitle(Footprint footprint, List<TaskInstance> tasks) {
+    Set<String> needed =
+        footprint.resources().stream()
+            .map(
+                use ->
+                    use.resource().name().toLowerCase(Locale.ROOT).replaceFirst("\\.service$", ""))
+            .collect(Collectors.toSet());
+    return tasks.reversed().stream()
+        .filter(
+            each ->
+                UnplannedTasks.words(
+                        List.of(each.task().name().toString().toLowerCase(Locale.ROOT)))
+                    .anyMatch(needed::contains))
+        .findFirst()
+        .map(task -> new Dependency(task, "may make it"));
+  }
+
+  /** Returns whether an earlier task would change a resource of any kind with this name. */
+  public synchronized boolean changesNamed(String name) {
+    return resources.findNamed(name).isPresent();
+  }
+
   /** Adds the other paths that a task uses: a later change of them would affect it. */
   public synchronized void addRead(Impact impact) {
     addFile(impact);
@@ -292,6 +405,11 @@ public final class PendingChanges {
     if (!aspects.equals(Set.of(Aspect.PERMISSIONS))) {
       emptyDirectories.remove(path);
       texts.remove(path);
+      for (Housekeeping work : Housekeeping.values()) {
+        sinceHousekeeping
+            .computeIfAbsent(work, _ -> new TreeMap<>())
+            .put(path.value(), impact.task());
+      }
     }
     if (aspects.contains(Aspect.EXISTENCE)) {
       provided.remove(path.value());
@@ -363,12 +481,8 @@ public final class PendingChanges {
               .or(
                   () ->
                       resources
-                          .remover(use.path())
-                          .filter(
-                              _ ->
-                                  use.access() == PathUse.Access.READS
-                                      && !impact.foundNothing(use)
-                                      && mayBeOfPackage(use)));
+                          .remover(use.path(), use.access() == PathUse.Access.READS)
+                          .filter(_ -> !impact.foundNothing(use) && mayBeOfPackage(use)));
       if (found.isPresent()) {
         return found;
       }
@@ -555,15 +669,12 @@ public final class PendingChanges {
   /**
    * Finds out whether pending packages leave the paths alone that a task found missing.
    *
-   * @param host runs a test there
+   * @param host returns the lines that a command prints there
    */
-  public synchronized void examinePackages(Impact impact, Predicate<Command> host) {
+  public synchronized void examinePackages(Impact impact, Function<Command, List<String>> host) {
     for (PathUse use : dependencies(impact)) {
       if (impact.hasChanges() ? mayComeWithPackage(impact, use) : impact.foundNothing(use)) {
-        resources
-            .packages()
-            .question(use.path())
-            .ifPresent(test -> resources.packages().answer(use.path(), host.test(test)));
+        resources.packages().examine(use.path(), host);
       }
     }
   }

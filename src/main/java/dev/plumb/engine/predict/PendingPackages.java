@@ -10,9 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The earlier tasks of a check that install packages, and what those may bring. */
 final class PendingPackages {
@@ -25,19 +26,28 @@ final class PendingPackages {
 
   /**
    * @param packages empty unless the task names all that it asks for
-   * @param spares for each examined directory of /etc, whether they leave it alone
    */
-  private record Installer(TaskInstance task, List<String> packages, Map<String, Boolean> spares) {
+  private record Installer(TaskInstance task, List<String> packages) {
 
-    /**
-     * Returns whether a text has the first word of a package, as /etc/redis has of redis-server.
-     */
     boolean resembles(String text) {
-      return packages.stream().anyMatch(name -> text.contains(name.split("[-:]", 2)[0]));
+      return packages.stream().anyMatch(name -> PendingPackages.resembles(name, text));
     }
   }
 
   private final List<Installer> installers = new ArrayList<>();
+
+  /** The directories of /etc that the packages of an installer leave alone, once that is asked. */
+  private final Map<Installer, Set<String>> spared = new HashMap<>();
+
+  /** Returns whether a text has the first word of a package, as /etc/redis has of redis-server. */
+  static boolean resembles(String name, String text) {
+    String word = name.split("[-:.]", 2)[0];
+    // The "ca" of ca-certificates begins too many other words.
+    return Pattern.compile(
+            "(?<![a-z])" + Pattern.quote(word) + (word.length() < 3 ? "(?![a-z])" : ""))
+        .matcher(text)
+        .find();
+  }
 
   void add(Impact impact) {
     if (impact.installsPackages()) {
@@ -46,7 +56,7 @@ final class PendingPackages {
               .filter(each -> each.kind().equals(Resource.PACKAGE))
               .map(Resource::name)
               .toList();
-      installers.add(new Installer(impact.task(), packages, new HashMap<>()));
+      installers.add(new Installer(impact.task(), packages));
     }
   }
 
@@ -55,28 +65,26 @@ final class PendingPackages {
     return found.matches() ? found.group(1) : "";
   }
 
-  /** Returns the test of whether all packages leave a path alone, unless the answer is known. */
-  Optional<Command> question(RemotePath path) {
+  /**
+   * Finds out whether all packages leave a path alone. One question answers that for all paths.
+   *
+   * @param host returns the lines that a command prints
+   */
+  void examine(RemotePath path, Function<Command, List<String>> host) {
     String program = program(path.value());
+    List<Installer> unexamined =
+        installers.stream().filter(each -> !spared.containsKey(each)).toList();
     if (program.isEmpty()
-        || installers.stream().allMatch(each -> each.spares.containsKey(program))
+        || unexamined.isEmpty()
+        || spared.values().stream().anyMatch(programs -> !programs.contains(program))
         || installers.stream()
-            .anyMatch(
-                each ->
-                    each.packages.isEmpty()
-                        || each.resembles(path.value())
-                        || !each.spares.getOrDefault(program, true))) {
-      return Optional.empty();
+            .anyMatch(each -> each.packages.isEmpty() || each.resembles(path.value()))) {
+      return;
     }
-    return Optional.of(
-        UNRELATED.command(
-            Stream.concat(
-                    Stream.of(program), installers.stream().flatMap(each -> each.packages.stream()))
-                .toArray(String[]::new)));
-  }
-
-  void answer(RemotePath path, boolean isSpared) {
-    installers.forEach(each -> each.spares.putIfAbsent(program(path.value()), isSpared));
+    String[] packages =
+        unexamined.stream().flatMap(each -> each.packages.stream()).toArray(String[]::new);
+    Set<String> programs = Set.copyOf(host.apply(UNRELATED.command(packages)));
+    unexamined.forEach(each -> spared.put(each, programs));
   }
 
   /**
@@ -85,11 +93,20 @@ final class PendingPackages {
    * @param names its path, or the names by which a package may resemble it
    */
   Optional<Dependency> find(String brought, String names) {
-    return Stream.concat(
-            installers.reversed().stream().filter(each -> each.resembles(names)),
-            installers.reversed().stream()
-                .filter(each -> !each.spares.getOrDefault(program(brought), false)))
+    String change = "installs packages, which may bring " + brought;
+    List<Installer> possible =
+        installers.reversed().stream()
+            .filter(each -> !spared.getOrDefault(each, Set.of()).contains(program(brought)))
+            .toList();
+    boolean isOne = possible.stream().map(Installer::task).distinct().limit(2).count() == 1;
+    return installers.reversed().stream()
+        .filter(each -> each.resembles(names))
         .findFirst()
-        .map(each -> new Dependency(each.task, "installs packages, which may bring " + brought));
+        .map(each -> new Dependency(each.task, change))
+        .or(
+            () ->
+                possible.stream()
+                    .findFirst()
+                    .map(each -> new Dependency(each.task, change, !isOne)));
   }
 }

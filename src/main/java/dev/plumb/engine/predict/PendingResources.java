@@ -3,6 +3,7 @@ package dev.plumb.engine.predict;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
+import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.value.RemotePath;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,18 +36,23 @@ final class PendingResources {
   }
 
   private final Map<Resource, List<Pending>> byResource = new HashMap<>();
-  private final PendingPackages packages = new PendingPackages();
 
-  private Optional<TaskInstance> remover = Optional.empty();
+  /** The last change of any resource of a kind. */
+  private final Map<String, Pending> byKind = new HashMap<>();
+
+  private final List<Pending> removedPackages = new ArrayList<>();
+  private final PendingPackages packages = new PendingPackages();
 
   /** Adds a task that would or may change its resources. */
   void add(Impact impact) {
     for (ResourceUse use : impact.footprint().resources()) {
-      if (impact.changes(use.resource()).orElse(true)) {
+      // Tasks share the package lists without depending on each other.
+      if (impact.changes(use.resource()).orElse(true)
+          && !Housekeeping.hasProperty(use.resource().kind())) {
         add(impact.task(), use);
         if (use.access() == ResourceUse.Access.REMOVES
             && use.resource().kind().equals(Resource.PACKAGE)) {
-          remover = Optional.of(impact.task());
+          removedPackages.add(new Pending(impact.task(), use));
         }
       }
     }
@@ -54,7 +60,11 @@ final class PendingResources {
   }
 
   void add(TaskInstance task, ResourceUse use) {
-    byResource.computeIfAbsent(use.resource(), _ -> new ArrayList<>()).add(new Pending(task, use));
+    Pending pending = new Pending(task, use);
+    byResource.computeIfAbsent(use.resource(), _ -> new ArrayList<>()).add(pending);
+    if (use.access() != ResourceUse.Access.NEEDS) {
+      byKind.put(use.resource().kind(), pending);
+    }
   }
 
   PendingPackages packages() {
@@ -70,9 +80,43 @@ final class PendingResources {
     return packages.find("the " + resource.kind(), resource.name());
   }
 
-  /** Returns the last task that removes packages, which may take a file with them. */
-  Optional<Dependency> remover(RemotePath path) {
-    return remover.map(task -> new Dependency(task, "removes packages, which may have " + path));
+  /**
+   * Returns the last task that removes packages, which may take a file with them.
+   *
+   * @param ofAnyName whether a package counts even if the path does not resemble its name
+   */
+  Optional<Dependency> remover(RemotePath path, boolean ofAnyName) {
+    return removedPackages.reversed().stream()
+        .filter(
+            each ->
+                ofAnyName || PendingPackages.resembles(each.use().resource().name(), path.value()))
+        .findFirst()
+        .map(each -> new Dependency(each.task(), "removes packages, which may have " + path));
+  }
+
+  /**
+   * Returns the pending change of what a task reads, or of all resources of a kind that it uses.
+   */
+  private Optional<Dependency> findIndirect(ResourceUse use) {
+    Resource resource = use.resource();
+    Resource all = Resource.all(resource.kind());
+    if (use.reads() && resource.equals(all)) {
+      return Optional.ofNullable(byKind.get(resource.kind()))
+          .map(Pending::dependency)
+          .or(
+              () ->
+                  BROUGHT_BY_PACKAGES.contains(resource.kind())
+                      ? installer(resource)
+                      : Optional.empty());
+    }
+    return possibleProvider(resource)
+        .filter(_ -> use.reads())
+        .or(
+            () ->
+                latest(all)
+                    .filter(last -> last.use().access() == ResourceUse.Access.AFFECTS)
+                    .filter(_ -> use.access() != ResourceUse.Access.AFFECTS)
+                    .map(Pending::dependency));
   }
 
   /** Returns the earlier task after which a resource certainly exists. */
@@ -104,7 +148,8 @@ final class PendingResources {
   /** Returns the pending change after which a task may no longer be in sync. */
   Optional<Dependency> findForInSync(Impact impact) {
     for (ResourceUse use : impact.footprint().resources()) {
-      Optional<Dependency> found = last(use, earlier -> disturbs(earlier, use));
+      Optional<Dependency> found =
+          last(use, earlier -> disturbs(earlier, use)).or(() -> findIndirect(use));
       if (found.isEmpty() && use.access() == ResourceUse.Access.NEEDS) {
         found = possibleProvider(use.resource().number());
       }
@@ -123,6 +168,12 @@ final class PendingResources {
   /** Returns the pending change that may make the changes of a task unnecessary. */
   Optional<Dependency> findForChanges(Impact impact) {
     Optional<Dependency> found = Optional.empty();
+    for (ResourceUse use : impact.footprint().resources()) {
+      Optional<Dependency> input = use.reads() ? findIndirect(use) : Optional.empty();
+      if (input.isPresent()) {
+        return input;
+      }
+    }
     for (ResourceUse use : impact.footprint().resources()) {
       Optional<Boolean> changes = impact.changes(use.resource());
       if (!use.manages() || changes.equals(Optional.of(false))) {
@@ -150,7 +201,9 @@ final class PendingResources {
   private static boolean disturbs(ResourceUse earlier, ResourceUse use) {
     return switch (use.access()) {
       case AFFECTS -> false;
-      case NEEDS -> earlier.access() == ResourceUse.Access.REMOVES;
+      case NEEDS ->
+          earlier.access() == ResourceUse.Access.REMOVES
+              || earlier.access() == ResourceUse.Access.AFFECTS;
       case KEEPS -> earlier.access() == ResourceUse.Access.AFFECTS || contradicts(earlier, use);
       case REMOVES -> earlier.access() != ResourceUse.Access.REMOVES;
     };

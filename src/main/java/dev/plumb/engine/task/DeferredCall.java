@@ -46,7 +46,7 @@ record DeferredCall(HostTask task, int index, PreparedTask.Item.Deferred item) {
             .anyMatch(task.context().preparer().inputs()::isPending)) {
       // It stands for whatever it defines, or its file will contain.
       task.host().addUnknownNames();
-      return Outcome.unknownUntilApply(item.reason());
+      return Outcome.unknown(message());
     }
     if (written.neverChanges()
         && written.has(ModuleTrait.TAKES_COMMAND_LINE)
@@ -57,9 +57,17 @@ record DeferredCall(HostTask task, int index, PreparedTask.Item.Deferred item) {
             && written.neverChanges()
             && written.include().isEmpty()
         ? Outcome.notRunInCheck()
-        : task.unknownUntilApply(
-            item.reason(),
+        : task.unknown(
+            message(),
             written.has(ModuleTrait.PRINTS_MESSAGE) || written.has(ModuleTrait.SETS_VARIABLES));
+  }
+
+  private String message() {
+    return task.host()
+        .unknowns()
+        .namedCause()
+        .map(cause -> cause + "\n" + item.reason())
+        .orElseGet(() -> Outcome.unknownUntilApply(item.reason()).message().orElseThrow());
   }
 
   /** Checks the included tasks too, if only the condition is unknown. */

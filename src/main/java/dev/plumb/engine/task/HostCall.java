@@ -28,6 +28,7 @@ import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** One call of a task module on its host: what {@link ModuleCheck} and {@link ModuleRun} share. */
 record HostCall<S extends Record, T>(
@@ -80,9 +81,16 @@ record HostCall<S extends Record, T>(
    * @param waited the result of its wait, if any
    */
   Outcome inSync(T state, List<Exec> waited) {
+    return inSync(state, waited, UnaryOperator.identity());
+  }
+
+  /**
+   * @param known leaves of the variables and of the result what a check knows
+   */
+  Outcome inSync(T state, List<Exec> waited, UnaryOperator<Map<String, Value>> known) {
     TaskContext context = task.context();
     HostVars target = factsTarget();
-    Map<String, Value> found = module.facts(call.spec(), state);
+    Map<String, Value> found = known.apply(module.facts(call.spec(), state));
     if (call.instance().task().has(ModuleTrait.ADDS_FACTS) || module instanceof OpaqueModule) {
       target.addFacts(context.expressions().withSelectedPython(found, call.instance(), target));
       boolean asVariables =
@@ -108,7 +116,7 @@ record HostCall<S extends Record, T>(
         task.host().continueWith(context.sessions(), call.instance().play());
       }
     }
-    return Outcome.ok(result(state, waited), context.mode().verbosity());
+    return Outcome.ok(known.apply(result(state, waited)), context.mode().verbosity());
   }
 
   /** Sets the facts that the call has changed, or would change. */

@@ -238,13 +238,13 @@ public final class HostTask {
    * it, a task of Ansible content that only reads is no sign of drift: the tasks that use its
    * result are unknown.
    */
-  Outcome unknownUntilApply(String why, boolean onlyReads) {
+  Outcome unknown(String message, boolean onlyReads) {
     boolean harmless =
         AnsibleRule.HARMLESS_UNKNOWN_IS_SKIPPED.appliesTo(on.task().language())
             && !on.host().hasPendingChange()
             && onlyReads
             && on.task().changedWhen().isEmpty();
-    Outcome unknown = Outcome.unknownUntilApply(why);
+    Outcome unknown = Outcome.unknown(message);
     return harmless ? unknown.with(Status.SKIPPED) : unknown;
   }
 
@@ -360,6 +360,17 @@ public final class HostTask {
   /** Ends the task with the outcome of all its items. */
   public void end(Outcome outcome) {
     outcomes.end(outcome);
+    if (on.context().mode().check()) {
+      on.host()
+          .unknowns()
+          .nameCause(
+              on.instance(),
+              outcome.open() || outcomes.hasUnknownItem()
+                  ? Optional.of(
+                      new UnknownCause(on.context(), on.host())
+                          .ofConsequences(on.instance(), outcome))
+                  : Optional.empty());
+    }
     if (on.context().mode().repair().isPresent()) {
       whyUnhealthy(outcome).ifPresent(reason -> hosts.repair().stopAfter(this, reason));
     }

@@ -8,6 +8,7 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.RoundTrip.Cause;
 import dev.plumb.engine.event.Status;
+import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.predict.Assumptions;
 import dev.plumb.engine.predict.Dependency;
 import dev.plumb.engine.predict.Impact;
@@ -19,12 +20,15 @@ import dev.plumb.engine.prepare.Query;
 import dev.plumb.engine.prepare.RunInputs;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.language.dialect.AnsibleRule;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.ReadOnlyModule;
+import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.ExplainsChange;
 import dev.plumb.module.internal.FetchesNewest;
+import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.project.playbook.TaskFlag;
 import dev.plumb.remote.Command;
@@ -47,6 +51,7 @@ final class ModuleCheck<S extends Record, T> {
   private final PendingChanges pending;
   private final HostTask task;
   private final Validations validations;
+  private final UnknownCause causes;
   private final boolean pendingHere;
   private final boolean pendingAnywhere;
 
@@ -76,6 +81,7 @@ final class ModuleCheck<S extends Record, T> {
     this.pending = session.pendingChanges();
     this.task = onHost.task();
     this.validations = task.context().validations();
+    this.causes = new UnknownCause(task.context(), task.host());
     this.pendingHere = pendingHere;
     this.pendingAnywhere = pendingAnywhere;
   }
@@ -116,7 +122,13 @@ final class ModuleCheck<S extends Record, T> {
       if (!e.isOnlyForUser() || !pendingHere) {
         throw e;
       }
-      return Outcome.unknownUntilApply(e.reason().summary());
+      Footprint user =
+          call.runAs()
+              .user()
+              .map(name -> Footprint.NONE.needs(Resource.of(Resource.USER, name)))
+              .orElse(Footprint.NONE);
+      return causes.despite(
+          e.reason().summary(), pending.findCause(call.instance(), user, List.of(), ""));
     }
   }
 
@@ -181,12 +193,27 @@ final class ModuleCheck<S extends Record, T> {
       return Optional.of(
           Outcome.unknownUntilApply("an earlier task changes the files that it validates"));
     }
+    return findForQuestions(call.probe().questions()).map(this::unknownAfter);
+  }
+
+  private Optional<Dependency> findForQuestions(List<Command> questions) {
     return !pendingAnywhere
         ? Optional.empty()
-        : call.probe().questions().stream()
-            .flatMap(question -> pending.findForQuery(arguments(question)).stream())
-            .findFirst()
-            .map(this::unknownAfter);
+        : questions.stream()
+            .flatMap(
+                question ->
+                    pending
+                        .findForQuery(arguments(question))
+                        .or(() -> pending.findForProgram(question.words()))
+                        .stream())
+            .findFirst();
+  }
+
+  /** Returns the pending change of what a guard of a command, such as {@code unless}, names. */
+  private Optional<Dependency> findForGuards() {
+    return call.query() == Query.NONE && call.instance().task().has(ModuleTrait.TAKES_COMMAND_LINE)
+        ? findForQuestions(call.probe().questions().stream().filter(Command::isUnshared).toList())
+        : Optional.empty();
   }
 
   /** Returns the outcome of a query that has run in the view. */
@@ -222,11 +249,13 @@ final class ModuleCheck<S extends Record, T> {
     return switch (reading) {
       // A pending change of an earlier task may be what makes it readable.
       case Reading.Unreadable<T>(String why) ->
-          followsChange()
+          followsChange() || followsNewLists()
               ? unknownBecause("probe failed: " + why, List.of())
               : Outcome.unreadable(why, false);
       case Reading.Observed<T>(T state) ->
-          pendingHere ? planWithPrerequisites(state) : planOnPendingTexts(state);
+          pendingHere || !pending.housekeeping().isEmpty()
+              ? planWithPrerequisites(state)
+              : planOnPendingTexts(state);
     };
   }
 
@@ -267,9 +296,9 @@ final class ModuleCheck<S extends Record, T> {
     return outcome.withMessage(
         outcome.message().map(text -> text + "\n").orElse("")
             + certain.dependencies().stream()
-                .map(this::name)
+                .map(each -> causes.name(each.task()))
                 .distinct()
-                .collect(Collectors.joining(" and ", "after ", "")));
+                .collect(Collectors.joining(" and ", TaskResult.AFTER, "")));
   }
 
   /** Plans a text edit as if earlier tasks had written their texts. */
@@ -305,13 +334,16 @@ final class ModuleCheck<S extends Record, T> {
   private Outcome predict(Plan<T> plan, T state, boolean onPendingContent) {
     Impact impact = Impact.of(call, module, state, plan);
     if (pendingHere && (plan instanceof Plan.InSync || plan instanceof Plan.Needed)) {
-      pending.examinePackages(impact, this::holds);
+      pending.examinePackages(impact, this::lines);
     }
     if (plan instanceof Plan.Waiting<T> waiting && !(waiting.condition() instanceof Step.Ask)) {
       foundWait = Optional.of(waiting);
     }
     Outcome outcome = predict(plan, state, impact, onPendingContent);
     addCommand(impact);
+    if (task.context().mode().check()) {
+      pending.addHousekeeping(plan);
+    }
     return outcome;
   }
 
@@ -320,8 +352,15 @@ final class ModuleCheck<S extends Record, T> {
       case Plan.InSync<T> _ ->
           pending
               .findForInSync(impact, onPendingContent)
-              .map(dependency -> preview(unknownAfter(dependency), assuming(possible(), state)))
+              .or(this::findForGuards)
+              .map(dependency -> outdated(dependency, state))
               .orElseGet(() -> onHost.inSync(state, List.of()));
+      // The task has no other change, unless its own things depend on an earlier task.
+      case Plan.Needed<T> needed when Housekeeping.isAll(needed.changes()) ->
+          pending
+              .findForInSync(impact, onPendingContent)
+              .map(dependency -> preview(unknownAfter(dependency), impact))
+              .orElseGet(() -> housekeeping(impact, state, needed.expected()));
       case Plan.Needed<T> needed ->
           pending
               .findForChanges(impact, onPendingContent, assumed)
@@ -346,6 +385,7 @@ final class ModuleCheck<S extends Record, T> {
               ? notRun()
               : pending
                   .findForAction(impact, onPendingContent)
+                  .or(this::findForGuards)
                   .map(dependency -> preview(unknownAfter(dependency), impact))
                   .orElseGet(
                       () ->
@@ -356,12 +396,15 @@ final class ModuleCheck<S extends Record, T> {
                               state));
       // A change on another host may bring what the plan waits for.
       case Plan.Waiting<T>(Step until, Diagnostic timeoutReason, boolean holdsNow) ->
-          holdsNow && !isAwaited(until)
-              ? onHost.inSync(state, List.of())
-              : Outcome.unknown(timeoutReason.summary());
+          !Housekeeping.in(plan).isEmpty()
+              ? afterNewLists(state, impact, holdsNow)
+              : holdsNow && !isAwaited(until)
+                  ? onHost.inSync(state, List.of())
+                  : Outcome.unknown(timeoutReason.summary());
       case Plan.Blocked<T>(Diagnostic reason, boolean fixable) ->
           fixable
                   && (followsChange()
+                      || followsNewLists()
                       || (pendingAnywhere && call.instance().task().retry().isPresent()))
               ? unblocked(reason, state)
               : onHost.failed(reason, state, List.of());
@@ -370,6 +413,43 @@ final class ModuleCheck<S extends Record, T> {
               ? unknownBecause(Reasons.of(reason), List.of())
               : Outcome.refused(reason);
     };
+  }
+
+  /** Returns the outcome of a task that is in sync only as long as an earlier change is missing. */
+  private Outcome outdated(Dependency dependency, T state) {
+    Task written = call.instance().task();
+    if (!written.has(ModuleTrait.ADDS_FACTS) || module instanceof OpaqueModule) {
+      return preview(unknownAfter(dependency), assuming(possible(), state));
+    }
+    boolean isSetup = written.has(ModuleTrait.GATHERS_FACTS);
+    OpenFacts facts = new OpenFacts(name -> isSetup || pending.changesNamed(name), isSetup);
+    return onHost.inSync(state, List.of(), facts::of);
+  }
+
+  private Outcome housekeeping(Impact impact, T state, T expected) {
+    return AnsibleRule.STATUS_AS_IN_ANSIBLE.appliesTo(call.instance().task().language())
+            && AnsibleResults.deniesChange(module.result(call.spec(), state, expected, List.of()))
+        ? onHost.inSync(state, List.of())
+        : withResult(recordPending(impact, true, false), state, expected);
+  }
+
+  /**
+   * Returns the outcome of a task that plans again once it has updated the package lists.
+   *
+   * @param hasLists whether the present ones leave it nothing to do
+   */
+  private Outcome afterNewLists(T state, Impact impact, boolean hasLists) {
+    return hasLists
+        ? pending
+            .findForInSync(impact, false)
+            .map(this::unknownAfter)
+            .orElseGet(() -> onHost.inSync(state, List.of()))
+        : Outcome.unknownUntilApply("the host has no package lists yet");
+  }
+
+  private boolean followsNewLists() {
+    return pending.housekeeping().contains(Housekeeping.PACKAGE_LISTS)
+        && call.footprint().reach() == Footprint.Reach.INSTALLS_PACKAGES;
   }
 
   private Outcome recordAction(Impact impact, boolean isDue, boolean onPendingContent) {
@@ -461,25 +541,14 @@ final class ModuleCheck<S extends Record, T> {
    * @param providers those that may remove the reason; if empty, the footprint may show one
    */
   private Outcome unknownBecause(String reason, List<Dependency> providers) {
-    return Outcome.unknownUntilApply(
-        providers.stream()
-            .findFirst()
-            .or(() -> pending.possibleProvider(Impact.unknown(call, module).footprint()))
-            .map(first -> Reasons.ended(reason) + " The earlier task " + describe(first) + ".")
-            .orElse(reason));
+    return causes.despite(
+        reason,
+        pending.findCause(
+            call.instance(), Impact.unknown(call, module).footprint(), providers, reason));
   }
 
   private Outcome unknownAfter(Dependency dependency) {
-    return task.unknownUntilApply(
-        "the earlier task " + describe(dependency), module instanceof ReadOnlyModule);
-  }
-
-  private String describe(Dependency dependency) {
-    return name(dependency) + " " + dependency.change();
-  }
-
-  private String name(Dependency dependency) {
-    return '"' + task.context().expressions().name(dependency.task(), task.host().vars()) + '"';
+    return task.unknown(causes.of(dependency), module instanceof ReadOnlyModule);
   }
 
   /** Returns whether later tasks use the answer to a question. */
@@ -500,8 +569,11 @@ final class ModuleCheck<S extends Record, T> {
             changes,
             found,
             warning -> task.context().events().publish(new Event.Warned(warning)));
+    List<Change> following = changes.stream().filter(this::followsEarlierTask).toList();
+    task.context().applied().relabel(following, Origin.PENDING);
     if (found
         && changes.stream()
+            .filter(each -> !following.contains(each))
             .map(task.context().applied()::origin)
             .anyMatch(origin -> origin == Origin.PENDING || origin == Origin.BOTH)) {
       task.host()
@@ -517,7 +589,7 @@ final class ModuleCheck<S extends Record, T> {
       return preview(unknownAfter(unplanned.get()), impact);
     }
     addLocalFiles(impact);
-    if (task.context().mode().check()) {
+    if (task.context().mode().check() && !Housekeeping.isAll(changes)) {
       // In an apply, nothing is pending after a task that only checks.
       pending.add(impact, onPendingContent);
       planned = Optional.of(impact);
@@ -525,15 +597,24 @@ final class ModuleCheck<S extends Record, T> {
     return Outcome.of(Status.CHANGED, true).with(changes);
   }
 
-  private boolean holds(Command test) {
-    return session
-        .queryNow(Cause.NEW_PACKAGES, call.runAs(), Probe.holds(test))
-        .equals(Reading.of(true));
+  /** Returns whether a change is housekeeping that is not due yet, and therefore no drift. */
+  private boolean followsEarlierTask(Change change) {
+    return Housekeeping.hasProperty(change.property())
+        && Housekeeping.in(module.plan(call.spec(), probed.orElseThrow())).stream()
+            .noneMatch(work -> work.property().equals(change.property()));
+  }
+
+  private List<String> lines(Command question) {
+    return session.queryNow(Cause.NEW_PACKAGES, call.runAs(), Probe.output(question))
+            instanceof Reading.Observed<String>(String output)
+        ? output.lines().toList()
+        : List.of();
   }
 
   private Outcome explained(Outcome outcome, T found, T expected) {
     return outcome.status() == Status.CHANGED
         ? ExplainsChange.of(module, call.spec(), found, expected)
+            .filter(text -> !text.isEmpty())
             .map(outcome::withMessage)
             .orElse(outcome)
         : outcome;

@@ -31,6 +31,7 @@ import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.OpaqueModule;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.FetchesNewest;
+import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.module.internal.Interactive;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.project.playbook.TaskFlag;
@@ -310,7 +311,9 @@ final class ModuleRun<S extends Record, T> {
   private Optional<Outcome> rejection(List<Change> changes, T state) {
     Optional<Outcome> withheld =
         context.mode().repairs(call.instance()) ? withheldRepair(changes, state) : Optional.empty();
-    return withheld.or(() -> context.gate().rejection(host.name(), call).map(Outcome::refused));
+    return Housekeeping.isAll(changes)
+        ? withheld
+        : withheld.or(() -> context.gate().rejection(host.name(), call).map(Outcome::refused));
   }
 
   /** Saves what the steps may destroy, the facts and the login, and returns the steps to send. */

@@ -10,15 +10,17 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Names the commands that limit what a check knows. */
 public final class RootCauses {
+  private static final int MAX_COMMANDS = 5;
+
   private RootCauses() {}
 
   /** Returns the warning at the end of a check, unless each unknown task is its own plain cause. */
@@ -68,8 +70,8 @@ public final class RootCauses {
    * Returns a warning of the commands that roles run only for their effect, although they report no
    * change. The user has not written that promise, and the check relies on it.
    */
-  public static Optional<Diagnostic> uncheckedCommands(Collection<HostRun> hosts) {
-    String lines =
+  public static Optional<Diagnostic> uncheckedCommands(Collection<HostRun> hosts, boolean verbose) {
+    List<String> all =
         hosts.stream()
             .flatMap(host -> host.unknowns().notRun().stream())
             .filter(instance -> !instance.isHandler())
@@ -82,7 +84,12 @@ public final class RootCauses {
                         && AnsibleRule.UNCHECKED_COMMANDS_ARE_NAMED.appliesTo(task.language()))
             .map(task -> "\n    %s (%s)".formatted(task.name(), task.location().place()))
             .distinct()
-            .collect(Collectors.joining());
+            .toList();
+    String lines =
+        verbose || all.size() <= MAX_COMMANDS
+            ? String.join("", all)
+            : String.join("", all.subList(0, MAX_COMMANDS))
+                + "\n    and %d more; -v shows all".formatted(all.size() - MAX_COMMANDS);
     return lines.isEmpty()
         ? Optional.empty()
         : Optional.of(

@@ -9,6 +9,7 @@ import dev.plumb.engine.event.Status;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.ProbeOptions;
+import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
@@ -169,7 +170,9 @@ public final class TaskOutcomes {
       on.host().startedRoles().add(on.task());
     }
     if (on.context().mode().check()
-        && (end.status() == Status.CHANGED || end.status() == Status.UNKNOWN)) {
+        && ((end.status() == Status.CHANGED
+                && (hasUnknownItem || !Housekeeping.isAll(end.changes())))
+            || end.status() == Status.UNKNOWN)) {
       on.host().addPendingChange();
     }
   }

@@ -14,6 +14,7 @@ import dev.plumb.module.ClusterModule;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.Resource;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.module.internal.TimedResult;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.project.playbook.TaskFlag;
@@ -160,7 +161,7 @@ public final class TaskRun {
         if (context.mode().check()
             && outcome.status() == Status.CHANGED
             && evaluated.status() == Status.OK
-            && !outcome.changes().isEmpty()) {
+            && !Housekeeping.without(outcome.changes()).isEmpty()) {
           // changed_when hides the change from the report, but later tasks may need its files.
           task.host().addHiddenChange();
           hosts.addPendingChange();

@@ -40,6 +40,8 @@ public final class UnknownResults {
   private final Map<TaskInstance, String> uncertain = new HashMap<>();
   private final Map<String, Set<TaskInstance>> causesOfVariables = new HashMap<>();
   private final Map<String, Set<String>> sourcesOfVariables = new HashMap<>();
+  private final Map<String, String> wordedCauses = new HashMap<>();
+  private final Map<TaskInstance, String> causesOfTasks = new HashMap<>();
   private final Set<TaskInstance> notRun = new LinkedHashSet<>();
   private final Map<TaskInstance, Set<TaskInstance>> consequences = new LinkedHashMap<>();
   private Optional<Set<TaskInstance>> lastPossibleFailure = Optional.empty();
@@ -127,6 +129,26 @@ public final class UnknownResults {
     if (mayFail) {
       addPossibleFailure(instance, causes);
     }
+  }
+
+  /** Notes what the result of a task and the variables that it has set wait for, if anything. */
+  void nameCause(TaskInstance instance, Optional<String> cause) {
+    causesOfTasks.compute(instance, (_, _) -> cause.orElse(null));
+    for (String name : instance.potential().namedVariables()) {
+      wordedCauses.compute(name, (_, _) -> cause.orElse(null));
+    }
+  }
+
+  Optional<String> namedCause(TaskInstance instance) {
+    return Optional.ofNullable(causesOfTasks.get(instance));
+  }
+
+  /** Returns why a variable that the current task has used is unknown. */
+  Optional<String> namedCause() {
+    return vars.used().stream()
+        .sorted()
+        .flatMap(name -> Stream.ofNullable(wordedCauses.get(name)))
+        .findFirst();
   }
 
   /** Adds the arguments of the tasks whose unknown results the current task has used. */

@@ -153,6 +153,11 @@ public final class LabelledModule<S extends Record & LabelledModule.Labelled, T>
   }
 
   @Override
+  public Footprint footprint(S spec, Found<T> found) {
+    return module.footprint(spec, found.file());
+  }
+
+  @Override
   public Findings findings(S spec, Found<T> found) {
     return module.findings(spec, found.file());
   }

@@ -8,6 +8,7 @@ import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.FileMode;
 import dev.plumb.value.RemotePath;
+import dev.plumb.value.Samples;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,7 +99,13 @@ public record TreeEntry(RemotePath path, FileEntry.Present entry) {
           changes.add(
               Change.of(
                   property + " below",
-                  reached.size() + " of " + all.size() + " differ",
+                  reached.size()
+                      + " of "
+                      + all.size()
+                      + " differ ("
+                      + Samples.of(
+                          byPrefix.values().stream().flatMap(List::stream).sorted().toList())
+                      + ")",
                   String.join(" or ", reached.stream().distinct().sorted().toList()),
                   steps.toArray(Step[]::new)));
         });

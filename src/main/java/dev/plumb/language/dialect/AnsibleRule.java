@@ -167,6 +167,12 @@ public enum AnsibleRule {
       "tests the configuration after a change, unless `ignore_configcheck` is set"),
   APT_PREFERS_REAL_PACKAGE(
       "`apt`", "installs a real package even if another one provides its name"),
+  APT_FETCHES_MISSING_LISTS(
+      "`apt`, `package` on a host without package lists",
+      "fetch the lists, unless the task has `update_cache: false`"),
+  OLD_LISTS_ARE_NO_CHANGE(
+      "`apt`, `package` with `name` and `cache_valid_time`",
+      "are no change if they only update the package lists"),
   UPDATE_CHANGES_ONLY_WITH_NEW_LISTS(
       "`apt`, `package` with only `update_cache`",
       "are a change only if the host has no package lists or gets newer ones"),

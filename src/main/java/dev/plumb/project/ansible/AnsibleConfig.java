@@ -267,8 +267,10 @@ public final class AnsibleConfig {
 
   /**
    * Returns a warning for each setting that would change a result, and that plumb does not follow.
+   *
+   * @param hasInventory whether an option names one, so that the setting has no effect
    */
-  public List<Diagnostic> warnings(boolean runsPlugins) {
+  public List<Diagnostic> warnings(boolean runsPlugins, boolean hasInventory) {
     List<Diagnostic> warnings = new ArrayList<>();
     values.forEach(
         (setting, given) -> {
@@ -278,20 +280,23 @@ public final class AnsibleConfig {
                 setting.use() == ConfigKey.Use.FIXED
                     ? !value.text().matches(setting.target())
                     : (key.equals("executable") && value.text().contains(" "))
-                        || key.equals("vars_plugins");
+                        || (key.equals("vars_plugins") && Files.isDirectory(Path.of(value.text())));
             boolean needsPlugins =
-                (key.equals("fact_caching") && hasFactCache())
-                    || key.equals("vars_plugins")
+                key.equals("vars_plugins")
                     || (key.equals("vars_plugins_enabled")
                         && value.text().contains("host_group_vars"));
-            if (ignored && !(needsPlugins && runsPlugins)) {
+            if (ignored
+                && !(needsPlugins && runsPlugins)
+                && !(key.equals("fact_caching") && hasFactCache())) {
               warnings.add(
                   Diagnostic.warning(
                       "Setting of Ansible not supported",
                       value.place(),
                       "plumb does not follow this value of \"%s\", so results may differ from Ansible's.%s"
                           .formatted(key, needsPlugins ? " It needs --ansible-plugins." : "")));
-            } else if (key.equals("inventory") && !Files.exists(Path.of(value.text()))) {
+            } else if (key.equals("inventory")
+                && !hasInventory
+                && !Files.exists(Path.of(value.text()))) {
               warnings.add(
                   Diagnostic.warning(
                       "Inventory not found",
@@ -307,15 +312,19 @@ public final class AnsibleConfig {
         .distinct()
         .flatMap(folder -> IgnoredPlugins.warning(folder).stream())
         .forEach(warnings::add);
-    return warnings;
+    return warnings.stream().distinct().toList();
   }
 
   /**
    * Returns one line about the callbacks that do not run, and the ignored settings that change no
    * host.
    */
-  public Optional<String> note() {
+  public Optional<String> note(boolean runsPlugins) {
     List<String> ignored = new ArrayList<>();
+    // Without the cache, a play gathers its facts; those of other hosts are reported as undefined.
+    if (hasFactCache() && !runsPlugins) {
+      ignored.add("fact_caching (it needs --ansible-plugins)");
+    }
     each(
         ConfigKey.Use.NOTED,
         (setting, given) -> {

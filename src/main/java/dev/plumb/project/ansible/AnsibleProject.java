@@ -155,6 +155,13 @@ public final class AnsibleProject implements ProjectLayout, InventoryRules {
   }
 
   @Override
+  public boolean knowsModule(String name) {
+    ModuleFinder.Lookup found = modules.find(name, choice.plugins());
+    return found instanceof ModuleFinder.Lookup.Program
+        || found instanceof ModuleFinder.Lookup.ActionPlugin;
+  }
+
+  @Override
   public Optional<String> remedyForModule(String name) {
     String option =
         choice.plugins()

@@ -214,7 +214,7 @@ final class HostPattern {
     inventory.hosts().forEach(host -> known.add(host.value()));
     String within = term.equals(pattern) ? "" : ", which the pattern \"" + pattern + "\" refers to";
     reportNoMatch(
-        "No host matches",
+        ProblemKind.NO_HOST_MATCHES,
         "The inventory has no host or group \"%s\"%s. Its groups are %s.%s"
             .formatted(
                 term,

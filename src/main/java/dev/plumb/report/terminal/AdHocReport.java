@@ -5,6 +5,7 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.json.JsonWriter;
+import dev.plumb.report.AlreadyShown;
 import dev.plumb.report.DiagnosticPrinter;
 import dev.plumb.report.OutputFile;
 import dev.plumb.report.TextStyle;
@@ -85,7 +86,8 @@ public final class AdHocReport implements EventSink {
       lines.addAll(text(values, "stderr").lines().toList());
     } else if (result.problem().isPresent() || !result.differences().isEmpty()) {
       lines.add(headline(result));
-      ResultText.changes(result, style, true).forEach(line -> lines.add("    " + line));
+      ResultText.changes(result, style, true, new AlreadyShown())
+          .forEach(line -> lines.add("    " + line));
       result.problem().ifPresent(problem -> lines.addAll(printer.lines(problem)));
     } else if (!result.printsMessage() && !values.isEmpty()) {
       String json = JsonWriter.readable(Value.map(values));

@@ -2,7 +2,9 @@ package dev.plumb.report.terminal;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.engine.event.Origin;
+import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
+import dev.plumb.report.AlreadyShown;
 import dev.plumb.report.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,13 +62,26 @@ final class ResultText {
                     && change.origin() == Origin.NONE);
   }
 
+  /** Returns whether a check would only create something that was never applied. */
+  static boolean wouldCreate(TaskResult result) {
+    return result.status() == Status.CHANGED
+        && result.message().filter(text -> !text.startsWith(TaskResult.AFTER)).isEmpty()
+        && result.differences().stream().anyMatch(change -> change.before().equals("absent"))
+        && result.differences().stream()
+            .allMatch(
+                change ->
+                    change.before().matches("absent|none")
+                        && change.diff().isEmpty()
+                        && (change.origin() == Origin.PENDING || change.origin() == Origin.NONE));
+  }
+
   /**
    * Returns the changed properties, each with its diff.
    *
    * @param all whether to list all of them; otherwise many without a diff, such as those of a new
    *     directory with its files, are counted
    */
-  static List<String> changes(TaskResult result, TextStyle style, boolean all) {
+  static List<String> changes(TaskResult result, TextStyle style, boolean all, AlreadyShown shown) {
     List<TaskResult.PropertyChange> changes = result.differences();
     boolean shortens =
         !all
@@ -76,12 +91,12 @@ final class ResultText {
     for (TaskResult.PropertyChange change :
         shortens ? changes.subList(0, MAX_CHANGES / 2) : changes) {
       lines.add(change.describe());
-      change.diff().forEach(line -> lines.add("  " + style.diffLine(line)));
+      shown.diff(result, change).forEach(line -> lines.add("  " + style.diffLine(line)));
     }
     if (shortens) {
       lines.add("and %d more; -v shows all".formatted(changes.size() - MAX_CHANGES / 2));
     }
-    lines.addAll(result.lastApplied());
+    lines.addAll(shown.lastApplied(result));
     return lines;
   }
 }

@@ -9,6 +9,7 @@ import dev.plumb.engine.event.Outage;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.event.ValidationResult;
+import dev.plumb.report.AlreadyShown;
 import dev.plumb.report.DiagnosticPrinter;
 import dev.plumb.report.EqualResults;
 import dev.plumb.report.RunSummary;
@@ -33,6 +34,9 @@ public final class TerminalReport implements EventSink {
 
   private static final int MAX_OUTAGES = 20;
 
+  /** A check of a new host would create hundreds of things. */
+  private static final int MAX_DETAILED_CREATIONS = 3;
+
   private final Screen screen;
   private final TextStyle style;
   private final boolean verbose;
@@ -40,6 +44,11 @@ public final class TerminalReport implements EventSink {
   private final DiagnosticPrinter printer;
 
   private final EqualResults results = new EqualResults();
+  private final AlreadyShown shown = new AlreadyShown();
+  private final FoldedResults unknowns = new FoldedResults();
+  private final UnmatchedPatterns patterns = new UnmatchedPatterns();
+  private boolean isForReview;
+  private int creationCount;
   private final Failures failures = new Failures();
   private final Map<Excuse, Map<HostName, Integer>> excused = new EnumMap<>(Excuse.class);
   private final Set<Diagnostic> warnings = new HashSet<>();
@@ -99,7 +108,12 @@ public final class TerminalReport implements EventSink {
       case Event.Validated validated -> validations.addAll(validated.validations());
       case Event.Warned warned -> {
         // Several hosts may cause the same one.
-        if (warnings.add(warned.warning())) {
+        if (warnings.add(warned.warning()) && (verbose || !patterns.add(warned.warning()))) {
+          // A warning of the whole run can be about the results before it.
+          if (check && !warned.warning().place().known()) {
+            flush();
+            printUnknowns();
+          }
           print(printer.lines(warned.warning()));
         }
       }
@@ -109,11 +123,54 @@ public final class TerminalReport implements EventSink {
 
   /** Prints the results that wait for equal ones. */
   public void flush() {
-    results.take().forEach(this::printGroup);
+    FoldedResults creations = new FoldedResults();
+    boolean isShort = check && !verbose && !isForReview;
+    for (EqualResults.Group group : results.take()) {
+      TaskResult result = group.result();
+      if (isShort
+          && result.status() == Status.UNKNOWN
+          && result.differences().stream().allMatch(change -> change.diff().isEmpty())) {
+        unknowns.add(group, result.message().flatMap(text -> text.lines().findFirst()).orElse(""));
+      } else if (isShort
+          && ResultText.wouldCreate(result)
+          && ++creationCount > MAX_DETAILED_CREATIONS) {
+        creations.add(group, "");
+      } else {
+        if (result.problem().isPresent()) {
+          printUnknowns();
+        }
+        printFolded(creations);
+        printGroup(group);
+      }
+    }
+    printFolded(creations);
+  }
+
+  /** They wait for the end of their play, where those with one cause can share a line. */
+  private void printUnknowns() {
+    printFolded(unknowns);
+  }
+
+  private void printFolded(FoldedResults folded) {
+    for (FoldedResults.Line line : folded.take()) {
+      print(
+          List.of(
+              columns(
+                      line.result().status(),
+                      ResultText.word(line.result(), check),
+                      HostLabel.of(line.hosts()))
+                  + line.text()));
+    }
+  }
+
+  /** Prints each result with all its properties, as a reviewer needs them. */
+  public void forReview() {
+    isForReview = true;
   }
 
   private void startPlay(Event.PlayStarted play) {
     flush();
+    printUnknowns();
     withItems.clear();
     results.startPlay(play.hosts());
     String hosts = HostLabel.of(play.hosts());
@@ -177,7 +234,7 @@ public final class TerminalReport implements EventSink {
     if (verbose || !failed) {
       (isBrief && !verbose && !check && ResultText.isNew(result)
               ? List.<String>of()
-              : ResultText.changes(result, style, verbose))
+              : ResultText.changes(result, style, verbose, shown))
           .forEach(line -> lines.add("    " + line));
     }
     if (!failed
@@ -213,6 +270,7 @@ public final class TerminalReport implements EventSink {
 
   private void endRun(Event.RunEnded ended) {
     flush();
+    printUnknowns();
     heading = "";
     List<String> lines = failures.repeated(ended.hosts(), this::headline);
     if (lastLineHasText || !lines.isEmpty()) {
@@ -224,6 +282,9 @@ public final class TerminalReport implements EventSink {
           leftoverCount
               + (leftoverCount == 1 ? " leftover is" : " leftovers are")
               + " no longer declared (see plumb prune).");
+    }
+    if (creationCount > MAX_DETAILED_CREATIONS) {
+      lines.add("Tasks without details would create something new; -D shows what.");
     }
     if (!validations.isEmpty()) {
       lines.add(RunSummary.ofValidations(validations));
@@ -269,6 +330,9 @@ public final class TerminalReport implements EventSink {
   }
 
   private void print(List<String> lines) {
+    patterns
+        .take()
+        .ifPresent(line -> screen.print(List.of(style.warning("Warning:") + " " + line)));
     printHeading();
     lastLineHasText = !lines.isEmpty() && !lines.getLast().isEmpty();
     failures.countLines(lines.size());
@@ -282,6 +346,7 @@ public final class TerminalReport implements EventSink {
 
   private void printLeftovers(List<Leftover> leftovers) {
     flush();
+    printUnknowns();
     Map<String, List<HostName>> hosts = new LinkedHashMap<>();
     leftovers.forEach(
         each -> hosts.computeIfAbsent(each.describe(), _ -> new ArrayList<>()).add(each.host()));

@@ -4,11 +4,15 @@ import dev.plumb.change.Change;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
+import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.remote.Step;
 import dev.plumb.report.RecordedEvents;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,8 +36,14 @@ final class PlanOfOtherVersion {
       return new Reported(
           result.status(),
           result.differences().stream()
+              .filter(change -> !Housekeeping.hasProperty(change.property()))
               .map(change -> List.of(change.property(), change.before(), change.after()))
               .toList());
+    }
+
+    /** Returns whether an earlier version did not name what differs, as a later one may. */
+    boolean isVague() {
+      return changes.stream().flatMap(List::stream).anyMatch(VAGUE.asMatchPredicate());
     }
 
     Reported asUnknown() {
@@ -44,6 +54,10 @@ final class PlanOfOtherVersion {
               .toList());
     }
   }
+
+  private static final Pattern VAGUE =
+      Pattern.compile(
+          "as declared|up to date|absent or different|repository|dockerfile|\\d+ of \\d+ differ");
 
   /** How many digits of the digest of a file a change reports. */
   private static final int REPORTED_DIGITS = 12;
@@ -81,6 +95,21 @@ final class PlanOfOtherVersion {
         .collect(
             Collectors.groupingBy(
                 PlanRecorder::name, Collectors.mapping(Reported::of, Collectors.toList())));
+  }
+
+  /** Returns the names of the plan's results that are only housekeeping, which needs no digest. */
+  static Set<String> housekeeping(PlanFile plan) {
+    Set<String> only = new HashSet<>();
+    Set<String> others = new HashSet<>();
+    for (TaskResult row : rows(plan).toList()) {
+      if (row.status() == Status.CHANGED || row.status() == Status.UNKNOWN) {
+        boolean isOnly = !row.differences().isEmpty() && Reported.of(row).changes().isEmpty();
+        (isOnly ? only : others)
+            .addAll(List.of(PlanRecorder.name(row), PlanRecorder.taskName(row)));
+      }
+    }
+    only.removeAll(others);
+    return only;
   }
 
   /** Judges the name of a digest that differs. */
@@ -125,7 +154,10 @@ final class PlanOfOtherVersion {
     return then.size() == now.size()
         && IntStream.range(0, now.size())
             .allMatch(
-                i -> then.get(i).equals(now.get(i)) || then.get(i).asUnknown().equals(now.get(i)));
+                i ->
+                    then.get(i).equals(now.get(i))
+                        || (then.get(i).isVague() && then.get(i).status() == now.get(i).status())
+                        || then.get(i).asUnknown().equals(now.get(i)));
   }
 
   /** A template file can use any value, and the digest of a file with a secret is hidden. */

@@ -12,6 +12,7 @@ import dev.plumb.engine.hook.InputObserver;
 import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.vars.ConnectionOptions;
+import dev.plumb.module.internal.Housekeeping;
 import dev.plumb.project.inventory.Inventory;
 import dev.plumb.project.playbook.Block;
 import dev.plumb.project.playbook.Play;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 
@@ -59,9 +61,10 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     private final Set<String> inSync = new HashSet<>();
     private final Set<String> conditional = new HashSet<>();
     private boolean hasUnknownArguments;
+    private boolean hasHousekeeping;
 
     private boolean mayChange() {
-      return hasUnknownArguments || !planned.isEmpty();
+      return hasUnknownArguments || hasHousekeeping || !planned.isEmpty();
     }
 
     private boolean permits(String declaration, boolean onlyDeclared) {
@@ -227,6 +230,11 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     if (result.status() == Status.OK || result.status() == Status.SKIPPED) {
       return;
     }
+    if (result.status() == Status.CHANGED && Housekeeping.isAll(changes)) {
+      declared.ifPresent(calls.inSync::add);
+      calls.hasHousekeeping = true;
+      return;
+    }
     declared.ifPresentOrElse(calls.planned::add, () -> calls.hasUnknownArguments = true);
     String name = name(result);
     String unique = name;
@@ -234,7 +242,8 @@ final class PlanRecorder implements PlanGuard, InputObserver {
       unique = name + ", run " + i;
     }
     // The changes of an unknown task are only a preview of what its arguments declare.
-    List<Change> certain = result.status() == Status.UNKNOWN ? List.of() : changes;
+    List<Change> certain =
+        result.status() == Status.UNKNOWN ? List.of() : Housekeeping.without(changes);
     digests.put(unique, result.status() + " " + digest(List.of(certain, declared)));
     boolean isSumOfLoop = declaration.filter(List::isEmpty).isPresent();
     results.put(unique, new Result(task, result, changes, declared, isSumOfLoop));
@@ -325,6 +334,7 @@ final class PlanRecorder implements PlanGuard, InputObserver {
     Map<String, String> recorded = digests();
     boolean more = hasUnknown && !onlyDeclared;
     Set<String> moved = new ConcurrentSkipListSet<>();
+    Set<HostName> upgraded = ConcurrentHashMap.newKeySet();
     InputObserver inputs =
         (file, content) -> {
           if (!recorded.getOrDefault(FILE + file, digest(content)).equals(digest(content))) {
@@ -345,7 +355,18 @@ final class PlanRecorder implements PlanGuard, InputObserver {
                           + ". Make a new plan."));
             }
             Calls calls = reached.get(RecordedTask.of(host, call.instance().task()));
-            return (calls == null ? more : calls.permits(digest(call.declaration()), onlyDeclared))
+            String declaration = digest(call.declaration());
+            // The plan declares the newest packages, whichever the lists have by now.
+            if (calls != null
+                && calls.inSync.contains(declaration)
+                && call.spec() instanceof Housekeeping.FollowsLists spec
+                && spec.followsLists()) {
+              upgraded.add(host);
+              return Optional.empty();
+            }
+            return (calls == null
+                    ? more || (call.instance().isHandler() && upgraded.contains(host))
+                    : calls.permits(declaration, onlyDeclared))
                 ? Optional.empty()
                 : Optional.of(
                     Diagnostic.error(

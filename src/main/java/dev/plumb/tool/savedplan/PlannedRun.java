@@ -121,6 +121,12 @@ public record PlannedRun(
     TreeSet<String> names = new TreeSet<>(plan.digests().keySet());
     names.addAll(now.digests().keySet());
     if (!plan.version().equals(ProcessEnvironment.version())) {
+      Set<String> housekeeping = PlanOfOtherVersion.housekeeping(plan);
+      Set<String> current = now.digests().keySet();
+      names.removeIf(
+          name ->
+              !current.contains(name)
+                  && housekeeping.contains(name.replaceFirst(", run \\d+$", "")));
       names.removeAll(new OtherCertainty(plan, now).reconcile());
       names.removeAll(sameButForCommands(plan, now, use.allowUnknown()));
     }

@@ -3,6 +3,7 @@ package dev.plumb.transport.ssh;
 import com.hierynomus.sshj.userauth.certificate.Certificate;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.remote.LoginOptions;
 import dev.plumb.transport.ssh.algorithm.Algorithms;
 import dev.plumb.value.Sha256;
@@ -30,10 +31,9 @@ final class HostKeyCheck implements HostKeyVerifier {
 
   static final Diagnostic UNCHECKED =
       Diagnostic.warning(
-          "Host keys are not checked",
+          ProblemKind.UNCHECKED_HOST_KEYS,
           Place.NONE,
-          "Any machine on the network path can pose as a host and receive its secrets. To store the key of a"
-              + " new host and check it from then on:\n    --host-keys accept-new");
+          "Any machine on the way can pose as a host. Use --host-keys accept-new.");
 
   private static final long HOST_CERTIFICATE = 2;
 

@@ -41,4 +41,5 @@ if [ ! -e "$moving" ] && exists "$listing" && cd -- "$1" && intact && { [ -z "$5
   [ -z "$5" ] || cat -- "$listing.names"
 elif [ "${3#/}" = "$3" ] || is_tar "$3" || unzip -Z1 "$3" >/dev/null 2>&1; then
   echo DIFFERENT
+  if [ -s "$listing" ] && cd -- "$1"; then echo; LC_ALL=C sha256sum -c -- "$listing" 2>/dev/null | grep -v ': OK$' || :; fi
 else echo UNKNOWN_FORMAT; fi

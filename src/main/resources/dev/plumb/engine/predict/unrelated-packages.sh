@@ -1,16 +1,18 @@
-# title: relations of new packages to
-# Arguments: the name of a directory in /etc, and packages. Succeeds if the directory belongs to one installed
-# program, which none of the packages or their dependencies mentions in its relations or its description.
-program=$1
-shift
-owners=$(dpkg-query -S "/etc/$program") || exit 1
-for owner in ${owners%: *}; do
-  case $owner in *"$program"*) ;; *) exit 1 ;; esac
-done
-# Without these options, apt writes its cache and a log.
-options='-o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= -o Dir::Log::Planner='
+# title: relations of new packages
+# Arguments: packages. Prints the name of each directory in /etc that belongs to one installed program, which none
+# of the packages or their dependencies mentions in its relations or its description.
+incoming=$(apt-get -o Dir::Log::Planner= --simulate --install-recommends install -- "$@" | sed -n 's/^\(Inst\|Remv\) \([^ ]*\).*/\2/p')
 # shellcheck disable=SC2086 # split on purpose
-incoming=$(apt-get $options --simulate --install-recommends install -- "$@" | sed -n 's/^\(Inst\|Remv\) \([^ ]*\).*/\2/p')
-# shellcheck disable=SC2086
-[ "$incoming" ] && records=$(apt-cache $options show -- $incoming) || exit 1
-case $records in *"$program"*) exit 1 ;; esac
+[ "$incoming" ] && records=$(apt-cache show -- $incoming) || exit 0
+set --
+for directory in /etc/*/; do
+  case ${directory#/etc/} in *[!a-z0-9/-]*) ;; *) set -- "$@" "${directory%/}" ;; esac
+done
+dpkg-query -S "$@" 2>/dev/null | while read -r line; do
+  program=${line##*: /etc/}
+  case $records in *"$program"*) continue ;; esac
+  for owner in ${line%: *}; do
+    case $owner in *"$program"*) ;; *) continue 2 ;; esac
+  done
+  printf '%s\n' "$program"
+done

@@ -45,7 +45,7 @@ class UnarchiveModuleTest {
             found(Comparison.DIFFERENT))
         .needs(
             """
-            files: absent or different -> as in the archive
+            files: not unpacked from this archive -> as in the archive
               run unpack /opt /a.tgz \t\t--strip-components=1\t\tapp\t  app    --strip-components=1
             """);
   }

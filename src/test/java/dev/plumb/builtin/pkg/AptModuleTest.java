@@ -470,6 +470,7 @@ class AptModuleTest {
                   List.of(
                       Exec.Exited.of(0, "ii \t1\tetcd\0", ""),
                       Exec.Exited.of(0, "7200\n60\n", ""),
+                      Exec.Exited.of(0, "", ""),
                       NOT_INTERRUPTED)))
           .isEqualTo(
               Reading.of(

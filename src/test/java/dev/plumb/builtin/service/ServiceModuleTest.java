@@ -264,7 +264,7 @@ class ServiceModuleTest {
               """
               daemon_reload: outdated -> current
                 run systemctl daemon-reload
-              up to date: started before /etc/etcd.conf changed -> yes
+              process: started before /etc/etcd.conf changed -> restarted
                 run systemctl restart -- etcd.service
               """);
     }

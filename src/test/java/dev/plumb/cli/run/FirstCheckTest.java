@@ -70,10 +70,7 @@ class FirstCheckTest {
 
     assertThat(run("check", "-D"))
         .contains("unknown=1", "content: unknown -> sha256:", "+a=1")
-        .contains(
-            "known after apply: Directory does not exist: There is no directory DIR/opt on the"
-                + " host, so conf cannot be made. The earlier task \"unpack\" creates, replaces or"
-                + " removes DIR/opt.\n");
+        .contains("known after applying \"unpack\"\n");
   }
 
   @Test
@@ -97,7 +94,7 @@ class FirstCheckTest {
         - ufw: {policy: deny, state: enabled}
         """);
 
-    assertThat(run("check"))
+    assertThat(run("check", "-D"))
         .contains(
             "rule: unknown -> present", "policy: unknown -> deny", "firewall: unknown -> enabled");
   }

@@ -100,8 +100,7 @@ class TerminalReportTest {
             Play "Bring up etcd" on node0
             would change  node0  install etcd
                 state: absent -> present
-            unknown       node0  write the unit
-                /etc/etcd is known after apply
+            unknown       node0  write the unit: /etc/etcd is known after apply
 
             Checked in 0.4 s: 1 host would change.
             node0 : ok=0 changed=1 unknown=1 skipped=0 failed=0

@@ -54,6 +54,17 @@ sealed interface ComposeProject {
   }
 
   /**
+   * What else the files say.
+   *
+   * @param files the names of other files that compose reads
+   * @param images with their tags
+   * @param jobs the services whose successful end another one waits for
+   */
+  record Sources(List<String> files, List<String> images, List<String> jobs) {
+    static final Sources NONE = new Sources(List.of(), List.of(), List.of());
+  }
+
+  /**
    * Both sides.
    *
    * @param services by name
@@ -67,7 +78,8 @@ sealed interface ComposeProject {
       int networks,
       int volumes,
       SortedMap<String, String> unrenamed,
-      ComposeListing listing)
+      ComposeListing listing,
+      Sources sources)
       implements ComposeProject {
 
     public Known(
@@ -76,15 +88,15 @@ sealed interface ComposeProject {
         int networks,
         int volumes,
         SortedMap<String, String> unrenamed) {
-      this(services, containers, networks, volumes, unrenamed, ComposeListing.NONE);
+      this(services, containers, networks, volumes, unrenamed, ComposeListing.NONE, Sources.NONE);
     }
 
     Known with(ComposeListing listed) {
-      return new Known(services, containers, networks, volumes, unrenamed, listed);
+      return new Known(services, containers, networks, volumes, unrenamed, listed, sources);
     }
   }
 
-  /** The separator of the four parts of the answer. */
+  /** The separator of the parts of the answer. */
   String PART = "\0";
 
   /**
@@ -120,7 +132,7 @@ sealed interface ComposeProject {
     }
     String[] parts = answer.out().split(PART, -1);
     Optional<Value.Entries> config = JsonReader.readObject(parts[0].strip());
-    if (!answer.succeeded() || parts.length != 4 || config.isEmpty()) {
+    if (!answer.succeeded() || parts.length < 4 || config.isEmpty()) {
       return Reading.unreadable("The project could not be read: " + answer.err().strip());
     }
     String name = config.get().get("name").map(Value::toString).orElse("");
@@ -151,7 +163,31 @@ sealed interface ComposeProject {
                 ownVolumes(config.get())
                     .filter(volume -> others.contains(name + " " + volume))
                     .count(),
-            unrenamed(config.get(), others)));
+            unrenamed(config.get(), others),
+            ComposeListing.NONE,
+            sources(config.get(), parts.length > 4 ? parts[4] : "")));
+  }
+
+  private static Sources sources(Value.Entries config, String files) {
+    List<String> images = new ArrayList<>();
+    List<String> jobs = new ArrayList<>();
+    Value.Entries services = entries(config, "services");
+    for (String name : services.map().keySet()) {
+      Value.Entries service = entries(services, name);
+      service
+          .get("image")
+          .map(Value::toString)
+          .ifPresent(image -> images.add(image.matches(".*[:@][^/]*") ? image : image + ":latest"));
+      Value.Entries awaited = entries(service, "depends_on");
+      awaited.map().keySet().stream()
+          .filter(
+              other ->
+                  new JsonView(entries(awaited, other))
+                      .text("condition")
+                      .equals("service_completed_successfully"))
+          .forEach(jobs::add);
+    }
+    return new Sources(ComposeInputs.namedIn(files), images, jobs);
   }
 
   /**

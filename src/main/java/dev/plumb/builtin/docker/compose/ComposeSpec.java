@@ -157,7 +157,7 @@ record ComposeSpec(
     return command;
   }
 
-  private String inFolder(String file) {
+  String inFolder(String file) {
     return file.startsWith("/") || projectSrc.isEmpty()
         ? file
         : projectSrc.get().child(file).value();

@@ -14,6 +14,7 @@ import dev.plumb.module.PathUse;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.HostInputs;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -98,6 +99,22 @@ public final class DockerComposeModule implements TaskModule<ComposeSpec, Compos
   }
 
   @Override
+  public Footprint footprint(ComposeSpec spec, ComposeProject found) {
+    ComposeProject.Sources sources =
+        found instanceof Known known ? known.sources() : ComposeProject.Sources.NONE;
+    Footprint all =
+        footprint(spec)
+            .reads(HostInputs.DOCKER)
+            .with(
+                sources.images().stream()
+                    .map(name -> ResourceUse.reading(Resource.of("image", name))));
+    for (RemotePath file : ComposeInputs.of(spec, sources.files()).toList()) {
+      all = all.storedIn(file);
+    }
+    return all;
+  }
+
+  @Override
   public Probe<ComposeProject> probe(ComposeSpec spec) {
     return probeWithoutResult(spec)
         .and(
@@ -145,7 +162,14 @@ public final class DockerComposeModule implements TaskModule<ComposeSpec, Compos
 
   @Override
   public Plan<ComposeProject> plan(ComposeSpec spec, ComposeProject found) {
-    return plan(spec, found, Container::runs);
+    return plan(
+        spec,
+        found,
+        container ->
+            container.runs()
+                || (container.succeeded()
+                    && found instanceof Known known
+                    && known.sources().jobs().contains(container.service())));
   }
 
   /** A container may end as soon as its work is done. */

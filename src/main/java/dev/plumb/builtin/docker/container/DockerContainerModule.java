@@ -10,6 +10,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.HostInputs;
 import dev.plumb.remote.Exec;
 import dev.plumb.state.Probe;
 import dev.plumb.value.Value;
@@ -42,6 +43,21 @@ public final class DockerContainerModule implements TaskModule<ContainerSpec, Co
   }
 
   @Override
+  public Footprint footprint(ContainerSpec spec, ContainerState found) {
+    Footprint all = footprint(spec);
+    if (spec.state() == ContainerSpec.State.ABSENT) {
+      return all;
+    }
+    all = spec.handling().envFile().map(all::storedIn).orElse(all);
+    return all.reads(HostInputs.DOCKER)
+        .with(
+            Stream.concat(
+                    spec.imageName().stream().map(name -> Resource.of("image", name)),
+                    sharing(spec).map(name -> Resource.of("container", name)))
+                .map(ResourceUse::reading));
+  }
+
+  @Override
   public Probe<ContainerState> probe(ContainerSpec spec) {
     Probe<ContainerState> container = inspect(spec);
     return spec.handling()
@@ -59,13 +75,18 @@ public final class DockerContainerModule implements TaskModule<ContainerSpec, Co
         .orElse(container);
   }
 
-  private static Probe<ContainerState> inspect(ContainerSpec spec) {
-    List<String> names = new ArrayList<>(List.of(spec.name()));
-    Stream.of(spec.networkMode(), spec.limits().ipcMode(), spec.limits().pidMode())
+  /** Returns the containers whose namespaces it uses. */
+  private static Stream<String> sharing(ContainerSpec spec) {
+    return Stream.of(spec.networkMode(), spec.limits().ipcMode(), spec.limits().pidMode())
         .flatMap(Optional::stream)
         .distinct()
         .filter(mode -> mode.startsWith(ContainerFields.SHARED))
-        .forEach(mode -> names.add(mode.substring(ContainerFields.SHARED.length())));
+        .map(mode -> mode.substring(ContainerFields.SHARED.length()));
+  }
+
+  private static Probe<ContainerState> inspect(ContainerSpec spec) {
+    List<String> names = new ArrayList<>(List.of(spec.name()));
+    sharing(spec).forEach(names::add);
     Probe<DockerInspection> container = DockerInspection.probe("container", names);
     return spec.state() == ContainerSpec.State.ABSENT || spec.imageName().isEmpty()
         ? container.map(

@@ -10,6 +10,7 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
@@ -127,6 +128,13 @@ public final class DockerImageBuildModule
             ResourceUse.of(Resource.of("image", spec.name() + ":" + spec.tag()), true)
                 .with("arguments", spec))
         .readsTree(spec.path());
+  }
+
+  /** The name may have a tag of its own. */
+  @Override
+  public Footprint footprint(Spec spec, State found) {
+    return footprint(spec)
+        .manages(Resource.of("image", spec.name().withTag(spec.tag()).value()), Presence.PRESENT);
   }
 
   @Override

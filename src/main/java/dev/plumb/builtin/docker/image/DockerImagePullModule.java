@@ -8,6 +8,7 @@ import dev.plumb.module.Arg;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
@@ -83,6 +84,13 @@ public final class DockerImagePullModule
     return Footprint.NONE.with(
         ResourceUse.of(Resource.of("image", spec.name() + ":" + spec.tag()), true)
             .with("platform", spec.platform()));
+  }
+
+  /** The name may have a tag of its own. */
+  @Override
+  public Footprint footprint(Spec spec, OneImage found) {
+    return footprint(spec)
+        .manages(Resource.of("image", spec.name().withTag(spec.tag()).value()), Presence.PRESENT);
   }
 
   @Override

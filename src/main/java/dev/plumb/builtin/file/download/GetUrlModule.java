@@ -18,6 +18,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.HostInputs;
 import dev.plumb.module.internal.Warns;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.Step;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Keeps a file that the host downloads. */
 public final class GetUrlModule
@@ -79,6 +81,11 @@ public final class GetUrlModule
             ? PathUse.Access.WRITES
             : PathUse.Access.CREATES;
     return spec.dest().footprint(spec.access(), use, spec.url().fileName());
+  }
+
+  @Override
+  public Footprint footprint(GetUrlSpec spec, Found found) {
+    return HostInputs.withSources(footprint(spec), Stream.of(spec.url().toString()));
   }
 
   @Override

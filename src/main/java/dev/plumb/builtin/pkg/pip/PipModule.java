@@ -13,6 +13,7 @@ import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
 import dev.plumb.module.internal.FetchesNewest;
+import dev.plumb.module.internal.HostInputs;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.remote.Exec;
@@ -177,6 +178,24 @@ public final class PipModule implements TaskModule<PipModule.Spec, PipState> {
         .with(PathUse.Access.READS, absolute(spec.requirements()))
         .with(PathUse.Access.AFFECTS, spec.virtualenv().stream())
         .with(present ? Footprint.Reach.INSTALLS_PACKAGES : Footprint.Reach.OTHER_FILES);
+  }
+
+  @Override
+  public Footprint footprint(Spec spec, PipState found) {
+    Footprint all =
+        HostInputs.withSources(
+                footprint(spec),
+                Stream.concat(
+                    spec.name().orElse(List.of()).stream(),
+                    spec.requirements().stream()
+                        .flatMap(
+                            file ->
+                                spec.chdir().stream().map(directory -> directory + "/" + file))))
+            .with(
+                PathUse.Access.NEEDS,
+                spec.virtualenv().stream().map(path -> path.child("pyvenv.cfg")));
+    // Another package may depend on it.
+    return spec.state() == State.ABSENT ? all.reads(Resource.all("Python package")) : all;
   }
 
   private static Stream<RemotePath> absolute(Optional<String> path) {

@@ -91,4 +91,9 @@ public interface ProjectLayout {
   default List<Diagnostic> ignoredContent(Path folder, FolderUse origin) {
     return List.of();
   }
+
+  /** Returns whether Ansible has a module that plumb lacks, so that its name is no mistake. */
+  default boolean knowsModule(String name) {
+    return false;
+  }
 }

@@ -262,7 +262,9 @@ final class TaskReader {
                     .layout()
                     .remedyForModule(key)
                     .orElse("To list all modules, run:\n    plumb doc"),
-                DidYouMean.suggestion(shortName(key), loading.modules().names())));
+                loading.layout().knowsModule(key)
+                    ? ""
+                    : DidYouMean.suggestion(shortName(key), loading.modules().names())));
   }
 
   /** Returns what is written beside a module without arguments, but is one of its arguments. */

@@ -1,6 +1,6 @@
 # title: docker compose config
 # Arguments: the options that select the project.
-# The last part of the output has "project" for a network, "project name" for a volume, and "project service name" for a container.
+# The fifth part of the output is the text of the compose files. The fourth has "project" for a network, "project name" for a volume, and "project service name" for a container.
 
 # include host/docker/fail-if-stopped.sh
 docker compose version >/dev/null 2>&1 || exit 126
@@ -18,6 +18,20 @@ differs() {
     esac
   done
 }
+texts() {
+  directory='' named=''
+  while [ $# -gt 1 ]; do
+    case $1 in
+      --project-directory) directory=$2 ;;
+      --file) named=yes; [ "$2" = - ] || cat -- "$2" ;;
+    esac
+    echo; shift 2
+  done
+  [ "$named" ] || for file in "$directory"/compose*.y*ml "$directory"/docker-compose*.y*ml; do
+    [ ! -f "$file" ] || { cat -- "$file"; echo; }
+  done
+}
+files=$(texts "$@")
 set -- --profile '*' -p "$name" -f -
 for alone in 0 1; do
   [ "$(differs)" ] || break
@@ -30,4 +44,5 @@ done
 printf '%s\0%s\0%s\0' "$config" "$hashes" "$containers"
 docker network ls --filter label=PROJECT --format '{{.Label "PROJECT"}}' || exit
 docker volume ls --filter label=PROJECT --format '{{.Label "PROJECT"}} {{.Name}}' || exit
-list '{{.Label "PROJECT"}} {{.Label "com.docker.compose.service"}} {{.Names}}'
+list '{{.Label "PROJECT"}} {{.Label "com.docker.compose.service"}} {{.Names}}' || exit
+printf '\0%s' "$files"

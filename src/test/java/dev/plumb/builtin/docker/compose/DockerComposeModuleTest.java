@@ -73,6 +73,26 @@ class DockerComposeModuleTest {
   }
 
   @Test
+  void leavesACompletedServiceThatAnotherWaitsFor() {
+    String answer =
+        """
+        {"name": "web", "services": {"job": {}, "web": {"depends_on": {"job": {"condition": "%s"}}}}}
+        \0job b2
+        web a1
+        \0web 1 web a1 Up 2 hours
+        web 2 job b2 Exited (%d) 2 hours ago
+        \0web
+        """;
+    String args = "project_src: /srv/web";
+    String again =
+        "job: stopped -> running\n  run docker compose --project-directory /srv/web up --detach --\n";
+
+    compose.plan(args, read(answer.formatted("service_completed_successfully", 0))).isInSync();
+    compose.plan(args, read(answer.formatted("service_completed_successfully", 1))).needs(again);
+    compose.plan(args, read(answer.formatted("service_started", 0))).needs(again);
+  }
+
+  @Test
   void stopsAndRemoves() {
     compose
         .plan("{project_src: /srv/web, state: stopped, timeout: 5}", project(WEB, JOB))
@@ -180,7 +200,9 @@ class DockerComposeModuleTest {
                     List.of(WEB, JOB),
                     1,
                     0,
-                    new TreeMap<>())));
+                    new TreeMap<>(),
+                    ComposeListing.NONE,
+                    new ComposeProject.Sources(List.of(), List.of("x:latest"), List.of()))));
     assertThat(ComposeProject.parse(Exec.Exited.of(126, "", "")))
         .isEqualTo(Reading.of(new ComposeProject.NoCompose()));
   }

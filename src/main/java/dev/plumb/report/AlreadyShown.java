@@ -1,0 +1,33 @@
+package dev.plumb.report;
+
+import dev.plumb.engine.event.TaskResult;
+import dev.plumb.value.HostName;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Leaves out of a report for people what it has shown before. */
+public final class AlreadyShown {
+
+  private final Map<List<String>, HostName> diffs = new HashMap<>();
+  private List<String> lastApplied = List.of();
+
+  /** Returns the diff of a change, or a line that names the host for which it stands above. */
+  public List<String> diff(TaskResult result, TaskResult.PropertyChange change) {
+    HostName first =
+        change.diff().isEmpty() ? null : diffs.putIfAbsent(change.diff(), result.host());
+    return first == null || first.equals(result.host())
+        ? change.diff()
+        : List.of("(the same diff as on " + first + ")");
+  }
+
+  /** Returns who last applied what differs, unless the previous such lines say the same. */
+  public List<String> lastApplied(TaskResult result) {
+    List<String> lines = result.lastApplied();
+    if (lines.isEmpty() || lines.equals(lastApplied)) {
+      return List.of();
+    }
+    lastApplied = lines;
+    return lines;
+  }
+}
