@@ -394,6 +394,8 @@ class ArchitectureTest {
           row(
               "engine.handler",
               "Handlers: notification, markers on the host, flush",
+              "engine.hook",
+              "restore",
               "language.dialect",
               "engine.session",
               "engine.prepare",
@@ -407,6 +409,8 @@ class ArchitectureTest {
           row(
               "engine.undo",
               "What a run saves on its hosts for an undo",
+              "engine.hook",
+              "json",
               "engine.handler",
               "restore",
               "engine.drift",
@@ -593,6 +597,7 @@ class ArchitectureTest {
               "fleet",
               "Parts of a run on several machines, over a message broker",
               "engine",
+              "engine.prepare",
               "project.inventory",
               "fleet.*",
               "transport",

@@ -25,6 +25,7 @@ class ManualTest {
           "docs/templates.md",
           "docs/check-and-plans.md",
           "docs/secrets.md",
+          "docs/team.md",
           "docs/connections.md",
           "docs/ci/README.md",
           "docs/watching.md",

@@ -7,6 +7,7 @@ import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.files.LocalFiles;
+import dev.plumb.engine.handler.MarkerOwners;
 import dev.plumb.engine.hook.PlanGuard;
 import dev.plumb.engine.prepare.Preparer;
 import dev.plumb.engine.prepare.StaticChecks;
@@ -278,16 +279,13 @@ public final class Engine implements RunExecutor {
             applied,
             redaction,
             options.records().keepUndo(),
-            options.records().part().map(RecordOptions.Part::order).orElse(began));
+            began,
+            options.records().part().map(RecordOptions.Part::order),
+            options.extraVars());
     if (!check
         && hooks.repair().isEmpty()
         && (options.records().keepUndo() > 0 || options.records().undoOnFailure())) {
-      hooks
-          .checkout()
-          .ifPresent(
-              project ->
-                  undo.start(
-                      () -> new SavedRun(applied.author(), project.identities().getFirst(), "")));
+      hooks.checkout().ifPresent(_ -> undo.start(() -> undo.describe(SavedRun.APPLY, "")));
     }
     EventPublisher publisher =
         new EventPublisher(
@@ -334,6 +332,11 @@ public final class Engine implements RunExecutor {
             context,
             hosts,
             new InventoryUpdater(inventory, preparer.inputs(), publisher),
+            new MarkerOwners(
+                hooks.owner(),
+                context.expressions(),
+                () -> preparer.inputs().inventory().vars().keySet(),
+                publisher::warn),
             options.forceHandlers(),
             hooks.accepts()),
         modules,

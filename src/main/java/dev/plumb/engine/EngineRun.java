@@ -142,7 +142,7 @@ public final class EngineRun {
   public Event.RunEnded run(
       List<Diagnostic> found, Set<String> ignoredMarkers, RunFollower follower) {
     List<PlayTargets.PlayTarget> resolved = resolve(found, false);
-    shared.hosts().all().forEach(host -> host.handlers().addOwnMarkers(ignoredMarkers));
+    shared.hosts().all().forEach(host -> host.handlers().ignoreMarkers(ignoredMarkers));
     List<Diagnostic> early =
         isUnasked()
             ? List.of()

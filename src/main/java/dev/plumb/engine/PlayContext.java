@@ -1,5 +1,6 @@
 package dev.plumb.engine;
 
+import dev.plumb.engine.handler.MarkerOwners;
 import dev.plumb.engine.task.InventoryUpdater;
 import dev.plumb.engine.task.RunHosts;
 import dev.plumb.engine.task.TaskContext;
@@ -15,5 +16,6 @@ public record PlayContext(
     TaskContext tasks,
     RunHosts hosts,
     InventoryUpdater inventory,
+    MarkerOwners markers,
     boolean forceHandlers,
     Predicate<String> accepts) {}

@@ -52,7 +52,8 @@ public final class PlayRun {
     this.shared = shared;
     this.context = shared.tasks();
     this.handlers =
-        new PlayHandlers(play, instances, context.expressions(), context.mode().check());
+        new PlayHandlers(
+            play, instances, context.expressions(), shared.markers(), context.mode().check());
     this.runner = new TaskRunner(target, hosts, handlers, shared);
     this.failures = new BatchFailures(hosts, target.maxFailPercentage());
   }
@@ -78,12 +79,16 @@ public final class PlayRun {
   /**
    * @param moreBatches whether the play continues with other hosts
    */
-  public void run(boolean moreBatches) {
+  void run(boolean moreBatches) {
+    run(play.name(), moreBatches);
+  }
+
+  /** Runs the play under a heading. */
+  public void run(String title, boolean moreBatches) {
     context
         .events()
         .publish(
-            new Event.PlayStarted(
-                play.name(), play.place(), hosts.stream().map(HostRun::name).toList()));
+            new Event.PlayStarted(title, play.place(), hosts.stream().map(HostRun::name).toList()));
     for (HostRun host : hosts) {
       host.begin(play, context.sessions());
       if (context.preparer().looksAhead()) {

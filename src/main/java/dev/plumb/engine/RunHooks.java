@@ -19,6 +19,7 @@ import java.util.function.Predicate;
  * @param journal empty if the run has only one attempt
  * @param checkout empty if the run neither records the last-applied state nor determines why hosts
  *     differ
+ * @param owner decides which pending handlers are the run's; if it is empty, all are
  * @param memory empty if the run sends no questions of the last one ahead
  * @param repair empty unless an apply is limited to drift
  */
@@ -28,6 +29,7 @@ public record RunHooks(
     InputObserver inputs,
     Optional<ActionJournal> journal,
     Optional<ProjectCheckout> checkout,
+    Optional<ProjectCheckout> owner,
     Optional<DriftRepair> repair,
     List<RunTrace> traces,
     CallObserver calls,
@@ -42,47 +44,94 @@ public record RunHooks(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           List.of(),
           CallObserver.NONE,
           Optional.empty());
 
   public RunHooks accepting(Predicate<String> tasks) {
-    return new RunHooks(tasks, guard, inputs, journal, checkout, repair, traces, calls, memory);
+    return new RunHooks(
+        tasks, guard, inputs, journal, checkout, owner, repair, traces, calls, memory);
   }
 
   public RunHooks withGuard(PlanGuard other) {
-    return new RunHooks(accepts, other, inputs, journal, checkout, repair, traces, calls, memory);
+    return new RunHooks(
+        accepts, other, inputs, journal, checkout, owner, repair, traces, calls, memory);
   }
 
   public RunHooks withInputs(InputObserver other) {
-    return new RunHooks(accepts, guard, other, journal, checkout, repair, traces, calls, memory);
+    return new RunHooks(
+        accepts, guard, other, journal, checkout, owner, repair, traces, calls, memory);
   }
 
   public RunHooks withJournal(ActionJournal other) {
     return new RunHooks(
-        accepts, guard, inputs, Optional.of(other), checkout, repair, traces, calls, memory);
+        accepts, guard, inputs, Optional.of(other), checkout, owner, repair, traces, calls, memory);
   }
 
   public RunHooks recording(ProjectCheckout source) {
     return new RunHooks(
-        accepts, guard, inputs, journal, Optional.of(source), repair, traces, calls, memory);
+        accepts,
+        guard,
+        inputs,
+        journal,
+        Optional.of(source),
+        Optional.of(source),
+        repair,
+        traces,
+        calls,
+        memory);
+  }
+
+  public RunHooks ownedBy(ProjectCheckout project) {
+    return new RunHooks(
+        accepts,
+        guard,
+        inputs,
+        journal,
+        checkout,
+        Optional.of(project),
+        repair,
+        traces,
+        calls,
+        memory);
   }
 
   public RunHooks repairing(DriftRepair drift) {
     return new RunHooks(
-        accepts, guard, inputs, journal, checkout, Optional.of(drift), traces, calls, memory);
+        accepts,
+        guard,
+        inputs,
+        journal,
+        checkout,
+        owner,
+        Optional.of(drift),
+        traces,
+        calls,
+        memory);
   }
 
   public RunHooks withTraces(List<RunTrace> others) {
-    return new RunHooks(accepts, guard, inputs, journal, checkout, repair, others, calls, memory);
+    return new RunHooks(
+        accepts, guard, inputs, journal, checkout, owner, repair, others, calls, memory);
   }
 
   public RunHooks observing(CallObserver other) {
-    return new RunHooks(accepts, guard, inputs, journal, checkout, repair, traces, other, memory);
+    return new RunHooks(
+        accepts, guard, inputs, journal, checkout, owner, repair, traces, other, memory);
   }
 
   public RunHooks withMemory(QuestionMemory other) {
     return new RunHooks(
-        accepts, guard, inputs, journal, checkout, repair, traces, calls, Optional.of(other));
+        accepts,
+        guard,
+        inputs,
+        journal,
+        checkout,
+        owner,
+        repair,
+        traces,
+        calls,
+        Optional.of(other));
   }
 }

@@ -132,6 +132,21 @@ public record RunOptions(
         records);
   }
 
+  public RunOptions withLimit(String pattern) {
+    return new RunOptions(
+        mode,
+        Optional.of(pattern),
+        tags,
+        extraVars,
+        forks,
+        diff,
+        forceHandlers,
+        connection,
+        variables,
+        probes,
+        records);
+  }
+
   public RunOptions withExtraVars(Map<String, Value> vars) {
     return new RunOptions(
         mode,

@@ -1,8 +1,8 @@
 package dev.plumb.fleet;
 
 import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.engine.prepare.TaskPotential;
 import dev.plumb.engine.vars.HostVars;
-import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Task;
@@ -113,14 +113,14 @@ record Segment(int first, int end, Optional<String> undivided) {
   }
 
   private static String controlsRest(Task task) {
-    if (task.include().isPresent()) {
+    TaskPotential potential = TaskPotential.of(task);
+    if (potential.includes()) {
       return "includes tasks that are known only when it runs";
     }
     if (task.has(ModuleTrait.CHANGES_INVENTORY)) {
       return "changes the inventory";
     }
-    // The handlers of a host are its own.
-    if (task.has(ModuleTrait.CONTROLS_PLAY) && !task.args().toString().contains("flush_handlers")) {
+    if (potential.controlsPlay()) {
       return "controls the play";
     }
     if (task.inherited().options().runOnce()) {
@@ -155,7 +155,8 @@ record Segment(int first, int end, Optional<String> undivided) {
         task ->
             task.has(ModuleTrait.INCLUDES_VARS)
                     || task.has(ModuleTrait.ADDS_FACTS)
-                    || RunVars.variablesSetBy(task).stream()
+                    || TaskPotential.of(task).computesNames()
+                    || TaskPotential.of(task).variables().stream()
                         // The later play gathers these facts again.
                         .filter(
                             name ->
@@ -168,10 +169,9 @@ record Segment(int first, int end, Optional<String> undivided) {
   }
 
   private static boolean isNamed(String variable, String play, List<String> texts) {
-    if (!variable.matches("\\w+")) {
-      return true;
-    }
-    Predicate<String> names = Pattern.compile("\\b" + variable + "\\b").asPredicate();
+
+    Predicate<String> names =
+        Pattern.compile("(?<!\\w)" + Pattern.quote(variable) + "(?!\\w)").asPredicate();
     return names.test(play)
         || texts.stream().filter(text -> text.contains(variable)).anyMatch(names);
   }

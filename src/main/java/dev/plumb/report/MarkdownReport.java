@@ -111,7 +111,7 @@ public final class MarkdownReport extends FileReport {
     if (ended.hosts().isEmpty()) {
       return run.results().isEmpty() ? "no hosts" : "failed";
     }
-    int leftovers = run.leftovers().size();
+    long leftovers = Leftover.count(run.leftovers());
     return (ended.interrupted() ? "interrupted; " : "")
         + RunSummary.of(ended, run.isCheck())
         + (leftovers == 0 ? "" : leftovers == 1 ? "; 1 leftover" : "; " + leftovers + " leftovers");

@@ -252,7 +252,13 @@ public final class RecordedEvents {
 
   private Leftover leftover() {
     return new Leftover(
-        new HostName(text("host")), text("kind"), text("name"), text("task"), optional("stays"));
+        new HostName(text("host")),
+        text("kind"),
+        text("name"),
+        text("task"),
+        optional("stays"),
+        is("grants_access"),
+        optional("needs_decision").isEmpty() || is("needs_decision"));
   }
 
   private SortedMap<HostName, List<String>> undone() {

@@ -218,6 +218,8 @@ final class ReportJson {
       json.writeStringField("name", each.name());
       json.writeStringField("task", each.task());
       optional(json, "stays", each.stays());
+      json.writeBooleanField("grants_access", each.grantsAccess());
+      json.writeBooleanField("needs_decision", each.needsDecision());
       json.writeEndObject();
     }
     json.writeEndArray();

@@ -31,7 +31,7 @@ final class RunRecord {
         }
       }
       case Event.PlayStarted play -> playbooks.add(play.place().source().name());
-      case Event.LeftoversFound found -> leftovers.addAll(found.leftovers());
+      case Event.LeftoversFound found -> leftovers.addAll(Leftover.accessFirst(found.leftovers()));
       case Event.Validated validated -> validations.addAll(validated.validations());
       case Event.TaskStarted _, Event.HostBusy _, Event.Warned _, Event.RunEnded _ -> {}
     }

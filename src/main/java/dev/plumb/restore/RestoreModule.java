@@ -63,10 +63,16 @@ public record RestoreModule(ModuleRegistry modules)
     return Optional.of(before.scope());
   }
 
-  /** The removals of paths share a request, and so do those of parts, which come file by file. */
+  /**
+   * The removals of paths share a request, and so do those of parts, which come file by file. So do
+   * former files: each has its own path, and is planned for what the others leave in its directory.
+   */
   @Override
   public Optional<Restoration.Outlook> after(
       Spec spec, Restoration.Outlook found, Spec other, Restoration.Outlook expected) {
+    if (spec.item() instanceof FormerFile && other.item() instanceof FormerFile) {
+      return Optional.of(found);
+    }
     if (!(spec.item() instanceof Restoration.OfThing(Thing thing, _))
         || !(other.item() instanceof Restoration.OfThing(Thing last, _))
         || thing.file().isEmpty()

@@ -3,6 +3,7 @@ package dev.plumb.restore;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Something on a host, in one state. Hosts store it, so kinds and addresses are a stored format.
@@ -30,6 +31,13 @@ public record Thing(
   public static final String HOME = "home";
   public static final String LINE = "line";
   public static final String MEMBERSHIP = "membership of";
+
+  private static final Pattern ACCESS_KIND =
+      Pattern.compile(
+          "(.* )?(user|role|account|authorized keys?)|" + MEMBERSHIP + "|htpasswd entry");
+  private static final Pattern ACCESS_FILE =
+      Pattern.compile(
+          "(?s).*/(sudoers(\\.d/.*)?|doas\\.conf|authorized_(keys|principals).*|\\.?htpasswd|pg_hba\\.conf|polkit-1/rules\\.d/.*)");
 
   /** Returns a thing that its name identifies. */
   public static Thing named(String module, String kind, Object name, boolean exists) {
@@ -72,6 +80,15 @@ public record Thing(
   /** Returns whether it is a part of a file. */
   public boolean isInFile() {
     return !file.isEmpty() && !isPath();
+  }
+
+  /**
+   * Returns whether it lets somebody log in or gain privileges, as far as its kind or its file
+   * shows.
+   */
+  public boolean grantsAccess() {
+    return ACCESS_KIND.matcher(kind).matches()
+        || (!value.equals(PathThings.DIRECTORY) && ACCESS_FILE.matcher(file).matches());
   }
 
   public Thing with(String otherValue) {

@@ -2,6 +2,7 @@ package dev.plumb.reversal;
 
 import dev.plumb.engine.leftover.Candidate;
 import dev.plumb.engine.leftover.Dependencies;
+import dev.plumb.engine.leftover.KeepRule;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.undo.RestoreCall;
 import dev.plumb.remote.RunAs;
@@ -12,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The removals of one host. If they break a task, it finds the thing that the task needs by
@@ -84,7 +84,8 @@ final class HostPrune {
     if (harmful == harmless + 1) {
       Candidate culprit = removals(true).get(harmless);
       needed.put(culprit, breakage.orElseThrow());
-      leftovers.replaceAll(each -> each.equals(culprit) ? each.staying("a task needs it") : each);
+      leftovers.replaceAll(
+          each -> each.equals(culprit) ? each.keptBy(KeepRule.NEEDED, "a task") : each);
       endSearch();
     }
     return true;
@@ -98,8 +99,7 @@ final class HostPrune {
   /** Returns the work that removes some things, with the handlers of their tasks. */
   Restorations.Work removing(List<Candidate> things) {
     Restorations.Work removal =
-        new Restorations.Work(
-            host(), work.play(), new ArrayList<>(), new TreeMap<>(), work.recordLines());
+        new Restorations.Work(host(), work.play(), new ArrayList<>(), work.recordLines());
     for (Candidate each : things) {
       RunAs as = each.owner().as();
       removal

@@ -16,6 +16,8 @@ import dev.plumb.engine.leftover.Candidate;
 import dev.plumb.engine.leftover.Dependencies;
 import dev.plumb.engine.leftover.HostSurvey;
 import dev.plumb.engine.leftover.Inspection;
+import dev.plumb.engine.leftover.KeepRule;
+import dev.plumb.engine.leftover.Mentions;
 import dev.plumb.engine.leftover.UnreachedTasks;
 import dev.plumb.engine.leftover.UnreachedTasks.Cause;
 import dev.plumb.engine.leftover.UnreachedTasks.Gap;
@@ -56,6 +58,8 @@ record LeftoverSearch(
     PlayContext shared,
     ModuleRegistry modules,
     boolean isLimited) {
+
+  private record Seen(List<Candidate> leftovers, List<String> mentions) {}
 
   static LeftoverSearch of(EngineRun run) {
     return new LeftoverSearch(
@@ -234,6 +238,7 @@ record LeftoverSearch(
             .map(Thing::file)
             .collect(Collectors.toSet());
     List<Candidate> found = new ArrayList<>();
+    Mentions mentions = new Mentions(paths);
     for (DriftTracker.Owner owner : listed.stream().map(Candidate::owner).distinct().toList()) {
       Probe<List<Candidate>> probe =
           Probe.all(
@@ -241,25 +246,38 @@ record LeftoverSearch(
                   .filter(each -> each.owner().equals(owner))
                   .map(each -> inspection.probe(each, paths))
                   .toList());
+      // An apply only counts its leftovers.
+      Probe<List<String>> texts =
+          context.mode().check() && !paths.isEmpty()
+              ? mentions.probe(survey.declaredFiles())
+              : Probe.constant(List.of());
       switch (owner
           .session()
           .queryNow(
               RoundTrip.Cause.LAST_APPLIED,
               owner.as(),
-              RecordUsers.TRUSTED.and(probe, (_, seen) -> seen))) {
-        case Reading.Observed<List<Candidate>>(var seen) -> found.addAll(seen);
-        case Reading.Unreadable<List<Candidate>>(String why) -> {
+              Probe.combine(
+                  RecordUsers.TRUSTED, probe, texts, (_, seen, words) -> new Seen(seen, words)))) {
+        case Reading.Observed<Seen>(Seen seen) -> {
+          found.addAll(seen.leftovers());
+          mentions.add(seen.mentions());
+        }
+        case Reading.Unreadable<Seen>(String why) -> {
           context.events().warn(unknown(host, why));
           return Optional.empty();
         }
       }
     }
     found.removeIf(survey::declares);
+    if (!context.mode().check()) {
+      found.forEach(survey::dropIfDeleted);
+    }
     found.replaceAll(
         each ->
             each.owner().session().equals(host.session())
-                ? survey.need(each, false).map(each::doubted).orElse(each)
-                : each.staying("the host's last play has another connection"));
+                ? survey.need(each, false).map(each::keptFor).orElse(each)
+                : each.keptBy(KeepRule.OTHER_CONNECTION));
+    mentions.apply(found);
     return Optional.of(found);
   }
 

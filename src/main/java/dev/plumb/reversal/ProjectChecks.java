@@ -7,6 +7,7 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.leftover.Candidate;
 import dev.plumb.engine.leftover.HostSurvey;
+import dev.plumb.engine.leftover.KeepRule;
 import dev.plumb.engine.task.HostDifferences;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.project.playbook.Task;
@@ -83,10 +84,16 @@ final class ProjectChecks {
                                     : judge(each, playbook.name(), survey));
                       }));
     } catch (BadInputException e) {
-      String why =
-          "%s may declare it, but cannot be checked (%s)"
-              .formatted(playbook.name(), e.diagnostics().getFirst().summary());
-      found.values().forEach(all -> all.replaceAll(each -> each.doubted(why)));
+      found
+          .values()
+          .forEach(
+              all ->
+                  all.replaceAll(
+                      each ->
+                          each.keptBy(
+                              KeepRule.UNCHECKED_PLAYBOOK,
+                              playbook.name(),
+                              e.diagnostics().getFirst().summary())));
     }
   }
 
@@ -98,10 +105,10 @@ final class ProjectChecks {
 
   private static Candidate judge(Candidate leftover, String playbook, HostSurvey survey) {
     return survey.declares(leftover)
-        ? leftover.staying(playbook + " declares it; apply that playbook")
+        ? leftover.keptBy(KeepRule.DECLARED_ELSEWHERE, playbook)
         : survey
             .need(leftover, true)
-            .map(why -> leftover.doubted("in " + playbook + ", " + why))
+            .map(why -> leftover.keptFor(why.in(playbook)))
             .orElse(leftover);
   }
 

@@ -10,12 +10,11 @@ import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.drift.TaskUse;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.Excuse;
-import dev.plumb.engine.event.RoundTrip;
 import dev.plumb.engine.event.Status;
-import dev.plumb.engine.handler.HandlerMarkers;
 import dev.plumb.engine.leftover.Candidate;
 import dev.plumb.engine.leftover.Dependencies;
 import dev.plumb.engine.leftover.HostSurvey;
+import dev.plumb.engine.leftover.KeepRule;
 import dev.plumb.engine.task.HostDifferences;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
@@ -134,7 +133,7 @@ final class PruneRun {
       List<Candidate> leftovers = found.get(checked.name());
       if (leftovers != null) {
         leftovers.replaceAll(
-            one -> one.matches(prune.forgotten()) ? one.staying("--forget names it") : one);
+            one -> one.matches(prune.forgotten()) ? one.keptBy(KeepRule.FORGOTTEN) : one);
         if (!checked.differences().pending().isEmpty()) {
           awaitApply(
               each.host(),
@@ -189,8 +188,7 @@ final class PruneRun {
                             .map(TaskUse::keys)
                             .noneMatch(pending::contains));
     if (applyHelps) {
-      leftovers.replaceAll(
-          each -> each.doubted("the host has pending changes, which you should apply first"));
+      leftovers.replaceAll(each -> each.keptBy(KeepRule.HOST_NOT_APPLIED));
       warn(
           "Host has pending changes",
           Place.NONE,
@@ -198,10 +196,7 @@ final class PruneRun {
               .formatted(differences.pending().getFirst().name(), host.name()));
     } else {
       leftovers.replaceAll(
-          each ->
-              survey.awaitsApply(each)
-                  ? each.doubted("its task has pending changes, and no apply has replaced it yet")
-                  : each);
+          each -> survey.awaitsApply(each) ? each.keptBy(KeepRule.NOT_REPLACED) : each);
     }
     if (context.mode().check()) {
       host.count(Status.UNKNOWN, Excuse.NONE);
@@ -211,11 +206,8 @@ final class PruneRun {
   }
 
   private void remove(List<HostPrune> all, EngineRun check) {
-    DriftTracker applied = context.applied();
-    context
-        .undo()
-        .start(
-            () -> new SavedRun(applied.author(), applied.checkout().identities().getFirst(), ""));
+
+    context.undo().start(() -> context.undo().describe(SavedRun.PRUNE, ""));
     PruneRecords records =
         new PruneRecords(context, check.shared().tasks().applied(), prune.forgotten());
     Set<HostPrune> locked = ConcurrentHashMap.newKeySet();
@@ -229,7 +221,7 @@ final class PruneRun {
     List<HostPrune> hosts = all.stream().filter(locked::contains).toList();
     List<Restorations.Work> planned = hosts.stream().map(HostPrune::removingAll).toList();
     restorations.findHandlers(planned, check.plays(), _ -> {});
-    planned.forEach(each -> markers.addAll(each.handlers().keySet()));
+    planned.forEach(each -> markers.addAll(each.markers()));
     restorations.announce(planned);
 
     List<HostPrune> done = removeVerified(hosts);
@@ -378,24 +370,13 @@ final class PruneRun {
   private void withdrawMarkers(List<Restorations.Work> planned, List<Restorations.Work> removed) {
     Map<HostRun, Set<String>> due =
         removed.stream()
-            .collect(Collectors.toMap(Restorations.Work::host, each -> each.handlers().keySet()));
+            .collect(Collectors.toMap(Restorations.Work::host, Restorations.Work::markers));
     restorations.forEach(
-        planned,
+        planned.stream().filter(work -> !unverified.contains(work.host().name())).toList(),
         work ->
-            work.handlers()
-                .forEach(
-                    (marker, as) -> {
-                      HostRun host = work.host();
-                      if (host.handlers().isOwnMarker(marker)
-                          && !unverified.contains(host.name())
-                          && !due.getOrDefault(host, Set.of()).contains(marker)) {
-                        host.session()
-                            .executeBookkeeping(
-                                RoundTrip.Cause.HANDLER_MARKERS,
-                                as,
-                                List.of(HandlerMarkers.remove(List.of(marker))));
-                      }
-                    }));
+            work.due().stream()
+                .filter(each -> !due.getOrDefault(work.host(), Set.of()).contains(each.marker()))
+                .forEach(each -> Restorations.withdraw(work.host(), each.marker(), each.as())));
   }
 
   private void forEach(List<HostPrune> hosts, Consumer<HostPrune> action) {

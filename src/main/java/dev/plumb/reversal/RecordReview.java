@@ -12,12 +12,17 @@ import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.remote.RunAs;
 import dev.plumb.value.HostName;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Lists who holds each thing in the records of a host, and adopts or drops holders.
@@ -68,23 +73,35 @@ public record RecordReview(List<String> adopted, List<String> dropped, Consumer<
     }
   }
 
+  /** Inventories can share an ID. */
   private void visit(HostName host, RunAs as, Holders holders, String id) {
-    Ledger ledger = holders.ledger();
-    List<String> keys = ledger.keysOf(List.of(id));
-    Holders.Standing standing = holders.of(id);
-    if (keys.isEmpty()) {
-      return;
+    Map<Holders.Standing, List<String>> groups = new LinkedHashMap<>();
+    for (String key : holders.ledger().keysOf(List.of(id))) {
+      Holders.Held held = holders.held(key);
+      boolean isApart =
+          held.is(Holders.Relation.OTHER_INVENTORY)
+              || (held.is(Holders.Relation.UNCLEAR)
+                  && holders.of(id).relation() != Holders.Relation.OTHER_PLAYBOOK);
+      groups.computeIfAbsent(isApart ? held.by() : holders.of(id), _ -> new ArrayList<>()).add(key);
     }
+    groups.forEach((standing, keys) -> visit(host, as, holders, standing, keys));
+  }
+
+  private void visit(
+      HostName host, RunAs as, Holders holders, Holders.Standing standing, List<String> keys) {
+    Ledger ledger = holders.ledger();
+    String id = Ledger.ownerOf(keys.getFirst());
     List<LedgerEntry> entries = keys.stream().map(ledger::get).toList();
     Holder holder = entries.getFirst().holder();
     // Only an ID selects a holder that is probably still in use.
     Set<String> names =
         switch (standing.relation()) {
           case OWN, SAME_MACHINE -> Set.of();
-          case OTHER_PLAYBOOK, OTHER_PROJECT -> Set.of(id);
+          case OTHER_PLAYBOOK, OTHER_INVENTORY, OTHER_PROJECT -> Set.of(id);
           case REPLACED, UNCLEAR ->
-              Set.copyOf(
-                  List.of(id, holder.playbook(), holder.host().isEmpty() ? id : holder.host()));
+              Stream.of(id, holder.playbook(), holder.host(), holder.inventory())
+                  .filter(name -> !name.isEmpty())
+                  .collect(Collectors.toSet());
         };
     List<String> made =
         entries.stream()

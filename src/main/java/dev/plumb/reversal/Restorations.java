@@ -29,7 +29,6 @@ import dev.plumb.restore.RestoreModule;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -38,17 +37,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs the items of an undo or a prune as tasks of the engine, and then their handlers. */
-record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules) {
+record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules, boolean hasOnePlay) {
   /**
    * What one host is to do.
    *
    * @param play decides its connection
-   * @param handlers the users who write the markers, by marker
+   * @param handlers the users who write the markers, by recorded marker
+   * @param due the handlers that these stand for, once they are found
    * @param recordLines what each user's record gets before the first change
    */
   record Work(
@@ -56,9 +57,22 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules) {
       Play play,
       List<RestoreCall> calls,
       Map<String, RunAs> handlers,
+      List<Due> due,
       Map<RunAs, String> recordLines) {
+
     Work(HostRun host, Play play) {
-      this(host, play, new ArrayList<>(), new TreeMap<>(), new HashMap<>());
+      this(host, play, new ArrayList<>(), new HashMap<>());
+    }
+
+    Work(HostRun host, Play play, List<RestoreCall> calls, Map<RunAs, String> recordLines) {
+      this(host, play, calls, new TreeMap<>(), new ArrayList<>(), recordLines);
+    }
+
+    /** Returns the markers of the due handlers, with and without their places. */
+    Set<String> markers() {
+      return due.stream()
+          .flatMap(each -> Stream.of(each.marker(), HandlerMarkers.name(each.marker())))
+          .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns nothing to do yet for each host. */
@@ -69,8 +83,15 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules) {
     }
   }
 
+  /** A handler of a play, with its marker and the user who writes that. */
+  record Due(PlayRun play, Task handler, String marker, RunAs as) {}
+
   static Restorations of(EngineRun run) {
-    return new Restorations(run.shared(), run.vars(), run.modules());
+    return new Restorations(
+        run.shared(),
+        run.vars(),
+        run.modules(),
+        run.playbooks().stream().mapToInt(each -> each.plays().size()).sum() <= 1);
   }
 
   /**
@@ -83,42 +104,81 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules) {
     runHandlers(all, plays);
   }
 
-  /** Replaces the recorded markers by those of today's handlers, which may be in another role. */
+  /** Finds today's handlers for the recorded markers. They may be in another role. */
   void findHandlers(List<Work> all, List<PlayRun> plays, Consumer<Diagnostic> warn) {
     Set<String> existing = new HashSet<>();
-    Map<HostName, Set<String>> handlers = new HashMap<>();
+    Map<HostName, Map<PlayRun, HostRun>> playsOfHosts = new HashMap<>();
     for (PlayRun play : plays) {
-      List<String> markers =
-          play.handlers().all().stream()
-              .map(handler -> HandlerMarkers.name(handler.task()))
-              .toList();
-      existing.addAll(markers);
+      names(play).forEach(existing::add);
       play.hosts()
           .forEach(
-              host -> handlers.computeIfAbsent(host.name(), _ -> new HashSet<>()).addAll(markers));
+              host ->
+                  playsOfHosts
+                      .computeIfAbsent(host.name(), _ -> new LinkedHashMap<>())
+                      .put(play, host));
     }
     for (Work work : all) {
-      Set<String> own = handlers.getOrDefault(work.host().name(), Set.of());
-      Map<String, RunAs> missing = new TreeMap<>(work.handlers());
-      missing.keySet().removeAll(own);
-      missing.forEach(
-          (marker, as) -> {
-            List<String> namesakes =
-                own.stream()
-                    .filter(each -> HandlerMarkers.label(each).equals(HandlerMarkers.label(marker)))
-                    .toList();
-            if (namesakes.size() == 1 && !existing.contains(marker)) {
-              work.handlers().put(namesakes.getFirst(), as);
-            } else {
-              warn.accept(
-                  Diagnostic.warning(
-                      "Handler not run",
-                      Place.NONE,
-                      "A check of the playbook finds no handler \"%s\" for %s. Run it by hand if a service must read the change."
-                          .formatted(HandlerMarkers.label(marker), work.host().name())));
-            }
-          });
-      work.handlers().keySet().retainAll(existing);
+      Map<PlayRun, HostRun> own = playsOfHosts.getOrDefault(work.host().name(), Map.of());
+      HandlerMarkers.removeRepeated(work.handlers());
+      work.due().clear();
+      work.handlers()
+          .forEach(
+              (marker, as) -> {
+                String name = HandlerMarkers.name(marker);
+                List<String> namesakes =
+                    existing.contains(name)
+                        ? List.of(name)
+                        : own.keySet().stream()
+                            .flatMap(Restorations::names)
+                            .filter(
+                                each ->
+                                    HandlerMarkers.label(each).equals(HandlerMarkers.label(name)))
+                            .distinct()
+                            .toList();
+                Stream.concat(
+                        Stream.of(marker), namesakes.stream().filter(_ -> namesakes.size() == 1))
+                    .map(each -> find(each, as, own))
+                    .filter(found -> !found.isEmpty())
+                    .findFirst()
+                    .ifPresentOrElse(
+                        work.due()::addAll,
+                        () ->
+                            warn.accept(
+                                Diagnostic.warning(
+                                    "Handler not run",
+                                    Place.NONE,
+                                    "A check of the playbook finds no handler \"%s\" for %s. Run it by hand if a service must read the change."
+                                        .formatted(
+                                            HandlerMarkers.label(marker), work.host().name()))));
+              });
+    }
+  }
+
+  private static Stream<String> names(PlayRun play) {
+    return play.handlers().all().stream().map(handler -> HandlerMarkers.name(handler.task()));
+  }
+
+  /** Returns the handlers of a marker in the first play that has some. */
+  private static List<Due> find(String marker, RunAs as, Map<PlayRun, HostRun> plays) {
+    List<Due> found = new ArrayList<>();
+    plays.forEach(
+        (play, host) -> {
+          if (found.isEmpty()) {
+            play.handlers()
+                .find(marker, host)
+                .forEach((handler, present) -> found.add(new Due(play, handler, present, as)));
+          }
+        });
+    return found;
+  }
+
+  /** Removes the files of a marker that this run has written. */
+  static void withdraw(HostRun host, String marker, RunAs as) {
+    List<String> files = host.handlers().ownFiles(marker);
+    if (!files.isEmpty()) {
+      host.session()
+          .executeBookkeeping(
+              RoundTrip.Cause.HANDLER_MARKERS, as, List.of(HandlerMarkers.remove(files)));
     }
   }
 
@@ -147,12 +207,16 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules) {
   private void announce(Work work) {
     TaskContext context = shared.tasks();
     HostSession session = work.host().session();
-    for (RunAs as : Set.copyOf(work.handlers().values())) {
+    for (RunAs as : work.due().stream().map(Due::as).distinct().toList()) {
       Step write =
-          HandlerMarkers.write(
-              work.handlers().keySet().stream()
-                  .filter(marker -> as.equals(work.handlers().get(marker)))
-                  .toList());
+          shared
+              .markers()
+              .write(
+                  work.host().name(),
+                  work.due().stream()
+                      .filter(each -> each.as().equals(as))
+                      .map(Due::marker)
+                      .toList());
       if (session.executeBookkeeping(RoundTrip.Cause.HANDLER_MARKERS, as, List.of(write)).getLast()
           instanceof Exec.Exited written) {
         work.host().handlers().addOwnMarkers(written.out().lines().toList());
@@ -169,7 +233,7 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules) {
                       owner,
                       context.applied().amend(owner, lines),
                       work.host().name(),
-                      work.handlers().keySet());
+                      work.markers());
               context.applied().save(owner, List.of());
             });
   }
@@ -212,7 +276,8 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules) {
                                 call.isHidden()))));
         work.host().prepared().provide(instance, items);
       }
-      newRun(play, together, List.of(instance)).run(false);
+      // The items can be of any play of the host, and the last one only gives the connection.
+      newRun(play, together, List.of(instance)).run(hasOnePlay ? play.name() : name, false);
     }
   }
 
@@ -238,18 +303,24 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules) {
 
   private void runHandlers(PlayRun play, List<Work> all) {
     List<Task> handlers = play.handlers().all().stream().map(TaskInstance::task).toList();
-    List<String> markers = handlers.stream().map(HandlerMarkers::name).toList();
     List<Work> due =
         all.stream()
-            .filter(work -> !Collections.disjoint(work.handlers().keySet(), markers))
+            .filter(work -> work.due().stream().anyMatch(each -> each.play().equals(play)))
             .toList();
     if (!due.isEmpty()) {
       PlayRun run = newRun(play.target().play(), due, List.of());
       run.handlers().addIncluded(TaskInstance.ofHandlers(play.target().play(), handlers));
-      due.forEach(work -> run.handlers().notifyMarked(work.host(), work.handlers()));
+      for (Work work : due) {
+        work.due().stream()
+            .filter(each -> each.play().equals(play))
+            .forEach(
+                each ->
+                    run.handlers()
+                        .notifyMarked(work.host(), each.handler(), each.marker(), each.as()));
+      }
       vars.playHosts(
           EngineRun.names(play.target().hosts()), EngineRun.names(play.hosts()), _ -> false);
-      run.run(false);
+      run.run(play.target().play().name(), false);
     }
   }
 

@@ -25,7 +25,13 @@ public sealed interface Reversal {
   /**
    * @param hosts a play for all hosts that may have a log
    * @param resumed the unfinished undo of the same run
+   * @param otherInventory the run's, if the undo has another one
    */
-  record Undo(SavedRun run, Play hosts, Optional<SavedRun> resumed, boolean partial)
+  record Undo(
+      SavedRun run,
+      Play hosts,
+      Optional<SavedRun> resumed,
+      boolean partial,
+      Optional<String> otherInventory)
       implements Reversal {}
 }

@@ -6,8 +6,10 @@ import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.PlayRun;
 import dev.plumb.engine.TaskRunner;
 import dev.plumb.engine.drift.DriftTracker;
+import dev.plumb.engine.drift.Holder;
 import dev.plumb.engine.event.RoundTrip;
 import dev.plumb.engine.handler.HandlerMarkers;
+import dev.plumb.engine.hook.ProjectCheckout;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.engine.task.HostRun;
 import dev.plumb.engine.task.TaskContext;
@@ -101,6 +103,7 @@ final class UndoPlan {
                                           markers.forEach(
                                               marker -> each.handlers().putIfAbsent(marker, as)))));
         });
+    work.forEach(each -> HandlerMarkers.removeRepeated(each.handlers()));
   }
 
   private Set<String> stays(HostName host) {
@@ -188,8 +191,12 @@ final class UndoPlan {
         ? Optional.empty()
         : context.applied().ledger(owner).of(PathThings.id(file.path())).entrySet().stream()
             .filter(entry -> !log.recordLines().contains(entry.getKey()))
-            .map(entry -> entry.getValue().holder().playbook())
-            .filter(playbook -> !playbook.equals(run.by().playbook()))
+            .map(entry -> entry.getValue().holder())
+            .filter(
+                holder ->
+                    !holder.playbook().equals(run.by().playbook())
+                        || context.applied().checkout().isOtherInventory(holder.inventory()))
+            .map(Holder::playbook)
             .findFirst();
   }
 
@@ -215,6 +222,40 @@ final class UndoPlan {
             instanceof Reading.Observed<List<Plan<?>>>(var plans)
         ? plans
         : List.of();
+  }
+
+  /**
+   * Returns another inventory, if only that one declares the files of the run. The saved state of
+   * an older plumb does not name its own.
+   */
+  Optional<String> inventoryByRecord() {
+    ProjectCheckout checkout = context.applied().checkout();
+    List<String> inventories = new ArrayList<>();
+    for (Restorations.Work each : work) {
+      for (RestoreCall call : each.calls()) {
+        if (call.item() instanceof FormerFile file) {
+          context
+              .applied()
+              .ledger(new DriftTracker.Owner(each.host().session(), call.as()))
+              .of(PathThings.id(file.path()))
+              .values()
+              .stream()
+              .filter(entry -> checkout.identities().contains(entry.holder().project()))
+              .forEach(entry -> inventories.add(entry.holder().inventory()));
+        }
+      }
+    }
+    return inventories.stream()
+        .findFirst()
+        .filter(_ -> inventories.stream().allMatch(checkout::isOtherInventory));
+  }
+
+  /** Reports an obstacle on each host that would run a handler, and changes nothing. */
+  void refuseHandlers(Diagnostic why) {
+    work.stream()
+        .filter(each -> !each.handlers().isEmpty())
+        .forEach(each -> refuse(each.host().name(), "handlers", why));
+    reportRefusals();
   }
 
   /** Returns whether the hosts have something to restore. */
@@ -255,19 +296,12 @@ final class UndoPlan {
                       HostRun host = each.host();
                       if (!host.handlers().hasStarted(marker)) {
                         each.handlers().remove(marker);
-                        if (host.handlers().isOwnMarker(marker)
-                            && !refusals.containsKey(host.name())
+                        if (!refusals.containsKey(host.name())
                             && logs.getOrDefault(host.name(), Map.of()).values().stream()
-                                .noneMatch(log -> log.stillDue().contains(marker))) {
+                                .noneMatch(
+                                    log -> log.stillDue().contains(HandlerMarkers.name(marker)))) {
                           needless.add(
-                              Map.entry(
-                                  host,
-                                  () ->
-                                      host.session()
-                                          .executeBookkeeping(
-                                              RoundTrip.Cause.HANDLER_MARKERS,
-                                              as,
-                                              List.of(HandlerMarkers.remove(List.of(marker))))));
+                              Map.entry(host, () -> Restorations.withdraw(host, marker, as)));
                         }
                       }
                     }));
@@ -336,7 +370,6 @@ final class UndoPlan {
                         each.host(),
                         each.play(),
                         refusals.getOrDefault(each.host().name(), List.of()),
-                        Map.of(),
                         Map.of()))
             .toList());
   }

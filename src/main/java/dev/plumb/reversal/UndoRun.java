@@ -7,13 +7,27 @@ import dev.plumb.engine.EngineRun;
 import dev.plumb.engine.PlayRun;
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.EventSink;
+import dev.plumb.engine.hook.RunOwner;
 import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.undo.SavedRun;
 import dev.plumb.engine.undo.UndoRecorder;
+import dev.plumb.project.playbook.Play;
+import dev.plumb.project.playbook.Task;
+import dev.plumb.value.Canonical;
+import dev.plumb.value.HostName;
+import dev.plumb.value.Redaction;
+import dev.plumb.value.Value;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * An undo. A silent check of the playbooks finds the handlers of included roles, and the variables
@@ -34,17 +48,7 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
     return run.report(
         () -> {
           if (!isCheck) {
-            context()
-                .undo()
-                .start(
-                    () ->
-                        undo.resumed()
-                            .orElseGet(
-                                () ->
-                                    new SavedRun(
-                                        context().applied().author(),
-                                        undo.run().project(),
-                                        undo.run().id())));
+            context().undo().start(() -> undo.resumed().orElseGet(() -> describe(undo.run())));
           }
           UndoPlan plan = new UndoPlan(Restorations.of(run), undo.run(), work, false);
           if (!plan.isComplete() && !undo.partial() && !isCheck) {
@@ -63,9 +67,16 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
                           "The run is undone already. To find the ID of an earlier one:\n    plumb undo --list"));
             }
           }
-          plan.run(
-              plan.hasHandlers() ? playsWithHandlers() : List.of(),
-              undo.partial() ? "" : "\nThe undo needs --partial.");
+          List<PlayRun> plays = plan.hasHandlers() ? playsWithHandlers() : List.of();
+          Optional<Diagnostic> obstacle =
+              plan.hasHandlers()
+                  ? otherInventory(undo, plan).or(() -> missingVariables(undo.run(), work, plays))
+                  : Optional.empty();
+          if (obstacle.isPresent()) {
+            plan.refuseHandlers(obstacle.get());
+            return;
+          }
+          plan.run(plays, undo.partial() ? "" : "\nThe undo needs --partial.");
           finished.set(
               !context().interruption().isRequested()
                   && work.stream().noneMatch(each -> each.host().isFailed()));
@@ -78,6 +89,83 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
           plan.reportRefusals();
         },
         _ -> Optional.of(finished.get() ? UndoRecorder.End.FINISHED : UndoRecorder.End.OPEN));
+  }
+
+  /** An undo belongs to the project of its run, also if this copy has another identity. */
+  private SavedRun describe(SavedRun undone) {
+    SavedRun own = context().undo().describe(SavedRun.UNDO, undone.id());
+    return new SavedRun(
+        own.by(),
+        new RunOwner(undone.project(), own.owner().inventory(), own.owner().playbook()),
+        own.kind(),
+        own.undoes(),
+        own.variables());
+  }
+
+  private static Optional<Diagnostic> otherInventory(Reversal.Undo undo, UndoPlan plan) {
+    return (undo.run().kind().isEmpty() ? plan.inventoryByRecord() : undo.otherInventory())
+        .map(
+            name ->
+                Diagnostic.error(
+                    "Run of another inventory",
+                    "The run had the inventory %s. With the variables of another one, its handlers could restart the wrong services. Nothing was changed. Name that inventory with -i."
+                        .formatted(
+                            name.isEmpty()
+                                ? "that is used without -i"
+                                : Redaction.withoutControls(name))));
+  }
+
+  private Optional<Diagnostic> missingVariables(
+      SavedRun undone, List<Restorations.Work> work, List<PlayRun> plays) {
+    Set<String> missing = new TreeSet<>(undone.variables().texts().keySet());
+    missing.removeAll(run.options().extraVars().keySet());
+    if (!missing.isEmpty()) {
+      Restorations.of(run).findHandlers(work, plays, _ -> {});
+      Set<String> named = new HashSet<>();
+      work.forEach(
+          each -> each.due().forEach(due -> named.addAll(wordsOf(due, each.host().name()))));
+      missing.retainAll(named);
+    }
+    return Optional.of(missing)
+        .filter(names -> !names.isEmpty())
+        .map(
+            names ->
+                Diagnostic.error(
+                    "Variable missing",
+                    "The handlers may use these variables of the run, whose values the hosts have not kept. Nothing was changed. Give them again with -e:\n    "
+                        + String.join(", ", names)));
+  }
+
+  /** Returns the words in a handler, and in the variables that these name. */
+  private Set<String> wordsOf(Restorations.Due due, HostName host) {
+    Task handler = due.handler();
+    Play play = due.play().target().play();
+    List<Map<String, Value>> variables =
+        List.of(
+            handler.inherited().vars().map(),
+            handler.inherited().params().map(),
+            play.vars().map(),
+            play.roleVars().map(),
+            play.roleDefaults().map(),
+            run.vars().inventory().vars().getOrDefault(host, Map.of()));
+    Set<String> words = new HashSet<>();
+    Deque<Object> open =
+        new ArrayDeque<>(
+            List.of(
+                handler.name(),
+                handler.args(),
+                handler.loop(),
+                handler.inherited().when().toString(),
+                handler.inherited().options().delegateTo()));
+    while (!open.isEmpty()) {
+      Stream.of(Canonical.text(open.pop()).split("\\W+"))
+          .filter(words::add)
+          .forEach(
+              word ->
+                  variables.forEach(
+                      layer -> Optional.ofNullable(layer.get(word)).ifPresent(open::add)));
+    }
+    return words;
   }
 
   private List<PlayRun> playsWithHandlers() {

@@ -33,7 +33,8 @@ class ConsoleExamplesTest {
           "```(yaml|ftl|console)\n(?:# (\\S+\\.(?:yml|ftl))\n)?(.*?)```\n", Pattern.DOTALL);
 
   /** The JVM cannot change its working directory, so these arguments become absolute paths. */
-  private static final Pattern FILE = Pattern.compile(".*\\.(yml|plan)|vault-password");
+  private static final Pattern FILE =
+      Pattern.compile(".*\\.(yml|plan)|vault-password|inventory/\\w+");
 
   @TempDir Path folder;
 
@@ -48,7 +49,8 @@ class ConsoleExamplesTest {
         "docs/connections.md",
         "docs/secrets.md",
         "docs/troubleshooting.md",
-        "docs/leftovers-and-undo.md"
+        "docs/leftovers-and-undo.md",
+        "docs/team.md"
       })
   void printWhatThePageShows(String name) throws IOException {
     String page = Files.readString(Path.of(name));
@@ -98,6 +100,20 @@ class ConsoleExamplesTest {
     }
   }
 
+  /** The setting is relative to the directory of the process too. */
+  private void resolveInventory() {
+    try {
+      if (Files.exists(folder.resolve("plumb.yml"))) {
+        write(
+            "plumb.yml",
+            Files.readString(folder.resolve("plumb.yml"))
+                .replaceFirst("(?m)^inventory: (?=inventory/)", "inventory: " + folder + "/"));
+      }
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+  }
+
   private String shell(String line) {
     try {
       Process process =
@@ -112,8 +128,13 @@ class ConsoleExamplesTest {
   }
 
   private String plumb(String line) {
+    if (line.endsWith(" >/dev/null")) {
+      String _ = plumb(line.replace(" >/dev/null", ""));
+      return "";
+    }
     List<String> words = new ArrayList<>(List.of(line.substring("$ plumb ".length()).split(" ")));
     words.replaceAll(word -> FILE.matcher(word).matches() ? folder.resolve(word).toString() : word);
+    resolveInventory();
     if (words.getFirst().equals("apply")) {
       // Another build may change this machine as well.
       words.addAll(List.of("--lock-timeout", "600"));
@@ -124,7 +145,7 @@ class ConsoleExamplesTest {
     new Cli(TestEnvironments.of(stream, stream, false, variables, folder, Optional.empty()))
         .run(words.toArray(String[]::new));
     return out.toString(StandardCharsets.UTF_8)
-        .replaceAll(folder + "/(notes|keys|site\\.conf)\\b(?!\\.yml)", "/home/ann/$1")
+        .replaceAll(folder + "/(notes|keys|shop|site\\.conf)\\b(?!\\.yml)", "/home/ann/$1")
         .replace(folder + "/", "")
         .replaceAll(
             "last applied by \\S+ at \\S+", "last applied by ann@laptop at 2026-03-02T09:30:00Z")
@@ -132,6 +153,7 @@ class ConsoleExamplesTest {
         .replaceAll(
             "\\d{8}-[\\d-]+: [^/\\s]+/(\\S+ by) \\S+ at \\S+ \\(\\d+ min",
             "20260302-093000-000: ops/$1 ann@laptop at 2026-03-02T09:30:00Z (2 min")
+        .replaceAll("(?m)^Runs of other projects: .*\n", "")
         .replaceAll("ed in [0-9.]+ s", "ed in 0.4 s")
         .replaceAll("\\b[0-9a-f]{64}\\b", "5d41c0de...");
   }

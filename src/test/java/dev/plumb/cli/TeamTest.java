@@ -3,9 +3,6 @@ package dev.plumb.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -16,95 +13,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Prune and undo in a project that several people rename, split and merge with git. */
-class TeamTest {
-  private static final String NOTE =
-      """
-   doc: Keeps a note and a link to it.
-   args:
-     path: {type: path, doc: The file., example: /srv/note}
-   probes:
-     found: {stat: "${path}"}
-   properties:
-     note:
-       now: found.exists
-       wanted: "true"
-       steps:
-         - run: [touch, "${path}"]
-         - run: [ln, -s, "${path}", "${path}.link"]
-   """;
+class TeamTest extends TeamFixture {
   private static final String FOOTPRINT =
       "footprint: [{writes: '${path}'}, {link: '${path}.link', to: '${path}'}]\n";
 
-  private final Path top;
-  private Project at;
-
   TeamTest(@TempDir Path top) {
-    this.top = top;
-    at = new Project(top.resolve("ann"));
-    at.write("plumb.yml", "keep_undo: 2\ninventory: " + at.path("hosts") + "\n");
-    at.write("hosts", "[web]\none\n");
-    sh("mkdir ~; git init -qb main; git remote add origin git@git.invalid:" + top);
-  }
-
-  private String onHost(String text) {
-    return text.replace("~", top + "/h/");
-  }
-
-  private String[] files() {
-    return top.resolve("h").toFile().list();
-  }
-
-  private void sh(String script) {
-    Project shell = new Project(at.file(""));
-    shell.launcher.addAll(List.of("sh", "-ec"));
-    String git = "git() { command git -c user.name=t -c user.email=t@example.com \"$@\"; }; ";
-    assertThat(shell.plumb(git + onHost(script))).as(shell::output).isZero();
-  }
-
-  private void commit() {
-    sh("git add -A; git commit -qm next --allow-empty");
-  }
-
-  private Project cloned(String options) {
-    sh(
-        "git clone -q %s file://$PWD ../bob; git -C ../bob remote set-url origin git@git.invalid:%s"
-            .formatted(options, top));
-    return new Project(top.resolve("bob"));
-  }
-
-  /** A single word stands for a task that keeps a file of that name. */
-  private String play(String hosts, String... tasks) {
-    return onHost(
-        "- hosts: %s\n  tasks:\n".formatted(hosts)
-            + Stream.of(tasks)
-                .map(
-                    task ->
-                        task.contains(":")
-                            ? task
-                            : "{name: %s, copy: {dest: ~%<s, content: x}}".formatted(task))
-                .map(task -> "  - " + task + "\n")
-                .collect(Collectors.joining()));
-  }
-
-  private void declare(String... tasks) {
-    at.write("site.yml", play("all", tasks));
-    commit();
-  }
-
-  private String apply(String... tasks) {
-    declare(tasks);
-    return plumb(0, "apply site.yml");
-  }
-
-  private String prune() {
-    return plumb(0, "prune site.yml -y");
-  }
-
-  private String plumb(int status, String line) {
-    String[] words = (onHost(line) + " -c local").split(" ");
-    Arrays.setAll(words, i -> words[i].matches("\\w+\\.(yml|ini)") ? at.path(words[i]) : words[i]);
-    assertThat(at.plumb(words)).as(at::output).isEqualTo(status);
-    return at.output().replace(top + "/h/", "~");
+    super(top);
   }
 
   @Test
@@ -383,7 +297,8 @@ class TeamTest {
     apply(release);
     String latest = Stream.of(files()).sorted().toList().getLast();
 
-    assertThat(prune()).contains("~" + latest + "/app (stays: its task has pending changes");
+    assertThat(plumb(0, "prune site.yml -y -v"))
+        .contains("~" + latest + "/app (stays: its task has pending changes");
     prune();
     assertThat(files()).containsExactly(latest);
     assertThat(top.resolve("h/" + latest + "/app")).exists();
@@ -552,7 +467,7 @@ class TeamTest {
     at.write("production.ini", "one stage=production\n");
     apply("copy: {dest: '~${stage!\"staging\"}', content: x}");
     plumb(0, "apply site.yml -i production.ini");
-    assertThat(prune()).contains("with the inventory production.ini");
+    assertThat(prune()).doesNotContain("leftover");
     assertThat(files()).hasSize(2);
   }
 

@@ -8,30 +8,37 @@ import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.undo.HostLogs;
 import dev.plumb.engine.undo.SavedRun;
+import dev.plumb.engine.undo.SavedVariables;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.reversal.Reversals;
 import dev.plumb.tool.history.RunHistory;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
+import dev.plumb.value.Value;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The runs whose former state the hosts of an inventory have kept. */
 final class KeptRuns {
   private static final int MAX_CANDIDATES = 10;
+  private static final int MAX_CHANGES = 3;
 
   private final Queue<RecordUsers.Changers> changers = new ConcurrentLinkedQueue<>();
   private final List<Diagnostic> problems = new ArrayList<>();
@@ -41,8 +48,16 @@ final class KeptRuns {
   private final List<HostLogs.Stored> saved = new ArrayList<>();
 
   private final Event.RunEnded asked;
+  private final Map<String, Set<String>> changes = new ConcurrentHashMap<>();
 
   KeptRuns(LoadedProject project) {
+    this(project, false);
+  }
+
+  /**
+   * @param readsChanges whether to find out what each run has changed, which costs a request
+   */
+  KeptRuns(LoadedProject project, boolean readsChanges) {
     Queue<HostLogs> logs = new ConcurrentLinkedQueue<>();
     asked =
         new Reversals(project.engine(problems::add))
@@ -54,6 +69,17 @@ final class KeptRuns {
                 each -> {
                   logs.add(each);
                   changers.addAll(each.changers());
+                  if (readsChanges) {
+                    each.changes()
+                        .forEach(
+                            (id, things) ->
+                                changes.merge(
+                                    id,
+                                    things,
+                                    (one, other) ->
+                                        Stream.concat(one.stream(), other.stream())
+                                            .collect(Collectors.toCollection(LinkedHashSet::new))));
+                  }
                 });
     for (HostLogs host : logs) {
       problems.addAll(host.problems());
@@ -80,26 +106,58 @@ final class KeptRuns {
     return ExitStatus.of(asked, RunOptions.Mode.APPLY) == ExitStatus.UNREACHABLE;
   }
 
+  /** Returns the hosts that do not answer. */
+  List<HostName> down() {
+    return asked.hosts().entrySet().stream()
+        .filter(host -> host.getValue().unreachable())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Returns whether all hosts that a run has changed are known to have answered. */
+  boolean hasAllHostsOf(SavedRun run) {
+    int found = hostsOf(run).size();
+    return logsOf(run).allMatch(log -> log.hosts() == found);
+  }
+
+  Set<String> hostsOf(SavedRun run) {
+    return hostsOfRuns.getOrDefault(run.id(), Set.of());
+  }
+
+  private Stream<HostLogs.Stored> logsOf(SavedRun run) {
+    return saved.stream().filter(log -> log.run().id().equals(run.id()));
+  }
+
+  /** Returns the values of a run's variables on which all its hosts agree. */
+  Map<String, Value> variablesOf(SavedRun run) {
+    return logsOf(run)
+        .map(log -> log.run().variables())
+        .reduce(SavedVariables::confirmedBy)
+        .orElseThrow()
+        .values();
+  }
+
   boolean isEmpty() {
     return saved.isEmpty();
   }
 
   /** Returns the runs that have something to restore. */
   List<SavedRun> undoable() {
+    Set<String> ids = new HashSet<>();
     return saved.stream()
         .filter(HostLogs.Stored::hasState)
         .map(HostLogs.Stored::run)
-        .distinct()
+        .filter(run -> ids.add(run.id()))
         .toList();
   }
 
   /** Returns the later runs that have saved nothing, such as commands. */
   List<SavedRun> emptyAfter(SavedRun run) {
-    List<SavedRun> undoable = undoable();
+    Set<String> seen =
+        undoable().stream().map(SavedRun::id).collect(Collectors.toCollection(HashSet::new));
     return saved.stream()
         .map(HostLogs.Stored::run)
-        .distinct()
-        .filter(each -> each.id().compareTo(run.id()) > 0 && !undoable.contains(each))
+        .filter(each -> each.id().compareTo(run.id()) > 0 && seen.add(each.id()))
         .toList();
   }
 
@@ -112,13 +170,18 @@ final class KeptRuns {
 
   /**
    * @param hasPlaybook whether the project has the playbook of a run
+   * @param isMeant selects the runs that come first, whatever their age
    * @throws BadInputException if the user may mean another run
    */
-  SavedRun last(List<String> identities, Predicate<SavedRun> hasPlaybook) {
+  SavedRun last(
+      List<String> identities, Predicate<SavedRun> hasPlaybook, Predicate<SavedRun> isMeant) {
     if (saved.isEmpty()) {
       return find(RunHistory.LAST);
     }
-    SavedRun latest = undoable().stream().findFirst().orElse(saved.getFirst().run());
+    SavedRun latest =
+        Stream.concat(undoable().stream().filter(isMeant), undoable().stream())
+            .findFirst()
+            .orElse(saved.getFirst().run());
     // A copy of a project without git is only known by its playbook.
     if (!identities.contains(latest.project())
         && (!hasPlaybook.test(latest)
@@ -138,8 +201,7 @@ final class KeptRuns {
           "The last run that changed these hosts had no keep_undo, an older plumb, or other names for them. To undo an earlier one, name its ID:"
               + candidates());
     }
-    return !latest.undoes().isEmpty()
-            && saved.stream().anyMatch(each -> each.run().equals(latest) && !each.finished())
+    return !latest.undoes().isEmpty() && logsOf(latest).anyMatch(each -> !each.finished())
         ? find(latest.undoes())
         : latest;
   }
@@ -161,7 +223,7 @@ final class KeptRuns {
             () ->
                 new BadInputException(
                     "Nothing to undo",
-                    "No host has kept the state before the run \"%s\". Hosts keep it for runs that change them, if the setting keep_undo or --keep-undo is above 0."
+                    "No host has kept the state before the run \"%s\". Hosts keep it for runs that change them, if the setting keep_undo or --keep-undo is above 0. For a run on other hosts, name their inventory with -i."
                             .formatted(id)
                         + (undoable().isEmpty() ? "" : " They have:" + candidates())));
   }
@@ -186,6 +248,27 @@ final class KeptRuns {
                 run.by().time(),
                 age(run),
                 hosts.size() > 3 ? hosts.size() + " hosts" : String.join(", ", hosts)));
+  }
+
+  /** Describes a run for the list: also its kind, its inventory and what it has changed. */
+  String describeWithChanges(SavedRun run) {
+    Set<String> things = changes.getOrDefault(run.id(), Set.of());
+    return describe(run)
+        + Redaction.withoutControls(
+            "; "
+                + (run.kind().isEmpty() ? "it" : "the " + run.kind())
+                + (run.owner().inventory().isEmpty() ? "" : " with " + run.owner().inventory())
+                + run.variables().texts().keySet().stream()
+                    .limit(MAX_CHANGES)
+                    .map(name -> " -e " + name)
+                    .collect(Collectors.joining())
+                + " changed "
+                + (things.isEmpty()
+                    ? "nothing that an undo restores"
+                    : things.stream().limit(MAX_CHANGES).collect(Collectors.joining(", ")))
+                + (things.size() > MAX_CHANGES
+                    ? " and " + (things.size() - MAX_CHANGES) + " more"
+                    : ""));
   }
 
   private static String age(SavedRun run) {

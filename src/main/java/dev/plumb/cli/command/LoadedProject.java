@@ -19,11 +19,13 @@ import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.reversal.Reversal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /** The playbooks and the inventory of a command that does not run their tasks. */
 record LoadedProject(PlaybookRunner runner, List<Playbook> playbooks, LiveInventory inventory) {
@@ -50,7 +52,7 @@ record LoadedProject(PlaybookRunner runner, List<Playbook> playbooks, LiveInvent
         Inventories.load(
             hosts.inventory(),
             Inventories.DEFAULT,
-            files,
+            files.isEmpty() ? usualPlaybooks(environment) : files,
             hosts.vault(),
             hosts.project(),
             environment);
@@ -61,6 +63,14 @@ record LoadedProject(PlaybookRunner runner, List<Playbook> playbooks, LiveInvent
         new VarsPrompts(environment.prompter(), environment.redaction())
             .resolve(playbooks, hosts.run().extraVars().keySet()),
         inventory);
+  }
+
+  /** Until an undo knows the playbook of its run, the variables of the login may be beside any. */
+  private static List<Path> usualPlaybooks(ProcessEnvironment environment) {
+    return Stream.of("playbooks/site.yml", "site.yml")
+        .map(environment.workingDirectory()::resolve)
+        .filter(file -> Files.isDirectory(file.resolveSibling("")))
+        .toList();
   }
 
   /** Loads the project and runs a command on it, with {@code --fleet} over relayed connections. */

@@ -39,7 +39,7 @@ public final class RecordCommand implements Subcommand<RecordCommand.Options> {
     Flags.values(
         spec,
         "HOLDER",
-        "Take over the things of this ID, former playbook or former host.",
+        "Take over the things of this ID, former playbook, host or inventory.",
         "--adopt");
     Flags.values(spec, "HOLDER", "Delete this holder from the record; its things stay.", "--drop");
     HostOptions.declare(spec);
@@ -100,7 +100,7 @@ public final class RecordCommand implements Subcommand<RecordCommand.Options> {
             problems.add(
                 Diagnostic.error(
                     "No such holder",
-                    "\"%s\" is no ID of another holder, and no former playbook or host. Without options, the command lists the holders."
+                    "\"%s\" is no ID of another holder, and no former playbook, host or inventory. Without options, the command lists the holders."
                         .formatted(name))));
     environment.printProblems(problems.stream().distinct().toList());
     ExitStatus status = ExitStatus.of(ended, RunOptions.Mode.APPLY);

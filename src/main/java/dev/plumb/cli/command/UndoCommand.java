@@ -1,5 +1,6 @@
 package dev.plumb.cli.command;
 
+import dev.plumb.cli.option.ExtraVars;
 import dev.plumb.cli.option.Flags;
 import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.ProjectSettings;
@@ -16,7 +17,6 @@ import dev.plumb.engine.undo.SavedRun;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.inventory.Inventory;
-import dev.plumb.reversal.Reversal;
 import dev.plumb.tool.history.GitCheckout;
 import dev.plumb.tool.history.RecordedRun;
 import dev.plumb.tool.history.RunHistory;
@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +40,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code plumb undo}. The hosts know the runs; the local history only supplies their options. */
+/**
+ * {@code plumb undo}. The hosts know the runs and their owners; the local history only supplies
+ * options.
+ */
 public final class UndoCommand implements Subcommand<UndoCommand.Options> {
   private static final String PLAYBOOK = "--playbook";
 
@@ -48,16 +52,28 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
   /** Marks an inventory that the history has supplied. */
   private static final String RECALLED = "--recalled-inventory";
 
+  /** The run whose options the history has supplied. */
+  private static final String RECALLED_RUN = "--recalled-run";
+
+  // These repeat what the user has typed, which the merged options no longer show.
+  private static final String OWN_INVENTORY = "--own-inventory";
+  private static final String OWN_VARS = "--own-vars";
+
   /**
    * The options of the command.
    *
    * @param id empty to list the runs
+   * @param recalledRun the run whose options the history has supplied
+   * @param ownVariables the names of those that the user has given
    */
   public record Options(
       PlaybookCommand.Options run,
       Optional<String> id,
       boolean partial,
-      boolean hasRecalledInventory) {}
+      boolean hasRecalledInventory,
+      boolean hasOwnInventory,
+      Optional<String> recalledRun,
+      Set<String> ownVariables) {}
 
   @Override
   public Usage usage() {
@@ -74,8 +90,11 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
     Flags.values(
         spec, "FILE", "Playbook with the connections and handlers (default: the run's).", PLAYBOOK);
     Flags.flag(spec, "List the runs that the hosts can undo.", "--list");
-    spec.addOption(
-        OptionSpec.builder(RECALLED).type(boolean.class).arity("0").hidden(true).build());
+    for (String flag : List.of(RECALLED, OWN_INVENTORY)) {
+      spec.addOption(OptionSpec.builder(flag).type(boolean.class).arity("0").hidden(true).build());
+    }
+    spec.addOption(OptionSpec.builder(RECALLED_RUN).type(String.class).hidden(true).build());
+    spec.addOption(OptionSpec.builder(OWN_VARS).type(int.class).hidden(true).build());
     HostOptions.declare(spec);
     HostOptions.declareFleet(spec);
     ReportOptions.declare(spec);
@@ -88,13 +107,17 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
       throw new BadInputException("Bad usage", "Give either the ID of a run, or last, or --list.");
     }
     String id = Flags.positionals(given).stream().findFirst().orElse(RunHistory.LAST);
-    // Like every other command, the list is for the project's own inventory.
+    // The options of the user's last run also lead to the hosts of a colleague's.
+    boolean isLast = id.equals(RunHistory.LAST) || history.find(id).isEmpty();
+    // Like every other command, the list is for the project's own inventory, and so are its IDs.
     List<String> inventory =
-        Flags.has(given, "--list") && !Flags.has(given, INVENTORY)
+        isLast
+                && !Flags.positionals(given).contains(RunHistory.LAST)
+                && !Flags.has(given, INVENTORY)
             ? usualInventory(Flags.has(given, "--ansible"), environment)
             : HostOptions.inventory(given);
-    List<String> command =
-        (id.equals(RunHistory.LAST) ? history.ids().stream() : Stream.of(id))
+    Optional<RecordedRun> recalled =
+        (isLast ? history.ids().stream() : Stream.of(id))
             .flatMap(each -> history.find(each).stream())
             .filter(
                 run ->
@@ -106,11 +129,9 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
                                     end.hosts().values().stream()
                                         .anyMatch(host -> host.changed() + host.failed() > 0))
                             .orElse(true))
-            .map(RecordedRun::command)
-            .filter(
-                words -> !id.equals(RunHistory.LAST) || mayBeLast(words, inventory, environment))
-            .findFirst()
-            .orElse(List.of(""));
+            .filter(run -> !isLast || mayBeLast(run.command(), inventory, environment))
+            .findFirst();
+    List<String> command = recalled.map(RecordedRun::command).orElse(List.of(""));
     List<String> words = new ArrayList<>();
     if (List.of("apply", "up", "prune", "watch").contains(command.getFirst())) {
       command.stream()
@@ -128,6 +149,11 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
             option -> option.equals(PLAYBOOK) || repeated.findOption(option) != null));
     if (words.contains(INVENTORY) && !Flags.has(given, INVENTORY)) {
       words.add(RECALLED);
+    }
+    recalled.ifPresent(run -> words.addAll(List.of(RECALLED_RUN, run.id())));
+    words.addAll(List.of(OWN_VARS, Integer.toString(Flags.all(given, "--extra-vars").size())));
+    if (Flags.has(given, INVENTORY)) {
+      words.add(OWN_INVENTORY);
     }
     List<String> recorded = RunWords.withoutRepeated(words, given);
     return Stream.concat(
@@ -189,15 +215,27 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
 
   @Override
   public Options options(ParseResult given, ProcessEnvironment environment) {
-    return new Options(
+    PlaybookCommand.Options run =
         PlaybookCommand.read(
             Flags.all(given, PLAYBOOK),
             Flags.has(given, "--check") ? RunOptions.Mode.CHECK : RunOptions.Mode.APPLY,
             given,
-            environment),
+            environment);
+    List<String> variables = Flags.all(given, "--extra-vars");
+    return new Options(
+        run,
         Flags.positionals(given).stream().findFirst(),
         Flags.has(given, "--partial"),
-        Flags.has(given, RECALLED));
+        Flags.has(given, RECALLED),
+        Flags.has(given, OWN_INVENTORY),
+        Flags.text(given, RECALLED_RUN),
+        ExtraVars.read(
+                variables.subList(
+                    variables.size() - given.matchedOptionValue(OWN_VARS, 0), variables.size()),
+                environment,
+                run.hosts().vault(),
+                run.hosts().project().language())
+            .keySet());
   }
 
   @Override
@@ -208,62 +246,87 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
   private static int runOnHosts(Options options, LoadedProject project) {
     HostOptions hosts = options.run().hosts();
     ProcessEnvironment environment = project.runner().environment();
-    KeptRuns kept = new KeptRuns(project);
-    List<String> sources =
-        Inventories.sourcesOrNone(hosts.inventory(), Inventories.DEFAULT, environment);
-    String inventory =
-        "Inventory: " + (sources.isEmpty() ? "only localhost" : String.join(" ", sources));
+    KeptRuns kept = new KeptRuns(project, options.id().isEmpty());
+    GitCheckout checkout = Wiring.checkout(project.playbooks(), hosts, environment);
     if (options.id().isEmpty()) {
-      return list(kept, inventory, environment);
+      return list(kept, checkout, hosts, environment);
     }
     boolean isLast = options.id().get().equals(RunHistory.LAST);
-    // The latest run may be on the host that does not answer.
-    if ((kept.isEmpty() && !kept.problems().isEmpty()) || (kept.lacksHosts() && isLast)) {
-      environment.printProblems(kept.problems());
-      environment
-          .err()
-          .println(
-              "plumb: nothing was undone. Name the run by its ID, or the other hosts with --limit.");
-      return (kept.lacksHosts() ? ExitStatus.UNREACHABLE : ExitStatus.REFUSED).number();
+    if (kept.isEmpty() && !kept.problems().isEmpty()) {
+      return giveUp(
+          kept,
+          "If a playbook or its group_vars have the login, name it with --playbook.",
+          environment);
     }
     if (isLast && options.hasRecalledInventory()) {
       requireOneInventory(options.run(), kept, environment);
     }
-    GitCheckout checkout = Wiring.checkout(project.playbooks(), hosts, environment);
     SavedRun run =
         isLast
-            ? kept.last(checkout.identities(), each -> !playbooks(each, checkout).isEmpty())
+            ? kept.last(
+                checkout.identities(),
+                each -> !RunToUndo.playbooks(each, checkout).isEmpty(),
+                each ->
+                    !options.hasOwnInventory()
+                        || !checkout.isOtherInventory(each.owner().inventory()))
             : kept.find(options.id().get());
+    RunToUndo chosen = new RunToUndo(options, project, kept, run);
+    if (isLast
+        && kept.lacksHosts()
+        && (!chosen.sparesDownHosts() || chosen.mayBeFollowedOnDownHosts())) {
+      return giveUp(
+          kept,
+          "The last run may be on a host that does not answer. Name the run by its ID, or the other hosts with --limit.",
+          environment);
+    }
     if (isLast
         && (hosts.run().limit().isEmpty()
             || kept.hosts().containsAll(project.inventory().current().hosts()))) {
       requireLatest(run, kept.hosts(), project.inventory().current(), new RunHistory(environment));
     }
-    Optional<SavedRun> resumed = kept.unfinishedUndoOf(run);
-    List<String> heading =
-        new ArrayList<>(
-            List.of(
-                (resumed.isPresent() ? "Finishing the undo of " : "Undo of ") + kept.describe(run),
-                inventory));
-    kept.emptyAfter(run)
-        .forEach(
-            later ->
-                heading.add("A later run has saved nothing and stays: " + kept.describe(later)));
-    heading.forEach(line -> environment.err().println(environment.redaction().apply(line)));
-    warnOfMissingHosts(run, project.inventory().current(), environment);
-    List<Path> files = playbooks(run, checkout);
-    return (files.isEmpty() || checkout.playbook().equals(run.by().playbook())
-            ? project
-            : LoadedProject.of(options.run(), files, environment))
-        .reverse(_ -> new Reversal.Undo(run, project.allHosts(), resumed, options.partial()));
+    RunToUndo ready = chosen.withItsInventory();
+    ready.heading().forEach(line -> environment.err().println(environment.redaction().apply(line)));
+    warnOfMissingHosts(run, ready.project().inventory().current(), environment);
+    return ready.undo();
   }
 
-  private static int list(KeptRuns kept, String inventory, ProcessEnvironment environment) {
-    environment.out().println(inventory);
-    kept.undoable()
-        .forEach(
-            run -> environment.out().println(environment.redaction().apply(kept.describe(run))));
-    if (kept.undoable().isEmpty() && kept.problems().isEmpty()) {
+  private static int giveUp(KeptRuns kept, String remedy, ProcessEnvironment environment) {
+    environment.printProblems(kept.problems());
+    environment.err().println("plumb: nothing was undone. " + remedy);
+    return (kept.lacksHosts() ? ExitStatus.UNREACHABLE : ExitStatus.REFUSED).number();
+  }
+
+  private static int list(
+      KeptRuns kept, GitCheckout checkout, HostOptions hosts, ProcessEnvironment environment) {
+    environment.out().println(RunToUndo.inventory(hosts, environment));
+    List<SavedRun> all = kept.undoable();
+    Set<String> recorded = Set.copyOf(new RunHistory(environment).ids());
+    Set<String> projects = new HashSet<>(checkout.identities());
+    all.stream()
+        .filter(run -> recorded.contains(run.id()))
+        .forEach(run -> projects.add(run.project()));
+    List<SavedRun> own =
+        all.stream()
+            .filter(run -> projects.contains(run.project()) || checkout.has(run.by().commit()))
+            .toList();
+    // A directory without a name and without git may be a copy of any project, or of none.
+    List<SavedRun> shown =
+        hosts.run().verbosity() > 0 || (own.isEmpty() && checkout.identities().size() == 1)
+            ? all
+            : own;
+    shown.forEach(
+        run ->
+            environment
+                .out()
+                .println(environment.redaction().apply(kept.describeWithChanges(run))));
+    if (shown.size() < all.size()) {
+      environment
+          .err()
+          .println(
+              "Runs of other projects: %d. Add -v to list them."
+                  .formatted(all.size() - shown.size()));
+    }
+    if (all.isEmpty() && kept.problems().isEmpty()) {
       environment
           .out()
           .println("The hosts have kept no former state. The setting keep_undo lets them.");
@@ -362,15 +425,6 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
                   "The run also changed or failed on %s, which the inventory lacks. Undo run %s again with an inventory that has them with their groups and variables, and select them with --limit."
                       .formatted(String.join(", ", missing), run.id()))));
     }
-  }
-
-  /** Returns the run's playbooks if this project has them. A host must not name other files. */
-  private static List<Path> playbooks(SavedRun run, GitCheckout checkout) {
-    return Stream.of(run.by().playbook().split(","))
-        .filter(name -> name.matches("[^\\p{Cntrl}]+\\.ya?ml"))
-        .map(name -> checkout.root().resolve(name).normalize())
-        .filter(file -> file.startsWith(checkout.root()) && Files.isRegularFile(file))
-        .toList();
   }
 
   private static List<String> latestInventory(RunHistory history) {

@@ -300,6 +300,10 @@ public record HostOptions(
     return new RecordOptions(keep, undoes, safe, hasAllTasks, Optional.empty());
   }
 
+  public HostOptions with(RunOptions other) {
+    return new HostOptions(inventory, vault, project, other, words, keptRuns, fleet);
+  }
+
   public HostOptions withInventory(List<String> other) {
     return new HostOptions(other, vault, project, run, words, keptRuns, fleet);
   }

@@ -22,6 +22,9 @@ public final class RunWords {
           "--diff",
           "--live",
           "--recalled-inventory",
+          "--recalled-run",
+          "--own-inventory",
+          "--own-vars",
           "--keep-runs");
 
   private RunWords() {}

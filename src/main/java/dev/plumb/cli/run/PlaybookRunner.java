@@ -182,7 +182,11 @@ public record PlaybookRunner(
     RunExecutor engine = executor(recorder, _ -> {}, environment);
     try (InterruptHandler _ =
         InterruptHandler.listen(engine::interrupt, environment.err()::println)) {
-      return engine.run(playbooks, inventory, hosts.run(), hooks);
+      return engine.run(
+          playbooks,
+          inventory,
+          hosts.run(),
+          hooks.ownedBy(Wiring.checkout(playbooks, hosts, environment)));
     }
   }
 

@@ -321,6 +321,9 @@ public final class Wiring {
         playbooks,
         directory -> ProjectSettings.projectName(directory, environment),
         hosts.inventory(),
+        hosts.words().contains("--lab") || hosts.words().contains("--lab-name")
+            ? List.of()
+            : Inventories.sourcesOrNone(List.of(), Inventories.DEFAULT, environment),
         environment);
   }
 }

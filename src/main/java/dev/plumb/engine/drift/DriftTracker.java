@@ -500,6 +500,14 @@ public final class DriftTracker {
         .findFirst();
   }
 
+  /** Returns the directory of the project that has last applied an entry. */
+  Optional<String> projectOf(Owner owner, LedgerEntry entry) {
+    return entry.uses().stream()
+        .flatMap(use -> writer(owner).stored().record().latest(use.declaration()).stream())
+        .map(call -> call.by().project())
+        .findFirst();
+  }
+
   /** Returns whether applies that a record lacks have followed the last one of an entry. */
   public boolean hasGapAfter(Owner owner, LedgerEntry entry) {
     RecordDirectory stored = writer(owner).stored();

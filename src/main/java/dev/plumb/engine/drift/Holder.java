@@ -1,22 +1,33 @@
 package dev.plumb.engine.drift;
 
+import dev.plumb.engine.hook.RunOwner;
 import dev.plumb.value.HostName;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who declares a thing: a playbook of a project, for a host of an inventory. Older entries state
- * only the playbook.
+ * Who declares a thing: an owner, for a host of its inventory. Older entries state only the
+ * playbook.
  *
- * @param project its most lasting identity
+ * @param owner a long inventory is replaced by its digest
  * @param machine digests of the host's address and of its first run, as {@code ADDRESS-run-RUN};
  *     empty for the control machine
- * @param inventory its paths, or their digest
  */
-public record Holder(
-    String playbook, String project, String host, String machine, String inventory) {
+public record Holder(RunOwner owner, String host, String machine) {
 
   static final String FIRST_RUN = "-run-";
+
+  public String playbook() {
+    return owner.playbook();
+  }
+
+  public String project() {
+    return owner.project();
+  }
+
+  public String inventory() {
+    return owner.inventory();
+  }
 
   /** Returns a digest of the run that first wrote this holder into its record, if that is known. */
   Optional<String> firstRun() {
@@ -38,7 +49,7 @@ public record Holder(
   }
 
   static Holder ofPlaybook(String playbook) {
-    return new Holder(playbook, "", "", "", "");
+    return new Holder(new RunOwner("", "", playbook), "", "");
   }
 
   /** Returns the part of a ledger's key that stands for a holder. */

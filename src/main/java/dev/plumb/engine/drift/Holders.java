@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -31,6 +32,7 @@ public final class Holders {
     /** It may be the run under other names, or somebody else who still applies. */
     UNCLEAR,
     OTHER_PLAYBOOK,
+    OTHER_INVENTORY,
     OTHER_PROJECT
   }
 
@@ -57,25 +59,25 @@ public final class Holders {
       return !is(Relation.OWN) && !is(Relation.REPLACED) && !entry.isDropped();
     }
 
+    /** Returns the holder, and what ends its hold. */
     public String describe() {
-      String remedy = entry.isDropped() ? "prune that playbook" : "apply that playbook";
-      return "it is held by "
-          + by.who()
-          + (is(Relation.OTHER_PLAYBOOK) ? " until you " + remedy : " (see plumb record)");
+      return by.who()
+          + switch (by.relation()) {
+            case OTHER_PLAYBOOK ->
+                " until you " + (entry.isDropped() ? "prune" : "apply") + " that playbook";
+            case OTHER_INVENTORY -> " until you apply with that inventory";
+            case OWN, SAME_MACHINE, REPLACED, UNCLEAR, OTHER_PROJECT -> " (see plumb record)";
+          };
     }
 
-    /** Returns why a checkout may lack what has declared the thing. */
-    public Optional<String> doubtOfAge(ProjectCheckout checkout) {
-      return switch (checkout.age(entry.revision())) {
-        case ProjectCheckout.Age.NotNewer _ -> Optional.empty();
-        case ProjectCheckout.Age.Newer _ ->
-            Optional.of("a newer commit has applied it, which you should pull");
-        case ProjectCheckout.Age.Unknown(String why) ->
-            Optional.of("its age is unknown, because " + why);
-      };
+    /** Returns whether it belongs to another part of the project, which lists it itself. */
+    public boolean isOfNeighbour() {
+      return is(Relation.SAME_MACHINE) || (is(Relation.OTHER_INVENTORY) && !entry.isDropped());
     }
   }
 
+  private final DriftTracker applied;
+  private final DriftTracker.Owner record;
   private final Ownership ownership;
   private final ProjectCheckout checkout;
   private final Ledger ledger;
@@ -93,6 +95,8 @@ public final class Holders {
       Set<HostName> inventory,
       Set<TaskInstance> tasks) {
     this.tasks = tasks;
+    this.applied = applied;
+    this.record = record;
     this.ownership = applied.ownership();
     this.checkout = applied.checkout();
     this.ledger = applied.ledger(record);
@@ -109,9 +113,18 @@ public final class Holders {
   private Standing of(String key, LedgerEntry entry) {
     Standing standing = of(Ledger.ownerOf(key));
     Holder holder = entry.holder();
-    if (standing.relation() == Relation.OWN && checkout.isOtherInventory(holder.inventory())) {
-      return new Standing(
-          Relation.UNCLEAR, standing.who() + " with the inventory " + holder.inventory());
+    if (standing.relation() != Relation.OTHER_PROJECT
+        && checkout.identities().contains(holder.project())) {
+      String who =
+          holder.playbook()
+              + " with the inventory "
+              + (holder.inventory().isEmpty() ? "(default)" : holder.inventory());
+      if (checkout.isOtherInventory(holder.inventory())) {
+        return new Standing(Relation.OTHER_INVENTORY, who);
+      }
+      if (ownership.isOfLostInventory(entry, host, ledger)) {
+        return new Standing(Relation.UNCLEAR, who + ", which this checkout lacks");
+      }
     }
     if (standing.relation() != Relation.OTHER_PLAYBOOK) {
       return standing;
@@ -153,7 +166,14 @@ public final class Holders {
     if (!checkout.identities().contains(other.project())) {
       return mayBeRenamed(owner, playbook)
           ? new Standing(Relation.UNCLEAR, playbook + " under another name of the project or host")
-          : new Standing(Relation.OTHER_PROJECT, playbook + " of another project");
+          : new Standing(
+              Relation.OTHER_PROJECT,
+              playbook
+                  + " of another project"
+                  + applied
+                      .projectOf(record, sample.get())
+                      .map(name -> " (" + name + ")")
+                      .orElse(""));
     }
     if (other.host().equals(own.host())) {
       return ofPlaybook(playbook);
@@ -167,7 +187,9 @@ public final class Holders {
       return new Standing(Relation.OTHER_PLAYBOOK, who);
     }
     return new Standing(
-        !exists && other.inventory().equals(own.inventory()) ? Relation.REPLACED : Relation.UNCLEAR,
+        !exists && (other.inventory().isEmpty() || other.inventory().equals(own.inventory()))
+            ? Relation.REPLACED
+            : Relation.UNCLEAR,
         exists ? who : who + ", which this inventory lacks");
   }
 
@@ -244,11 +266,13 @@ public final class Holders {
   /** Gives an entry to the run's playbook, unless that has its own for the thing. */
   public void adopt(String key) {
     String thing = Ledger.thingOf(key);
-    String ownKey = thing + "." + ownership.owners(host).getFirst();
+    Map<String, LedgerEntry> others = ledger.of(thing);
+    LedgerEntry entry = Objects.requireNonNull(others.remove(key));
+    String ownKey = ownership.ownKey(thing, host, others, ledger);
+    if (!others.containsKey(ownKey) || !held(ownKey).is(Relation.OWN)) {
+      ledger.put(ownKey, entry.heldBy(own, entry.revision()));
+    }
     if (!key.equals(ownKey)) {
-      if (!ledger.of(thing).containsKey(ownKey)) {
-        ledger.put(ownKey, ledger.get(key).heldBy(own, ledger.get(key).revision()));
-      }
       ledger.remove(key);
     }
   }

@@ -71,6 +71,10 @@ public final class Ledger {
   private final NavigableMap<String, String> changed = new TreeMap<>();
   private final Map<String, Set<String>> changedByOwner = new HashMap<>();
   private final Set<String> unwritten = new LinkedHashSet<>();
+  private final Map<List<String>, Set<String>> inventories = new HashMap<>();
+
+  /** The keys of made things by their file. Only a run that deletes something needs it. */
+  private @Nullable NavigableMap<String, Set<String>> byFile;
 
   Ledger(Stored stored) {
     this.stored = stored;
@@ -174,6 +178,38 @@ public final class Ledger {
     return found;
   }
 
+  /** Returns the inventories that the entries of some owners had before the run. */
+  synchronized Set<String> storedInventories(List<String> owners) {
+    return inventories.computeIfAbsent(
+        owners,
+        _ -> {
+          Ledger unchanged = new Ledger(stored);
+          return unchanged.keysOf(owners).stream()
+              .map(key -> unchanged.get(key).holder().inventory())
+              .collect(Collectors.toSet());
+        });
+  }
+
+  /** Returns the keys of all that plumb has made in a file or below a directory. */
+  synchronized List<String> madeWithin(String path) {
+    if (byFile == null) {
+      byFile = new TreeMap<>();
+      keys().forEach(this::index);
+    }
+    return Stream.concat(
+            Stream.ofNullable(byFile.get(path)),
+            byFile.subMap(path + "/", path + "0").values().stream())
+        .flatMap(Set::stream)
+        .filter(key -> !text(key).equals(GONE) && get(key).made().isPresent())
+        .toList();
+  }
+
+  private void index(String key) {
+    if (byFile != null && !text(key).equals(GONE)) {
+      byFile.computeIfAbsent(get(key).file(), _ -> new HashSet<>()).add(key);
+    }
+  }
+
   public void put(String key, LedgerEntry entry) {
     set(key, entry.stored());
   }
@@ -187,6 +223,7 @@ public final class Ledger {
       changed.put(key, text);
       changedByOwner.computeIfAbsent(ownerOf(key), _ -> new HashSet<>()).add(key);
       unwritten.add(key);
+      index(key);
     }
   }
 

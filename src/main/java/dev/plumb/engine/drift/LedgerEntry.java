@@ -1,5 +1,6 @@
 package dev.plumb.engine.drift;
 
+import dev.plumb.engine.hook.RunOwner;
 import dev.plumb.restore.CompoundName;
 import dev.plumb.restore.Thing;
 import dev.plumb.restore.Words;
@@ -50,7 +51,10 @@ public record LedgerEntry(
       return new LedgerEntry(
           made,
           made.map(Thing::file).orElse(words.get(1)),
-          new Holder(words.get(2), added.apply(5), added.apply(6), added.apply(7), added.apply(8)),
+          new Holder(
+              new RunOwner(added.apply(5), added.apply(8), words.get(2)),
+              added.apply(6),
+              added.apply(7)),
           words.get(3),
           Words.split(words.get(4)).stream().map(TaskUse::read).toList(),
           !added.apply(9).isEmpty(),

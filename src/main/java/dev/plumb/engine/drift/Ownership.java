@@ -3,6 +3,7 @@ package dev.plumb.engine.drift;
 import dev.plumb.change.Change;
 import dev.plumb.change.FileText;
 import dev.plumb.engine.hook.ProjectCheckout;
+import dev.plumb.engine.hook.RunOwner;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.session.HostSession;
@@ -14,6 +15,7 @@ import dev.plumb.restore.Thing;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,14 +70,63 @@ public final class Ownership {
     this.redaction = redaction;
   }
 
-  /** Returns the owners that stand for this playbook on a host; new entries get the first. */
+  /**
+   * Returns the owners in the keys of this playbook on a host. Inventories share the first half of
+   * them, which is all that an older plumb knows. The others are for a thing that two declare.
+   */
   public List<String> owners(HostName host) {
     return owners.computeIfAbsent(
         host,
         _ ->
-            checkout.identities().stream()
-                .map(project -> Holder.id(project, checkout.playbook(), host))
+            Stream.of(host, host + "\n" + checkout.inventory())
+                .flatMap(
+                    where ->
+                        checkout.identities().stream()
+                            .map(project -> Holder.id(project, checkout.playbook(), where)))
                 .toList());
+  }
+
+  /** Returns the keys that the run can have for a thing, the preferred one first. */
+  private List<String> ownKeys(String thing, HostName host) {
+    return List.of(
+        thing + "." + owners(host).getFirst(),
+        thing + "." + owners(host).get(checkout.identities().size()));
+  }
+
+  /** Returns the run's key for a thing: the one that it has, else one that is free. */
+  String ownKey(String thing, HostName host, Map<String, LedgerEntry> known, Ledger ledger) {
+    List<String> keys = ownKeys(thing, host);
+    LedgerEntry shared = known.get(keys.getFirst());
+    boolean takesShared =
+        shared == null || shared.isDropped()
+            ? !known.containsKey(keys.getLast())
+            : isOfOwnInventory(shared, host, ledger);
+    return takesShared ? keys.getFirst() : keys.getLast();
+  }
+
+  private boolean isOfOwnInventory(LedgerEntry entry, HostName host, Ledger ledger) {
+    return !checkout.isOtherInventory(entry.holder().inventory())
+        && !isOfLostInventory(entry, host, ledger);
+  }
+
+  /**
+   * Returns whether the inventory of an entry is gone, and is no former name of the run's: that one
+   * has been applied under its present name.
+   */
+  boolean isOfLostInventory(LedgerEntry entry, HostName host, Ledger ledger) {
+    return !entry.isDropped()
+        && lacksInventoryOf(entry)
+        && ledger.storedInventories(owners(host)).contains(storedInventory());
+  }
+
+  private boolean lacksInventoryOf(LedgerEntry entry) {
+    return !entry.holder().inventory().equals(storedInventory())
+        && checkout.lacksInventory(entry.holder().inventory());
+  }
+
+  private String storedInventory() {
+    String inventory = checkout.inventory();
+    return inventory.length() > MAX_INVENTORY ? Digests.fast(inventory) : inventory;
   }
 
   Holder holder(HostName host, HostSession session, Ledger ledger) {
@@ -83,14 +134,12 @@ public final class Ownership {
     // Not computeIfAbsent: other callers hold the ledger's monitor.
     Holder known = holders.get(key);
     if (known == null) {
-      String inventory = checkout.inventory();
       known =
           new Holder(
-              checkout.playbook(),
-              checkout.identities().getFirst(),
+              new RunOwner(
+                  checkout.identities().getFirst(), storedInventory(), checkout.playbook()),
               host.value(),
-              machine(host, session, ledger),
-              inventory.length() > MAX_INVENTORY ? Digests.fast(inventory) : inventory);
+              machine(host, session, ledger));
       holders.put(key, known);
     }
     return known;
@@ -129,7 +178,7 @@ public final class Ownership {
                         .toList()) {
                   possible.put(
                       Holder.id(project, playbook, host),
-                      new Holder(playbook, project, host, "", ""));
+                      new Holder(new RunOwner(project, "", playbook), host, ""));
                 }
               }
               return possible;
@@ -175,14 +224,20 @@ public final class Ownership {
 
   /** Returns the keys whose entries a call may change. */
   List<String> keys(HostName host, ModuleCall<?, ?> call, ProbedCall<?, ?> found, Ledger ledger) {
-    return Stream.concat(found.things().values().stream(), found.replaced().stream())
-        .map(thing -> id(thing, call))
-        .flatMap(
-            id ->
-                Stream.concat(
-                    Stream.of(id + "." + owners(host).getFirst()), ledger.of(id).keySet().stream()))
-        .distinct()
-        .toList();
+    Collection<Thing> things = found.things().values();
+    Stream<String> own =
+        Stream.concat(things.stream(), found.replaced().stream())
+            .map(thing -> id(thing, call))
+            .flatMap(
+                id ->
+                    Stream.concat(
+                        Stream.of(ownKey(id, host, ledger.of(id), ledger)),
+                        ledger.of(id).keySet().stream()));
+    Stream<String> deleted =
+        call.footprint().paths().stream()
+            .filter(use -> use.access() == PathUse.Access.REMOVES)
+            .flatMap(use -> ledger.madeWithin(use.path().value()).stream());
+    return Stream.concat(own, deleted).distinct().toList();
   }
 
   void record(Result result, Declaration declaration, Ledger ledger) {
@@ -207,6 +262,9 @@ public final class Ownership {
           if (now.isAbsent()) {
             // What existed before plumb stays foreign if a later task or run brings it back.
             known.forEach((key, entry) -> entry.made().ifPresent(_ -> ledger.remove(key)));
+            if (now.isPath() && !was.isAbsent()) {
+              ledger.madeWithin(now.file()).forEach(ledger::remove);
+            }
             if (was.isAbsent() || !known.isEmpty()) {
               return;
             }
@@ -289,13 +347,12 @@ public final class Ownership {
       Thing thing,
       Optional<Thing> made) {
     // A delegated task of any host keeps the thing, and none removes it.
-    List<String> own =
-        result.call().delegate().isPresent() ? List.of(DELEGATED) : owners(result.host());
-    String key = id + "." + own.getFirst();
+    boolean isDelegated = result.call().delegate().isPresent();
+    String key = isDelegated ? id + "." + DELEGATED : ownKey(id, result.host(), known, ledger);
     List<TaskUse> uses = new ArrayList<>();
     known.forEach(
         (other, entry) -> {
-          if (!own.contains(Ledger.ownerOf(other))) {
+          if (!(isDelegated ? other.equals(key) : isOwn(other, entry, result.host(), ledger))) {
             follow(other, entry, made, ledger);
           } else {
             uses.addAll(entry.uses());
@@ -322,12 +379,7 @@ public final class Ownership {
     LedgerEntry old = known.get(key);
     Holder holder = holder(result.host(), result.session(), ledger);
     if (old == null
-        || old.isDropped()
-        || !old.neededBy().isEmpty()
-        || old.holder().project().isEmpty()
-        || !old.holder().machine().equals(holder.machine())
-        || isSuperseded(old)
-        || checkout.isOtherInventory(old.holder().inventory())
+        || !isCurrent(old, holder, isDelegated)
         || !old.made().equals(made)
         || !old.uses().equals(uses)) {
       ledger.put(
@@ -341,6 +393,22 @@ public final class Ownership {
               false,
               ""));
     }
+  }
+
+  private boolean isOwn(String key, LedgerEntry entry, HostName host, Ledger ledger) {
+    return owners(host).contains(Ledger.ownerOf(key)) && isOfOwnInventory(entry, host, ledger);
+  }
+
+  /** Returns whether an entry still describes a holder that declares its thing. */
+  private boolean isCurrent(LedgerEntry old, Holder holder, boolean isDelegated) {
+    boolean hasNames =
+        !old.holder().project().isEmpty()
+            && old.holder().inventory().isEmpty() == holder.inventory().isEmpty();
+    boolean hasHolder =
+        hasNames
+            && old.holder().machine().equals(holder.machine())
+            && (isDelegated || !lacksInventoryOf(old));
+    return hasHolder && !old.isDropped() && old.neededBy().isEmpty() && !isSuperseded(old);
   }
 
   /**

@@ -14,6 +14,7 @@ import dev.plumb.value.Bytes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,8 +23,13 @@ import java.util.stream.Collectors;
  * Marker files on a host for handlers that are still to run.
  *
  * <p>A marker is written before the change that notifies the handler and removed after the handler
- * ran, so that the next run catches up if this one dies in between. It is an empty file in a
- * directory that the user who makes the change can write.
+ * ran, so that the next run catches up if this one dies in between. It consists of two files in a
+ * directory that the user who makes the change can write:
+ *
+ * <pre>
+ * NAME               all that an older plumb reads. If it is empty, such a plumb has written it
+ * NAME_PLACE@OWNER   its content is the owner; {@link MarkerOwners} explains both
+ * </pre>
  */
 public final class HandlerMarkers {
 
@@ -55,13 +61,30 @@ public final class HandlerMarkers {
         + Bytes.utf8(role + "\n" + name).sha256().hex().substring(0, DIGEST_LENGTH);
   }
 
+  /** Returns the name in a marker with a place, or in one of its files. */
+  public static String name(String marker) {
+    return marker.split("[_@]", 2)[0];
+  }
+
+  /** Leaves out each mere name that another marker repeats with its place. */
+  public static <T> void removeRepeated(Map<String, T> markers) {
+    List.copyOf(markers.keySet()).stream()
+        .filter(marker -> !marker.equals(name(marker)))
+        .forEach(marker -> markers.remove(name(marker)));
+  }
+
   /**
-   * Probes the names of a host's markers. No directory means no markers; an unreadable one does
-   * not.
+   * Probes the files of a host's markers, each with its content after a space. No directory means
+   * no markers; an unreadable one does not.
    */
   public static Probe<Set<String>> probe() {
     Command list =
-        Command.shell("# list the pending handlers\n" + FIND_FOLDER + "ls -A \"$d\"").inEnglish();
+        Command.shell(
+                "# list the pending handlers\n"
+                    + FIND_FOLDER
+                    + "set -f; all=$(ls -A \"$d\") || exit; for n in $all; do c=; read -r c <\"$d/$n\"; "
+                    + "[ ! -e \"$d/$n\" ] || printf '%s %s\\n' \"$n\" \"$c\"; done")
+            .inEnglish();
     return Probe.of(
         list,
         answer ->
@@ -71,13 +94,17 @@ public final class HandlerMarkers {
                     "The notes about pending handlers cannot be read: " + answer.err().strip()));
   }
 
-  /** Writes markers, and prints the names of the new ones. Nobody else may write any. */
+  /**
+   * Writes files of markers, and prints the names of the new ones. Nobody else may write any.
+   *
+   * @param notes their names, each of which a space and the content can follow
+   */
   public static Step write(Collection<String> notes) {
     return step(
         "# mark as pending:\n"
             + FIND_FOLDER
             + "umask 022; mkdir -p \"$d\" && cd \"$d\" && chmod go-w . && "
-            + "for n; do [ -e \"$n\" ] || { : >\"$n\" && echo \"$n\"; } || exit 1; done",
+            + "for a; do n=${a%% *}; [ -e \"$n\" ] || { printf %s \"${a#\"$n\"}\" >\"$n\" && printf '%s\\n' \"$n\"; } || exit 1; done",
         notes);
   }
 
@@ -89,11 +116,12 @@ public final class HandlerMarkers {
     return new Step.Run(Command.shell(line, new ArrayList<>(notes).toArray(String[]::new)));
   }
 
-  /** Returns the names of the markers that the steps of a call write. */
+  /** Returns the markers that the steps of a call write, with and without their places. */
   public static List<String> names(CallSteps steps) {
     int first = Command.shell("").words().size();
     return steps.markers().stream()
         .flatMap(step -> ((Step.Run) step).command().words().stream().skip(first))
+        .map(note -> note.split("[ @]", 2)[0])
         .toList();
   }
 

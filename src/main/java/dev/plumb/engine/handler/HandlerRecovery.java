@@ -19,12 +19,18 @@ final class HandlerRecovery {
 
   private final List<TaskInstance> instances;
   private final List<TaskInstance> handlers;
+  private final MarkerOwners owners;
   private final boolean check;
 
   /**
    * @param handlers those of the play; includes may add more
    */
-  HandlerRecovery(List<TaskInstance> instances, List<TaskInstance> handlers, boolean check) {
+  HandlerRecovery(
+      List<TaskInstance> instances,
+      List<TaskInstance> handlers,
+      MarkerOwners owners,
+      boolean check) {
+    this.owners = owners;
     this.instances = instances;
     this.handlers = handlers;
     this.check = check;
@@ -59,26 +65,56 @@ final class HandlerRecovery {
       // The markers of this run are known anyway.
       if (host.session().piggybacked(Cause.HANDLER_MARKERS, as, HandlerMarkers.probe())
           instanceof Reading.Observed<?>(Set<?> notes)) {
-        handlers.stream()
-            .filter(handler -> !host.handlers().isHandled(handler))
-            .filter(
-                handler -> {
-                  String marker = HandlerMarkers.name(handler.task());
-                  return notes.contains(marker) && !host.handlers().isOwnMarker(marker);
-                })
-            .filter(handler -> !isShadowed(handler, host))
-            .forEach(handler -> host.handlers().restore(handler, as));
+        notes.stream().map(Object::toString).sorted().forEach(note -> restore(note, as, host));
       }
     }
   }
 
-  /** Handlers with equal names share a marker, but that name notifies only one of them. */
-  private boolean isShadowed(TaskInstance handler, HandlerHost host) {
-    String marker = HandlerMarkers.name(handler.task());
+  private void restore(String note, RunAs as, HandlerHost host) {
+    String file = note.split(" ", 2)[0];
+    if (!host.handlers().isPending(file)) {
+      return;
+    }
+    for (TaskInstance handler : find(file, host, false)) {
+      if (!host.handlers().isHandled(handler)
+          && owners.isOwn(file, note.substring(file.length()).strip(), handler, host.vars())) {
+        host.handlers().restore(handler, as, List.of(file, HandlerMarkers.name(file)));
+      }
+    }
+  }
+
+  /**
+   * Returns the handlers of this play that a marker stands for.
+   *
+   * @param allUses whether it stands for each handler that a template names, unless it shows which
+   */
+  List<TaskInstance> find(String marker, HandlerHost host, boolean allUses) {
+    String name = HandlerMarkers.name(marker);
     List<TaskInstance> alike =
         handlers.stream()
-            .filter(other -> HandlerMarkers.name(other.task()).equals(marker))
+            .filter(
+                handler ->
+                    HandlerMarkers.name(handler.task()).equals(name)
+                        && owners.isOfPlay(marker, handler))
             .toList();
+    List<TaskInstance> named =
+        alike.stream().filter(handler -> owners.hasNameOf(marker, handler, host.vars())).toList();
+    List<TaskInstance> possible = named.isEmpty() ? alike : named;
+    return possible.stream()
+        .filter(
+            handler ->
+                (allUses
+                        && named.isEmpty()
+                        && handler.task().name() instanceof Value.Text text
+                        && text.template())
+                    || !isShadowed(handler, possible, host))
+        .toList();
+  }
+
+  /** Handlers with equal names share a marker, but that name notifies only one of them. */
+  private static boolean isShadowed(
+      TaskInstance handler, List<TaskInstance> alike, HandlerHost host) {
+    String marker = HandlerMarkers.name(handler.task());
     return alike.size() > 1
         && handler.task().listen().isEmpty()
         && !NotifiedHandlers.find(marker, alike, host.vars(), _ -> marker).contains(handler);
@@ -90,9 +126,7 @@ final class HandlerRecovery {
       host.handlers()
           .clearHandled(handler)
           .forEach(
-              as ->
-                  done.computeIfAbsent(as, _ -> new ArrayList<>())
-                      .add(HandlerMarkers.name(handler.task())));
+              file -> done.computeIfAbsent(file.as(), _ -> new ArrayList<>()).add(file.name()));
     }
     if (!check) {
       done.forEach(
@@ -105,22 +139,6 @@ final class HandlerRecovery {
     } else {
       // They stay on the host, and must not notify the handlers again at the next flush.
       done.values().forEach(host.handlers()::addOwnMarkers);
-    }
-  }
-
-  /** Notifies the handlers of these markers, and removes those that it finds from the map. */
-  void notifyMarked(HandlerHost host, Map<String, RunAs> markers) {
-    Map<String, RunAs> due = Map.copyOf(markers);
-    for (TaskInstance handler : handlers) {
-      String marker = HandlerMarkers.name(handler.task());
-      RunAs owner = due.get(marker);
-      // A template gives each use of a role a handler of another name.
-      if (owner != null
-          && ((handler.task().name() instanceof Value.Text name && name.template())
-              || !isShadowed(handler, host))) {
-        host.handlers().restore(handler, owner);
-        markers.remove(marker);
-      }
     }
   }
 }

@@ -6,18 +6,21 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** The notified handlers of a host, and the markers that name them there. */
 public final class HostHandlers {
 
-  /** Handlers to run at the end of the play, each with the users whose markers name it. */
-  private final Map<TaskInstance, Set<RunAs>> notified = new HashMap<>();
+  /** A file of a marker, with the user who has it. */
+  record MarkerFile(RunAs as, String name) {}
+
+  /** Handlers to run at the end of the play, each with the files of its markers. */
+  private final Map<TaskInstance, Set<MarkerFile>> notified = new HashMap<>();
 
   /** Handlers that ran and whose markers are still on the host. */
-  private final Map<TaskInstance, Set<RunAs>> handled = new HashMap<>();
+  private final Map<TaskInstance, Set<MarkerFile>> handled = new HashMap<>();
 
   /** For each handler that a handler notified, all that led to it. */
   private final Map<TaskInstance, Set<TaskInstance>> causes = new HashMap<>();
@@ -25,7 +28,10 @@ public final class HostHandlers {
   /** The handlers among the notified and handled ones that an apply is certain to run. */
   private final Set<TaskInstance> certain = new HashSet<>();
 
-  private final Set<TaskInstance> started = new HashSet<>();
+  /** The markers of the handlers that have run, with and without their places. */
+  private final Set<String> started = new HashSet<>();
+
+  private final Set<String> ignored = new HashSet<>();
   private final Set<String> ownMarkers = new HashSet<>();
   private final Map<TaskInstance, Boolean> onlyDrift = new HashMap<>();
 
@@ -34,24 +40,23 @@ public final class HostHandlers {
    *
    * @param cause the task that does so. Handlers that notify each other in a cycle run once.
    */
-  void notify(TaskInstance handler, Optional<RunAs> markerOwner, TaskInstance cause) {
+  void notify(TaskInstance handler, List<MarkerFile> files, TaskInstance cause) {
     Set<TaskInstance> earlier = new HashSet<>(causes.getOrDefault(cause, Set.of()));
     earlier.add(cause);
     if (!earlier.contains(handler)) {
       causes.computeIfAbsent(handler, _ -> new HashSet<>()).addAll(earlier);
-      add(handler, markerOwner);
+      add(handler, files);
     }
   }
 
   /** Notifies a handler that an earlier run left pending. */
-  void restore(TaskInstance handler, RunAs as) {
-    add(handler, Optional.of(as));
+  void restore(TaskInstance handler, RunAs as, List<String> files) {
+    add(handler, files.stream().map(file -> new MarkerFile(as, file)).toList());
   }
 
-  private void add(TaskInstance handler, Optional<RunAs> markerOwner) {
+  private void add(TaskInstance handler, List<MarkerFile> files) {
     certain.add(handler);
-    Set<RunAs> owners = notified.computeIfAbsent(handler, _ -> new LinkedHashSet<>());
-    markerOwner.ifPresent(owners::add);
+    notified.computeIfAbsent(handler, _ -> new LinkedHashSet<>()).addAll(files);
   }
 
   /** Notifies a handler in a check, for a task of which only an apply shows whether it does. */
@@ -68,12 +73,13 @@ public final class HostHandlers {
 
   /** Returns whether a handler is notified, and records that it runs; it may be notified again. */
   public boolean start(TaskInstance handler) {
-    Set<RunAs> owners = notified.remove(handler);
-    if (owners != null) {
-      started.add(handler);
-      handled.computeIfAbsent(handler, _ -> new LinkedHashSet<>()).addAll(owners);
+    Set<MarkerFile> files = notified.remove(handler);
+    if (files != null) {
+      started.add(HandlerMarkers.name(handler.task()));
+      files.forEach(file -> started.add(file.name().split("@", 2)[0]));
+      handled.computeIfAbsent(handler, _ -> new LinkedHashSet<>()).addAll(files);
     }
-    return owners != null;
+    return files != null;
   }
 
   /** Returns whether a handler runs in a check although an apply may not notify it. */
@@ -86,22 +92,35 @@ public final class HostHandlers {
     return handled.containsKey(handler);
   }
 
-  /** Forgets that a handler ran; returns the users whose markers to remove. */
-  Set<RunAs> clearHandled(TaskInstance handler) {
+  /** Forgets that a handler ran; returns the files to remove. */
+  Set<MarkerFile> clearHandled(TaskInstance handler) {
     causes.remove(handler);
     onlyDrift.remove(handler);
     certain.remove(handler);
-    Set<RunAs> users = handled.remove(handler);
-    return users == null ? Set.of() : users;
+    Set<MarkerFile> files = handled.remove(handler);
+    return files == null ? Set.of() : files;
   }
 
   public void addOwnMarkers(Collection<String> names) {
     ownMarkers.addAll(names);
   }
 
-  /** Returns whether this run, not an earlier one, left a marker. */
-  public boolean isOwnMarker(String name) {
-    return ownMarkers.contains(name);
+  /** Lets the run pass over all markers with these names. */
+  public void ignoreMarkers(Collection<String> names) {
+    ignored.addAll(names);
+  }
+
+  /** Returns whether a file of a marker is from an earlier run, and counts. */
+  boolean isPending(String file) {
+    return !ownMarkers.contains(file) && !ignored.contains(HandlerMarkers.name(file));
+  }
+
+  /** Returns the files of a marker that this run, not an earlier one, has left. */
+  public List<String> ownFiles(String marker) {
+    return ownMarkers.stream()
+        .filter(file -> file.startsWith(marker) || file.equals(HandlerMarkers.name(marker)))
+        .sorted()
+        .toList();
   }
 
   void noteOrigin(TaskInstance handler, boolean isDrift) {
@@ -115,6 +134,6 @@ public final class HostHandlers {
 
   /** Returns whether the handler of a marker has run in this run. */
   public boolean hasStarted(String marker) {
-    return started.stream().anyMatch(handler -> HandlerMarkers.name(handler.task()).equals(marker));
+    return started.contains(marker);
   }
 }

@@ -10,6 +10,7 @@ import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Step;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The handlers that a change of one call notifies, and their markers on its host. Whether a change
@@ -22,6 +23,7 @@ public final class Notification {
   private final Optional<Diagnostic> unknownHandler;
   private final TaskInstance cause;
   private final HandlerHost host;
+  private final MarkerOwners owners;
   private final RunAs as;
   private final Optional<RunAs> markerOwner;
 
@@ -36,7 +38,9 @@ public final class Notification {
       List<TaskInstance> handlers,
       Optional<Diagnostic> unknownHandler,
       ModuleCall<?, ?> call,
-      HandlerHost host) {
+      HandlerHost host,
+      MarkerOwners owners) {
+    this.owners = owners;
     this.unknownHandler = unknownHandler;
     this.handlers = handlers;
     this.cause = call.instance();
@@ -61,7 +65,7 @@ public final class Notification {
     }
     return handlers.isEmpty() || written || markerOwner.isEmpty()
         ? List.of()
-        : List.of(HandlerMarkers.write(markers()));
+        : List.of(owners.write(host.vars().host(), handlers.stream().map(this::marker).toList()));
   }
 
   /** Records how {@link #markerSteps} ended; existing markers belong to an earlier change. */
@@ -96,7 +100,7 @@ public final class Notification {
   /** Notifies the handlers or removes their markers. */
   public void notifyHandlers(Status judged) {
     if (judged == Status.CHANGED) {
-      handlers.forEach(handler -> host.handlers().notify(handler, markerOwner, cause));
+      handlers.forEach(handler -> host.handlers().notify(handler, files(handler), cause));
     } else if ((judged == Status.OK || !kept) && !newMarkers.isEmpty()) {
       host.session()
           .executeBookkeeping(
@@ -113,7 +117,28 @@ public final class Notification {
     return handlers;
   }
 
+  private String marker(TaskInstance handler) {
+    return owners.marker(handler, host.vars());
+  }
+
+  private List<HostHandlers.MarkerFile> files(TaskInstance handler) {
+    return markerOwner.stream()
+        .flatMap(
+            user ->
+                owners.files(host.vars().host(), List.of(marker(handler))).stream()
+                    .map(file -> new HostHandlers.MarkerFile(user, file)))
+        .toList();
+  }
+
+  /**
+   * Returns the markers for the record and for an undo: with a place only where a name is not
+   * enough.
+   */
   public List<String> markers() {
-    return handlers.stream().map(TaskInstance::task).map(HandlerMarkers::name).distinct().toList();
+    return Stream.concat(
+            handlers.stream().map(TaskInstance::task).map(HandlerMarkers::name),
+            handlers.stream().filter(owners::isAmbiguous).map(this::marker))
+        .distinct()
+        .toList();
   }
 }

@@ -9,11 +9,13 @@ import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.project.playbook.Play;
+import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.RunAs;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,7 @@ public final class PlayHandlers {
 
   private final List<TaskInstance> handlers;
   private final TaskExpressions expressions;
+  private final MarkerOwners owners;
   private final HandlerRecovery recovery;
 
   /**
@@ -32,10 +35,15 @@ public final class PlayHandlers {
    * @param check whether the run is a check, which leaves the markers on the hosts
    */
   public PlayHandlers(
-      Play play, List<TaskInstance> tasks, TaskExpressions expressions, boolean check) {
+      Play play,
+      List<TaskInstance> tasks,
+      TaskExpressions expressions,
+      MarkerOwners owners,
+      boolean check) {
+    this.owners = owners;
     this.handlers = new ArrayList<>(TaskInstance.ofHandlers(play, play.handlers()));
     this.expressions = expressions;
-    this.recovery = new HandlerRecovery(tasks, handlers, check);
+    this.recovery = new HandlerRecovery(tasks, handlers, owners, check);
   }
 
   /** Adds the handlers of an included role, unless an earlier use of the role has added them. */
@@ -74,7 +82,7 @@ public final class PlayHandlers {
       HandlerMarkers.owner(call)
           .ifPresent(as -> host.session().piggyback(as, HandlerMarkers.probe()));
     }
-    return new Notification(notified, unknown.stream().findFirst(), call, host);
+    return new Notification(notified, unknown.stream().findFirst(), call, host, owners);
   }
 
   /** Notifies the handlers of a task whose result a check does not know. */
@@ -125,8 +133,23 @@ public final class PlayHandlers {
     recovery.removeMarkers(host);
   }
 
-  /** Notifies the handlers of these markers, and removes those that it has from the map. */
-  public void notifyMarked(HandlerHost host, Map<String, RunAs> markers) {
-    recovery.notifyMarked(host, markers);
+  /** Returns the handlers that a recorded marker stands for, each with its present marker. */
+  public Map<Task, String> find(String marker, HandlerHost host) {
+    Map<Task, String> found = new LinkedHashMap<>();
+    recovery
+        .find(marker, host, true)
+        .forEach(handler -> found.put(handler.task(), owners.marker(handler, host.vars())));
+    return found;
+  }
+
+  /** Notifies a handler whose marker a user has written. */
+  public void notifyMarked(HandlerHost host, Task handler, String marker, RunAs as) {
+    handlers.stream()
+        .filter(each -> each.task().equals(handler))
+        .findFirst()
+        .ifPresent(
+            each ->
+                host.handlers()
+                    .restore(each, as, owners.files(host.vars().host(), List.of(marker))));
   }
 }

@@ -36,11 +36,21 @@ public interface ProjectCheckout {
   /** Returns the file that contains a play, relative to the project. */
   String fileOf(Play play);
 
-  /** Returns the inventories that the run names, relative to the project. */
+  /** Returns the inventories of the run, relative to the project. */
   String inventory();
 
   /** Returns whether these are inventories of the project, and the run has others of them. */
   boolean isOtherInventory(String names);
+
+  /** Returns whether this is a file or directory of the project that the checkout does not have. */
+  boolean lacksInventory(String name);
+
+  /** Returns all plays of the run, also if this process runs only some. */
+  List<Play> plays();
+
+  default RunOwner owner() {
+    return new RunOwner(identities().getFirst(), inventory(), playbook());
+  }
 
   /** Returns the playbooks of the run, relative to the project. */
   String playbook();

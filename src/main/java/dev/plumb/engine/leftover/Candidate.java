@@ -10,6 +10,7 @@ import dev.plumb.value.Wildcards;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  * @param now the thing as the host has it
  * @param isNamed whether the user wants it removed in spite of doubts
  * @param stays why a prune leaves it
+ * @param mentions the paths of other leftovers that its text names
  */
 public record Candidate(
     DriftTracker.Owner owner,
@@ -25,29 +27,33 @@ public record Candidate(
     LedgerEntry entry,
     Thing now,
     boolean isNamed,
-    Optional<String> stays) {
+    Optional<KeepRule.Reason> stays,
+    Set<String> mentions) {
 
-  /** Keeps it even if it is named. */
-  public Candidate staying(String why) {
-    return new Candidate(owner, key, entry, now, isNamed, Optional.of(why));
+  public Candidate keptBy(KeepRule rule, Object... details) {
+    return keptFor(rule.because(details));
   }
 
-  /** Keeps it unless it is named. The first reason counts. */
-  public Candidate doubted(String why) {
-    return isNamed || stays.isPresent() ? this : staying(why + "; name it with --also");
-  }
-
-  Candidate unremovable(String why) {
-    return staying(why + "; remove it by hand, or use --forget");
+  /** A doubt yields to the user, and to an earlier reason. */
+  public Candidate keptFor(KeepRule.Reason reason) {
+    return reason.rule().isDoubt() && (isNamed || stays.isPresent())
+        ? this
+        : new Candidate(owner, key, entry, now, isNamed, Optional.of(reason), mentions);
   }
 
   Candidate with(Thing found) {
-    return new Candidate(owner, key, entry, found, isNamed, stays);
+    return new Candidate(owner, key, entry, found, isNamed, stays, mentions);
+  }
+
+  Candidate mentioning(Set<String> paths) {
+    return new Candidate(owner, key, entry, now, isNamed, stays, paths);
   }
 
   /** Ends the doubts if a pattern matches. */
   Candidate namedBy(List<String> patterns) {
-    return matches(patterns) ? new Candidate(owner, key, entry, now, true, Optional.empty()) : this;
+    return matches(patterns)
+        ? new Candidate(owner, key, entry, now, true, Optional.empty(), mentions)
+        : this;
   }
 
   public boolean goes() {
@@ -72,6 +78,13 @@ public record Candidate(
   }
 
   public Leftover on(HostName host) {
-    return new Leftover(host, kind(), entry.shownName(), entry.uses().getLast().name(), stays);
+    return new Leftover(
+        host,
+        kind(),
+        entry.shownName(),
+        entry.uses().getLast().name(),
+        stays.map(KeepRule.Reason::describe),
+        now.grantsAccess(),
+        stays.map(reason -> reason.rule().needsDecision()).orElse(true));
   }
 }

@@ -66,7 +66,13 @@ public final class Coverage {
     }
     footprint.resources().stream()
         .filter(use -> use.access() != ResourceUse.Access.REMOVES && !call.instance().isHandler())
-        .forEach(use -> users.put(use.resource().kind() + " " + use.resource().name(), task));
+        .map(ResourceUse::resource)
+        .forEach(
+            resource ->
+                (Dependencies.UNIT_STATES.contains(resource.kind())
+                        ? Dependencies.unitsNeededBy(resource.name())
+                        : List.of(resource.name()))
+                    .forEach(name -> users.put(resource.kind() + " " + name, task)));
     found.replaced().ifPresent(thing -> things.add(thing.id()));
     for (Thing thing : found.things().values()) {
       String id = thing.id();
@@ -83,6 +89,10 @@ public final class Coverage {
   /** Returns whether the last item of a loop may be gone, so that no task has led to a record. */
   public boolean mayMissRecords() {
     return owners.isEmpty() && unreached.hasEmptyLoop;
+  }
+
+  Set<String> files() {
+    return files;
   }
 
   /** Adds what somebody else holds. */
@@ -103,9 +113,9 @@ public final class Coverage {
   }
 
   /** Returns why a task may need a thing that it does not declare. */
-  Optional<String> use(Thing thing) {
+  Optional<KeepRule.Reason> use(Thing thing) {
     if (!Collections.disjoint(linesOfOthers(thing), lines(thing))) {
-      return Optional.of("a task declares some of its lines");
+      return Optional.of(KeepRule.SHARED_LINES.because());
     }
     List<String> names =
         new ArrayList<>(List.of(thing.isInFile() ? thing.file() + "/" : thing.describe()));
@@ -119,7 +129,7 @@ public final class Coverage {
     return names.stream()
         .flatMap(name -> Stream.ofNullable(users.get(name)))
         .findFirst()
-        .map(task -> "the task \"" + task + "\" may rely on it");
+        .map(task -> KeepRule.USED_BY_TASK.because(task));
   }
 
   /** Parts of different kinds, such as a line and a key, can be the same text. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Orders the removals of a host, and keeps each thing that a remaining one depends on. */
 public final class Dependencies {
@@ -26,6 +27,21 @@ public final class Dependencies {
   static Optional<String> unitOf(Thing file) {
     return Optional.of(file.name().substring(file.name().lastIndexOf('/') + 1))
         .filter(_ -> file.isPath() && file.name().contains("/systemd/"));
+  }
+
+  /** Returns the template of an instance, and any other unit itself. */
+  private static String template(String unit) {
+    return unit.replaceFirst("@.+(\\.\\w+)$", "@$1");
+  }
+
+  /**
+   * Returns a unit with those whose files it needs: its template, and the service that it starts.
+   */
+  static List<String> unitsNeededBy(String unit) {
+    return Stream.of(unit, unit.replaceFirst("\\.(timer|socket|path)$", ".service"))
+        .flatMap(each -> Stream.of(each, template(each)))
+        .distinct()
+        .toList();
   }
 
   /** Returns the leftovers in their order. A part counts as absent if its file goes. */
@@ -64,33 +80,53 @@ public final class Dependencies {
     if (removed.contains(part.now().file())) {
       return part.with(part.now().with(Thing.ABSENT));
     }
-    return part.now().module().isEmpty() ? part.unremovable("its text is secret") : part;
+    return part.now().module().isEmpty() ? part.keptBy(KeepRule.SECRET_TEXT) : part;
   }
 
   private static Candidate settle(
       Candidate each, Map<String, Candidate> needed, Set<String> units) {
     Thing thing = each.now();
-    Candidate other =
-        needed.getOrDefault(
-            thing.isPath() ? thing.file() : thing.file() + "/",
-            unitOf(thing).map(needed::get).orElse(null));
-    if (other != null) {
-      return each.staying(
-          "it goes only together with " + other.now().kind() + " " + other.entry().shownName());
+    Optional<Candidate> other =
+        Stream.of(
+                Optional.of(thing.isPath() ? thing.file() : thing.file() + "/"),
+                unitOf(thing),
+                unitFileOfDropIn(thing).map(file -> file + "/*"))
+            .flatMap(Optional::stream)
+            .flatMap(name -> Stream.ofNullable(needed.get(name)))
+            .findFirst();
+    if (other.isPresent()) {
+      return each.keptBy(
+          KeepRule.TOGETHER, other.get().now().kind() + " " + other.get().entry().shownName());
     }
-    return UNIT_STATES.contains(thing.kind()) && !units.contains(thing.name())
-        ? each.doubted("its unit file stays")
+    return UNIT_STATES.contains(thing.kind())
+            && !units.contains(thing.name())
+            && !units.contains(template(thing.name()))
+        ? each.keptBy(KeepRule.UNIT_FILE_STAYS)
         : each;
   }
 
-  /** Returns paths, units, and with a final slash the content of files. */
+  private static Optional<String> unitFileOfDropIn(Thing file) {
+    return unitOf(file)
+        .map(_ -> RemotePath.of(file.file()).parent().value())
+        .filter(directory -> directory.endsWith(".d"))
+        .map(directory -> directory.substring(0, directory.length() - 2));
+  }
+
+  /**
+   * Returns paths and units. After a file, a slash stands for its content, and a slash and a star
+   * for its drop-ins.
+   */
   private static List<String> needs(Candidate remaining) {
     Thing thing = remaining.now();
+    List<String> needs = new ArrayList<>(remaining.mentions());
     if (!thing.isPath()) {
-      return List.of(UNIT_STATES.contains(thing.kind()) ? thing.name() : thing.file());
+      needs.addAll(
+          UNIT_STATES.contains(thing.kind()) ? unitsNeededBy(thing.name()) : List.of(thing.file()));
+      return needs;
     }
-    List<String> needs = new ArrayList<>(List.of(RemotePath.of(thing.file()).parent().value()));
+    needs.addAll(List.of(RemotePath.of(thing.file()).parent().value(), thing.file() + "/*"));
     PathThings.target(thing).ifPresent(needs::add);
+    unitOf(thing).ifPresent(unit -> unitsNeededBy(unit).stream().skip(1).forEach(needs::add));
     if (remaining.entry().writesWhole()) {
       needs.add(thing.file() + "/");
     }

@@ -6,10 +6,12 @@ import dev.plumb.engine.drift.Holders.Held;
 import dev.plumb.engine.drift.Holders.Relation;
 import dev.plumb.engine.drift.Ledger;
 import dev.plumb.engine.drift.LedgerEntry;
+import dev.plumb.engine.hook.ProjectCheckout;
 import dev.plumb.engine.leftover.UnreachedTasks.Preview;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.restore.Thing;
 import dev.plumb.value.HostName;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +24,10 @@ import java.util.stream.Stream;
 /** Compares the records of one host with what a playbook has declared there. Not thread-safe. */
 public final class HostSurvey {
   private final Coverage coverage;
+
+  /** What other holders and unreached tasks declare. */
+  private final Coverage held = new Coverage();
+
   private final DriftTracker applied;
   private final Supplier<List<Preview>> gaps;
   private final Map<DriftTracker.Owner, Holders> records = new LinkedHashMap<>();
@@ -53,11 +59,11 @@ public final class HostSurvey {
       for (Held own : record.own(coverage.things)) {
         boolean isDropped =
             gaps.get().stream().noneMatch(gap -> gap.mayDeclare(own.entry(), true))
-                && own.doubtOfAge(applied.checkout()).isEmpty();
+                && doubtOfAge(own).isEmpty();
         synchronized (record.ledger()) {
           if (isDropped
               && (own.entry().made().isEmpty()
-                  || record.ofThing(own.key()).anyMatch(each -> each.is(Relation.SAME_MACHINE)))) {
+                  || record.ofThing(own.key()).anyMatch(HostSurvey::takesOver))) {
             record.ledger().remove(own.key());
           } else {
             record.ledger().put(own.key(), isDropped ? own.entry().dropped() : own.entry());
@@ -83,7 +89,6 @@ public final class HostSurvey {
         }
       }
     }
-    Coverage held = new Coverage();
     for (var record : records.entrySet()) {
       for (String key : found.isEmpty() ? List.<String>of() : record.getValue().ledger().keys()) {
         Held each = record.getValue().held(key);
@@ -99,43 +104,47 @@ public final class HostSurvey {
         .toList();
   }
 
+  /** Access that the run no longer declares stays in its list, whoever else holds it. */
+  private static boolean takesOver(Held other) {
+    return other.isOfNeighbour()
+        && !(other.is(Relation.OTHER_INVENTORY)
+            && other.entry().made().filter(Thing::grantsAccess).isPresent());
+  }
+
+  /**
+   * Returns the leftover of an entry, with the first doubt of the records. It is empty if the thing
+   * is for others to list.
+   */
   private Optional<Candidate> judge(DriftTracker.Owner owner, Held first, boolean all) {
     LedgerEntry entry = first.entry();
     List<Held> holders =
         records.values().stream().flatMap(record -> record.ofThing(first.key())).toList();
     List<Preview> possible =
         gaps.get().stream().filter(gap -> gap.mayDeclare(entry, entry.isDropped())).toList();
-    if (holders.stream()
-            .anyMatch(
-                each ->
-                    each.is(Relation.SAME_MACHINE)
-                        || (!first.is(Relation.OWN)
-                            && each.is(Relation.OTHER_PLAYBOOK)
-                            && !each.isListed()))
-        || (!all
+    boolean isOwn = first.is(Relation.OWN);
+    boolean isOfOtherPlaybook =
+        !isOwn
+            && holders.stream()
+                .anyMatch(each -> each.is(Relation.OTHER_PLAYBOOK) && !each.isListed());
+    boolean mayRunLater =
+        !all
             && possible.stream()
-                .anyMatch(each -> each.gap().mayRunLater() && each.hasDeclared(entry)))) {
+                .anyMatch(each -> each.gap().mayRunLater() && each.hasDeclared(entry));
+    if (isOfOtherPlaybook
+        || mayRunLater
+        || holders.stream().anyMatch(isOwn ? HostSurvey::takesOver : Held::isOfNeighbour)) {
       return Optional.empty();
     }
-    Optional<Held> holder =
-        first.is(Relation.OWN)
-            ? holders.stream().filter(Held::mayStillDeclare).findFirst()
-            : Optional.of(first);
-    Optional<String> doubt =
-        possible.stream()
-            .findFirst()
-            .map(each -> each.gap().describe())
-            .or(
-                () ->
-                    holders.stream()
-                        .filter(Held::isListed)
-                        .flatMap(each -> each.doubtOfAge(applied.checkout()).stream())
-                        .findFirst())
-            .or(() -> holder.map(Held::describe))
-            .or(
-                () ->
-                    Optional.of("an older plumb has applied something since")
-                        .filter(_ -> applied.hasGapAfter(owner, entry)));
+    List<KeepRule.Reason> doubts = new ArrayList<>();
+    possible.stream().limit(1).forEach(each -> doubts.add(each.gap().reason()));
+    holders.stream()
+        .filter(Held::isListed)
+        .forEach(each -> doubtOfAge(each).ifPresent(doubts::add));
+    (isOwn ? holders.stream().filter(Held::mayStillDeclare) : Stream.of(first))
+        .forEach(each -> doubts.add(doubtOfHolder(each)));
+    if (applied.hasGapAfter(owner, entry)) {
+      doubts.add(KeepRule.OLDER_PLUMB.because());
+    }
     Candidate found =
         new Candidate(
             owner,
@@ -143,8 +152,44 @@ public final class HostSurvey {
             entry,
             entry.made().orElseThrow().with(Thing.UNKNOWN),
             false,
-            Optional.empty());
-    return Optional.of(doubt.map(found::doubted).orElse(found));
+            Optional.empty(),
+            Set.of());
+    for (KeepRule.Reason doubt : doubts) {
+      found = found.keptFor(doubt);
+    }
+    return Optional.of(found);
+  }
+
+  private static KeepRule.Reason doubtOfHolder(Held other) {
+    return (other.is(Relation.REPLACED) || other.is(Relation.UNCLEAR)
+            ? KeepRule.FORMER_HOLDER
+            : KeepRule.OTHER_HOLDER)
+        .because(other.describe());
+  }
+
+  /** Returns why the checkout may lack what has declared a thing. */
+  private Optional<KeepRule.Reason> doubtOfAge(Held each) {
+    return switch (applied.checkout().age(each.entry().revision())) {
+      case ProjectCheckout.Age.NotNewer _ -> Optional.empty();
+      case ProjectCheckout.Age.Newer _ -> Optional.of(KeepRule.NEWER_COMMIT.because());
+      case ProjectCheckout.Age.Unknown(String why) ->
+          Optional.of(KeepRule.UNKNOWN_AGE.because(why));
+    };
+  }
+
+  /** Returns the files that tasks and other holders declare, after {@link #find}. */
+  public List<String> declaredFiles() {
+    return Stream.concat(coverage.files().stream(), held.files().stream())
+        .filter(file -> file.startsWith("/"))
+        .distinct()
+        .toList();
+  }
+
+  /** Drops the entry of a file, or of a part of one, that is gone. */
+  public void dropIfDeleted(Candidate leftover) {
+    if (leftover.now().isAbsent() && !leftover.now().file().isEmpty()) {
+      applied.ledger(leftover.owner()).remove(leftover.key());
+    }
   }
 
   /** Returns whether an apply would record that it lacks a leftover, and none has yet. */
@@ -163,12 +208,12 @@ public final class HostSurvey {
   }
 
   /** Returns why the playbook may need a probed leftover. */
-  public Optional<String> need(Candidate leftover, boolean isOfOtherPlaybook) {
+  public Optional<KeepRule.Reason> need(Candidate leftover, boolean isOfOtherPlaybook) {
     String task = leftover.entry().neededBy();
     if (!task.isEmpty()
         && coverage.unreached().ended().stream()
             .anyMatch(each -> each.task().name().toString().equals(task))) {
-      return Optional.of("the task \"" + task + "\" needs it");
+      return Optional.of(KeepRule.NEEDED_BEFORE.because(task));
     }
     return coverage
         .use(leftover.now())
@@ -177,6 +222,6 @@ public final class HostSurvey {
                 gaps.get().stream()
                     .filter(gap -> isOfOtherPlaybook && gap.mayDeclare(leftover.entry(), false))
                     .findFirst()
-                    .map(each -> each.gap().describe()));
+                    .map(each -> each.gap().reason()));
   }
 }

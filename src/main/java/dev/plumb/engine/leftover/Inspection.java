@@ -38,17 +38,17 @@ public record Inspection(Ownership ownership, ModuleRegistry modules, List<Strin
                 (found, names) ->
                     names.stream().allMatch(name -> paths.contains(made.file() + "/" + name))
                         ? found
-                        : found.unremovable("it has other content"));
+                        : found.keptBy(KeepRule.OTHER_CONTENT));
     return new Probe<>(
         whole.questions(),
         answers ->
             whole.read(answers) instanceof Reading.Observed<Candidate> known
                 ? known
-                : Reading.of(candidate.unremovable("it cannot be read")));
+                : Reading.of(candidate.keptBy(KeepRule.UNREADABLE)));
   }
 
   private static Probe<Candidate> listed(Candidate candidate, Thing made, Set<String> paths) {
-    Candidate listed = candidate.unremovable("plumb does not remove such things");
+    Candidate listed = candidate.keptBy(KeepRule.NOT_REMOVABLE);
     if (made.kind().equals(Thing.HOME)) {
       return PathThings.identity(made.name(), true)
           .map(id -> id.isPresent() ? listed : candidate.with(made.with(Thing.ABSENT)));
@@ -64,17 +64,17 @@ public record Inspection(Ownership ownership, ModuleRegistry modules, List<Strin
       return candidate;
     }
     if (made.value().equals(Thing.UNKNOWN)) {
-      return candidate.unremovable("plumb does not know its content");
+      return candidate.keptBy(KeepRule.UNKNOWN_CONTENT);
     }
     if (!ownership.isUnchanged(made, now)
         || (made.isPath() && !made.detail().isEmpty() && !made.detail().equals(now.detail()))) {
-      return candidate.unremovable("it has changed since");
+      return candidate.keptBy(KeepRule.CHANGED);
     }
     if (found.plan() instanceof Plan.Refused<?>(Diagnostic why, _)) {
-      return candidate.unremovable("its removal is refused: " + why.summary());
+      return candidate.keptBy(KeepRule.REFUSED, why.summary());
     }
     return Dependencies.FINAL.contains(made.kind()) || made.kind().equals(Thing.MEMBERSHIP)
-        ? candidate.doubted("it goes only by name")
+        ? candidate.keptBy(KeepRule.ONLY_BY_NAME)
         : candidate;
   }
 }

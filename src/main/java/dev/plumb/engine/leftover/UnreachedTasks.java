@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The tasks that a run has not reached on a host, and what they may declare. Not thread-safe. */
@@ -44,8 +43,9 @@ public final class UnreachedTasks {
    * @param item empty if it stands for all
    */
   public record Gap(TaskInstance instance, Optional<Value> item, Cause cause) {
-    String describe() {
-      return "the task \"" + instance.task().name() + "\" may declare it, but " + cause.text;
+    KeepRule.Reason reason() {
+      return (cause == Cause.OTHER_PLAY ? KeepRule.PLAY_LEFT : KeepRule.TASK_NOT_RUN)
+          .because(instance.task().name(), cause.text);
     }
 
     boolean mayRunLater() {
@@ -197,14 +197,25 @@ public final class UnreachedTasks {
         return hasDeclared(entry)
             && (thing == null || !Dependencies.UNIT_STATES.contains(thing.kind()));
       }
-      String module = gap.instance().task().module();
-      boolean hasModule = entry.uses().stream().anyMatch(use -> use.module().equals(module));
-      Predicate<String> fits =
-          start -> start.startsWith("/") ? thing.file().startsWith(start) : hasModule;
-      boolean isOpen = gap.instance().potential().includes() || beginnings.stream().anyMatch(fits);
+      boolean hasModule =
+          entry.uses().stream()
+              .anyMatch(use -> use.module().equals(gap.instance().task().module()));
+      boolean isUnknown = gap.cause() == Cause.UNKNOWN && !isConfirmed;
       return hasDeclared(entry)
-          || texts.contains(thing.name())
-          || (gap.cause() == Cause.UNKNOWN && !isConfirmed && isOpen)
+          || names(thing, hasModule)
+          || (isUnknown && mayReach(thing, hasModule));
+    }
+
+    /** Returns whether what is known of its target allows a thing. */
+    private boolean mayReach(Thing thing, boolean hasModule) {
+      return gap.instance().potential().includes()
+          || beginnings.stream()
+              .anyMatch(
+                  start -> start.startsWith("/") ? thing.file().startsWith(start) : hasModule);
+    }
+
+    private boolean names(Thing thing, boolean hasModule) {
+      return texts.contains(thing.name())
           || (hasModule && thing.address().reversed().stream().limit(1).anyMatch(texts::contains));
     }
   }

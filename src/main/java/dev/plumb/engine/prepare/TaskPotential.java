@@ -2,8 +2,10 @@ package dev.plumb.engine.prepare;
 
 import dev.plumb.engine.vars.RunVars;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.PlayAction;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.project.playbook.TaskFlag;
+import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Set;
 
@@ -15,6 +17,7 @@ import java.util.Set;
  * @param namedVariables those that its text names
  * @param computesNames whether templates yield some of their names
  * @param includes whether it brings further tasks, which may do anything
+ * @param controlsPlay whether it may do more to the play than run the handlers of its host
  */
 public record TaskPotential(
     Set<String> variables,
@@ -22,6 +25,7 @@ public record TaskPotential(
     boolean computesNames,
     boolean includes,
     boolean mayNotify,
+    boolean controlsPlay,
     Ending ending) {
 
   /** How a task may end the play on its host on purpose. */
@@ -31,7 +35,7 @@ public record TaskPotential(
     BY_FAILURE
   }
 
-  static TaskPotential of(Task task) {
+  public static TaskPotential of(Task task) {
     Set<String> variables = RunVars.variablesSetBy(task);
     return new TaskPotential(
         variables,
@@ -39,7 +43,14 @@ public record TaskPotential(
         variables.stream().anyMatch(task.language()::hasInterpolation),
         task.include().isPresent(),
         !task.notifies().isEmpty(),
+        task.has(ModuleTrait.CONTROLS_PLAY) && !onlyFlushes(task.args()),
         ending(task));
+  }
+
+  private static boolean onlyFlushes(Value args) {
+    Value action =
+        args instanceof Value.Entries entries ? entries.get("action").orElse(args) : args;
+    return action.toString().strip().equalsIgnoreCase(PlayAction.FLUSH_HANDLERS.name());
   }
 
   private static Ending ending(Task task) {

@@ -13,12 +13,15 @@ import dev.plumb.state.Reading;
 import dev.plumb.value.UserName;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the logs on one host. Each is read, and later undone, as the user who owns it. */
@@ -31,9 +34,13 @@ public final class HostLogs {
   private final Set<RunAs> listed = new HashSet<>();
   private final List<Diagnostic> problems = new ArrayList<>();
 
-  /** A log on the host. */
+  /**
+   * A log on the host.
+   *
+   * @param hosts how many have a log of its run; 0 if that is not known
+   */
   public record Stored(
-      SavedRun run, boolean finished, boolean hasState, RunAs as, String directory) {}
+      SavedRun run, int hosts, boolean finished, boolean hasState, RunAs as, String directory) {}
 
   /**
    * @throws UnreachableException if the host is
@@ -47,16 +54,17 @@ public final class HostLogs {
   private void list(RunAs as) {
     if (listed.add(as)) {
       List<String> lines = ask(as, LIST.command()).orElse("").lines().toList();
-      for (int i = 0; i + 3 < lines.size(); i += 4) {
+      for (int i = 0; i + 5 < lines.size(); i += 6) {
         try {
-          SavedRun run = SavedRun.read(lines.get(i + 1));
+          SavedRun run = SavedRun.read(lines.get(i + 1), lines.get(i + 2));
           if (lines.get(i).endsWith("/" + run.directory(session))) {
             byDirectory.putIfAbsent(
                 lines.get(i),
                 new Stored(
                     run,
-                    lines.get(i + 2).equals("finished"),
-                    lines.get(i + 3).equals("state"),
+                    lines.get(i + 3).matches("\\d{1,9}") ? Integer.parseInt(lines.get(i + 3)) : 0,
+                    lines.get(i + 4).equals("finished"),
+                    lines.get(i + 5).equals("state"),
                     as,
                     lines.get(i)));
           }
@@ -131,6 +139,36 @@ public final class HostLogs {
                       text -> logs.put(each.as(), UndoLog.read(text, each.directory(), diff))));
     } while (!more.isEmpty());
     return logs;
+  }
+
+  /** Describes what an undo would restore, by the ID of the run. */
+  public Map<String, Set<String>> changes() {
+    Map<String, Set<String>> changes = new HashMap<>();
+    all().stream()
+        .filter(Stored::hasState)
+        .collect(Collectors.groupingBy(Stored::as))
+        .forEach(
+            (as, own) -> {
+              Probe<List<String>> texts =
+                  Probe.all(
+                      own.stream()
+                          .map(each -> Probe.output(READ.command(each.directory())))
+                          .toList());
+              if (session.queryNow(RoundTrip.Cause.LAST_APPLIED, as, texts)
+                  instanceof Reading.Observed<List<String>>(var logs)) {
+                for (int i = 0; i < own.size(); i++) {
+                  Set<String> ofRun =
+                      changes.computeIfAbsent(own.get(i).run().id(), _ -> new LinkedHashSet<>());
+                  UndoOrder.of(Map.of(as, UndoLog.read(logs.get(i), own.get(i).directory(), false)))
+                      .reversed()
+                      .stream()
+                      .filter(call -> call.repeated().isEmpty())
+                      .forEach(
+                          call -> ofRun.add(call.isHidden() ? "(hidden)" : call.item().describe()));
+                }
+              }
+            });
+    return changes;
   }
 
   /** Returns what has changed the host, whether or not it has a log. */

@@ -1,29 +1,42 @@
 package dev.plumb.engine.undo;
 
 import dev.plumb.engine.event.LastApplied;
+import dev.plumb.engine.hook.RunOwner;
 import dev.plumb.engine.session.HostSession;
 import dev.plumb.restore.Words;
 import dev.plumb.value.Bytes;
 import java.util.List;
 
 /**
- * A run whose former state a host has kept.
+ * A run whose former state a host has kept. The file "run" has its header, which an older plumb
+ * reads too, and the file "owner" has the rest.
  *
- * @param project its most lasting identity
+ * @param kind apply, prune or undo; empty for a run of an older plumb, which lacks inventory and
+ *     variables
  * @param undoes the run that it undoes; empty for an apply or a prune
  */
-public record SavedRun(LastApplied by, String project, String undoes) {
+public record SavedRun(
+    LastApplied by, RunOwner owner, String kind, String undoes, SavedVariables variables) {
+
+  public static final String APPLY = "apply";
+  public static final String PRUNE = "prune";
+  public static final String UNDO = "undo";
   private static final String FORMAT = "plumb_undo 1";
 
   public String id() {
     return by.run();
   }
 
+  /** Returns the most lasting identity of its project. */
+  public String project() {
+    return owner.project();
+  }
+
   /** Several hosts of an inventory may be one machine. */
   String directory(HostSession session) {
     return id()
         + "."
-        + project
+        + project()
         + "."
         + Bytes.utf8(session.target().map(target -> target.host().value()).orElse(""))
             .sha256()
@@ -40,16 +53,23 @@ public record SavedRun(LastApplied by, String project, String undoes) {
         by.project(),
         by.playbook(),
         by.commit(),
-        project,
+        project(),
         undoes);
   }
 
+  String details() {
+    return Words.join(kind, owner.inventory(), variables.stored());
+  }
+
   /**
-   * @throws IllegalArgumentException for a damaged header, and one of a newer format
+   * @param details empty for a run of an older plumb
+   * @throws IllegalArgumentException for damaged lines, and those of a newer format
    */
-  static SavedRun read(String header) {
+  static SavedRun read(String header, String details) {
     List<String> words = Words.split(header);
+    List<String> more = details.isEmpty() ? List.of("", "", "") : Words.split(details);
     if (words.size() != 9
+        || more.size() < 3
         || !words.getFirst().equals(FORMAT)
         || !(words.get(1) + words.get(7) + words.get(8)).matches("[0-9a-z-]+")) {
       throw new IllegalArgumentException("must have the format " + FORMAT);
@@ -57,7 +77,9 @@ public record SavedRun(LastApplied by, String project, String undoes) {
     return new SavedRun(
         new LastApplied(
             words.get(1), words.get(2), words.get(3), words.get(4), words.get(5), words.get(6)),
-        words.get(7),
-        words.get(8));
+        new RunOwner(words.get(7), more.get(1), words.get(5)),
+        more.get(0),
+        words.get(8),
+        SavedVariables.read(more.get(2)));
   }
 }

@@ -21,6 +21,7 @@ import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
+import dev.plumb.remote.Target;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.restore.ProbedCall;
 import dev.plumb.restore.RestoreModule;
@@ -31,6 +32,7 @@ import dev.plumb.value.Bytes;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
 import dev.plumb.value.UserName;
+import dev.plumb.value.Value;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,6 +76,8 @@ public final class UndoRecorder {
   private final DriftTracker applied;
   private final Redaction redaction;
   private final int keep;
+  private final boolean isWholeRun;
+  private final Map<String, Value> variables;
   private final Map<DriftTracker.Owner, Log> logs = new ConcurrentHashMap<>();
   private final Map<HostName, Set<Log>> byHost = new ConcurrentHashMap<>();
   private final AtomicLong sequence;
@@ -107,17 +111,38 @@ public final class UndoRecorder {
 
   /**
    * @param keep the number of runs that a host keeps; 0 removes none
+   * @param order empty unless other processes do a part of the run; else it sorts the saved states
+   *     of the parts
+   * @param variables those of the command line
    */
-  public UndoRecorder(DriftTracker applied, Redaction redaction, int keep, Instant began) {
+  public UndoRecorder(
+      DriftTracker applied,
+      Redaction redaction,
+      int keep,
+      Instant began,
+      Optional<Instant> order,
+      Map<String, Value> variables) {
+    this.isWholeRun = order.isEmpty();
+    this.variables = variables;
     this.applied = applied;
     this.redaction = redaction;
     this.keep = keep;
     // An undo continues the log of the one that it finishes.
-    this.sequence = new AtomicLong(began.toEpochMilli() * 1000);
+    this.sequence = new AtomicLong(order.orElse(began).toEpochMilli() * 1000);
   }
 
   public void start(Supplier<SavedRun> as) {
     run = Optional.of(as);
+  }
+
+  /** Describes the current run. */
+  public SavedRun describe(String kind, String undoes) {
+    return new SavedRun(
+        applied.author(),
+        applied.checkout().owner(),
+        kind,
+        undoes,
+        SavedVariables.of(variables, redaction));
   }
 
   /** Returns the run that is recorded. */
@@ -219,7 +244,9 @@ public final class UndoRecorder {
                     : "state"));
     words.addAll(paths);
     Step before =
-        new Step.Run(Command.of(words).withInput(Bytes.utf8(saved.header() + "\n" + text(log))));
+        new Step.Run(
+            Command.of(words)
+                .withInput(Bytes.utf8(saved.header() + "\n" + saved.details() + "\n" + text(log))));
     List<Step> after =
         paths.isEmpty()
             ? List.of()
@@ -379,6 +406,13 @@ public final class UndoRecorder {
    */
   public Map<DriftTracker.Owner, List<Step>> end(Function<Set<HostName>, Optional<End>> end) {
     Map<DriftTracker.Owner, List<Step>> steps = new HashMap<>();
+    // With it, an undo can tell that a host which does not answer has no part in the run.
+    long hosts =
+        logs.values().stream()
+            .filter(log -> isWholeRun && !log.hosts.isEmpty())
+            .map(log -> log.owner.session().target().map(Target::host))
+            .distinct()
+            .count();
     for (Log log : logs.values()) {
       synchronized (log) {
         end.apply(log.hosts)
@@ -391,7 +425,8 @@ public final class UndoRecorder {
                             new Step.Run(
                                 END.command(
                                         run().directory(log.owner.session()),
-                                        how.name().toLowerCase(Locale.ROOT))
+                                        how.name().toLowerCase(Locale.ROOT),
+                                        Long.toString(hosts))
                                     .withInput(Bytes.utf8(text(log)))))));
       }
     }
@@ -402,7 +437,7 @@ public final class UndoRecorder {
   public void resume(HostName host, HostSession session) {
     new HostLogs(session)
         .all().stream()
-            .filter(each -> each.run().equals(run()))
+            .filter(each -> each.run().id().equals(run().id()))
             .forEach(
                 each ->
                     logs.computeIfAbsent(new DriftTracker.Owner(session, each.as()), Log::new)

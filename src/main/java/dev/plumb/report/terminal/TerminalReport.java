@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,9 +65,10 @@ public final class TerminalReport implements EventSink {
 
   private boolean check;
 
-  /** Whether the last line is not empty. */
-  private int leftoverCount;
+  /** Those of an apply, which the recap sums up. */
+  private final List<Leftover> briefLeftovers = new ArrayList<>();
 
+  /** Whether the last line is not empty. */
   private boolean lastLineHasText;
 
   /** The heading of the current play until the play has something to show, then empty. */
@@ -103,7 +103,7 @@ public final class TerminalReport implements EventSink {
       }
       case Event.TaskEnded ended -> endTask(ended.result(), ended.isItem());
       case Event.LeftoversFound found when found.isBrief() ->
-          leftoverCount += found.leftovers().size();
+          briefLeftovers.addAll(found.leftovers());
       case Event.LeftoversFound found -> printLeftovers(found.leftovers());
       case Event.Validated validated -> validations.addAll(validated.validations());
       case Event.Warned warned -> {
@@ -277,11 +277,8 @@ public final class TerminalReport implements EventSink {
       lines.add("");
     }
     Recap recap = new Recap(ended.hosts(), excused);
-    if (leftoverCount > 0 && otherRecap.isEmpty()) {
-      lines.add(
-          leftoverCount
-              + (leftoverCount == 1 ? " leftover is" : " leftovers are")
-              + " no longer declared (see plumb prune).");
+    if (otherRecap.isEmpty()) {
+      lines.addAll(LeftoverLines.summary(briefLeftovers));
     }
     if (creationCount > MAX_DETAILED_CREATIONS) {
       lines.add("Tasks without details would create something new; -D shows what.");
@@ -347,13 +344,14 @@ public final class TerminalReport implements EventSink {
   private void printLeftovers(List<Leftover> leftovers) {
     flush();
     printUnknowns();
-    Map<String, List<HostName>> hosts = new LinkedHashMap<>();
-    leftovers.forEach(
-        each -> hosts.computeIfAbsent(each.describe(), _ -> new ArrayList<>()).add(each.host()));
     heading =
         style.bold("Leftovers, which the playbook made and no longer declares (see plumb prune)");
-    hosts.forEach(
-        (text, names) ->
-            print(List.of(columns(Status.SKIPPED, "leftover", HostLabel.of(names)) + text)));
+    LeftoverLines.of(leftovers, verbose)
+        .forEach(
+            line ->
+                print(
+                    List.of(
+                        columns(Status.SKIPPED, "leftover", HostLabel.of(line.hosts()))
+                            + line.text())));
   }
 }

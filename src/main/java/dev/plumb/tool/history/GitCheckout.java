@@ -16,7 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +39,12 @@ public final class GitCheckout implements ProjectCheckout {
   private final Set<String> withImports = new HashSet<>();
   private final Optional<String> name;
   private final String inventory;
+
+  /** What an empty name stands for: older records do not name the default inventory. */
+  private final String defaultInventory;
+
+  private final Map<String, Boolean> otherInventories = new ConcurrentHashMap<>();
+  private final List<Play> plays = new ArrayList<>();
   private final Path root;
   private volatile List<String> identities = List.of();
   private volatile @Nullable String revision;
@@ -51,16 +57,18 @@ public final class GitCheckout implements ProjectCheckout {
 
   /** Creates the checkout of a project without a name. */
   public GitCheckout(List<Playbook> playbooks, ProcessEnvironment environment) {
-    this(playbooks, _ -> Optional.empty(), List.of(), environment);
+    this(playbooks, _ -> Optional.empty(), List.of(), List.of(), environment);
   }
 
   /**
    * @param names returns the name of the project that contains a directory
+   * @param defaults the inventories of a command that names none
    */
   public GitCheckout(
       List<Playbook> playbooks,
       Function<Path, Optional<String>> names,
       List<String> inventories,
+      List<String> defaults,
       ProcessEnvironment environment) {
     this.working = environment.workingDirectory().toAbsolutePath().normalize();
     this.files = playbooks.stream().map(each -> working.resolve(each.file()).normalize()).toList();
@@ -82,7 +90,11 @@ public final class GitCheckout implements ProjectCheckout {
     this.paths = ControlPaths.LOCAL;
     this.submitted = Optional.empty();
     this.name = names.apply(directory);
-    this.inventory = String.join(",", inventories.stream().map(this::relative).toList());
+    this.defaultInventory = String.join(",", defaults.stream().map(this::relative).toList());
+    this.inventory =
+        inventories.isEmpty()
+            ? defaultInventory
+            : String.join(",", inventories.stream().map(this::relative).toList());
     addFiles(playbooks);
   }
 
@@ -103,6 +115,7 @@ public final class GitCheckout implements ProjectCheckout {
     this.history = HistorySnapshot.of(snapshot);
     this.name = Optional.empty();
     this.inventory = field.apply("inventory");
+    this.defaultInventory = described.get("default_inventory").map(Value::toString).orElse("");
     this.identities = List.of(field.apply("identities").split(","));
     this.submitted =
         Optional.of(describe(field.apply("run"), field.apply("time"), field.apply("user")));
@@ -116,6 +129,8 @@ public final class GitCheckout implements ProjectCheckout {
         root,
         "inventory",
         inventory,
+        "default_inventory",
+        defaultInventory,
         "identities",
         String.join(",", identities()),
         "run",
@@ -136,6 +151,7 @@ public final class GitCheckout implements ProjectCheckout {
       withImports.add(relative(playbook.file()));
       for (Play play : playbook.plays()) {
         withImports.add(fileOf(play));
+        plays.add(play);
       }
     }
   }
@@ -327,14 +343,33 @@ public final class GitCheckout implements ProjectCheckout {
 
   @Override
   public boolean isOtherInventory(String names) {
-    if (names.equals(inventory)) {
-      return false;
-    }
+    return !names.equals(inventory)
+        && otherInventories.computeIfAbsent(
+            names.isEmpty() ? defaultInventory : names, this::isApart);
+  }
+
+  private boolean isApart(String names) {
     List<String> own = List.of(inventory.split(","));
     List<String> others = List.of(names.split(","));
-    return Collections.disjoint(own, others)
+    return own.stream().noneMatch(one -> others.stream().anyMatch(other -> overlap(one, other)))
         && Stream.concat(own.stream(), others.stream())
             .allMatch(each -> !each.isEmpty() && mayBe(each, File::exists));
+  }
+
+  /** A directory and a file in it are one inventory. */
+  private static boolean overlap(String one, String other) {
+    return (one + "/").startsWith(other + "/") || (other + "/").startsWith(one + "/");
+  }
+
+  @Override
+  public boolean lacksInventory(String name) {
+    // A name with a comma may be a list of hosts, and each person has other absolute paths.
+    return !name.equals(inventory) && name.matches("[^/,][^,]*") && !mayBe(name, File::exists);
+  }
+
+  @Override
+  public List<Play> plays() {
+    return plays;
   }
 
   /** Returns the commit for the heading of a report; empty if git does not know it. */

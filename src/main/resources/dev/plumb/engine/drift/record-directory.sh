@@ -1,6 +1,5 @@
-# Sets d as StateFolder does. Root owns /, which saves it a process.
-d=/var/lib/plumb
-[ -O / ] || [ "$(id -u)" = 0 ] || d=${XDG_STATE_HOME:-$HOME/.local/state}/plumb
+# Sets d to the directory of the record.
+# include remote/state-folder.sh
 # The host of a training run is the control machine, whose own record must stay as it is.
 d=${PLUMB_TRAINING_RECORD:-$d}
 # The file of format 1 holds this line without a line ending. An older plumb takes it for

@@ -11,7 +11,7 @@ append() {
   [ -e "$d/applied" ] || printf %s "$stub" >"$d/applied"
   cat >>"$f"
 }
-[ -d "$d" ] || (umask 022; mkdir -p "$d") || exit 0
+[ -d "$d" ] || (umask 022; mkdir -p "$d" && [ -O "$d" ] && [ ! -h "$d" ]) || exit 0
 umask 077
 [ ! -h "$f" ] || exit 0
 [ ! -e "$f" ] || read -r header <"$f"

@@ -1,6 +1,6 @@
 # title: save the former state
 # shellcheck disable=SC2170 # plumb puts a number in place of MAX_BYTES
-# usage: RUN.PROJECT.HOST RUNS_TO_KEEP BATCH state|empty [FLAGS/PATH...] <HEADER AND LINES
+# usage: RUN.PROJECT.HOST RUNS_TO_KEEP BATCH state|empty [FLAGS/PATH...] <HEADER, OWNER AND LINES
 # Flags: c content, t everything below, f also the target of a link, x extended attributes, s secret.
 # UndoLog describes the output. The file "pending" passes the paths, without links, to save-after.sh.
 # include undo-directory.sh
@@ -101,9 +101,11 @@ newline='
 '
 batch=$3
 IFS= read -r header
+IFS= read -r owner
 if [ ! -s "$log_dir/run" ] || { [ "$4" = state ] && [ -s "$log_dir/empty" ]; }; then
   printf %s "${4#state}" >"$log_dir/empty"
   trim "$2" "$4" "$d"/undo/*."${1#*.}"
+  say "$owner" >"$log_dir/owner"
   say "$header" >"$log_dir/run"
 fi
 cat && true >"$log_dir/pending" || give_up

@@ -7,7 +7,7 @@ log_dir=$d/undo/$1
 give_up() { chmod +t "$log_dir"; exit 0; }
 say() { printf '%s\n' "$@" || give_up; }
 
-[ -d "$d" ] || (umask 022; mkdir -p "$d") || exit 0
+[ -d "$d" ] || (umask 022; mkdir -p "$d" && [ -O "$d" ] && [ ! -h "$d" ]) || exit 0
 umask 077
 [ ! -h "$d/undo" ] && { [ -O "$d/undo" ] || [ ! -e "$d/undo" ]; } || exit 0
 [ -d "$log_dir" ] || mkdir -p "$log_dir" || exit 0

@@ -1,0 +1,325 @@
+package dev.plumb.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Pending handlers, saved states and records of several inventories and playbooks on one host. */
+class OwnersTest extends TeamFixture {
+
+  private static final String FIRST_RUN = "\\d{8}-\\d{6}-\\d{3}";
+
+  OwnersTest(@TempDir Path top) {
+    super(top);
+    at.write(
+        "roles/app/tasks/main.yml",
+        onHost(
+            """
+        - {name: settings, copy: {dest: '~${app}.conf', content: '${workers!2}'}, notify: restart}
+        - {name: migrate, command: 'test ! -e ~${app}.down', changed_when: false}
+        """));
+    at.write(
+        "roles/app/handlers/main.yml",
+        onHost("- {name: restart, shell: 'cat ~${app}.conf >>~${app}.starts'}"));
+    at.write("site.yml", "- {hosts: all, roles: [app]}");
+    at.write("plumb.yml", "keep_undo: 5\ninventory: " + at.path("hosts") + "\n");
+    at.write("hosts", "one app=blog\n");
+    at.write("shop.ini", "one app=shop\n");
+    commit();
+  }
+
+  /** Returns the number of workers at each start of both applications. */
+  private String starts() throws IOException {
+    return "shop "
+        + Files.readString(top.resolve("h/shop.starts"))
+        + ", blog "
+        + Files.readString(top.resolve("h/blog.starts"));
+  }
+
+  /** Inventories are relative to the directory of the process, so each clone names its own. */
+  private Project colleague() {
+    Project bob = cloned("");
+    bob.write("plumb.yml", "keep_undo: 5\ninventory: " + bob.path("hosts") + "\n");
+    return bob;
+  }
+
+  private void leavePending(String command) {
+    sh("touch ~shop.down");
+    plumb(3, command);
+    sh("rm ~shop.down");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      true | site.yml -i shop.ini | site.yml
+      echo two app=shop >>hosts | site.yml -l two | site.yml -l one
+      for a in shop blog; do echo "- {hosts: all, vars: {app: $a}, roles: [app]}" >$a.yml; done | shop.yml | blog.yml
+      for a in shop blog; do echo "- {import_playbook: site.yml, vars: {app: $a}}" >$a.yml; done | shop.yml | blog.yml
+      """)
+  void runsAPendingHandlerOnlyForItsOwner(String layout, String shop, String blog)
+      throws IOException {
+    sh(layout);
+    plumb(0, "apply " + shop);
+    plumb(0, "apply " + blog);
+    leavePending("apply " + shop + " -e workers=4");
+    assertThat(plumb(0, "apply " + blog)).doesNotContain("Warning");
+    plumb(0, "apply " + shop + " -e workers=4");
+    assertThat(starts()).isEqualTo("shop 24, blog 2");
+  }
+
+  @Test
+  void keepsTheHandlersOfTwoPlaysApartInAnApplyAndItsUndo() throws IOException {
+    String plays =
+        "- {hosts: all, vars: {app: blog}, roles: [app]}\n- {hosts: all, vars: {app: shop%s}, roles: [app]}";
+    at.write("site.yml", plays.formatted(""));
+    plumb(0, "apply site.yml");
+    at.write("site.yml", plays.formatted(", workers: 4"));
+    leavePending("apply site.yml");
+    at.write("site.yml", plays.formatted(", workers: 4, edited: true"));
+    plumb(0, "apply site.yml");
+    assertThat(starts()).isEqualTo("shop 24, blog 2");
+    plumb(0, "undo last");
+    assertThat(starts()).isEqualTo("shop 242, blog 2");
+  }
+
+  @Test
+  void handsAPendingHandlerToARenamedInventory() throws IOException {
+    plumb(0, "apply site.yml");
+    leavePending("apply site.yml -i shop.ini");
+    sh("mv shop.ini store.ini");
+    assertThat(plumb(0, "apply site.yml")).contains("Handler pending for another run");
+    plumb(0, "apply site.yml -i store.ini");
+    assertThat(starts()).isEqualTo("shop 2, blog 2");
+  }
+
+  @Test
+  void runsAHandlerThatAReleaseHasLeftPending() throws IOException {
+    plumb(0, "apply site.yml");
+    sh(
+        "cp "
+            + Path.of("src/test/resources/released/0.4.0/handlers").toAbsolutePath()
+            + "/* "
+            + STATE
+            + "/handlers/");
+    plumb(0, "apply site.yml");
+    plumb(0, "apply site.yml");
+    assertThat(top.resolve("h/blog.starts")).hasContent("22");
+  }
+
+  @Test
+  void leavesTheFileThatAReleaseReadsAndSurvivesItsRemoval() throws IOException {
+    plumb(0, "apply site.yml");
+    leavePending("apply site.yml -i shop.ini");
+    sh(
+        "rm "
+            + STATE
+            + "/handlers/$(ls "
+            + Path.of("src/test/resources/released/0.4.0/handlers").toAbsolutePath()
+            + ")");
+    plumb(0, "apply site.yml -i shop.ini");
+    assertThat(starts()).isEqualTo("shop 2, blog 2");
+  }
+
+  /** Ann has applied the blog, and Bob the shop twice. */
+  private void deployAsColleague(String options) {
+    plumb(0, "apply site.yml -e workers=3");
+    Project ann = at;
+    at = colleague();
+    plumb(0, "apply site.yml " + options);
+    plumb(0, "apply site.yml -e workers=4 " + options);
+    at = ann;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-i shop.ini", "-e app=shop"})
+  void undoesAColleaguesRunWithItsInventoryAndVariables(String options) throws IOException {
+    deployAsColleague(options);
+    plumb(0, "undo last");
+    assertThat(starts()).isEqualTo("shop 242, blog 3");
+  }
+
+  @Test
+  void refusesAnUndoWithAnotherInventoryOrWithoutASecret() throws IOException {
+    at.write(
+        "roles/app/handlers/main.yml",
+        onHost("- {name: restart, shell: 'cat ~${app}.conf >>~${app}.starts # ${api_token!}'}"));
+    commit();
+    deployAsColleague("-i shop.ini -e api_token=Wq7value");
+    String id =
+        Pattern.compile(FIRST_RUN)
+            .matcher(plumb(0, "undo --list"))
+            .results()
+            .findFirst()
+            .orElseThrow()
+            .group();
+    assertThat(plumb(6, "undo " + id + " -i " + at.path("hosts")))
+        .contains("The run had the inventory shop.ini");
+    assertThat(plumb(6, "undo last")).contains("Variable missing", "api_token");
+    assertThat(top.resolve("h/shop.conf")).hasContent("4");
+    sh("! grep -r Wq7value " + STATE + "/undo/*/owner");
+    plumb(0, "undo last -e api_token=Wq7value");
+    assertThat(starts()).isEqualTo("shop 242, blog 3");
+  }
+
+  @Test
+  void findsTheInventoryOfAnOlderPlumbsRunInTheRecord() {
+    deployAsColleague("-i shop.ini");
+    sh("rm " + STATE + "/undo/*/owner");
+    assertThat(plumb(6, "undo last")).contains("The run had the inventory shop.ini");
+    plumb(0, "undo last -i shop.ini");
+    assertThat(top.resolve("h/shop.starts")).hasContent("242");
+  }
+
+  @Test
+  void logsInWithTheVariablesBesideThePlaybook() {
+    at.write("hosts", "one app=blog ansible_host=127.0.0.1 ansible_port=1\n");
+    at.write("host_vars/one.yml", "ansible_connection: local");
+    commit();
+    plumb(0, "apply site.yml");
+    plumb(0, "apply site.yml -e workers=4");
+    String id =
+        Pattern.compile(FIRST_RUN)
+            .matcher(plumb(0, "undo --list"))
+            .results()
+            .findFirst()
+            .orElseThrow()
+            .group();
+    at = colleague();
+    assertThat(at.plumb("undo", id)).as(at::output).isZero();
+    assertThat(top.resolve("h/blog.starts")).hasContent("242");
+  }
+
+  @Test
+  void undoesTheLastRunWhileAnotherHostIsDown() {
+    plumb(0, "apply site.yml");
+    plumb(0, "apply site.yml -e workers=4");
+    sh(
+        "rm -r .plumb; echo two ansible_connection=ssh ansible_host=127.0.0.1 ansible_port=1 >>hosts");
+    assertThat(plumb(0, "undo last")).contains("do not answer: two");
+    assertThat(top.resolve("h/blog.starts")).hasContent("242");
+  }
+
+  @Test
+  void refusesTheLastRunWhileOneOfItsHostsIsDown() {
+    sh("echo two app=shop >>hosts");
+    plumb(0, "apply site.yml");
+    at.write(
+        "hosts",
+        "one app=blog\ntwo ansible_connection=ssh ansible_host=127.0.0.1 ansible_port=1\n");
+    assertThat(plumb(4, "undo last")).contains("nothing was undone");
+  }
+
+  @Test
+  void listsTheRunsOfItsProjectWithTheirChanges() {
+    Project other = new Project(top.resolve("other"));
+    assertThat(
+            other.plumb(
+                "apply",
+                other.write("else.yml", play("all", "foreign")),
+                "-i",
+                "one,",
+                "-c",
+                "local",
+                "--keep-undo",
+                "2"))
+        .isZero();
+    apply("a", "b");
+    apply("a");
+    prune();
+    assertThat(plumb(0, "undo --list"))
+        .contains(
+            "the prune with hosts changed ~b\n",
+            "the apply with hosts changed ~a, ~b\n",
+            "Runs of other projects")
+        .doesNotContain("else.yml");
+  }
+
+  @Test
+  void keepsAThingUntilTheLastInventoryDropsIt() {
+    String task = "{copy: {dest: '~${item}', content: x}, loop: '${names}'}";
+    at.write("hosts", "one names=\"['blog','shared']\"");
+    at.write("shop.ini", "two names=\"['shop']\"\none names=\"['shared']\"");
+    declare(task);
+    plumb(0, "apply site.yml -i shop.ini");
+    assertThat(plumb(0, "apply site.yml")).doesNotContain("leftover");
+    at.write("hosts", "one names=\"['blog']\"");
+    assertThat(apply(task) + prune()).doesNotContain("leftover");
+    at.write("shop.ini", "two names=\"['shop']\"\none names=[]");
+    plumb(0, "prune site.yml -y -i shop.ini");
+    assertThat(files()).containsExactlyInAnyOrder("blog", "shop");
+  }
+
+  @Test
+  void keepsTheThingsOfAnInventoryThatWasRenamed() {
+    plumb(0, "apply site.yml -i shop.ini");
+    plumb(0, "apply site.yml");
+    sh("mv shop.ini store.ini");
+    commit();
+    assertThat(prune()).contains("with the inventory shop.ini, which this checkout lacks");
+    assertThat(files()).contains("shop.conf");
+    plumb(0, "apply site.yml -i store.ini");
+    assertThat(prune()).doesNotContain("leftover");
+  }
+
+  @Test
+  void namesAccessFirstAndCountsAThingOnce() {
+    at.write("hosts", "one\ntwo\n");
+    String[] directories = {
+      "file: {path: ~x, state: directory}", "file: {path: ~y, state: directory}"
+    };
+    apply(
+        "a",
+        "b",
+        "lineinfile: {path: ~authorized_keys, line: key of bob, create: true}",
+        "lineinfile: {path: ~authorized_keys, line: key of ann}",
+        directories[0],
+        directories[1]);
+    sh("touch ~x/data ~y/data");
+    declare("a", "lineinfile: {path: ~authorized_keys, line: key of ann}");
+    at.write("hosts", "one\n");
+    plumb(0, "record site.yml --drop two");
+    assertThat(plumb(0, "apply site.yml"))
+        .contains(
+            "4 leftovers are", "still grants access on one: line key of bob in ~authorized_keys");
+    assertThat(plumb(0, "check site.yml"))
+        .containsSubsequence("key of bob", "file ~b", "2 more stay, and need no decision")
+        .doesNotContain("~x");
+    assertThat(plumb(0, "check site.yml -v")).contains("~x (stays: it has other content");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "file: {path: '~r${n?number - 1}', state: absent}",
+        "command: 'rm -rf ~r${n?number - 1}'"
+      })
+  void forgetsWhatItHasDeleted(String deletion) {
+    at.write("files/app/program", "x");
+    declare("copy: {src: app/, dest: '~r${n}/'}", deletion);
+    plumb(0, "apply site.yml -e n=1");
+    plumb(0, "apply site.yml -e n=2");
+    assertThat(plumb(0, "record site.yml -e n=2")).contains("~r2/program").doesNotContain("~r1");
+  }
+
+  @Test
+  void undoesThirtyFilesInAFewRoundTrips() {
+    apply(
+        "{copy: {dest: '~f${item}', content: x}, loop: %s}"
+            .formatted(IntStream.range(0, 30).boxed().toList()));
+    assertThat(plumb(0, "undo last -vv").lines().filter(line -> line.contains("] round trip, ")))
+        .hasSizeBetween(1, 15);
+    assertThat(files()).isEmpty();
+  }
+}

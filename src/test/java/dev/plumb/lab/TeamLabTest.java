@@ -1,0 +1,110 @@
+package dev.plumb.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a prune keeps of units and accounts, and the record of a user without a home. */
+@OnTheLab
+class TeamLabTest {
+
+  private static final String HOST = "node1";
+  private static final String KEPT = "- copy: {dest: /srv/team/kept, content: x}\n";
+
+  @TempDir Path folder;
+
+  @BeforeEach
+  void start() {
+    LabHosts.output(HOST, "install -d -o www-data /srv/team");
+  }
+
+  @AfterEach
+  void remove() {
+    LabHosts.output(
+        HOST,
+        "systemctl stop 'team-*'; rm -rf /srv/team /etc/systemd/system/team-* /var/tmp/plumb-state.33; systemctl daemon-reload; groupdel team; true");
+  }
+
+  private static String unit(String name, String program) {
+    return "- copy: {dest: /etc/systemd/system/%s, content: \"[Service]\\nExecStart=%s\\n\"}\n"
+        .formatted(name, program);
+  }
+
+  /** Applies tasks, and then prunes with others. */
+  private String prune(String before, String after) {
+    LabHosts.apply(folder, HOST, before).endedWith(0);
+    LabHosts.apply(folder, HOST, after).endedWith(0);
+    return LabHosts.plumb("prune", folder.resolve("play.yml").toString(), "--yes", "-v")
+        .endedWith(0)
+        .out();
+  }
+
+  @Test
+  void keepsTheProgramOfAUnitThatItRestores() {
+    String shop =
+        "- copy: {dest: /srv/team/shop.sh, content: exec sleep 1d}\n"
+            + unit("team-shop.service", "/bin/sh /srv/team/shop.sh")
+            + "- service: {name: team-shop, state: started}\n";
+    String health =
+        "- {command: systemctl is-active team-shop, changed_when: false, check_mode: false}\n";
+
+    assertThat(prune(KEPT + shop, KEPT + health)).contains("Leftover restored");
+
+    LabHosts.output(HOST, "test -e /srv/team/shop.sh && systemctl is-active team-shop");
+  }
+
+  @Test
+  void stopsAnInstanceWithItsTemplateAndKeepsWhatGoesOnlyByName() {
+    String declaredUnit = unit("team-job.service", "/bin/sleep 1d");
+    String dropped =
+        unit("team-worker@.service", "/bin/sleep 1d")
+            + "- {service: {name: '${item}', state: started}, loop: [team-worker@1, team-job]}\n- group: {name: team}\n";
+
+    assertThat(prune(declaredUnit + dropped, declaredUnit))
+        .contains(
+            "team-job.service (stays: its unit file stays",
+            "group team (stays: it goes only by name");
+
+    assertThat(
+            LabHosts.output(
+                HOST,
+                "systemctl is-active team-worker@1 team-job; ls /etc/systemd/system/team-*; getent group team | cut -d: -f1"))
+        .isEqualTo("inactive\nactive\n/etc/systemd/system/team-job.service\nteam");
+  }
+
+  @Test
+  void keepsWhatAnotherConnectionHasMade() throws IOException {
+    String plays =
+        "- {hosts: %s, vars: {ansible_host: %s}, tasks: [{file: {path: '/run/team-${item}', state: directory}, loop: [%%s]}]}\n- {hosts: %1$s, tasks: [ping: {}]}"
+            .formatted(HOST, LabHosts.address("node2"));
+    String site = Files.writeString(folder.resolve("site.yml"), plays.formatted("a, b")).toString();
+    LabHosts.plumb("apply", site).endedWith(0);
+    Files.writeString(Path.of(site), plays.formatted("a"));
+
+    assertThat(LabHosts.plumb("prune", site, "--yes").endedWith(0).out())
+        .contains("another connection");
+
+    LabHosts.output("node2", "rmdir /run/team-a /run/team-b");
+  }
+
+  @Test
+  void recordsAndUndoesForAUserWhoCannotWriteToItsHome() {
+    String task =
+        "- {copy: {dest: /srv/team/settings, content: %s}, become: true, become_user: www-data}";
+    LabHosts.apply(folder, HOST, task.formatted("one")).endedWith(0);
+    LabHosts.apply(folder, HOST, task.formatted("two"), "--keep-undo", "1").endedWith(0);
+    LabHosts.output(HOST, "echo edited >/srv/team/settings");
+
+    LabHosts.check(folder, HOST, task.formatted("two"), "--drift-only").endedWith(2);
+
+    LabHosts.output(HOST, "printf two >/srv/team/settings");
+    LabHosts.plumb("undo", "last", "--limit", HOST).endedWith(0);
+    assertThat(LabHosts.output(HOST, "cat /srv/team/settings")).isEqualTo("one");
+  }
+}
