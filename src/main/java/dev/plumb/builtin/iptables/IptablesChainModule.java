@@ -73,7 +73,12 @@ public final class IptablesChainModule
 
   @Override
   public Footprint footprint(IptablesChainSpec spec, ObservedChain found) {
-    return HostInputs.withPacketFilterServices(footprint(spec));
+    Resource rules = Resource.all(IptablesModule.rulesOf(spec.table(), spec.chain()));
+    Footprint all = HostInputs.withPacketFilterServices(footprint(spec));
+    // In a built-in chain it owns only a jump, which a flush removes.
+    return spec.isBuiltIn()
+        ? all.needs(Resource.of(rules.kind(), spec.name()))
+        : all.reads(rules).affects(rules);
   }
 
   @Override

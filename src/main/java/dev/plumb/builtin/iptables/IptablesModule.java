@@ -68,12 +68,23 @@ public final class IptablesModule
   @Override
   public Footprint footprint(IptablesSpec spec, ObservedTable found) {
     Footprint all = HostInputs.withPacketFilterServices(footprint(spec));
+    if (spec.chain().isEmpty()) {
+      return all.reads(Resource.all("iptables rule"))
+          .reads(Resource.all("iptables chain"))
+          .affects(Resource.all("iptables rule"))
+          .affects(Resource.all("iptables chain"));
+    }
+    String rules = rulesOf(spec.table(), spec.chain().get());
     return spec.flush()
-        ? all.reads(Resource.all("iptables rule"))
-            .reads(Resource.all("iptables chain"))
-            .affects(Resource.all("iptables rule"))
-            .affects(Resource.all("iptables chain"))
-        : all;
+        ? all.reads(Resource.all(rules)).affects(Resource.all(rules))
+        : all.manages(Resource.of(rules, spec.rule()), spec.state());
+  }
+
+  /**
+   * Returns the kind of resource that the rules of one chain are, for all tasks that concern it.
+   */
+  static String rulesOf(TableRef table, String chain) {
+    return "rules of " + List.of(table.table(), table.ipVersion(), chain);
   }
 
   @Override
