@@ -134,7 +134,7 @@ public final class Retries {
         return outcome;
       }
     } catch (UnknownValueException e) {
-      return task.unknownUntilApply(String.valueOf(e.getMessage()), outcome.status() == Status.OK);
+      return task.unknown("known after apply: " + e.getMessage(), outcome.status() == Status.OK);
     } catch (BadInputException e) {
       // A condition may name a key that only the expected result has.
       if (doubt.isEmpty()) {
