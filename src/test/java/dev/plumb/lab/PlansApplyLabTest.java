@@ -76,7 +76,7 @@ class PlansApplyLabTest {
   private void holds(SavedPlanCase given) throws IOException {
     // Without the list of managed things, those of earlier cases are not examined as leftovers.
     onTwins(
-        "%s need %s; rm -rf /srv/plan /var/lib/plumb/managed; mkdir /srv/plan; cd /srv/plan; %s"
+        "%s need %s; iptables -F PLAN; rm -rf /srv/plan /var/lib/plumb/managed; mkdir /srv/plan; cd /srv/plan; %s"
             .formatted(
                 given.text("needs").matches("repository|") ? "" : "all_repositories;",
                 given.text("needs"),
