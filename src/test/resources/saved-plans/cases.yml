@@ -375,9 +375,10 @@
   earlier: [copy: {dest: /srv/plan/a.txt, content: A=b}]
   tasks: [docker_container: {name: plan, image: plan-base, command: /bin/busybox sleep 9999, network_mode: none, stop_signal: SIGKILL, env_file: /srv/plan/a.txt}]
 - input: its image is built again
+  ansible: true
   needs: docker
   given: remove_containers; printf 'FROM plan-base\nENV A=a\n' >Dockerfile; docker build -qt plan-app .; printf 'FROM plan-base\nENV A=b\n' >Dockerfile
-  earlier: [docker_image: {name: plan-app, source: build, force_source: true, build: {path: /srv/plan, remote_src: true}}]
+  earlier: [docker_image: {name: plan-app, source: build, force_source: true, build: {path: /srv/plan, pull: false}}]
   tasks: [docker_container: {name: plan, image: plan-app, command: /bin/busybox sleep 9999, network_mode: none, stop_signal: SIGKILL}]
 - input: its daemon restarts
   needs: docker
@@ -399,6 +400,12 @@
   tasks: [docker_login: {registry_url: "127.0.0.1:5000", username: a, password: a-long-password, config_path: /srv/plan/config.json}]
 - {input: it is removed, needs: docker, earlier: [docker_volume: {name: plan, state: absent}], tasks: [docker_volume: {name: plan}]}
 - {input: it is removed, needs: docker, earlier: [docker_network: {name: plan, state: absent}], tasks: [docker_network: {name: plan}]}
+- input: its directory on the host
+  ansible: true
+  needs: docker
+  given: printf 'FROM plan-base\nENV A=a\n' >Dockerfile
+  earlier: [lineinfile: {path: /srv/plan/Dockerfile, line: ENV B=b}]
+  tasks: [docker_image: {name: plan-app, source: build, force_source: true, build: {path: /srv/plan, pull: false}}]
 - input: its settings are replaced
   needs: docker
   earlier: [copy: {dest: /etc/docker/daemon.json, content: "{}"}]

@@ -82,6 +82,6 @@ state() {
   dpkg-query -Wf '${Package} ${Version} ${db:Status-Abbrev}\n' 'plan-*' 2>/dev/null
   systemctl show --property=Id,ActiveState,UnitFileState,NeedDaemonReload,Environment 'plan*' | paste -sd ' ' | sed 's/  /\n/g' | sort
   iptables -S PLAN 2>/dev/null
-  docker ps -aqf name=plan 2>/dev/null | xargs -r docker inspect -f '{{.Name}} {{.State.Running}} {{.Config.Env}}' | sed 's/PATH=[^] ]*//' | sort
+  docker ps -aqf name=plan 2>/dev/null | xargs -r docker inspect -f '{{.Name}} {{.State.Running}} {{.Config.Env}}' | tr ' []' '\n' | sort
   true
 }

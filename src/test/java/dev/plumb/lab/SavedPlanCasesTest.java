@@ -18,7 +18,7 @@ class SavedPlanCasesTest {
       Map.of(
           "They need a cluster, whose own suite applies plans.",
           """
-          calico_ip_pool calico_node cluster_secret docker_image docker_swarm docker_swarm_service
+          calico_ip_pool calico_node cluster_secret docker_swarm docker_swarm_service
           etcd_certificates etcd_member http_proxy mesos_agent mesos_master weave zookeeper
           """,
           "They act in each run, whatever their inputs are.",

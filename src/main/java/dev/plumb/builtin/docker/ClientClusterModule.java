@@ -13,6 +13,7 @@ import dev.plumb.module.internal.Observes;
 import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
+import dev.plumb.value.RemotePath;
 import dev.plumb.value.Secret;
 import dev.plumb.value.Value;
 import java.util.List;
@@ -97,6 +98,11 @@ public record ClientClusterModule<S extends Record & DockerClient.Owner, T>(
   @Override
   public List<Resource> observed(S spec) {
     return Observes.of(module).observed(spec);
+  }
+
+  @Override
+  public List<RemotePath> inputs(S spec) {
+    return Observes.of(module).inputs(spec);
   }
 
   @Override

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Runs dockerd with the declared settings. It plans all hosts together, so that only one dockerd at
@@ -205,6 +206,6 @@ public final class DockerDaemonModule
 
   @Override
   public List<RemotePath> inputs(DaemonSpec spec) {
-    return spec.storeCertificates();
+    return Stream.concat(Stream.of(spec.configFile()), spec.storeCertificates().stream()).toList();
   }
 }

@@ -13,12 +13,14 @@ import dev.plumb.module.internal.Observes;
 import dev.plumb.remote.Command;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
+import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Maintains a docker image on hosts: created on one of them when its sources changed, and copied
@@ -132,7 +134,19 @@ public final class DockerImageModule
 
   @Override
   public List<Resource> observed(ImageSpec spec) {
-    return spec.baseImages().stream().map(ImageName::resource).toList();
+    return Stream.concat(spec.baseImages().stream(), spec.names().stream())
+        .map(ImageName::resource)
+        .toList();
+  }
+
+  @Override
+  public List<RemotePath> inputs(ImageSpec spec) {
+    return spec
+        .hostDirectory()
+        .filter(path -> spec.forceSource() && path.startsWith("/"))
+        .map(RemotePath::of)
+        .stream()
+        .toList();
   }
 
   @Override

@@ -8,8 +8,11 @@ import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.docker.DockerInspection;
+import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
+import dev.plumb.module.Resource;
 import dev.plumb.module.internal.BlockedByHosts;
+import dev.plumb.module.internal.Observes;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
@@ -26,7 +29,8 @@ import java.util.TreeSet;
  * Maintains a docker network: created once if hosts share it through a swarm or a cluster store, or
  * on each host if it is local.
  */
-public final class DockerNetworkModule implements BlockedByHosts<NetworkSpec, NetworkState> {
+public final class DockerNetworkModule
+    implements BlockedByHosts<NetworkSpec, NetworkState>, Observes<NetworkSpec> {
 
   @Override
   public ModuleInfo<NetworkSpec> info() {
@@ -192,5 +196,15 @@ public final class DockerNetworkModule implements BlockedByHosts<NetworkSpec, Ne
                     "scope",
                     Value.text(found.scope()))))
         : Map.of();
+  }
+
+  @Override
+  public List<Resource> observed(NetworkSpec spec) {
+    return List.of(Resource.of("docker network", spec.name()));
+  }
+
+  @Override
+  public Footprint outputs(NetworkSpec spec) {
+    return Footprint.NONE.manages(observed(spec).getFirst(), spec.state());
   }
 }
