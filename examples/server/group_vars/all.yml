@@ -14,3 +14,15 @@ app_port: 8000
 app_release: "1.0"
 databases: [shop]
 sites: [shop.example.com]
+
+# Here, all that no task declares is drift. plumb's own login always stays.
+plumb_exclusive:
+  directories: [/etc/sudoers.d, /etc/cron.d, /etc/nginx/sites-enabled]
+  groups: [sudo, operators]
+  authorized_keys: [root]
+  crontabs: [root]
+  accounts: true
+  except: ${provider_access}
+
+# The accounts and rules that came with the server. These are those of plumb's lab.
+provider_access: [admin, admin in sudo, deploy, /etc/sudoers.d/deploy, plumb lab]

@@ -5,6 +5,7 @@ import dataclasses
 import json
 import os
 import random
+import re
 import shutil
 import subprocess
 from pathlib import Path
@@ -15,7 +16,8 @@ from project import WORK
 from sandbox import Sandbox, empty, write
 
 ROOT, TEAM = WORK / "a/root", WORK / "team"
-ANN, BOB, CI = TEAM / "ann", TEAM / "bob", TEAM / "ci"
+ANN, BOB, CI, OUTDATED = TEAM / "ann", TEAM / "bob", TEAM / "ci", TEAM / "outdated"
+MAIN, STAGING = "hosts", "staging"
 KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5${item} ${item}"
 GIT = {f"GIT_{who}_{what}": "team@example.com" for who in ("AUTHOR", "COMMITTER") for what in ("NAME", "EMAIL")}
 # For each kind of thing, tasks that all leave the host in the same state.
@@ -28,6 +30,21 @@ FORMS: dict[str, list[dict[str, Any]]] = {
 # Without a footprint, only the check after a prune shows what this module needs.
 NOTE = {"doc": "Keeps a file.", "args": {"name": {"doc": "Its name.", "example": "a"}}, "probes": {"found": {"file": "/srv/d/${name}"}},
         "properties": {"content": {"now": "found", "wanted": "'text'", "steps": [{"write": "/srv/d/${name}", "content": "text\n"}]}}}
+
+# Each inventory deploys its own application. /srv/down makes the run fail, or kills its shell, before the handler.
+DEPLOYMENT = {"hosts": "all", "handlers": [{"name": "restart", "shell": "cd /srv; cat ${stage}.conf >${stage}.running; echo ${stage} >>starts"}], "tasks": [
+    {"name": "release", "copy": {"dest": "/srv/${stage}.conf", "content": "${release}"}, "notify": "restart"},
+    {"name": "gate", "shell": "test ! -e /srv/down || { test -s /srv/down && kill -9 $PPID; exit 1; }", "changed_when": False}]}
+STAMP = {"name": "stamp", "copy": {"dest": "/srv/stamp", "content": "${pipe('date +%N')}"}}
+EXCLUSIVE = {"directories": ["/srv/d"], "groups": ["app"], "authorized_keys": ["root"]}
+
+
+class Violation(Exception):
+    """A kind and a detail."""
+
+
+def text_of(name: str) -> str:
+    return (ROOT / name).read_text() if (ROOT / name).exists() else ""
 
 
 @dataclasses.dataclass
@@ -63,11 +80,18 @@ class History:
         self.story: list[str] = []
         self.count = 0
         self.playbooks = [self.playbook, "imported.yml"]
-        sandbox.reset(seed, False)
+        self.stages = [MAIN, STAGING][:self.chance.choice([1, 2, 2])]
+        self.releases = dict.fromkeys(self.stages, 1)
+        self.has_stamp, self.is_exclusive, self.is_ssh = self.chance.random() < 0.3, self.chance.random() < 0.6, self.chance.random() < 0.2
+        self.planted: set[str] = set()
+        sandbox.reset(seed, self.is_ssh)
+        write(ROOT / "etc/ssh/sshd_config.d/laws.conf", "AuthorizedKeysFile /key.pub\n")
+        self.login = text_of("key.pub")
         write(ROOT / "srv/keys", "")
         write(ROOT / "srv/jobs", "# jobs\n")
         empty(TEAM)
         git(TEAM, "git init -q --template= --bare -b main origin; for each in ann bob; do git init -q --template= -b main $each; git -C $each remote add origin $PWD/origin; done")
+        (ROOT / "srv/d/h").unlink(missing_ok=True)
 
     def name(self) -> str:
         self.count += 1
@@ -77,6 +101,25 @@ class History:
         kind = self.chance.choice(["file", "key", *FORMS])
         self.steps.append(Step(self.name(), kind, [self.name(), self.name()], self.chance.randrange(len(FORMS[kind][:2])), self.chance.choice(["main", "main", "web", "imported"])))
         self.things.update(self.steps[-1].items)
+
+    def plant(self) -> None:
+        """A stranger adds something."""
+        name, kind = self.name(), self.chance.choice(["file", "file", "key", "member"])
+        self.story.append(f"plant {kind} {name}")
+        self.planted.add(name)
+        if kind == "file":
+            write(ROOT / "srv/d" / name, "text\n")
+        elif kind == "key":
+            write(ROOT / "key.pub", text_of("key.pub") + KEY.replace("${item}", name) + "\n")
+        else:
+            write(ROOT / "etc/group", re.sub(r"(?m)^app:x:2000:(.*)", lambda old: f"{old[0]}{',' * bool(old[1])}{name}", text_of("etc/group")))
+
+    def declare_planted(self) -> None:
+        for name in sorted(self.planted & set(os.listdir(ROOT / "srv/d")))[:1]:
+            self.story.append(f"declare {name}")
+            self.planted.remove(name)
+            self.steps.append(Step(self.name(), "file", [name], 0, "main"))
+            self.things.add(name)
 
     def delete(self) -> None:
         step = self.chance.choice(self.steps)
@@ -113,12 +156,18 @@ class History:
         for old in clone.glob("*.yml"):
             old.unlink()
         base = {"copy": {"dest": "/srv/base", "content": "base"}}
-        files = {
-            self.playbook: [{"hosts": "all", "roles": ["app"], "tasks": [base, *tasks("main")]}, {"hosts": "web", "tasks": tasks("web")}, {"import_playbook": "imported.yml"}],
-            "imported.yml": [{"hosts": "all", "tasks": tasks("imported")}], "split.yml": [{"hosts": "all", "tasks": tasks("split")}],
+        files: dict[str, Any] = {
+            self.playbook: [{"hosts": "full", "roles": ["app"], "tasks": [base, *[STAMP] * self.has_stamp, *tasks("main")]}, {"hosts": "web", "tasks": tasks("web")}, {"import_playbook": "imported.yml"}, DEPLOYMENT],
+            "imported.yml": [{"hosts": "all", "tasks": tasks("imported")}], "split.yml": [{"hosts": "full", "tasks": tasks("split")}],
             "roles/app/tasks/main.yml": tasks("role"), "modules/note.yml": NOTE,
-            "plumb.yml": {"keep_undo": 2, "project": "team"} if self.is_named else {"keep_undo": 2},
-            "hosts.yml": {"all": {"hosts": {self.host: {"ansible_connection": "chroot", "ansible_host": str(ROOT)}}}, "web": {"hosts": {self.host: {}} if self.in_web else {}}}}
+            "group_vars/all.yml": {"plumb_exclusive": EXCLUSIVE} if self.is_exclusive else {}}
+        login = ({"ansible_host": "127.0.0.1", "ansible_user": "root", "ansible_ssh_private_key_file": str(WORK / "layer/key"), "ansible_host_key_checking": False}
+                 if self.is_ssh else {"ansible_connection": "chroot", "ansible_host": str(ROOT)})
+        for stage in self.stages:
+            # Both inventories declare the imported playbook's things.
+            members = {"full": stage == MAIN, "web": stage == MAIN and self.in_web}
+            files[f"{stage}.yml"] = {"all": {"hosts": {self.host: login | {"stage": stage}}}} | {group: {"hosts": {self.host: {}} if has else {}} for group, has in members.items()}
+        write(clone / ".gitignore", "plumb.yml\n")
         for name, content in files.items():
             write(clone / name, json.dumps(content))
 
@@ -126,10 +175,34 @@ class History:
         text = " ".join([*os.listdir(ROOT / "srv/d"), (ROOT / "srv/keys").read_text(), (ROOT / "srv/jobs").read_text()])
         return {name for name in self.things if name in text}
 
-    def run(self, clone: Path, *words: str) -> list[dict[str, Any]]:
-        self.story.append(" ".join([clone.name, *words]))
-        status = self.plumb.call(*(str(clone / word) if word.endswith(".yml") else word for word in words), "-i", clone / "hosts.yml", "--format=jsonl", within=clone)
+    def applications(self) -> dict[str, tuple[str, str]]:
+        """Returns the release that each stage has on disk, and the one that it runs."""
+        return {stage: (text_of(f"srv/{stage}.conf"), text_of(f"srv/{stage}.running")) for stage in self.stages}
+
+    def call(self, clone: Path, stage: str | None, *words: str) -> int:
+        """Without a stage, the command has no inventory and no variables of its own."""
+        self.story.append(" ".join([clone.name, *words, stage or ""]))
+        # The setting is relative to the JVM's directory, so each clone has its own.
+        write(clone / "plumb.yml", json.dumps({"keep_undo": 2, "inventory": str(clone / f"{MAIN}.yml")} | ({"project": "team"} if self.is_named else {})))
+        write(ROOT / "srv/starts", "")
+        before = self.applications()
+        own = ["-i", str(clone / f"{stage}.yml"), "-e", f"release={self.releases[stage]}"] if stage else []
+        status = self.plumb.call(*(str(clone / word) if re.fullmatch(r"\w+\.yml", word) else word for word in words), *own, within=clone)
+        for started in text_of("srv/starts").split():
+            self.totals["handlers"] += 1
+            if before[started][0] == before[started][1] == self.applications()[started][0]:
+                raise Violation("a handler runs for another owner", started)
+        if self.login not in text_of("key.pub") and self.is_ssh:
+            raise Violation("the login is lost", words[0])
+        return status
+
+    def run(self, clone: Path, *words: str, stage: str | None = MAIN) -> list[dict[str, Any]]:
+        status = self.call(clone, stage, *words, "--format=jsonl")
         lines = (WORK / "out").read_text().splitlines()
+        if not status and (words[0] == "undo" or words[:2] == ("apply", self.playbook)):
+            on_disk, running = self.applications()[stage or STAGING]
+            if on_disk != running:
+                raise Violation("a handler is lost", f"{stage} has {on_disk}, and runs {running}")
         if status:
             raise ChildProcessError(f"{words[0]} ends with {status}: {[line for line in lines if 'warned' in line or 'before' in line][-2:]} {(WORK / 'err').read_text()[:600]}")
         return [json.loads(line) for line in lines]
@@ -154,6 +227,40 @@ class History:
             self.run(author, "apply", self.chance.choice([self.playbook, self.playbook, "imported.yml"]))
         git(author, after + "; git push -q origin main")
 
+    def interrupt(self, clone: Path) -> None:
+        """Leaves a handler pending."""
+        stage = self.chance.choice(self.stages)
+        self.releases[stage] += 1
+        write(ROOT / "srv/down", self.chance.choice(["", "kill"]))
+        if not self.call(clone, stage, "apply", self.playbook):
+            raise Violation("the run is not interrupted", stage)
+        (ROOT / "srv/down").unlink()
+        self.totals["interruptions"] += 1
+
+    def stage(self) -> None:
+        """Applies staging. Sometimes a colleague takes a bad release back, without naming its inventory."""
+        author, colleague = (self.updated(each) for each in self.chance.sample([ANN, BOB], 2))
+        self.run(author, "apply", self.playbook, stage=STAGING)
+        if self.chance.random() < 0.3:
+            expected = self.applications()
+            self.releases[STAGING] += 1
+            self.run(author, "apply", self.playbook, stage=STAGING)
+            self.run(colleague, "undo", "last", stage=None)
+            self.releases[STAGING] -= 1
+            self.totals["undos of another inventory"] += 1
+            if self.applications() != expected:
+                raise Violation("an undo leaves other releases", str(self.applications()))
+
+    def declared(self) -> set[str]:
+        return {item for step in self.steps if self.in_web or step.place != "web" for item in step.items}
+
+    def prune_outdated(self, playbook: str) -> Violations:
+        """It may refuse, but it must leave what the team declares by now."""
+        before = self.declared() & self.present()
+        self.call(OUTDATED, MAIN, "prune", playbook, "--yes")
+        self.totals["outdated prunes"] += 1
+        yield from (("an outdated prune removes what is declared", name) for name in sorted(before - self.present()))
+
     def apply(self, clone: Path, later: Plumb) -> Violations:
         """Sometimes a colleague then looks at the host, takes the run back, and changes their mind."""
         before = self.present()
@@ -172,14 +279,19 @@ class History:
 
     def prune(self, clone: Path) -> Violations:
         before = self.present()
-        listed = [each for event in self.run(clone, "prune", self.playbook, "--yes") for each in event.get("leftovers", [])]
-        after = self.present()
-        declared = {item for step in self.steps if self.in_web or step.place != "web" for item in step.items}
+        events = self.run(clone, *self.chance.choice([("prune", self.playbook, "--yes")] * 3 + [("apply", self.playbook, "--prune")]))
+        listed = [each for event in events for each in event.get("leftovers", []) + event.get("undeclared", [])]
+        after, declared = self.present(), self.declared()
+        added = " ".join([*os.listdir(ROOT / "srv/d"), text_of("key.pub"), text_of("etc/group")])
+        yield from (("an addition is hidden", name) for name in sorted(self.planted) if name in added and not any(name in each["name"] for each in listed))
+        self.totals["additions gone"] += sum(name not in added for name in self.planted)
+        self.planted = {name for name in self.planted if name in added}
+        self.totals["additions listed"] += len(self.planted)
         self.totals["prunes"] += 1
         yield from (("a prune removes what is declared", name) for name in sorted(declared - after))
         yield from (("a leftover is hidden", name) for name in sorted(after - declared) if not any(name in each["name"] for each in listed))
         if any(not each["stays"] for each in listed):
-            self.run(clone, "check", self.playbook, "split.yml")
+            self.run(clone, "check", self.playbook, "split.yml", "--ignore=stamp", "--ignore=undeclared*")
         if clone != CI:
             self.totals.update({"deleted": len(self.deleted & before), "deleted and pruned": len(self.deleted & before - after)})
             if any("plumb record" in (each["stays"] or "") for each in listed):
@@ -189,7 +301,8 @@ class History:
 
     def adopt(self, clone: Path, declared: set[str]) -> Violations:
         """Takes the way out that the list names after a rename. Names without a holder do no harm."""
-        self.plumb.call("record", clone / self.playbook, "-i", clone / "hosts.yml", *(f"--adopt={name}" for name in self.playbooks), within=clone)
+        for stage in self.stages:
+            self.call(clone, stage, "record", self.playbook, *(f"--adopt={name}" for name in self.playbooks))
         self.run(clone, "prune", self.playbook, "--yes")
         yield from (("a prune removes what is declared", name) for name in sorted(declared - self.present()))
 
@@ -201,19 +314,30 @@ class History:
         git(ANN, "git add -A; git commit -qm first; git push -q origin main")
         yield from self.apply(ANN, tested)
         for _ in range(3):
+            former = self.playbook
+            shutil.rmtree(OUTDATED, ignore_errors=True)
+            shutil.copytree(self.updated(ANN), OUTDATED)
+            if self.chance.random() < 0.4:
+                self.interrupt(ANN)
             self.is_named |= self.chance.random() < 0.3 and knows_names
-            for edit, share in ((self.delete, 0.7), (self.reorganize, 0.8), (self.add, 0.5)):
+            for edit, share in ((self.delete, 0.7), (self.reorganize, 0.8), (self.add, 0.5), (self.plant, 0.8 * self.is_exclusive), (self.declare_planted, 0.3)):
                 if self.chance.random() < share:
                     edit()
             self.deliver()
+            if STAGING in self.stages:
+                self.stage()
             clone = self.updated(self.chance.choice([ANN, ANN, BOB, BOB, CI]))
             yield from self.apply(clone, tested)
+            if self.chance.random() < 0.25:
+                yield from self.prune_outdated(former)
             yield from self.prune(clone)
 
     def report(self, first: Plumb, knows_names: bool) -> bool:
         """Prints the first violation, and returns whether there is one."""
         try:
             found = next(self.play(first, knows_names), None)
+        except Violation as violation:
+            found = violation.args
         except ChildProcessError as error:
             found = "a command fails", str(error)
         if found:

@@ -131,6 +131,15 @@ class ArchitectureTest {
               "value",
               "diagnostic"),
           row(
+              "restore.place",
+              "Exclusive places, and what a host has in them",
+              "restore",
+              "module",
+              "state",
+              "remote",
+              "value",
+              "diagnostic"),
+          row(
               "module.outage",
               "Lists of units and containers, and which are down; not published",
               "module",
@@ -454,7 +463,8 @@ class ArchitectureTest {
               "diagnostic"),
           row(
               "engine.leftover",
-              "What a playbook made and no longer declares",
+              "Leftovers and additions, and the rules that keep them",
+              "restore.place",
               "engine.vars",
               "engine.hook",
               "restore",
@@ -546,7 +556,7 @@ class ArchitectureTest {
               "reversal",
               "Prune, undo and the review of records, as runs of the engine",
               "engine..",
-              "restore",
+              "restore..",
               "project.inventory",
               "project.playbook",
               "module",
@@ -682,6 +692,7 @@ class ArchitectureTest {
           row(
               "tool.watch",
               "Checks on an interval: metrics, notifications, repairs",
+              "restore.place",
               "process",
               "report",
               "engine.event",

@@ -341,7 +341,7 @@ public final class Engine implements RunExecutor {
             hooks.accepts()),
         modules,
         options,
-        followers);
+        hooks.follower().orElse(followers));
   }
 
   /** Returns variables of Ansible that the inventory and playbooks may override. */

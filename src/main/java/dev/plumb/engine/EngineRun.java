@@ -149,6 +149,7 @@ public final class EngineRun {
             : preRender(
                 resolved, found, (host, task, moment) -> host.prepared().prepare(task, moment));
     plays.addAll(plays(resolved));
+    follower.beforePlays(plays);
 
     return report(
         () -> {

@@ -11,6 +11,13 @@ import java.util.Set;
 public interface RunFollower {
 
   /**
+   * Called before the first connection.
+   *
+   * @throws BadInputException if the run must not begin
+   */
+  void beforePlays(List<PlayRun> plays);
+
+  /**
    * Returns whether no further batch may start.
    *
    * @param plays all that have run

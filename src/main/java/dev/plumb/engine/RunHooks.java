@@ -10,6 +10,7 @@ import dev.plumb.engine.hook.ProjectCheckout;
 import dev.plumb.engine.hook.QuestionMemory;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -21,6 +22,7 @@ import java.util.function.Predicate;
  *     differ
  * @param owner decides which pending handlers are the run's; if it is empty, all are
  * @param memory empty if the run sends no questions of the last one ahead
+ * @param follower replaces that of the engine
  * @param repair empty unless an apply is limited to drift
  */
 public record RunHooks(
@@ -33,7 +35,8 @@ public record RunHooks(
     Optional<DriftRepair> repair,
     List<RunTrace> traces,
     CallObserver calls,
-    Optional<QuestionMemory> memory) {
+    Optional<QuestionMemory> memory,
+    Optional<Function<EngineRun, RunFollower>> follower) {
 
   /** Runs all tasks and follows nothing. */
   public static final RunHooks NONE =
@@ -47,26 +50,37 @@ public record RunHooks(
           Optional.empty(),
           List.of(),
           CallObserver.NONE,
+          Optional.empty(),
           Optional.empty());
 
   public RunHooks accepting(Predicate<String> tasks) {
     return new RunHooks(
-        tasks, guard, inputs, journal, checkout, owner, repair, traces, calls, memory);
+        tasks, guard, inputs, journal, checkout, owner, repair, traces, calls, memory, follower);
   }
 
   public RunHooks withGuard(PlanGuard other) {
     return new RunHooks(
-        accepts, other, inputs, journal, checkout, owner, repair, traces, calls, memory);
+        accepts, other, inputs, journal, checkout, owner, repair, traces, calls, memory, follower);
   }
 
   public RunHooks withInputs(InputObserver other) {
     return new RunHooks(
-        accepts, guard, other, journal, checkout, owner, repair, traces, calls, memory);
+        accepts, guard, other, journal, checkout, owner, repair, traces, calls, memory, follower);
   }
 
   public RunHooks withJournal(ActionJournal other) {
     return new RunHooks(
-        accepts, guard, inputs, Optional.of(other), checkout, owner, repair, traces, calls, memory);
+        accepts,
+        guard,
+        inputs,
+        Optional.of(other),
+        checkout,
+        owner,
+        repair,
+        traces,
+        calls,
+        memory,
+        follower);
   }
 
   public RunHooks recording(ProjectCheckout source) {
@@ -80,7 +94,8 @@ public record RunHooks(
         repair,
         traces,
         calls,
-        memory);
+        memory,
+        follower);
   }
 
   public RunHooks ownedBy(ProjectCheckout project) {
@@ -94,7 +109,23 @@ public record RunHooks(
         repair,
         traces,
         calls,
-        memory);
+        memory,
+        follower);
+  }
+
+  public RunHooks followedBy(Function<EngineRun, RunFollower> other) {
+    return new RunHooks(
+        accepts,
+        guard,
+        inputs,
+        journal,
+        checkout,
+        owner,
+        repair,
+        traces,
+        calls,
+        memory,
+        Optional.of(other));
   }
 
   public RunHooks repairing(DriftRepair drift) {
@@ -108,17 +139,18 @@ public record RunHooks(
         Optional.of(drift),
         traces,
         calls,
-        memory);
+        memory,
+        follower);
   }
 
   public RunHooks withTraces(List<RunTrace> others) {
     return new RunHooks(
-        accepts, guard, inputs, journal, checkout, owner, repair, others, calls, memory);
+        accepts, guard, inputs, journal, checkout, owner, repair, others, calls, memory, follower);
   }
 
   public RunHooks observing(CallObserver other) {
     return new RunHooks(
-        accepts, guard, inputs, journal, checkout, owner, repair, traces, other, memory);
+        accepts, guard, inputs, journal, checkout, owner, repair, traces, other, memory, follower);
   }
 
   public RunHooks withMemory(QuestionMemory other) {
@@ -132,6 +164,7 @@ public record RunHooks(
         repair,
         traces,
         calls,
-        Optional.of(other));
+        Optional.of(other),
+        follower);
   }
 }

@@ -5,9 +5,12 @@ import dev.plumb.engine.prepare.TagFilter;
 import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.engine.vars.LockOptions;
 import dev.plumb.engine.vars.VariableRules;
+import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The options of a run, as given on the command line.
@@ -130,6 +133,15 @@ public record RunOptions(
         variables,
         probes,
         records);
+  }
+
+  /** Returns the options of a run that leaves out some hosts too. */
+  public RunOptions without(Collection<HostName> hosts) {
+    return hosts.isEmpty()
+        ? this
+        : withLimit(
+            limit.orElse("all")
+                + hosts.stream().map(host -> ",!" + host).collect(Collectors.joining()));
   }
 
   public RunOptions withLimit(String pattern) {

@@ -1,6 +1,7 @@
 package dev.plumb.remote;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A host that answers questions and runs steps.
@@ -47,6 +48,14 @@ public interface RemoteHost extends AutoCloseable {
 
   /** Lets the next request of each user but the login user start with a new shell. */
   default void renewShells() {}
+
+  /**
+   * Returns the public key of the last login in Base64, or an empty string if it had none. Empty if
+   * that is not known.
+   */
+  default Optional<String> loginKey() {
+    return Optional.empty();
+  }
 
   /** Sets the only observer. A host that cannot report anything ignores it. */
   default void observe(TransportObserver observer) {}

@@ -111,7 +111,7 @@ public final class MarkdownReport extends FileReport {
     if (ended.hosts().isEmpty()) {
       return run.results().isEmpty() ? "no hosts" : "failed";
     }
-    long leftovers = Leftover.count(run.leftovers());
+    long leftovers = Leftover.count(Leftover.select(run.leftovers(), true));
     return (ended.interrupted() ? "interrupted; " : "")
         + RunSummary.of(ended, run.isCheck())
         + (leftovers == 0 ? "" : leftovers == 1 ? "; 1 leftover" : "; " + leftovers + " leftovers");
@@ -174,7 +174,11 @@ public final class MarkdownReport extends FileReport {
             ValidationResult::host,
             each -> each.validator() + ": " + each.reason()));
     sections.put(
-        Section.LEFTOVERS, byText(run.leftovers().stream(), Leftover::host, Leftover::describe));
+        Section.LEFTOVERS,
+        byText(
+            run.leftovers().stream(),
+            Leftover::host,
+            each -> (each.undeclared().isPresent() ? "undeclared " : "") + each.describe()));
     sections.put(Section.OUTAGES, byText(ended.outages().stream(), Outage::host, Outage::explain));
     List<String> entries = new ArrayList<>();
     sections.forEach(

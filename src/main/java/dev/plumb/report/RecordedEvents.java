@@ -30,6 +30,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads what {@link JsonLinesReport} wrote, so that any report can be made of a past run. */
 public final class RecordedEvents {
@@ -85,7 +86,7 @@ public final class RecordedEvents {
           case "task_ended" -> new Event.TaskEnded(result(), is("is_item"));
           case "leftovers_found" ->
               new Event.LeftoversFound(
-                  list("leftovers").stream()
+                  Stream.concat(list("leftovers").stream(), list("undeclared").stream())
                       .map(each -> new RecordedEvents(((Value.Entries) each).map()).leftover())
                       .toList());
           case "validated" ->
@@ -258,7 +259,8 @@ public final class RecordedEvents {
         text("task"),
         optional("stays"),
         is("grants_access"),
-        optional("needs_decision").isEmpty() || is("needs_decision"));
+        optional("needs_decision").isEmpty() || is("needs_decision"),
+        optional("detail"));
   }
 
   private SortedMap<HostName, List<String>> undone() {

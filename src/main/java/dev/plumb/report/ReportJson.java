@@ -206,11 +206,17 @@ final class ReportJson {
     json.writeEndObject();
   }
 
-  static void leftovers(JsonGenerator json, List<Leftover> leftovers) throws IOException {
+  static void leftovers(JsonGenerator json, List<Leftover> all) throws IOException {
+    leftovers(json, "leftovers", Leftover.select(all, true));
+    leftovers(json, "undeclared", Leftover.select(all, false));
+  }
+
+  private static void leftovers(JsonGenerator json, String field, List<Leftover> leftovers)
+      throws IOException {
     if (leftovers.isEmpty()) {
       return;
     }
-    json.writeArrayFieldStart("leftovers");
+    json.writeArrayFieldStart(field);
     for (Leftover each : leftovers) {
       json.writeStartObject();
       json.writeStringField("host", each.host().value());
@@ -220,6 +226,9 @@ final class ReportJson {
       optional(json, "stays", each.stays());
       json.writeBooleanField("grants_access", each.grantsAccess());
       json.writeBooleanField("needs_decision", each.needsDecision());
+      if (each.undeclared().isPresent()) {
+        json.writeStringField("detail", each.undeclared().get());
+      }
       json.writeEndObject();
     }
     json.writeEndArray();

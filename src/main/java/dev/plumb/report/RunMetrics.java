@@ -1,6 +1,7 @@
 package dev.plumb.report;
 
 import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.Leftover;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.Outage;
 import dev.plumb.engine.event.Status;
@@ -83,7 +84,8 @@ public final class RunMetrics {
       }
     }
     Map<Labels, Integer> leftovers = new HashMap<>();
-    run.leftovers().forEach(each -> leftovers.merge(labels(each.host()), 1, Integer::sum));
+    Leftover.select(run.leftovers(), true)
+        .forEach(each -> leftovers.merge(labels(each.host()), 1, Integer::sum));
     Map<Labels, Integer> down = new HashMap<>();
     ended.outages().stream()
         .filter(Outage::isDown)

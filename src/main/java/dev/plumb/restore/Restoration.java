@@ -68,7 +68,10 @@ public sealed interface Restoration permits FormerFile, Restoration.OfThing, Res
     public Optional<Probe<Restorer.Found>> find(ModuleRegistry modules) {
       try {
         if (left.isPath()) {
-          return Optional.of(PathThings.remove(left));
+          return Optional.of(
+              OddPaths.isOdd(left) && left.detail().isEmpty()
+                  ? OddPaths.restore(left, desired)
+                  : PathThings.remove(left));
         }
         // Another name could load a plugin.
         return modules.names().contains(left.module())

@@ -32,6 +32,12 @@ public record Thing(
   public static final String LINE = "line";
   public static final String MEMBERSHIP = "membership of";
 
+  /** Its address has the user, the marker above it, and its text. */
+  public static final String CRONTAB_LINE = "crontab line";
+
+  /** The detail of an account whose number another one has too. */
+  public static final String SHARED_NUMBER = "shared";
+
   private static final Pattern ACCESS_KIND =
       Pattern.compile(
           "(.* )?(user|role|account|authorized keys?)|" + MEMBERSHIP + "|htpasswd entry");

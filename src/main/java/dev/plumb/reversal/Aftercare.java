@@ -2,39 +2,149 @@ package dev.plumb.reversal;
 
 import dev.plumb.engine.EngineRun;
 import dev.plumb.engine.PlayRun;
+import dev.plumb.engine.RecordOptions;
 import dev.plumb.engine.RunFollower;
+import dev.plumb.engine.RunHooks;
+import dev.plumb.engine.RunOptions;
+import dev.plumb.engine.event.Event;
+import dev.plumb.engine.event.Leftover;
+import dev.plumb.engine.leftover.Candidate;
+import dev.plumb.engine.task.EventPublisher;
 import dev.plumb.engine.task.HostRun;
+import dev.plumb.engine.task.TaskContext;
 import dev.plumb.engine.undo.UndoRecorder;
+import dev.plumb.project.playbook.Play;
+import dev.plumb.restore.place.Places;
 import dev.plumb.value.HostName;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Follows a check or an apply: takes the changes of failed hosts back, and lists leftovers. */
+/**
+ * Follows a check or an apply: takes the changes of failed hosts back, and lists leftovers and
+ * additions.
+ */
 public final class Aftercare implements RunFollower {
 
+  private final EngineRun run;
   private final FailureUndo failures;
-  private final Runnable atEnd;
+  private final Optional<AdditionSearch> additions;
+  private final Consumer<LeftoverSearch> atEnd;
 
+  /**
+   * Follows a run that lacks the other playbooks of its project, so it cannot know what is
+   * undeclared.
+   */
   public Aftercare(EngineRun run) {
     this(
         run,
-        () ->
+        Optional.empty(),
+        search ->
             LeftoverSearch.publish(
-                LeftoverSearch.of(run).find(Optional.empty()),
+                search.find(Optional.empty()),
                 !run.shared().tasks().mode().check(),
+                Optional.empty(),
                 run.shared().tasks().events()));
   }
 
   /**
-   * @param atEnd replaces the list of leftovers
+   * @param atEnd gets the search for leftovers, once the run has shown what it declares
    */
-  Aftercare(EngineRun run, Runnable atEnd) {
+  Aftercare(EngineRun run, Optional<AdditionSearch> additions, Consumer<LeftoverSearch> atEnd) {
+    this.run = run;
     this.failures =
         new FailureUndo(
             Restorations.of(run), run.options().records(), run.outages(), run::noteUndone);
+    this.additions = additions;
     this.atEnd = atEnd;
+  }
+
+  /**
+   * Follows a run, and also reports what is undeclared.
+   *
+   * @param others reads the other playbooks of the project, which only a host with an addition
+   *     needs
+   * @param listsUsual whether to list the usual places too
+   */
+  public static Aftercare withAdditions(
+      EngineRun run, Supplier<List<OtherPlaybook>> others, boolean listsUsual) {
+    AdditionSearch additions = new AdditionSearch(run, listsUsual);
+    return new Aftercare(
+        run,
+        Optional.of(additions),
+        search -> {
+          SortedMap<HostName, List<Candidate>> found = search.find(Optional.empty());
+          consult(run, others, found);
+          TaskContext context = run.shared().tasks();
+          if (context.mode().check()) {
+            publishDrift(run, additions, found);
+          }
+          LeftoverSearch.publish(
+              found, !context.mode().check(), additions.suggestion(), context.events());
+        });
+  }
+
+  private static void consult(
+      EngineRun run,
+      Supplier<List<OtherPlaybook>> others,
+      SortedMap<HostName, List<Candidate>> found) {
+    Map<HostName, List<Candidate>> withAdditions = new TreeMap<>(found);
+    withAdditions.values().removeIf(all -> all.stream().noneMatch(Candidate::isUndeclared));
+    if (withAdditions.isEmpty()) {
+      return;
+    }
+    TaskContext context = run.shared().tasks();
+    RunHooks hooks = RunHooks.NONE.recording(context.applied().checkout());
+    RunOptions options = run.options().with(new RecordOptions(0, false, true));
+    ProjectChecks checks =
+        new ProjectChecks(_ -> run, (other, hosts) -> other.check(hosts, options, hooks));
+    others.get().stream()
+        .takeWhile(_ -> !context.interruption().isRequested())
+        .forEach(other -> checks.consult(other, withAdditions));
+  }
+
+  /** Takes the drift out of the lists. */
+  private static void publishDrift(
+      EngineRun run, AdditionSearch additions, SortedMap<HostName, List<Candidate>> found) {
+    EventPublisher events = run.shared().tasks().events();
+    Map<HostName, List<Candidate>> drift = new TreeMap<>();
+    found.forEach(
+        (host, all) -> {
+          List<Candidate> own = all.stream().filter(each -> additions.isDrift(host, each)).toList();
+          if (!own.isEmpty() || !additions.problems(host).isEmpty()) {
+            drift.put(host, own);
+            all.removeIf(each -> additions.isDrift(host, each));
+          }
+        });
+    if (drift.isEmpty() || run.shared().tasks().interruption().isRequested()) {
+      return;
+    }
+    HostName first = drift.keySet().iterator().next();
+    Play play = additions.lastPlay(first);
+    events.publish(new Event.PlayStarted(play.name(), play.place(), List.copyOf(drift.keySet())));
+    events.publish(
+        new Event.TaskStarted(Leftover.REMOVABLE_TASK, Places.VARIABLE, additions.placeOf(first)));
+    drift.forEach(
+        (host, own) ->
+            new AdditionResults(additions, run.host(host).orElseThrow(), events).publish(own));
+    List<Candidate> all = drift.values().stream().flatMap(List::stream).toList();
+    if (!all.isEmpty()) {
+      // Reports print results once the next task begins, and these belong before the advice.
+      events.publish(
+          new Event.TaskStarted(Leftover.KEPT_TASK, Places.VARIABLE, additions.placeOf(first)));
+      events.warn(AdditionResults.advice(all, events::masked));
+    }
+  }
+
+  @Override
+  public void beforePlays(List<PlayRun> plays) {
+    additions.ifPresent(search -> search.prepare(plays));
   }
 
   @Override
@@ -50,7 +160,8 @@ public final class Aftercare implements RunFollower {
 
   @Override
   public void afterWholeRun() {
-    atEnd.run();
+    LeftoverSearch search = LeftoverSearch.of(run);
+    atEnd.accept(additions.map(search::with).orElse(search));
   }
 
   @Override

@@ -57,7 +57,8 @@ record LeftoverSearch(
     List<PlayRun> plays,
     PlayContext shared,
     ModuleRegistry modules,
-    boolean isLimited) {
+    boolean isLimited,
+    Optional<AdditionSearch> additions) {
 
   private record Seen(List<Candidate> leftovers, List<String> mentions) {}
 
@@ -67,7 +68,12 @@ record LeftoverSearch(
         run.plays(),
         run.shared(),
         run.modules(),
-        run.options().limit().isPresent() || run.isUnasked());
+        run.options().limit().isPresent() || run.isUnasked(),
+        Optional.empty());
+  }
+
+  LeftoverSearch with(AdditionSearch search) {
+    return new LeftoverSearch(playbooks, plays, shared, modules, isLimited, Optional.of(search));
   }
 
   /** Only a host that has reached the end shows what the playbook declares. */
@@ -213,11 +219,22 @@ record LeftoverSearch(
         prune.isPresent() || (context.mode().check() && host.coverage().mayMissRecords())
             ? allRecords(host, context)
             : List.of();
-    HostSurvey survey = survey(host, records);
+    HostSurvey survey =
+        survey(
+            host,
+            Stream.concat(records.stream(), additions.flatMap(each -> each.record(host)).stream())
+                .toList());
     if (!context.mode().check()) {
       survey.noteDropped();
     }
-    List<Candidate> listed = survey.find(prune.isPresent());
+    List<Candidate> made = survey.find(prune.isPresent());
+    List<Candidate> listed =
+        additions.map(each -> each.addTo(made, host, survey, prune.isPresent())).orElse(made);
+    // Only a removal needs more of an addition than its listing.
+    Map<Boolean, List<Candidate>> inspected =
+        listed.stream()
+            .collect(Collectors.partitioningBy(each -> prune.isPresent() || !each.isForeign()));
+    List<Candidate> probed = inspected.getOrDefault(true, List.of());
     Optional<Diagnostic> problem =
         Stream.concat(records.stream(), listed.stream().map(Candidate::owner))
             .flatMap(owner -> context.applied().problem(owner).stream())
@@ -237,12 +254,12 @@ record LeftoverSearch(
             .filter(Thing::isPath)
             .map(Thing::file)
             .collect(Collectors.toSet());
-    List<Candidate> found = new ArrayList<>();
+    List<Candidate> found = new ArrayList<>(inspected.getOrDefault(false, List.of()));
     Mentions mentions = new Mentions(paths);
-    for (DriftTracker.Owner owner : listed.stream().map(Candidate::owner).distinct().toList()) {
+    for (DriftTracker.Owner owner : probed.stream().map(Candidate::owner).distinct().toList()) {
       Probe<List<Candidate>> probe =
           Probe.all(
-              listed.stream()
+              probed.stream()
                   .filter(each -> each.owner().equals(owner))
                   .map(each -> inspection.probe(each, paths))
                   .toList());
@@ -269,6 +286,7 @@ record LeftoverSearch(
       }
     }
     found.removeIf(survey::declares);
+    found.replaceAll(AdditionSearch::withRules);
     if (!context.mode().check()) {
       found.forEach(survey::dropIfDeleted);
     }
@@ -298,16 +316,22 @@ record LeftoverSearch(
     return Diagnostic.warning("Leftovers unknown", Place.NONE, "On " + host.name() + ": " + why);
   }
 
+  /**
+   * @param suggestion the variable that would make the listed places exclusive
+   */
   static void publish(
-      SortedMap<HostName, List<Candidate>> found, boolean isBrief, EventPublisher events) {
+      SortedMap<HostName, List<Candidate>> found,
+      boolean isBrief,
+      Optional<String> suggestion,
+      EventPublisher events) {
     List<Leftover> all = new ArrayList<>();
     found.forEach(
         (host, candidates) ->
             Dependencies.settle(candidates).reversed().stream()
                 .filter(each -> !each.now().isAbsent())
                 .forEach(each -> all.add(each.on(host))));
-    if (!all.isEmpty()) {
-      events.publish(new Event.LeftoversFound(all, isBrief));
+    if (!all.isEmpty() || suggestion.isPresent()) {
+      events.publish(new Event.LeftoversFound(all, isBrief, suggestion));
     }
   }
 }

@@ -82,6 +82,13 @@ final class ProjectChecks {
                                 host.differences().removes(each.now().id())
                                     ? each
                                     : judge(each, playbook.name(), survey));
+                        all.removeIf(
+                            each ->
+                                each.isForeign()
+                                    && each.stays()
+                                        .filter(
+                                            reason -> reason.rule() == KeepRule.DECLARED_ELSEWHERE)
+                                        .isPresent());
                       }));
     } catch (BadInputException e) {
       found
@@ -99,7 +106,8 @@ final class ProjectChecks {
 
   /** Runs a check without the pending handlers of these markers, and without a list at its end. */
   private static EngineRun checked(EngineRun check, Set<String> markers) {
-    Event.RunEnded _ = check.run(List.of(), markers, new Aftercare(check, () -> {}));
+    Event.RunEnded _ =
+        check.run(List.of(), markers, new Aftercare(check, Optional.empty(), _ -> {}));
     return check;
   }
 

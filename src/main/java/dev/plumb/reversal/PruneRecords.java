@@ -100,18 +100,25 @@ record PruneRecords(TaskContext context, DriftTracker listed, List<String> forgo
         .forEach(
             (leftover, broken) -> {
               Ledger ledger = context.applied().ledger(owner(host, leftover));
-              ledger.put(leftover.key(), ledger.get(leftover.key()).withNeed(broken.task()));
+              if (!leftover.isForeign()) {
+                ledger.put(leftover.key(), ledger.get(leftover.key()).withNeed(broken.task()));
+              }
               context
                   .events()
                   .warn(
                       Diagnostic.warning(
                           "Leftover restored",
                           broken.place().withoutText(),
-                          "On %s, %s needs the %s, so it stays. Declare it again, or use --forget."
+                          "On %s, %s needs the %s, so it stays. %s"
                               .formatted(
                                   host.host().name(),
                                   broken.describe(),
-                                  leftover.on(host.host().name()).describe())));
+                                  context
+                                      .events()
+                                      .withoutSecrets(leftover.on(host.host().name()).describe()),
+                                  leftover.isForeign()
+                                      ? "Declare it, or add it to \"except\"."
+                                      : "Declare it again, or use --forget.")));
             });
   }
 }

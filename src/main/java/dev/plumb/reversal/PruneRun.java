@@ -76,12 +76,26 @@ final class PruneRun {
               }
             });
     SortedMap<HostName, List<Candidate>> found = new TreeMap<>();
+    AdditionSearch additions = new AdditionSearch(check, false);
     Event.RunEnded _ =
         check.run(
             problems,
             Set.of(),
             new Aftercare(
-                check, () -> found.putAll(LeftoverSearch.of(check).find(Optional.of(prune)))));
+                check,
+                Optional.of(additions),
+                search -> found.putAll(search.find(Optional.of(prune)))));
+    if (prune.onlyDrift()) {
+      // What goes only with a unit file stays if that does.
+      found
+          .values()
+          .forEach(
+              all ->
+                  all.removeIf(
+                      each ->
+                          !each.isForeign()
+                              && (each.addition().isEmpty() || !each.entry().isDropped())));
+    }
     check.requireKnownHosts();
     if (!found.values().stream().allMatch(List::isEmpty)) {
       prune.others().get().stream()
@@ -95,6 +109,31 @@ final class PruneRun {
     return run.report(
         () -> {
           trouble.forEach(context.events()::publish);
+          found
+              .keySet()
+              .forEach(
+                  host ->
+                      additions
+                          .problems(host)
+                          .forEach(
+                              why -> {
+                                warn(
+                                    "Undeclared things unknown",
+                                    Place.NONE,
+                                    "On "
+                                        + host
+                                        + ", "
+                                        + context.events().withoutSecrets(why)
+                                        + ".");
+                                run.host(host)
+                                    .ifPresent(
+                                        each ->
+                                            each.count(
+                                                context.mode().check()
+                                                    ? Status.UNKNOWN
+                                                    : Status.REFUSED,
+                                                Excuse.NONE));
+                              }));
           prune(check, found, work);
         },
         this::endOfLog);
@@ -149,7 +188,7 @@ final class PruneRun {
         each.host().count(Status.REFUSED, Excuse.NONE);
       }
     }
-    LeftoverSearch.publish(found, false, context.events());
+    LeftoverSearch.publish(found, false, Optional.empty(), context.events());
     List<Restorations.Work> planned = hosts.stream().map(HostPrune::removingAll).toList();
     int count = planned.stream().mapToInt(each -> each.calls().size()).sum();
     if (context.mode().check()) {
@@ -171,7 +210,7 @@ final class PruneRun {
     List<Candidate> inUse =
         Dependencies.settle(leftovers).stream()
             .filter(each -> each.goes() && !each.isNamed())
-            .filter(each -> isUndone || survey.awaitsApply(each))
+            .filter(each -> (isUndone && !each.isForeign()) || survey.awaitsApply(each))
             .toList();
     if (inUse.isEmpty()) {
       return;
@@ -188,7 +227,11 @@ final class PruneRun {
                             .map(TaskUse::keys)
                             .noneMatch(pending::contains));
     if (applyHelps) {
-      leftovers.replaceAll(each -> each.keptBy(KeepRule.HOST_NOT_APPLIED));
+      leftovers.replaceAll(
+          each ->
+              each.isForeign() && !survey.awaitsApply(each)
+                  ? each
+                  : each.keptBy(KeepRule.HOST_NOT_APPLIED));
       warn(
           "Host has pending changes",
           Place.NONE,

@@ -98,10 +98,13 @@ public record RecordReview(List<String> adopted, List<String> dropped, Consumer<
         switch (standing.relation()) {
           case OWN, SAME_MACHINE -> Set.of();
           case OTHER_PLAYBOOK, OTHER_INVENTORY, OTHER_PROJECT -> Set.of(id);
+          // Another inventory may have got a new name too.
           case REPLACED, UNCLEAR ->
-              Stream.of(id, holder.playbook(), holder.host(), holder.inventory())
-                  .filter(name -> !name.isEmpty())
-                  .collect(Collectors.toSet());
+              holders.isOfLostInventory(entries.getFirst())
+                  ? Set.of(holder.inventory())
+                  : Stream.of(id, holder.playbook(), holder.host(), holder.inventory())
+                      .filter(name -> !name.isEmpty())
+                      .collect(Collectors.toSet());
         };
     List<String> made =
         entries.stream()

@@ -142,14 +142,29 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules, bo
                     .findFirst()
                     .ifPresentOrElse(
                         work.due()::addAll,
-                        () ->
-                            warn.accept(
-                                Diagnostic.warning(
-                                    "Handler not run",
-                                    Place.NONE,
-                                    "A check of the playbook finds no handler \"%s\" for %s. Run it by hand if a service must read the change."
-                                        .formatted(
-                                            HandlerMarkers.label(marker), work.host().name()))));
+                        () -> {
+                          // If only other hosts have the handler, it stays pending until this one
+                          // has it again.
+                          work.due()
+                              .addAll(
+                                  find(
+                                      name,
+                                      as,
+                                      plays.stream()
+                                          .collect(
+                                              Collectors.toMap(
+                                                  play -> play,
+                                                  _ -> work.host(),
+                                                  (one, _) -> one,
+                                                  LinkedHashMap::new))));
+                          warn.accept(
+                              Diagnostic.warning(
+                                  "Handler not run",
+                                  Place.NONE,
+                                  "A check of the playbook finds no handler \"%s\" for %s. Run it by hand if a service must read the change."
+                                      .formatted(
+                                          HandlerMarkers.label(marker), work.host().name())));
+                        });
               });
     }
   }
@@ -269,7 +284,7 @@ record Restorations(PlayContext shared, RunVars vars, ModuleRegistry modules, bo
                             ModuleCall.of(
                                 instance,
                                 items.size(),
-                                call.item().describe(),
+                                call.item().describe().replace("\n", "\\n"),
                                 module,
                                 new RestoreModule.Spec(call.item(), call.secret()),
                                 call.as(),

@@ -14,13 +14,21 @@ public sealed interface Reversal {
    * @param forgotten what is to stay, and is no longer to be listed
    * @param confirms whether to remove so many things
    * @param others reads the other playbooks of the project
+   * @param onlyDrift whether leftovers stay, unless a check reports them as drift
    */
   record Prune(
       List<String> named,
       List<String> forgotten,
       IntPredicate confirms,
-      Supplier<List<OtherPlaybook>> others)
-      implements Reversal {}
+      Supplier<List<OtherPlaybook>> others,
+      boolean onlyDrift)
+      implements Reversal {
+
+    /** Returns a prune that asks nothing, and removes nothing by name. */
+    public static Prune unattended(Supplier<List<OtherPlaybook>> others, boolean onlyDrift) {
+      return new Prune(List.of(), List.of(), _ -> true, others, onlyDrift);
+    }
+  }
 
   /**
    * @param hosts a play for all hosts that may have a log

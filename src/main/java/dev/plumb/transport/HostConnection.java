@@ -1,11 +1,13 @@
 package dev.plumb.transport;
 
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.remote.RemoteHost;
 import dev.plumb.remote.Target;
 import dev.plumb.remote.TransportObserver;
 import dev.plumb.remote.UnreachableException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -47,6 +49,11 @@ public interface HostConnection {
 
   /** Returns whether the host answers; if not, the connection is aborted. Any thread may ask. */
   boolean answers();
+
+  /** See {@link RemoteHost#loginKey}. */
+  default Optional<String> loginKey() {
+    return Optional.empty();
+  }
 
   /** Sets who is told about the steps of connecting. */
   default void observe(TransportObserver observer) {}

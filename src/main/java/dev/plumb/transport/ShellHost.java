@@ -472,6 +472,11 @@ public class ShellHost implements RemoteHost {
   }
 
   @Override
+  public Optional<String> loginKey() {
+    return link.loginKey();
+  }
+
+  @Override
   public int roundTrips() {
     return roundTrips.get();
   }

@@ -145,8 +145,9 @@ class ConsoleExamplesTest {
     new Cli(TestEnvironments.of(stream, stream, false, variables, folder, Optional.empty()))
         .run(words.toArray(String[]::new));
     return out.toString(StandardCharsets.UTF_8)
-        .replaceAll(folder + "/(notes|keys|shop|site\\.conf)\\b(?!\\.yml)", "/home/ann/$1")
+        .replaceAll(folder + "/(notes|keys|shop|jobs|site\\.conf)\\b(?!\\.yml)", "/home/ann/$1")
         .replace(folder + "/", "")
+        .replace("owner " + System.getProperty("user.name") + ",", "owner ann,")
         .replaceAll(
             "last applied by \\S+ at \\S+", "last applied by ann@laptop at 2026-03-02T09:30:00Z")
         .replaceAll("(?m)^\\.\\.\\. +localhost +waiting for .*\n", "")

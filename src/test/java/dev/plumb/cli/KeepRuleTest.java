@@ -27,7 +27,14 @@ class KeepRuleTest extends TeamFixture {
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
-      names = {"ONLY_BY_NAME", "UNIT_FILE_STAYS", "OTHER_CONNECTION", "REFUSED"})
+      names = {
+        "ONLY_BY_NAME",
+        "UNIT_FILE_STAYS",
+        "OTHER_CONNECTION",
+        "REFUSED",
+        "OWN_LOGIN",
+        "LOGIN_UNKNOWN"
+      })
   void keepsItsThing(KeepRule rule) {
     String options = arrange(rule);
     // The warning of a restoration names the thing.
@@ -149,7 +156,7 @@ class KeepRuleTest extends TeamFixture {
         dropped("b");
         return " --forget ~b";
       }
-      case ONLY_BY_NAME, UNIT_FILE_STAYS, OTHER_CONNECTION, REFUSED ->
+      case ONLY_BY_NAME, UNIT_FILE_STAYS, OTHER_CONNECTION, REFUSED, OWN_LOGIN, LOGIN_UNKNOWN ->
           throw new IllegalArgumentException("needs the lab");
     }
     return "";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,8 @@ class OwnersTest extends TeamFixture {
     at.write("plumb.yml", "keep_undo: 5\ninventory: " + at.path("hosts") + "\n");
     at.write("hosts", "one app=blog\n");
     at.write("shop.ini", "one app=shop\n");
+    at.write("common.ini", "[all:vars]\n");
+    at.write("blog.ini", "one app=blog\n");
     commit();
   }
 
@@ -64,6 +67,7 @@ class OwnersTest extends TeamFixture {
       textBlock =
           """
       true | site.yml -i shop.ini | site.yml
+          true | site.yml -i common.ini -i shop.ini | site.yml -i common.ini -i blog.ini
       echo two app=shop >>hosts | site.yml -l two | site.yml -l one
       for a in shop blog; do echo "- {hosts: all, vars: {app: $a}, roles: [app]}" >$a.yml; done | shop.yml | blog.yml
       for a in shop blog; do echo "- {import_playbook: site.yml, vars: {app: $a}}" >$a.yml; done | shop.yml | blog.yml
@@ -143,7 +147,7 @@ class OwnersTest extends TeamFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"-i shop.ini", "-e app=shop"})
+  @ValueSource(strings = {"-i shop.ini", "-e app=shop", "-i shop.ini -i common.ini"})
   void undoesAColleaguesRunWithItsInventoryAndVariables(String options) throws IOException {
     deployAsColleague(options);
     plumb(0, "undo last");
@@ -321,5 +325,65 @@ class OwnersTest extends TeamFixture {
     assertThat(plumb(0, "undo last -vv").lines().filter(line -> line.contains("] round trip, ")))
         .hasSizeBetween(1, 15);
     assertThat(files()).isEmpty();
+  }
+
+  @Test
+  void takesThePlaybookOfAColleaguesRunAndNoVariableOfItsOwn() {
+    Project bob = colleague();
+    plumb(0, "apply site.yml -i shop.ini");
+    plumb(0, "apply site.yml -i shop.ini -e workers=4");
+    at = bob;
+    at.write(
+        "db.yml",
+        play("all", "db") + onHost("  handlers: [{name: restart, command: touch ~wrong}]\n"));
+    plumb(0, "undo last");
+    assertThat(top.resolve("h/shop.starts")).hasContent("242");
+
+    plumb(0, "apply db.yml -e app=a;b");
+    at = new Project(top.resolve("ann"));
+    plumb(0, "apply site.yml -e app=a%b");
+    at = bob;
+    assertThat(plumb(6, "undo last")).contains("Variable missing");
+  }
+
+  @Test
+  void keepsAndSelectsTheRunsOfEachInventory() {
+    at.write("shop.ini", "one app=shop\ntwo app=shop\n");
+    plumb(0, "apply site.yml -i shop.ini --limit one");
+    assertThat(plumb(6, "undo last -i blog.ini")).contains("no run of this inventory");
+    plumb(0, "apply site.yml -i blog.ini");
+    plumb(0, "apply site.yml -i blog.ini -e workers=3");
+    plumb(0, "apply site.yml -i shop.ini --keep-undo 1 -e workers=4");
+    plumb(0, "undo last -i blog.ini");
+    assertThat(top.resolve("h/blog.starts")).hasContent("232");
+  }
+
+  @Test
+  void prunesAKeyOfBothInventoriesAfterARenameOfThePlaybook() {
+    String keys =
+        "{lineinfile: {path: ~authorized_keys, line: '${item}', create: true}, loop: [%s]}";
+    apply(keys.formatted("ann, bob"));
+    plumb(0, "apply site.yml -i shop.ini");
+    sh("rm site.yml");
+    for (String people : List.of("ann, bob", "ann")) {
+      at.write("main.yml", play("all", keys.formatted(people)));
+      commit();
+      plumb(0, "apply main.yml");
+      plumb(0, "apply main.yml -i shop.ini");
+    }
+    plumb(0, "prune main.yml -y");
+    assertThat(top.resolve("h/authorized_keys")).hasContent("ann");
+  }
+
+  @Test
+  void adoptsNothingOfARenamedInventoryByItsPlaybook() {
+    plumb(0, "apply site.yml");
+    plumb(0, "apply site.yml -i shop.ini");
+    sh("mv site.yml main.yml; mv shop.ini store.ini");
+    commit();
+    plumb(0, "apply main.yml");
+    plumb(5, "record main.yml --adopt=site.yml");
+    plumb(0, "prune main.yml -y");
+    assertThat(files()).contains("shop.conf");
   }
 }

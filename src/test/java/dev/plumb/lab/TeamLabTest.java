@@ -107,4 +107,55 @@ class TeamLabTest {
     LabHosts.plumb("undo", "last", "--limit", HOST).endedWith(0);
     assertThat(LabHosts.output(HOST, "cat /srv/team/settings")).isEqualTo("one");
   }
+
+  @Test
+  void removesAdditionsButNotItsOwnLoginKeyOrSudo() throws IOException {
+    String site =
+        Files.writeString(
+                folder.resolve("site.yml"),
+                """
+        - hosts: %s
+          become: true
+          vars:
+            ansible_user: deploy
+            plumb_exclusive:
+              directories: [/etc/sudoers.d]
+              groups: [team]
+              authorized_keys: [deploy]
+              crontabs: [daemon]
+              accounts: true
+              except: [admin]
+          tasks:
+            - group: {name: team}
+            - cron: {name: declared, user: daemon, job: /bin/true}
+        """
+                    .formatted(HOST))
+            .toString();
+    LabHosts.plumb("apply", site).endedWith(0);
+    LabHosts.plumb("check", site).endedWith(0);
+    String state =
+        "cat /etc/sudoers.d/* ~deploy/.ssh/authorized_keys; getent group team; crontab -u daemon -l";
+    String before = LabHosts.output(HOST, state);
+    LabHosts.output(
+        HOST,
+        """
+        useradd -NMou 0 team; gpasswd -a bin team; echo 'bin ALL=(ALL) ALL' >/etc/sudoers.d/team
+        echo 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIDZQuPeGe5yUisSPwzhoaX1mAulbzMmb5jGrzsApAGKb eve' >>~deploy/.ssh/authorized_keys
+        (crontab -u daemon -l; echo '0 0 * * * /bin/false') | crontab -u daemon -
+        """);
+
+    assertThat(LabHosts.plumb("check", site, "--drift-only").endedWith(2).out())
+        .contains("user team", "bin in team", "/etc/sudoers.d/team", "key eve", "/bin/false")
+        .doesNotContain("sudoers.d/deploy", "user deploy", "/bin/true");
+    LabHosts.output(HOST, "printf 'bin, deploy ALL=(ALL) NOPASSWD: ALL\\n' >/etc/sudoers.d/shared");
+    assertThat(
+            LabHosts.plumb("prune", site, "--yes", "--also", "team", "--also", "*shared")
+                .endedWith(0)
+                .out())
+        .contains("plumb's login may need it");
+
+    LabHosts.output(HOST, "rm /etc/sudoers.d/shared && ! id team");
+    assertThat(LabHosts.output(HOST, state)).isEqualTo(before);
+    LabHosts.output(HOST, "crontab -u daemon -r");
+  }
 }

@@ -241,6 +241,18 @@ record CronLocation(Optional<UserName> user, Optional<String> cronFile) {
         "");
   }
 
+  private Restorer.Found withoutLine(State state, Thing line) {
+    Crontab table = state instanceof State.Table(Crontab found) ? found : new Crontab(List.of());
+    Crontab edited = table.withoutLine(line.address().get(1), line.address().get(2));
+    State after = new State.Table(edited);
+    return new Restorer.Found(
+        line.with(Thing.presence(!edited.equals(table))),
+        edited.equals(table)
+            ? Plan.inSync()
+            : Plan.of(List.of(Change.of("line", "present", "absent", write(edited))), after),
+        undoScope(state, after));
+  }
+
   static Probe<Restorer.Found> restore(Thing left, Thing desired) {
     CronLocation at =
         new CronLocation(
@@ -260,6 +272,9 @@ record CronLocation(Optional<UserName> user, Optional<String> cronFile) {
                       at.table(state),
                       desired,
                       Change.of("content", "of the run", "as before", step)));
+    }
+    if (left.kind().equals(Thing.CRONTAB_LINE)) {
+      return at.probe().map(state -> at.withoutLine(state, left));
     }
     Map<String, Value> args =
         new HashMap<>(

@@ -65,6 +65,24 @@ record Crontab(List<String> lines) {
     return new Crontab(changed);
   }
 
+  /**
+   * The table without a line, wherever it has this marker above it.
+   *
+   * @param marker empty for a line without one
+   */
+  Crontab withoutLine(String marker, String line) {
+    List<String> kept = new ArrayList<>();
+    for (int i = 0; i < lines.size(); i++) {
+      String above = i == 0 || isJob(i - 1) ? "" : lines.get(i - 1);
+      if (!lines.get(i).equals(Bytes.line(line)) || !above.equals(Bytes.line(marker))) {
+        kept.add(lines.get(i));
+      } else if (!marker.isEmpty()) {
+        kept.removeLast();
+      }
+    }
+    return new Crontab(kept);
+  }
+
   /** The line above the job. Jobs of Ansible have its marker, and keep it. */
   private int marker(String name) {
     int marker = lines.indexOf(Bytes.line(MARKER + name));

@@ -530,7 +530,16 @@ public final class UserModule
   public Probe<Restorer.Found> restore(Thing left, Thing desired) {
     return left.kind().equals(Memberships.KIND)
         ? Memberships.restore(left, desired)
-        : ProbedCall.restoring(left, this, Value.object("name", left.name(), "state", "absent"));
+        : ProbedCall.restoring(
+            left,
+            this,
+            Value.object(
+                "name",
+                left.name(),
+                "state",
+                "absent",
+                "force",
+                left.detail().equals(Thing.SHARED_NUMBER)));
   }
 
   @Override

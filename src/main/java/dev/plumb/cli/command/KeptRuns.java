@@ -265,7 +265,10 @@ final class KeptRuns {
                 + " changed "
                 + (things.isEmpty()
                     ? "nothing that an undo restores"
-                    : things.stream().limit(MAX_CHANGES).collect(Collectors.joining(", ")))
+                    : things.stream()
+                        .limit(MAX_CHANGES)
+                        .collect(Collectors.joining(", "))
+                        .replace("\n", "\\n"))
                 + (things.size() > MAX_CHANGES
                     ? " and " + (things.size() - MAX_CHANGES) + " more"
                     : ""));

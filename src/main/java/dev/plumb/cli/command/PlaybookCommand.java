@@ -30,6 +30,9 @@ import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.project.playbook.read.PlaybookLoader;
+import dev.plumb.reversal.Aftercare;
+import dev.plumb.reversal.OtherPlaybook;
+import dev.plumb.reversal.Reversal;
 import dev.plumb.tool.history.RunHistory;
 import dev.plumb.tool.savedplan.PlanUse;
 import dev.plumb.yaml.Decryption;
@@ -46,6 +49,9 @@ import picocli.CommandLine.ParseResult;
 
 /** The commands that run playbooks: {@code apply}, {@code check} and {@code up}. */
 public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Options> {
+
+  static final String PRUNE = "--prune";
+  private static final String UNDECLARED = "--undeclared";
 
   /**
    * The options of the commands.
@@ -105,6 +111,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
       declareSafe(spec);
       Flags.flag(
           spec, "Return a host that fails to its state before the run.", "--undo-on-failure");
+      Flags.flag(spec, "Then remove leftovers and undeclared things, without asking.", PRUNE);
       HostOptions.declareFleet(spec);
       declareRun(spec);
       Flags.value(
@@ -113,6 +120,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
 
     @Override
     public Options options(ParseResult given, ProcessEnvironment environment) {
+      requireAllTasks(given, PRUNE, "--plan", "--fleet");
       if (Flags.positionals(given).isEmpty()) {
         throw new ParameterException(
             given.commandSpec().commandLine(), "Missing required parameter: 'PLAYBOOK'");
@@ -183,6 +191,10 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
     @Override
     public void declare(CommandSpec spec) {
       Flags.positional(spec, "1..*", "PLAYBOOK", "Playbooks to check.");
+      Flags.flag(
+          spec,
+          "Also list what nobody declares in places that grant access or run code.",
+          UNDECLARED);
       ReportOptions.declareDifferences(spec);
       HostOptions.declareFleet(spec);
       declareRun(spec);
@@ -192,6 +204,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
 
     @Override
     public Options options(ParseResult given, ProcessEnvironment environment) {
+      requireAllTasks(given, UNDECLARED);
       return read(Flags.positionals(given), Mode.CHECK, given, environment);
     }
   }
@@ -264,6 +277,19 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
     Flags.flag(spec, "List the tasks and exit.", "--list-tasks");
     Flags.flag(spec, "List the tags of the tasks and exit.", "--list-tags");
     Flags.flag(spec, "Report errors in the playbooks and exit.", "--syntax-check");
+  }
+
+  /** Only all tasks together show what a playbook declares. */
+  static void requireAllTasks(ParseResult given, String option, String... alsoExcluded) {
+    Stream.concat(
+            Stream.of("--tags", "--skip-tags", "--start-at-task", "--step"),
+            Stream.of(alsoExcluded))
+        .filter(other -> Flags.has(given, option) && Flags.has(given, other))
+        .findFirst()
+        .ifPresent(
+            other -> {
+              throw Flags.invalid(option, "cannot be combined with " + other);
+            });
   }
 
   private static void declareSafe(CommandSpec spec) {
@@ -358,7 +384,22 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
         .plan()
         .map(use -> new SavedPlans(runner).run(use, playbooks, inventory))
         .orElseGet(
-            () -> runner.run(playbooks, read.second(), RunHooks.NONE, recorders.apply(playbooks)));
+            () -> {
+              Supplier<List<OtherPlaybook>> others =
+                  () -> new OtherPlaybooks(hosts, environment).beside(playbooks);
+              RunHooks hooks =
+                  RunHooks.NONE.followedBy(
+                      run ->
+                          Aftercare.withAdditions(run, others, hosts.words().contains(UNDECLARED)));
+              return hosts.words().contains(PRUNE) && hosts.run().mode() == Mode.APPLY
+                  ? runner.applyAndPrune(
+                      playbooks,
+                      read.second(),
+                      hooks,
+                      recorders.apply(playbooks),
+                      Reversal.Prune.unattended(others, false))
+                  : runner.run(playbooks, read.second(), hooks, recorders.apply(playbooks));
+            });
   }
 
   static LiveInventory inventory(Options options, ProcessEnvironment environment) {

@@ -28,7 +28,8 @@ public final class PruneCommand implements Subcommand<PruneCommand.Options> {
 
   @Override
   public Usage usage() {
-    return new Usage("prune", "Remove what a playbook once made and no longer declares.");
+    return new Usage(
+        "prune", "Remove leftovers of a playbook, and what is undeclared in its places.");
   }
 
   @Override
@@ -94,7 +95,8 @@ public final class PruneCommand implements Subcommand<PruneCommand.Options> {
                                 .matches("(?i)y|yes"),
                     () ->
                         new OtherPlaybooks(options.run().hosts(), environment)
-                            .beside(project.playbooks())));
+                            .beside(project.playbooks()),
+                    false));
   }
 
   /** A limit that matches no host of any play selects hosts that have left the playbook. */

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -56,11 +55,15 @@ record RunToUndo(UndoCommand.Options options, LoadedProject project, KeptRuns ke
         .filter(file -> file.startsWith(checkout.root()));
   }
 
+  private boolean hasItsPlaybooks() {
+    return playbooks(run, checkout()).isEmpty()
+        || checkout().playbook().equals(run.by().playbook());
+  }
+
   private List<Path> playbooks() {
-    List<Path> files = playbooks(run, checkout());
-    return files.isEmpty() || checkout().playbook().equals(run.by().playbook())
-        ? options.run().playbooks()
-        : files;
+    return hasItsPlaybooks()
+        ? project.playbooks().stream().map(each -> Path.of(each.file())).toList()
+        : playbooks(run, checkout());
   }
 
   /**
@@ -104,7 +107,7 @@ record RunToUndo(UndoCommand.Options options, LoadedProject project, KeptRuns ke
   }
 
   /** Returns the run's inventory if the handlers would get the variables of another one. */
-  private Optional<String> otherInventory() {
+  Optional<String> otherInventory() {
     String names = run.owner().inventory();
     if (!checkout().isOtherInventory(names)) {
       return Optional.of(names)
@@ -212,8 +215,8 @@ record RunToUndo(UndoCommand.Options options, LoadedProject project, KeptRuns ke
                   || options.ownVariables().contains(name)
                   || name.startsWith("ansible_")) {
                 all.put(name, value);
-              } else if (run.kind().isEmpty() || run.variables().texts().containsKey(name)) {
-                // The user's last run had it too, and nothing shows another value.
+              } else if (run.kind().isEmpty()) {
+                // The run of an older plumb does not show its variables.
                 all.putIfAbsent(name, value);
               }
             });
@@ -222,15 +225,9 @@ record RunToUndo(UndoCommand.Options options, LoadedProject project, KeptRuns ke
 
   /** Returns the exit status. */
   int undo() {
-    RunOptions given = hosts().run().withExtraVars(variables());
-    RunOptions own =
-        leftOut().isEmpty()
-            ? given
-            : given.withLimit(
-                given.limit().orElse("all")
-                    + leftOut().stream().map(host -> ",!" + host).collect(Collectors.joining()));
+    RunOptions own = hosts().run().withExtraVars(variables()).without(leftOut());
     LoadedProject loaded =
-        own.equals(hosts().run()) && playbooks().equals(options.run().playbooks())
+        own.equals(hosts().run()) && hasItsPlaybooks()
             ? project
             : LoadedProject.of(options.run(), hosts().with(own), playbooks(), environment());
     return loaded.reverse(

@@ -48,6 +48,7 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
   private static final String PLAYBOOK = "--playbook";
 
   private static final String INVENTORY = "--inventory";
+  private static final String VAULT = "--vault-password-file";
 
   /** Marks an inventory that the history has supplied. */
   private static final String RECALLED = "--recalled-inventory";
@@ -140,13 +141,18 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
           .filter(file -> Files.exists(Path.of(file)))
           .forEach(file -> words.addAll(List.of(PLAYBOOK, file)));
     }
+    List<String> settings = ProjectSettings.asArguments(given, environment);
     CommandSpec repeated = CommandSpec.create();
     HostOptions.declareRepeated(repeated);
     words.addAll(
         select(
             command,
             given,
-            option -> option.equals(PLAYBOOK) || repeated.findOption(option) != null));
+            // The vault may have got another password since.
+            option ->
+                option.equals(PLAYBOOK)
+                    || (repeated.findOption(option) != null
+                        && !(option.equals(VAULT) && settings.contains(VAULT)))));
     if (words.contains(INVENTORY) && !Flags.has(given, INVENTORY)) {
       words.add(RECALLED);
     }
@@ -158,11 +164,7 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
     List<String> recorded = RunWords.withoutRepeated(words, given);
     return Stream.concat(
             recorded.stream(),
-            select(
-                ProjectSettings.asArguments(given, environment),
-                given,
-                option -> !recorded.contains(option))
-                .stream())
+            select(settings, given, option -> !recorded.contains(option)).stream())
         .toList();
   }
 
@@ -271,6 +273,13 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
                         || !checkout.isOtherInventory(each.owner().inventory()))
             : kept.find(options.id().get());
     RunToUndo chosen = new RunToUndo(options, project, kept, run);
+    if (isLast && options.hasOwnInventory() && chosen.otherInventory().isPresent()) {
+      return giveUp(
+          kept,
+          "The hosts have kept no run of this inventory. For one of another inventory, leave out -i:"
+              + kept.candidates(),
+          environment);
+    }
     if (isLast
         && kept.lacksHosts()
         && (!chosen.sparesDownHosts() || chosen.mayBeFollowedOnDownHosts())) {
@@ -282,7 +291,13 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
     if (isLast
         && (hosts.run().limit().isEmpty()
             || kept.hosts().containsAll(project.inventory().current().hosts()))) {
-      requireLatest(run, kept.hosts(), project.inventory().current(), new RunHistory(environment));
+      Set<String> ofOthers =
+          kept.undoable().stream()
+              .filter(each -> checkout.isOtherInventory(each.owner().inventory()))
+              .map(SavedRun::id)
+              .collect(Collectors.toSet());
+      requireLatest(
+          run, kept.hosts(), project.inventory().current(), new RunHistory(environment), ofOthers);
     }
     RunToUndo ready = chosen.withItsInventory();
     ready.heading().forEach(line -> environment.err().println(environment.redaction().apply(line)));
@@ -396,12 +411,19 @@ public final class UndoCommand implements Subcommand<UndoCommand.Options> {
 
   /**
    * @param asked the hosts of the undo; a run without any of them had another inventory
+   * @param ofOthers the runs that are known to have had another inventory
    */
   private static void requireLatest(
-      SavedRun run, Set<HostName> asked, Inventory inventory, RunHistory history) {
+      SavedRun run,
+      Set<HostName> asked,
+      Inventory inventory,
+      RunHistory history,
+      Set<String> ofOthers) {
     for (String id : history.ids()) {
       Map<HostName, HostSummary> hosts =
-          id.compareTo(run.id()) > 0 ? hostsOfApply(id, history) : Map.of();
+          id.compareTo(run.id()) > 0 && !ofOthers.contains(id)
+              ? hostsOfApply(id, history)
+              : Map.of();
       List<String> missing = missingHosts(hosts, inventory);
       if (!missing.isEmpty() && !Collections.disjoint(asked, hosts.keySet())) {
         throw new BadInputException(

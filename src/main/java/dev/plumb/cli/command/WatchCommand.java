@@ -35,6 +35,7 @@ public final class WatchCommand implements Subcommand<WatchCommand.Options> {
       List<String> arguments,
       Duration interval,
       boolean repair,
+      boolean prune,
       Optional<InetSocketAddress> listen,
       Optional<String> onChange) {}
 
@@ -67,6 +68,10 @@ public final class WatchCommand implements Subcommand<WatchCommand.Options> {
         "Run this shell command, with the JSON report as input, when the state changes.",
         "--on-change");
     Flags.flag(spec, "Repair drift; never apply pending changes of the playbooks.", "--repair");
+    Flags.flag(
+        spec,
+        "With --repair: also remove what is undeclared in exclusive places.",
+        PlaybookCommand.PRUNE);
     ReportOptions.declareDifferences(spec);
     HostOptions.declare(spec);
     PlaybookCommand.declareTags(spec);
@@ -81,10 +86,15 @@ public final class WatchCommand implements Subcommand<WatchCommand.Options> {
 
   @Override
   public Options options(ParseResult given, ProcessEnvironment environment) {
+    if (Flags.has(given, PlaybookCommand.PRUNE) && !Flags.has(given, "--repair")) {
+      throw Flags.invalid(PlaybookCommand.PRUNE, "requires --repair");
+    }
+    PlaybookCommand.requireAllTasks(given, PlaybookCommand.PRUNE);
     return new Options(
         given.originalArgs(),
         interval(Flags.text(given, "--every").orElse("5m")),
         Flags.has(given, "--repair"),
+        Flags.has(given, PlaybookCommand.PRUNE),
         Flags.text(given, "--listen").map(WatchCommand::address),
         Flags.text(given, "--on-change"));
   }

@@ -24,12 +24,16 @@ import dev.plumb.project.playbook.Playbook;
 import dev.plumb.report.DiagnosticPrinter;
 import dev.plumb.report.RunSnapshot;
 import dev.plumb.report.TextStyle;
+import dev.plumb.reversal.Aftercare;
+import dev.plumb.reversal.OtherPlaybook;
+import dev.plumb.reversal.Reversal;
 import dev.plumb.tool.watch.ChangeCommand;
 import dev.plumb.tool.watch.WatchedProject;
 import dev.plumb.tool.watch.WatchedProject.Execution;
 import dev.plumb.tool.watch.WatchedProject.Result;
 import dev.plumb.tool.watch.WatchedTask;
 import dev.plumb.tool.watch.Watcher;
+import dev.plumb.value.HostName;
 import dev.plumb.value.Value;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -44,6 +48,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -84,7 +90,7 @@ final class WatchedPlaybooks implements WatchedProject, AutoCloseable {
                         line, process.workingDirectory(), process.variables(), COMMAND_TIMEOUT));
     return new Watcher(
         this,
-        new Watcher.Settings(options.interval(), options.repair(), onChange),
+        new Watcher.Settings(options.interval(), options.repair(), options.prune(), onChange),
         InstantSource.system(),
         line -> {
           process.err().println(line);
@@ -95,7 +101,7 @@ final class WatchedPlaybooks implements WatchedProject, AutoCloseable {
   @Override
   public Execution check() {
     connections.closeIfOutdated();
-    Execution execution = execute(Optional.empty());
+    Execution execution = execute(Optional.empty(), Set.of());
     if (execution.result() instanceof Result.Ran) {
       connections.closeUnused();
     }
@@ -105,10 +111,19 @@ final class WatchedPlaybooks implements WatchedProject, AutoCloseable {
   @Override
   public Execution repair(Set<WatchedTask> tasks) {
     return execute(
-        Optional.of((host, task) -> tasks.contains(WatchedTask.of(host, task.location().place()))));
+        Optional.of((host, task) -> tasks.contains(WatchedTask.of(host, task.location().place()))),
+        Set.of());
   }
 
-  private Execution execute(Optional<DriftRepair> repair) {
+  @Override
+  public Execution prune(Set<HostName> hosts) {
+    return execute(Optional.empty(), hosts);
+  }
+
+  /**
+   * @param pruned the hosts of a prune; none for a check or a repair
+   */
+  private Execution execute(Optional<DriftRepair> repair, Set<HostName> pruned) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     // With secrets of its own: those of earlier runs would add up.
@@ -123,7 +138,7 @@ final class WatchedPlaybooks implements WatchedProject, AutoCloseable {
                 this::answer)
             .withColors(process.style().colors() ? ColorMode.ALWAYS : ColorMode.NEVER)
             .withConnections(connections);
-    Result result = runReportingErrors(repair, environment);
+    Result result = runReportingErrors(repair, pruned, environment);
     Stream.of(environment.out(), environment.screen(), environment.err())
         .forEach(PrintStream::flush);
     return new Execution(
@@ -146,10 +161,11 @@ final class WatchedPlaybooks implements WatchedProject, AutoCloseable {
             prompt, _ -> process.prompter().prompt(prompt, hidden).orElse(null)));
   }
 
-  private Result runReportingErrors(Optional<DriftRepair> repair, ProcessEnvironment environment) {
+  private Result runReportingErrors(
+      Optional<DriftRepair> repair, Set<HostName> pruned, ProcessEnvironment environment) {
     List<Diagnostic> errors;
     try {
-      return new Result.Ran(run(repair, environment));
+      return new Result.Ran(run(repair, pruned, environment));
     } catch (BadInputException e) {
       errors = e.diagnostics();
     } catch (ParameterException e) {
@@ -169,14 +185,25 @@ final class WatchedPlaybooks implements WatchedProject, AutoCloseable {
         environment.redaction().apply(new DiagnosticPrinter(TextStyle.PLAIN).print(errors)));
   }
 
-  private RunSnapshot run(Optional<DriftRepair> repair, ProcessEnvironment environment) {
+  private RunSnapshot run(
+      Optional<DriftRepair> repair, Set<HostName> pruned, ProcessEnvironment environment) {
     List<String> words = new ArrayList<>(arguments);
     words.addAll(1, ProjectSettings.asArguments(parser.apply(arguments), environment));
     ParseResult given = parser.apply(words);
-    Mode mode = repair.isPresent() ? Mode.APPLY : Mode.CHECK;
+    Mode mode = repair.isPresent() || !pruned.isEmpty() ? Mode.APPLY : Mode.CHECK;
     PlaybookCommand.Options options =
         PlaybookCommand.read(Flags.positionals(given), mode, given, environment);
-    HostOptions hosts = options.hosts();
+    HostOptions hosts =
+        pruned.isEmpty()
+            ? options.hosts()
+            : options
+                .hosts()
+                .with(
+                    options
+                        .hosts()
+                        .run()
+                        .withLimit(
+                            pruned.stream().map(HostName::value).collect(Collectors.joining(","))));
     ModuleRegistry modules =
         RunModules.registry(
             options.playbooks(),
@@ -200,19 +227,32 @@ final class WatchedPlaybooks implements WatchedProject, AutoCloseable {
     Inventories.refuseJumpHosts(inventory, hosts, environment);
     // Report files always have the last check. Recorded checks would displace all other runs.
     PlaybookRunner runner =
-        repair.isPresent()
+        mode == Mode.APPLY
             ? new PlaybookRunner(
                 hosts, ReportOptions.ofFiles(List.of(), environment), false, modules, environment)
             : new PlaybookRunner(
                 hosts.unrecorded(), options.reporting(), false, modules, environment);
     RunSnapshot.Recorder recorder = new RunSnapshot.Recorder();
+    Supplier<List<OtherPlaybook>> others =
+        () -> new OtherPlaybooks(hosts, environment).beside(playbooks);
     int status =
-        runner.runRound(
-            playbooks,
-            inventory,
-            repair.map(RunHooks.NONE::repairing).orElse(RunHooks.NONE),
-            recorder,
-            () -> interrupted = true);
+        !pruned.isEmpty()
+            ? runner.pruneRound(
+                playbooks,
+                inventory,
+                Reversal.Prune.unattended(others, true),
+                recorder,
+                () -> interrupted = true)
+            : runner.runRound(
+                playbooks,
+                inventory,
+                repair
+                    .map(RunHooks.NONE::repairing)
+                    .orElse(
+                        RunHooks.NONE.followedBy(
+                            run -> Aftercare.withAdditions(run, others, false))),
+                recorder,
+                () -> interrupted = true);
     return recorder.snapshot(
         status,
         environment.redaction(),

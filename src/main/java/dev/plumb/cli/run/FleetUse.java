@@ -38,6 +38,7 @@ enum FleetUse {
       """
       --allow-unknown --ansible-plugins --approve --lab --lab-name --live --module-path --output
       --plan --relay --safe --start-at-task --step --undo-on-failure --allow-declared
+      --prune --undeclared
       """);
 
   private final String options;

@@ -10,6 +10,7 @@ import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Role;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.project.playbook.read.ProjectLayout;
+import dev.plumb.restore.place.Places;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.RecordComponents;
 import dev.plumb.value.Value;
@@ -60,6 +61,9 @@ final class LateCalls {
   void define(Map<String, Value> variables) {
     if (!visited.add(variables)) {
       return;
+    }
+    if (variables.containsKey(Places.VARIABLE)) {
+      project.require("the other playbooks of the project, for " + Places.VARIABLE);
     }
     variables.forEach(
         (name, value) -> {

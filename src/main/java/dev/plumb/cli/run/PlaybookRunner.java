@@ -4,6 +4,7 @@ import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.HostOptions.Fleet;
 import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.cli.option.RetryFile;
+import dev.plumb.engine.Engine;
 import dev.plumb.engine.RunExecutor;
 import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.event.Event;
@@ -17,6 +18,7 @@ import dev.plumb.project.catalog.Modules;
 import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Playbook;
 import dev.plumb.report.RunSubject;
+import dev.plumb.reversal.PruningApply;
 import dev.plumb.reversal.Reversal;
 import dev.plumb.reversal.Reversals;
 import dev.plumb.tool.history.LateQuestions;
@@ -24,6 +26,7 @@ import dev.plumb.tool.history.RunRecorder;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -77,7 +80,55 @@ public record PlaybookRunner(
   public int reverse(
       List<Playbook> playbooks, LiveInventory inventory, Function<Prompter, Reversal> reversal) {
     return run(
-        playbooks, inventory, RunHooks.NONE, List.of(), Optional.empty(), Optional.of(reversal));
+        playbooks,
+        inventory,
+        RunHooks.NONE,
+        List.of(),
+        Optional.empty(),
+        Optional.of(reversing(reversal)));
+  }
+
+  private BiFunction<EventSink, ProcessEnvironment, RunExecutor> reversing(
+      Function<Prompter, Reversal> reversal) {
+    return (events, asking) ->
+        new Reversals(engine(events, asking)).executor(reversal.apply(asking.prompter()));
+  }
+
+  private Engine engine(EventSink events, ProcessEnvironment asking) {
+    return Wiring.engine(modules, events, asking, hosts.vault(), hosts.project());
+  }
+
+  /** Runs an apply and a prune with one report, and returns the exit status. */
+  public int applyAndPrune(
+      List<Playbook> playbooks,
+      LiveInventory inventory,
+      RunHooks hooks,
+      List<EventSink> recorders,
+      Reversal.Prune prune) {
+    return run(
+        playbooks,
+        inventory,
+        hooks,
+        recorders,
+        Optional.empty(),
+        Optional.of(
+            (events, asking) -> new PruningApply(own -> engine(own, asking), prune, events)));
+  }
+
+  /** As {@link #runRound}, for a prune. */
+  public int pruneRound(
+      List<Playbook> playbooks,
+      LiveInventory inventory,
+      Reversal.Prune prune,
+      EventSink recorder,
+      Runnable onSignal) {
+    return run(
+        playbooks,
+        inventory,
+        RunHooks.NONE,
+        List.of(recorder),
+        Optional.of(onSignal),
+        Optional.of(reversing(_ -> prune)));
   }
 
   /**
@@ -102,7 +153,7 @@ public record PlaybookRunner(
       RunHooks hooks,
       List<EventSink> recorders,
       Optional<Runnable> round,
-      Optional<Function<Prompter, Reversal>> reversal) {
+      Optional<BiFunction<EventSink, ProcessEnvironment, RunExecutor>> reversal) {
     try (RunReports reports =
         RunReports.open(
             reporting,
@@ -136,11 +187,7 @@ public record PlaybookRunner(
       ProcessEnvironment asking = reports.forQuestions(environment);
       RunExecutor executor =
           reversal
-              .map(
-                  what ->
-                      new Reversals(
-                              Wiring.engine(modules, sink, asking, hosts.vault(), hosts.project()))
-                          .executor(what.apply(asking.prompter())))
+              .map(what -> what.apply(sink, asking))
               .orElseGet(() -> executor(sink, reports::note, asking));
       Runnable interrupt =
           () -> {
@@ -195,6 +242,6 @@ public record PlaybookRunner(
         ? new FleetSubmitter(
                 hosts, reporting.live(), modules, environment.prompter().answers(), asking)
             .executor(events, note)
-        : Wiring.engine(modules, events, asking, hosts.vault(), hosts.project());
+        : engine(events, asking);
   }
 }

@@ -70,6 +70,13 @@ public final class Holders {
           };
     }
 
+    /** Returns whether another part of the project declared the thing when it was last applied. */
+    public boolean isDeclaredElsewhere() {
+      return isOfNeighbour()
+          || (is(Relation.OTHER_PLAYBOOK) && !entry.isDropped())
+          || Ledger.ownerOf(key).equals(Ownership.DELEGATED);
+    }
+
     /** Returns whether it belongs to another part of the project, which lists it itself. */
     public boolean isOfNeighbour() {
       return is(Relation.SAME_MACHINE) || (is(Relation.OTHER_INVENTORY) && !entry.isDropped());
@@ -246,6 +253,15 @@ public final class Holders {
           .sorted(Comparator.comparing(each -> each.by().relation()))
           .toList();
     }
+  }
+
+  public boolean isOfLostInventory(LedgerEntry entry) {
+    return checkout.identities().contains(entry.holder().project())
+        && ownership.isOfLostInventory(entry, host, ledger);
+  }
+
+  public boolean hasOwnEntries() {
+    return ownership.owners(host).stream().anyMatch(owner -> ledger.sample(owner).isPresent());
   }
 
   /** Returns the run's own entries for things that are not declared. */

@@ -191,7 +191,7 @@ public final class Ledger {
   }
 
   /** Returns the keys of all that plumb has made in a file or below a directory. */
-  synchronized List<String> madeWithin(String path) {
+  public synchronized List<String> madeWithin(String path) {
     if (byFile == null) {
       byFile = new TreeMap<>();
       keys().forEach(this::index);

@@ -47,6 +47,7 @@ public final class Ownership {
   private final Redaction redaction;
   private final Set<List<String>> earlierTasks = ConcurrentHashMap.newKeySet();
   private final Digests digests = new Digests();
+  private volatile boolean datesAll;
   private final Map<HostName, List<String>> owners = new ConcurrentHashMap<>();
   private final Map<TaskInstance, List<String>> taskKeys = new ConcurrentHashMap<>();
 
@@ -98,7 +99,7 @@ public final class Ownership {
     List<String> keys = ownKeys(thing, host);
     LedgerEntry shared = known.get(keys.getFirst());
     boolean takesShared =
-        shared == null || shared.isDropped()
+        shared == null
             ? !known.containsKey(keys.getLast())
             : isOfOwnInventory(shared, host, ledger);
     return takesShared ? keys.getFirst() : keys.getLast();
@@ -184,6 +185,14 @@ public final class Ownership {
               return possible;
             })
         .getOrDefault(owner, stored);
+  }
+
+  /**
+   * Records the commit also for what existed before plumb, which a prune can remove from an
+   * exclusive place.
+   */
+  public void dateAllEntries() {
+    datesAll = true;
   }
 
   /** Notes a file whose whole content the run declares. */
@@ -353,7 +362,7 @@ public final class Ownership {
     known.forEach(
         (other, entry) -> {
           if (!(isDelegated ? other.equals(key) : isOwn(other, entry, result.host(), ledger))) {
-            follow(other, entry, made, ledger);
+            follow(other, entry, made, ledger, !isDelegated && isRenamed(entry, result.host()));
           } else {
             uses.addAll(entry.uses());
             if (!other.equals(key)) {
@@ -395,6 +404,18 @@ public final class Ownership {
     }
   }
 
+  /** Returns whether the playbook of an entry is gone, and all else is as in this run. */
+  private boolean isRenamed(LedgerEntry entry, HostName host) {
+    Holder holder = entry.holder();
+    boolean isSamePlace =
+        checkout.identities().contains(holder.project())
+            && holder.host().equals(host.value())
+            && holder.inventory().equals(storedInventory());
+    return isSamePlace
+        && Stream.of(holder.playbook().split(",")).noneMatch(checkout::hasPlaybooks)
+        && checkout.age(entry.revision()) instanceof ProjectCheckout.Age.NotNewer;
+  }
+
   private boolean isOwn(String key, LedgerEntry entry, HostName host, Ledger ledger) {
     return owners(host).contains(Ledger.ownerOf(key)) && isOfOwnInventory(entry, host, ledger);
   }
@@ -412,10 +433,12 @@ public final class Ownership {
   }
 
   /**
-   * Updates the entry of another holder. One that has dropped the thing now leaves it to this run.
+   * Updates the entry of another holder. One that has dropped the thing, or is gone, now leaves it
+   * to this run.
    */
-  private void follow(String key, LedgerEntry entry, Optional<Thing> made, Ledger ledger) {
-    if (entry.isDropped()) {
+  private void follow(
+      String key, LedgerEntry entry, Optional<Thing> made, Ledger ledger, boolean isRenamed) {
+    if (entry.isDropped() || isRenamed) {
       ledger.remove(key);
     } else if (checkout.identities().contains(entry.holder().project()) && isSuperseded(entry)) {
       ledger.put(key, entry.with(made).heldBy(entry.holder(), checkout.revision()));
@@ -426,7 +449,7 @@ public final class Ownership {
 
   /** An unchanged thing keeps its commit, which outlives a branch that merely declares it too. */
   private String revision(Optional<Thing> made, Map<String, LedgerEntry> known) {
-    return made.isEmpty()
+    return made.isEmpty() && !datesAll
         ? ""
         : known.values().stream()
             .filter(old -> !old.isDropped() && old.made().equals(made))
@@ -437,7 +460,7 @@ public final class Ownership {
   }
 
   private boolean isSuperseded(LedgerEntry entry) {
-    return entry.made().isPresent() && checkout.supersedes(entry.revision());
+    return (entry.made().isPresent() || datesAll) && checkout.supersedes(entry.revision());
   }
 
   private TaskUse use(Result result, Declaration declaration, Optional<Thing> made, boolean whole) {

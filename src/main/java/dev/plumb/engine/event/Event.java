@@ -6,6 +6,7 @@ import dev.plumb.value.HostName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -48,8 +49,15 @@ public sealed interface Event {
    * A run has found leftovers. They are no differences.
    *
    * @param isBrief whether people get only their number, as after an apply
+   * @param suggestion the variable that would make the listed places exclusive
    */
-  record LeftoversFound(List<Leftover> leftovers, boolean isBrief) implements Event {
+  record LeftoversFound(List<Leftover> leftovers, boolean isBrief, Optional<String> suggestion)
+      implements Event {
+
+    public LeftoversFound(List<Leftover> leftovers, boolean isBrief) {
+      this(leftovers, isBrief, Optional.empty());
+    }
+
     public LeftoversFound(List<Leftover> leftovers) {
       this(leftovers, false);
     }

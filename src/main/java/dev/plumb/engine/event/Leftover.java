@@ -7,11 +7,13 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Something that a playbook once made on a host and no longer declares.
+ * Something that a playbook once made on a host and no longer declares, or that somebody has added
+ * there.
  *
  * @param task the name of the task that made it
  * @param stays why a prune does not remove it
  * @param needsDecision false if it stays, and nothing is lost by that
+ * @param undeclared its owner and age, if plumb has not made it
  */
 public record Leftover(
     HostName host,
@@ -20,7 +22,17 @@ public record Leftover(
     String task,
     Optional<String> stays,
     boolean grantsAccess,
-    boolean needsDecision) {
+    boolean needsDecision,
+    Optional<String> undeclared) {
+
+  /**
+   * The task under which a check reports the drift of exclusive places, as far as a prune removes
+   * it.
+   */
+  public static final String REMOVABLE_TASK = "undeclared";
+
+  /** The task of the rest. */
+  public static final String KEPT_TASK = "undeclared, stays";
 
   public Leftover map(UnaryOperator<String> text) {
     return new Leftover(
@@ -30,7 +42,13 @@ public record Leftover(
         text.apply(task),
         stays.map(text),
         grantsAccess,
-        needsDecision);
+        needsDecision,
+        undeclared.map(text));
+  }
+
+  /** Returns those that plumb has made, or the others. */
+  public static List<Leftover> select(List<Leftover> all, boolean isMade) {
+    return all.stream().filter(each -> each.undeclared.isEmpty() == isMade).toList();
   }
 
   /** Returns the number of things, each of which counts once for all hosts. */
@@ -44,6 +62,10 @@ public record Leftover(
   }
 
   public String describe() {
-    return kind + " " + name + stays.map(why -> " (stays: " + why + ")").orElse("");
+    return kind
+        + " "
+        + name
+        + undeclared.map(detail -> " (" + detail + ")").orElse("")
+        + stays.map(why -> " (stays: " + why + ")").orElse("");
   }
 }

@@ -4,13 +4,16 @@ import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.drift.LedgerEntry;
 import dev.plumb.engine.drift.Ownership;
 import dev.plumb.engine.prepare.ModuleCall;
+import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.restore.ProbedCall;
 import dev.plumb.restore.Thing;
+import dev.plumb.restore.place.Addition;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,6 +38,12 @@ public final class Coverage {
   /** The names of the tasks that use a path, a tree, the content of a file or a resource. */
   private final Map<String, Value> users = new HashMap<>();
 
+  /** The paths that tasks change without stating things. With a final slash, all below them. */
+  private final Set<String> affected = new HashSet<>();
+
+  /** By directory, a call of each task that keeps an entry there and notifies handlers. */
+  private final Map<String, Map<TaskInstance, ModuleCall<?, ?>>> notifiers = new HashMap<>();
+
   private final UnreachedTasks unreached = new UnreachedTasks();
 
   public UnreachedTasks unreached() {
@@ -55,6 +64,14 @@ public final class Coverage {
     Footprint footprint = call.footprint();
     for (PathUse use : footprint.paths()) {
       String path = use.path().value();
+      if (use.access() == PathUse.Access.AFFECTS || use.access() == PathUse.Access.CREATES) {
+        affected.add(use.tree() ? path + "/" : path);
+      }
+      if (use.changes() && !call.instance().task().notifies().isEmpty()) {
+        notifiers
+            .computeIfAbsent(use.path().parent().value(), _ -> new HashMap<>())
+            .putIfAbsent(call.instance(), call);
+      }
       if (!use.changes()) {
         users.put(path, task);
       } else if (use.access() == PathUse.Access.WRITES && !use.tree()) {
@@ -110,6 +127,36 @@ public final class Coverage {
         ? files.contains(file) || !files.subSet(file + "/", file + "0").isEmpty()
         : writtenWhole.contains(file)
             || (!lines(thing).isEmpty() && linesOfOthers(thing).containsAll(lines(thing)));
+  }
+
+  public Collection<ModuleCall<?, ?>> notifiersIn(String directory) {
+    return notifiers.getOrDefault(directory, Map.of()).values();
+  }
+
+  /** Returns whether a task declares something in an exclusive place, by any module. */
+  boolean declares(Addition addition) {
+    Thing thing = addition.thing();
+    if (addition.ids().stream().anyMatch(things::contains) || (thing.isPath() && includes(thing))) {
+      return true;
+    }
+    String file = thing.isPath() ? thing.file() : addition.source();
+    for (int end = file.indexOf('/', 1); end >= 0; end = file.indexOf('/', end + 1)) {
+      if (affected.contains(file.substring(0, end + 1))
+          || users.containsKey(file.substring(0, end + 1))) {
+        return true;
+      }
+    }
+    return thing.isPath()
+        ? affected.contains(file) || affected.contains(file + "/")
+        : writtenWhole.contains(file)
+            || partsByFile.getOrDefault(file, List.of()).stream()
+                .anyMatch(part -> hasText(part, addition));
+  }
+
+  /** Returns whether a line or a block has the text of an addition. */
+  static boolean hasText(Thing part, Addition addition) {
+    return !part.kind().equals(addition.thing().kind())
+        && lines(part).stream().anyMatch(line -> line.contains(addition.text()));
   }
 
   /** Returns why a task may need a thing that it does not declare. */

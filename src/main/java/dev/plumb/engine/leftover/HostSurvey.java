@@ -9,9 +9,12 @@ import dev.plumb.engine.drift.LedgerEntry;
 import dev.plumb.engine.hook.ProjectCheckout;
 import dev.plumb.engine.leftover.UnreachedTasks.Preview;
 import dev.plumb.engine.prepare.TaskInstance;
+import dev.plumb.restore.PathThings;
 import dev.plumb.restore.Thing;
+import dev.plumb.restore.place.Addition;
 import dev.plumb.value.HostName;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +31,7 @@ public final class HostSurvey {
   /** What other holders and unreached tasks declare. */
   private final Coverage held = new Coverage();
 
+  private final Map<String, Boolean> filesWithBlocks = new HashMap<>();
   private final DriftTracker applied;
   private final Supplier<List<Preview>> gaps;
   private final Map<DriftTracker.Owner, Holders> records = new LinkedHashMap<>();
@@ -145,15 +149,7 @@ public final class HostSurvey {
     if (applied.hasGapAfter(owner, entry)) {
       doubts.add(KeepRule.OLDER_PLUMB.because());
     }
-    Candidate found =
-        new Candidate(
-            owner,
-            first.key(),
-            entry,
-            entry.made().orElseThrow().with(Thing.UNKNOWN),
-            false,
-            Optional.empty(),
-            Set.of());
+    Candidate found = Candidate.ofRecord(owner, first.key(), entry);
     for (KeepRule.Reason doubt : doubts) {
       found = found.keptFor(doubt);
     }
@@ -177,6 +173,80 @@ public final class HostSurvey {
     };
   }
 
+  /** Returns the one among its users that has the same record as a user. */
+  public DriftTracker.Owner ownerFor(DriftTracker.Owner user) {
+    return records.keySet().stream()
+        .filter(each -> applied.ledger(each).equals(applied.ledger(user)))
+        .findFirst()
+        .orElse(user);
+  }
+
+  private Stream<Held> holdersOf(String id) {
+    return records.values().stream().flatMap(record -> record.ofThing(id + "."));
+  }
+
+  /**
+   * Returns the doubts of the records about an addition that is no leftover; empty if the project
+   * declares it.
+   *
+   * @param directories those around it within its place
+   */
+  public Optional<List<KeepRule.Reason>> judge(Addition addition, List<String> directories) {
+    List<Held> holders = addition.ids().stream().flatMap(this::holdersOf).toList();
+    // Another holder may have unpacked a tree there, or have written the whole list.
+    boolean isWithinOther =
+        directories.stream()
+                .map(PathThings::id)
+                .flatMap(this::holdersOf)
+                .anyMatch(Held::isDeclaredElsewhere)
+            || (!addition.source().isEmpty()
+                && holdersOf(PathThings.id(addition.source()))
+                    .anyMatch(each -> each.entry().writesWhole()));
+    boolean isHeld =
+        holders.stream()
+            .anyMatch(
+                each ->
+                    each.isDeclaredElsewhere()
+                        || (each.is(Relation.OWN) && each.entry().made().isPresent()));
+    if (isWithinOther || isHeld || declares(addition) || isInRecordedPart(addition)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        holders.stream()
+            .flatMap(
+                each ->
+                    (each.is(Relation.OWN) ? doubtOfAge(each) : Optional.of(doubtOfHolder(each)))
+                        .stream())
+            .toList());
+  }
+
+  /** The record has only a digest of a block, so all of its file counts as declared. */
+  private boolean isInRecordedPart(Addition addition) {
+    return !addition.source().isEmpty()
+        && filesWithBlocks.computeIfAbsent(
+            addition.source(),
+            file ->
+                records.values().stream()
+                    .flatMap(record -> record.ledger().madeWithin(file).stream().map(record::held))
+                    .anyMatch(
+                        each ->
+                            !coverage.things.contains(Ledger.thingOf(each.key()))
+                                && each.entry()
+                                    .made()
+                                    .filter(
+                                        part ->
+                                            part.isInFile()
+                                                && !part.kind().equals(Thing.LINE)
+                                                && !part.kind().equals(addition.thing().kind()))
+                                    .isPresent()));
+  }
+
+  /** A task that runs only sometimes, such as for a missing file, still declares what it names. */
+  private boolean declares(Addition addition) {
+    return coverage.declares(addition)
+        || gaps.get().stream().anyMatch(each -> each.gap().mayRunLater() && each.names(addition));
+  }
+
   /** Returns the files that tasks and other holders declare, after {@link #find}. */
   public List<String> declaredFiles() {
     return Stream.concat(coverage.files().stream(), held.files().stream())
@@ -187,13 +257,21 @@ public final class HostSurvey {
 
   /** Drops the entry of a file, or of a part of one, that is gone. */
   public void dropIfDeleted(Candidate leftover) {
-    if (leftover.now().isAbsent() && !leftover.now().file().isEmpty()) {
+    if (!leftover.isForeign() && leftover.now().isAbsent() && !leftover.now().file().isEmpty()) {
       applied.ledger(leftover.owner()).remove(leftover.key());
     }
   }
 
   /** Returns whether an apply would record that it lacks a leftover, and none has yet. */
   public boolean awaitsApply(Candidate leftover) {
+    if (leftover.isForeign()) {
+      // On a host that plumb has never applied, it may be what a pending task replaces.
+      return records.values().stream().noneMatch(Holders::hasOwnEntries)
+          || leftover.addition().stream()
+              .flatMap(each -> each.ids().stream())
+              .flatMap(this::holdersOf)
+              .anyMatch(each -> each.is(Relation.OWN));
+    }
     Ledger ledger = applied.ledger(leftover.owner());
     return !leftover.entry().isDropped()
         && records.values().stream()
@@ -203,12 +281,31 @@ public final class HostSurvey {
 
   /** Returns whether the playbook declares a probed leftover after all, by any module. */
   public boolean declares(Candidate leftover) {
+    if (leftover.isForeign() && leftover.addition().isPresent()) {
+      return declares(leftover.addition().get());
+    }
     return coverage.things.contains(Ledger.thingOf(leftover.key()))
         || coverage.includes(leftover.now());
   }
 
   /** Returns why the playbook may need a probed leftover. */
   public Optional<KeepRule.Reason> need(Candidate leftover, boolean isOfOtherPlaybook) {
+    if (leftover.isForeign()) {
+      return leftover
+          .addition()
+          .flatMap(
+              addition ->
+                  gaps.get().stream()
+                      .filter(each -> each.gap().cause() != UnreachedTasks.Cause.OTHER_PLAY)
+                      .filter(
+                          each ->
+                              each.names(addition)
+                                  || (each.gap().cause() != UnreachedTasks.Cause.SKIPPED
+                                      && each.mayName(addition)))
+                      .findFirst())
+          .map(each -> each.gap().reason())
+          .or(() -> coverage.use(leftover.now()));
+    }
     String task = leftover.entry().neededBy();
     if (!task.isEmpty()
         && coverage.unreached().ended().stream()

@@ -31,7 +31,7 @@ public record Inspection(Ownership ownership, ModuleRegistry modules, List<Strin
             .map(probe -> probe.map(found -> judge(candidate, made, found)))
             .orElseGet(() -> listed(candidate, made, paths));
     Probe<Candidate> whole =
-        !made.value().equals(PathThings.DIRECTORY)
+        !made.value().equals(PathThings.DIRECTORY) || candidate.isForeign()
             ? state
             : state.and(
                 PathThings.children(made.file()),
@@ -58,16 +58,20 @@ public record Inspection(Ownership ownership, ModuleRegistry modules, List<Strin
   }
 
   private Candidate judge(Candidate listed, Thing made, Restorer.Found found) {
-    Thing now = made.with(found.thing().value(), found.thing().detail());
+    Thing now =
+        made.with(
+            found.thing().value(),
+            (listed.isForeign() && !made.isPath() ? made : found.thing()).detail());
     Candidate candidate = listed.with(now).namedBy(named);
     if (now.isAbsent()) {
       return candidate;
     }
-    if (made.value().equals(Thing.UNKNOWN)) {
+    if ((listed.isForeign() ? now : made).value().equals(Thing.UNKNOWN)) {
       return candidate.keptBy(KeepRule.UNKNOWN_CONTENT);
     }
-    if (!ownership.isUnchanged(made, now)
-        || (made.isPath() && !made.detail().isEmpty() && !made.detail().equals(now.detail()))) {
+    boolean hasOtherPermissions =
+        made.isPath() && !made.detail().isEmpty() && !made.detail().equals(now.detail());
+    if (!listed.isForeign() && (!ownership.isUnchanged(made, now) || hasOtherPermissions)) {
       return candidate.keptBy(KeepRule.CHANGED);
     }
     if (found.plan() instanceof Plan.Refused<?>(Diagnostic why, _)) {

@@ -1,5 +1,7 @@
 package dev.plumb.engine.leftover;
 
+import java.util.EnumSet;
+
 /** The reasons for which a prune keeps a thing. The manual's table is generated from them. */
 public enum KeepRule {
   ONLY_BY_NAME(
@@ -144,7 +146,7 @@ public enum KeepRule {
       Strength.BY_HAND,
       false,
       "plumb does not remove such things",
-      "It is a home, a database or another thing that no undo could bring back.",
+      "It is a home, a database, a primary group or another thing that no undo could bring back.",
       "Remove it by hand, or use `--forget`."),
   SECRET_TEXT(
       Strength.BY_HAND,
@@ -164,6 +166,18 @@ public enum KeepRule {
       "its removal is refused: %s",
       "Its module refuses the removal, such as that of plumb's own key.",
       "Remove it by hand, or use `--forget`."),
+  OWN_LOGIN(
+      Strength.FIRM,
+      true,
+      "plumb's login may need it for sudo",
+      "It is an undeclared file of sudo with a rule for plumb's login, or for one of its groups.",
+      "Declare it, or add it to `except`."),
+  LOGIN_UNKNOWN(
+      Strength.DOUBT,
+      true,
+      "plumb may log in with it",
+      "It is an undeclared key of plumb's login, and a fleet makes the connection.",
+      "Name it with `--also`."),
   FORGOTTEN(
       Strength.FIRM,
       true,
@@ -228,6 +242,25 @@ public enum KeepRule {
 
   boolean isDoubt() {
     return strength == Strength.DOUBT;
+  }
+
+  /**
+   * Returns whether the project may declare the thing after all, so that it is not known to be
+   * drift.
+   */
+  boolean mayBeDeclared() {
+    return EnumSet.of(
+            TASK_NOT_RUN,
+            PLAY_LEFT,
+            NEWER_COMMIT,
+            UNKNOWN_AGE,
+            OTHER_HOLDER,
+            FORMER_HOLDER,
+            OLDER_PLUMB,
+            DECLARED_ELSEWHERE,
+            UNCHECKED_PLAYBOOK,
+            LOGIN_UNKNOWN)
+        .contains(this);
   }
 
   public boolean needsDecision() {

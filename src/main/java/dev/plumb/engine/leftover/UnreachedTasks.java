@@ -7,8 +7,11 @@ import dev.plumb.engine.prepare.PreparedTask;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.engine.vars.HostDependence;
 import dev.plumb.module.ModuleTrait;
+import dev.plumb.module.Resource;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.restore.Thing;
+import dev.plumb.restore.place.Addition;
+import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -135,23 +138,38 @@ public final class UnreachedTasks {
    * A gap with its arguments, rendered as far as possible.
    *
    * @param beginnings of the targets that cannot be rendered
+   * @param pathBeginnings of those among them that are paths
+   * @param isOpen whether any argument cannot be rendered
    */
   public record Preview(
-      Gap gap, List<String> keys, Set<String> items, Set<String> texts, List<String> beginnings) {
+      Gap gap,
+      List<String> keys,
+      Set<String> items,
+      Set<String> texts,
+      List<String> beginnings,
+      List<String> pathBeginnings,
+      boolean isOpen) {
 
     public static Preview of(Gap gap, Function<Value, Optional<Value>> render) {
       Task task = gap.instance().task();
       Set<String> texts = new HashSet<>();
+      List<Value> open = new ArrayList<>();
       task.args()
           .forEachScalar(
-              each ->
-                  render
-                      .apply(each)
-                      .orElse(each)
-                      .forEachScalar(part -> texts.add(part.toString())));
+              each -> {
+                Optional<Value> rendered = render.apply(each);
+                rendered.orElse(each).forEachScalar(part -> texts.add(part.toString()));
+                if (rendered.isEmpty()) {
+                  open.add(each);
+                }
+              });
+      Stream<Value> paths =
+          Stream.of(task.args())
+              .filter(args -> args.toString().matches("(?s)(.* )?(dest|path)=.*"));
       Stream<Value> targets = Stream.of(task.args());
       if (task.args() instanceof Value.Entries args) {
         targets = TARGETS.stream().flatMap(name -> args.get(name).stream());
+        paths = TARGETS.stream().limit(2).flatMap(name -> args.get(name).stream());
       } else {
         List.copyOf(texts).forEach(text -> Collections.addAll(texts, text.split("[ =]")));
       }
@@ -163,7 +181,61 @@ public final class UnreachedTasks {
           targets
               .filter(each -> render.apply(each).isEmpty())
               .map(each -> task.language().beforeTemplate(each.toString()))
-              .toList());
+              .toList(),
+          paths
+              .filter(each -> render.apply(each).isEmpty())
+              .map(
+                  each ->
+                      task.language()
+                          .beforeTemplate(
+                              each.toString().replaceFirst("(?s).*\\b(dest|path)=", "")))
+              .toList(),
+          !open.isEmpty());
+    }
+
+    /** Modules such as sudoers and cron keep their files in a directory of their name. */
+    private boolean hasModuleOf(Addition addition) {
+      String module = gap.instance().task().module().replaceFirst(".*\\.", "");
+      return addition.thing().isPath()
+          ? addition.thing().file().startsWith("/etc/" + module + ".d/")
+          : module.equals(addition.thing().module());
+    }
+
+    /** Returns whether its arguments name something in an exclusive place. */
+    boolean names(Addition addition) {
+      Thing thing = addition.thing();
+      if (thing.isPath()) {
+        RemotePath path = RemotePath.of(thing.file());
+        boolean hasName =
+            texts.contains(path.name())
+                || texts.stream().anyMatch(text -> text.endsWith("/" + path.name()));
+        return texts.contains(thing.file())
+            || (hasName
+                && (hasModuleOf(addition)
+                    || texts.contains(path.parent().value())
+                    || texts.contains(path.parent() + "/")));
+      }
+      if (thing.module().equals(Resource.USER)) {
+        return hasModuleOf(addition)
+            && thing.address().stream()
+                .allMatch(
+                    name ->
+                        texts.stream()
+                            .anyMatch(text -> List.of(text.split("[, ]+")).contains(name)));
+      }
+      return texts.contains(addition.source())
+          || (hasModuleOf(addition)
+              && texts.stream().anyMatch(text -> text.contains(addition.text())));
+    }
+
+    /** Returns whether what cannot be rendered may name it. */
+    boolean mayName(Addition addition) {
+      String file = addition.thing().isPath() ? addition.thing().file() : addition.source();
+      boolean isFetched = texts.stream().anyMatch(text -> text.contains("://"));
+      return gap.instance().potential().includes()
+          || ((isOpen || isFetched) && hasModuleOf(addition))
+          || (!addition.thing().module().equals(Resource.USER)
+              && pathBeginnings.stream().anyMatch(file::startsWith));
     }
 
     /** Returns whether it is the task and the item that have declared a thing. */

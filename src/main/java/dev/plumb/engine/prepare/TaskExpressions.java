@@ -2,15 +2,20 @@ package dev.plumb.engine.prepare;
 
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.vars.ConnectionOptions;
 import dev.plumb.engine.vars.HostScope;
 import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.Moment;
 import dev.plumb.engine.vars.PythonFact;
 import dev.plumb.engine.vars.RunVars;
+import dev.plumb.engine.vars.UserVars;
 import dev.plumb.language.template.Templates;
+import dev.plumb.project.playbook.Become;
 import dev.plumb.project.playbook.Loop;
+import dev.plumb.project.playbook.Play;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.value.UnknownValueException;
+import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +60,34 @@ public record TaskExpressions(RunVars run, Templates templates) {
 
   public Value render(Value value, TaskInstance instance, HostVars host, Map<String, Value> local) {
     return templates.render(value, scope(instance, host, local));
+  }
+
+  /**
+   * Renders a variable as a play has it for a host.
+   *
+   * @throws UnknownValueException if it depends on what is not known at the moment
+   */
+  public Optional<Value> variable(String name, Play play, HostVars host, Moment moment) {
+    HostScope scope = new HostScope(run, host, play, Optional.empty(), Map.of(), moment);
+    return scope.lookup(name).map(value -> templates.render(value, scope));
+  }
+
+  /**
+   * Returns whether keywords make tasks of a play run as root, as far as that is known before the
+   * run.
+   */
+  public boolean becomesRoot(
+      Become keywords, Play play, HostVars host, ConnectionOptions connection) {
+    try {
+      return new UserVars(
+              connection,
+              templates,
+              new HostScope(run, host, play, Optional.empty(), Map.of(), Moment.EARLY))
+          .becomeUser(keywords)
+          .equals(Optional.of(UserName.ROOT));
+    } catch (UnknownValueException | BadInputException _) {
+      return false;
+    }
   }
 
   /** Evaluates the conditions of the includes that begin with a task whose turn has come. */

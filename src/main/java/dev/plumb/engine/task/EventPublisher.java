@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Publishes what happens as events. All output passes here, so secrets are masked and {@code
@@ -114,9 +115,13 @@ public final class EventPublisher {
                   warning.place(),
                   redaction.apply(warning.context()),
                   redaction.apply(warning.detail())));
-      case Event.LeftoversFound(var all, boolean isBrief) ->
+      case Event.LeftoversFound(var all, boolean isBrief, var suggestion) ->
           new Event.LeftoversFound(
-              all.stream().map(each -> each.map(redaction::apply)).toList(), isBrief);
+              all.stream().map(each -> each.map(this::withoutSecrets)).toList(),
+              isBrief,
+              suggestion.map(
+                  text ->
+                      text.lines().map(this::withoutSecrets).collect(Collectors.joining("\n"))));
       case Event.Validated(var all) ->
           new Event.Validated(
               all.stream()

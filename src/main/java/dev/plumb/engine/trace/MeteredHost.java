@@ -340,6 +340,11 @@ public final class MeteredHost implements RemoteHost {
   }
 
   @Override
+  public Optional<String> loginKey() {
+    return remote.loginKey();
+  }
+
+  @Override
   public int roundTrips() {
     return remote.roundTrips();
   }

@@ -58,7 +58,13 @@ public record SavedRun(
   }
 
   String details() {
-    return Words.join(kind, owner.inventory(), variables.stored());
+    // Each inventory of the project keeps its own number of runs. Other paths may differ in each
+    // run.
+    String group =
+        owner.inventory().matches("[^/,][^,]*")
+            ? Bytes.utf8(owner.inventory()).sha256().hex().substring(0, 8)
+            : "-";
+    return group + " " + Words.join(kind, owner.inventory(), variables.stored());
   }
 
   /**
@@ -67,7 +73,10 @@ public record SavedRun(
    */
   static SavedRun read(String header, String details) {
     List<String> words = Words.split(header);
-    List<String> more = details.isEmpty() ? List.of("", "", "") : Words.split(details);
+    List<String> more =
+        details.isEmpty()
+            ? List.of("", "", "")
+            : Words.split(details.substring(details.indexOf(' ') + 1));
     if (words.size() != 9
         || more.size() < 3
         || !words.getFirst().equals(FORMAT)

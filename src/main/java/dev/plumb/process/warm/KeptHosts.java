@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -117,6 +118,11 @@ public final class KeptHosts implements ConnectionPool {
     @Override
     public StreamedProcess stream(RunAs as, Command command) {
       return host.stream(as, command);
+    }
+
+    @Override
+    public Optional<String> loginKey() {
+      return host.loginKey();
     }
 
     @Override

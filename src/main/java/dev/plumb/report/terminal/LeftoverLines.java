@@ -41,13 +41,20 @@ final class LeftoverLines {
 
   /** Returns the summary of an apply, which names what grants access. */
   static List<String> summary(List<Leftover> all) {
-    long count = Leftover.count(all);
+    long made = Leftover.count(Leftover.select(all, true));
+    long added = Leftover.count(Leftover.select(all, false));
     List<String> lines = new ArrayList<>();
-    if (count > 0) {
+    if (made > 0) {
       lines.add(
-          count
-              + (count == 1 ? " leftover is" : " leftovers are")
+          made
+              + (made == 1 ? " leftover is" : " leftovers are")
               + " no longer declared (see plumb prune).");
+    }
+    if (added > 0) {
+      lines.add(
+          added
+              + (added == 1 ? " thing is" : " things are")
+              + " undeclared in exclusive places (see plumb prune).");
     }
     byText(
             all.stream().filter(Leftover::grantsAccess).toList(),

@@ -68,6 +68,9 @@ public final class TerminalReport implements EventSink {
   /** Those of an apply, which the recap sums up. */
   private final List<Leftover> briefLeftovers = new ArrayList<>();
 
+  /** The last lines of the report. */
+  private String suggestion = "";
+
   /** Whether the last line is not empty. */
   private boolean lastLineHasText;
 
@@ -104,7 +107,26 @@ public final class TerminalReport implements EventSink {
       case Event.TaskEnded ended -> endTask(ended.result(), ended.isItem());
       case Event.LeftoversFound found when found.isBrief() ->
           briefLeftovers.addAll(found.leftovers());
-      case Event.LeftoversFound found -> printLeftovers(found.leftovers());
+      case Event.LeftoversFound found -> {
+        printLeftovers(
+            Leftover.select(found.leftovers(), true),
+            "leftover",
+            "Leftovers, which the playbook made and no longer declares (see plumb prune)");
+        printLeftovers(
+            Leftover.select(found.leftovers(), false),
+            "undeclared",
+            "Undeclared things, which no task declares and no package owns");
+        found
+            .suggestion()
+            .ifPresent(
+                variable ->
+                    suggestion =
+                        (Leftover.select(found.leftovers(), false).isEmpty()
+                                ? "The usual places have nothing undeclared. "
+                                : "")
+                            + "To have each check report additions there as drift, set this variable:\n"
+                            + variable.indent(4));
+      }
       case Event.Validated validated -> validations.addAll(validated.validations());
       case Event.Warned warned -> {
         // Several hosts may cause the same one.
@@ -303,6 +325,10 @@ public final class TerminalReport implements EventSink {
     if (ended.outages().size() > MAX_OUTAGES) {
       lines.add(ended.outages().size() - MAX_OUTAGES + " more services are reported above.");
     }
+    if (!suggestion.isEmpty()) {
+      lines.add("");
+      lines.addAll(suggestion.lines().toList());
+    }
     print(lines);
   }
 
@@ -341,17 +367,15 @@ public final class TerminalReport implements EventSink {
     otherRecap = Optional.of(recap);
   }
 
-  private void printLeftovers(List<Leftover> leftovers) {
+  private void printLeftovers(List<Leftover> leftovers, String word, String title) {
     flush();
     printUnknowns();
-    heading =
-        style.bold("Leftovers, which the playbook made and no longer declares (see plumb prune)");
+    heading = style.bold(title);
     LeftoverLines.of(leftovers, verbose)
         .forEach(
             line ->
                 print(
                     List.of(
-                        columns(Status.SKIPPED, "leftover", HostLabel.of(line.hosts()))
-                            + line.text())));
+                        columns(Status.SKIPPED, word, HostLabel.of(line.hosts())) + line.text())));
   }
 }

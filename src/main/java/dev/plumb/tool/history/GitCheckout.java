@@ -351,12 +351,18 @@ public final class GitCheckout implements ProjectCheckout {
   private boolean isApart(String names) {
     List<String> own = List.of(inventory.split(","));
     List<String> others = List.of(names.split(","));
-    return own.stream().noneMatch(one -> others.stream().anyMatch(other -> overlap(one, other)))
+    return !covers(own, others)
+        && !covers(others, own)
         && Stream.concat(own.stream(), others.stream())
             .allMatch(each -> !each.isEmpty() && mayBe(each, File::exists));
   }
 
-  /** A directory and a file in it are one inventory. */
+  /** An inventory with one more source is still the same, but two that share a source are not. */
+  private static boolean covers(List<String> all, List<String> some) {
+    return some.stream().allMatch(one -> all.stream().anyMatch(other -> overlap(one, other)));
+  }
+
+  /** A directory and a file in it are one source. */
   private static boolean overlap(String one, String other) {
     return (one + "/").startsWith(other + "/") || (other + "/").startsWith(one + "/");
   }

@@ -218,7 +218,7 @@ public final class Lint {
 
   private void unused(Value.Entries vars, VariableUsage usage) {
     for (String name : vars.map().keySet()) {
-      if (!usage.uses(name) && !name.startsWith("ansible_")) {
+      if (!usage.uses(name) && !name.startsWith("ansible_") && !name.equals("plumb_exclusive")) {
         warn(
             LintRule.UNUSED,
             vars.keyPlace(name),

@@ -2,10 +2,12 @@ package dev.plumb.tool.watch;
 
 import dev.plumb.engine.event.Event;
 import dev.plumb.engine.event.HostSummary;
+import dev.plumb.engine.event.Leftover;
 import dev.plumb.engine.event.Outage;
 import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.report.RunSnapshot;
+import dev.plumb.restore.place.Places;
 import dev.plumb.value.HostName;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,13 +68,16 @@ final class RepairPolicy {
   }
 
   /** Returns the tasks to repair after a check, and updates the suspensions. */
-  Set<WatchedTask> select(RunSnapshot check, Instant now) {
+  Set<WatchedTask> select(RunSnapshot check, Instant now, boolean prunes) {
     attempts.values().forEach(times -> times.removeIf(time -> time.plus(window).isBefore(now)));
     attempts.values().removeIf(List::isEmpty);
     resume(check);
     Set<WatchedTask> selected = new LinkedHashSet<>();
     for (TaskResult result : check.results()) {
-      if (result.hasOnlyDrift() && !result.isHandler()) {
+      if (result.hasOnlyDrift()
+          && !result.isHandler()
+          && (!isOfExclusivePlace(result)
+              || (prunes && result.task().equals(Leftover.REMOVABLE_TASK)))) {
         WatchedTask task = WatchedTask.of(result);
         if (attempts.getOrDefault(task, List.of()).size() >= MAX_ATTEMPTS
             || outages.containsKey(task)) {
@@ -84,6 +89,10 @@ final class RepairPolicy {
       }
     }
     return selected;
+  }
+
+  static boolean isOfExclusivePlace(TaskResult result) {
+    return result.module().equals(Places.VARIABLE);
   }
 
   /** A check that ended early on a host is no evidence that its tasks are in sync. */

@@ -1,6 +1,7 @@
 package dev.plumb.tool.watch;
 
 import dev.plumb.report.RunSnapshot;
+import dev.plumb.value.HostName;
 import java.util.Set;
 
 /** The playbooks that are watched. Each run reads the project's files again. */
@@ -30,4 +31,7 @@ public interface WatchedProject {
 
   /** Repairs the drift that these tasks still have, and runs the handlers that they notify. */
   Execution repair(Set<WatchedTask> tasks);
+
+  /** Removes what is undeclared in the exclusive places of some hosts. */
+  Execution prune(Set<HostName> hosts);
 }

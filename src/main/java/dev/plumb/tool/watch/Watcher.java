@@ -36,9 +36,11 @@ public final class Watcher {
   /**
    * What the watcher does.
    *
+   * @param prune whether a repair also removes what is undeclared
    * @param interval from the start of a round to the start of the next
    */
-  public record Settings(Duration interval, boolean repair, Optional<ChangeCommand> onChange) {}
+  public record Settings(
+      Duration interval, boolean repair, boolean prune, Optional<ChangeCommand> onChange) {}
 
   private final WatchedProject project;
   private final Settings settings;
@@ -53,6 +55,9 @@ public final class Watcher {
 
   /** The tasks of the last check whose drift may be repaired. */
   private Set<WatchedTask> repairable = Set.of();
+
+  /** Those among its results that stand for exclusive places. */
+  private Set<WatchedTask> undeclared = Set.of();
 
   public Watcher(
       WatchedProject project, Settings settings, InstantSource clock, Consumer<String> log) {
@@ -97,8 +102,13 @@ public final class Watcher {
     while (end.isEmpty() && !attempted.containsAll(repairable)) {
       Set<WatchedTask> tasks = new LinkedHashSet<>(repairable);
       tasks.removeAll(attempted);
+      // A prune compares checks, so the other repairs come first.
+      boolean prunes = undeclared.containsAll(tasks);
+      if (!prunes) {
+        tasks.removeAll(undeclared);
+      }
       attempted.addAll(tasks);
-      end = repair(tasks);
+      end = prunes ? prune(tasks) : repair(tasks);
     }
     metrics.rounds.incrementAndGet();
     return end;
@@ -110,7 +120,12 @@ public final class Watcher {
     switch (execution.result()) {
       case Result.Ran(RunSnapshot run) -> {
         if (settings.repair()) {
-          repairable = policy.select(run, clock.instant());
+          repairable = policy.select(run, clock.instant(), settings.prune());
+          undeclared =
+              run.results().stream()
+                  .filter(RepairPolicy::isOfExclusivePlace)
+                  .map(WatchedTask::of)
+                  .collect(Collectors.toSet());
         }
         publish(new WatchState(Optional.of(run), Optional.empty(), policy.suspended()), execution);
       }
@@ -157,6 +172,30 @@ public final class Watcher {
     }
     if (execution.result() instanceof Result.Ran(RunSnapshot run)) {
       count(tasks, run);
+      list(run);
+    }
+    return check();
+  }
+
+  private Optional<ExitStatus> prune(Set<WatchedTask> tasks) throws InterruptedException {
+    log(
+        "Removing what is undeclared on %d %s."
+            .formatted(tasks.size(), tasks.size() == 1 ? "host" : "hosts"));
+    Execution execution =
+        project.prune(tasks.stream().map(WatchedTask::host).collect(Collectors.toSet()));
+    execution.output().run();
+    if (execution.result() instanceof Result.Interrupted) {
+      return Optional.of(ExitStatus.INTERRUPTED);
+    }
+    if (execution.result() instanceof Result.Ran(RunSnapshot run)) {
+      for (WatchedTask task : tasks) {
+        HostSummary host = run.ended().hosts().get(task.host());
+        if (host != null && !host.locked() && !host.unreachable()) {
+          policy.attempted(task, clock.instant());
+          (host.isUnfinished() ? metrics.failedRepairs : metrics.repairs)
+              .addAndGet(host.isUnfinished() || host.changed() > 0 ? 1 : 0);
+        }
+      }
       list(run);
     }
     return check();

@@ -8,8 +8,10 @@ import dev.plumb.transport.ssh.internal.EarlyLogin;
 import dev.plumb.transport.ssh.internal.SmallClient;
 import dev.plumb.value.Secret;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -47,6 +49,7 @@ final class Login {
   private final TransportObserver observer;
   private final List<String> tried = new ArrayList<>();
   private final List<Identity> rsaKeys = new ArrayList<>();
+  private byte[] accepted = {};
 
   /**
    * @param early null for a host that gets each request after the answer to the previous one
@@ -81,6 +84,11 @@ final class Login {
     }
   }
 
+  /** Returns the key that has completed the login, in Base64; an empty string for a password. */
+  String key() {
+    return Base64.getEncoder().encodeToString(accepted);
+  }
+
   private boolean tryKeys(String rsaAlgorithm) throws TransportException, KeyFile.LockedException {
     Set<ByteBuffer> offered = new HashSet<>();
     Iterator<Identity> keys = identities.inOrder();
@@ -91,6 +99,7 @@ final class Login {
           continue;
         }
         if (attempt(key.description(), new PublicKeyLogin(key, rsaAlgorithm, early))) {
+          accepted = key.publicKey();
           return true;
         }
         if (PublicKeyLogin.type(key.publicKey()).startsWith("ssh-rsa")) {
@@ -115,11 +124,20 @@ final class Login {
             && attempt(
                 key.description() + " with " + algorithm,
                 new PublicKeyLogin(key, algorithm, early))) {
+          accepted = publicKey(key);
           return true;
         }
       }
     }
     return false;
+  }
+
+  private static byte[] publicKey(Identity key) {
+    try {
+      return key.publicKey();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private boolean tryPassword() throws TransportException, KeyFile.LockedException {

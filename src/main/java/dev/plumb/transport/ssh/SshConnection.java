@@ -55,6 +55,7 @@ final class SshConnection implements HostConnection {
   private volatile @Nullable SmallClient client;
   private volatile @Nullable Socket socket;
   private volatile boolean connectsOnStart;
+  private volatile Optional<String> loginKey = Optional.empty();
   private volatile TransportObserver observer = TransportObserver.NONE;
 
   /** Whether the current connection has started a process. */
@@ -94,6 +95,11 @@ final class SshConnection implements HostConnection {
   @Override
   public void observe(TransportObserver other) {
     observer = other;
+  }
+
+  @Override
+  public Optional<String> loginKey() {
+    return loginKey;
   }
 
   @Override
@@ -214,8 +220,11 @@ final class SshConnection implements HostConnection {
       if (!refusesEarly && acceptsEarlyLogin(fresh, host)) {
         early = new EarlyLogin(fresh, first);
       }
-      new Login(fresh, early, host, new Identities(host, keyFiles, session, agentFirst), observer)
-          .run();
+      Login login =
+          new Login(
+              fresh, early, host, new Identities(host, keyFiles, session, agentFirst), observer);
+      login.run();
+      loginKey = Optional.of(login.key());
       // A jump host, which has no first process, only passes on encrypted data.
       fresh.expectLargeData(first != null && host.options().flag("compression", true));
     } catch (KeyFile.LockedException e) {

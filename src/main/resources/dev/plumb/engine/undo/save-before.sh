@@ -81,7 +81,8 @@ save() {
   fi
 }
 
-# trim COUNT KIND DIRECTORY...: removes all but the last ones of a kind, so that no empty log evicts a state.
+# trim COUNT KIND DIRECTORY...: removes all but the last ones of a kind, so that no empty log evicts a state,
+# and no inventory that of another.
 trim() {
   count=$1 wanted=$2
   shift 2
@@ -89,7 +90,9 @@ trim() {
     shift
     kind=state
     [ ! -s "$each/empty" ] || kind=empty
-    [ $kind != "$wanted" ] || set -- "$@" "$each"
+    group=-
+    [ ! -f "$each/owner" ] || read -r group _ <"$each/owner"
+    case $group in - | "${owner%% *}") [ $kind != "$wanted" ] || set -- "$@" "$each" ;; esac
   done
   while [ "$count" -gt 0 ] && [ $# -gt "$count" ]; do
     [ "$1" = "$log_dir" ] || rm -rf -- "$1"

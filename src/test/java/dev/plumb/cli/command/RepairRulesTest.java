@@ -261,4 +261,24 @@ class RepairRulesTest {
     checkout.repair();
     assertThat(directory.resolve("file")).exists();
   }
+
+  @Test
+  void removesWhatIsUndeclaredOnlyWithTheOption(@TempDir Path top) throws Exception {
+    LocalCheckout checkout = new LocalCheckout(top.resolve("project"));
+    Path added = Files.createFile(Files.createDirectory(top.resolve("jobs")).resolve("added"));
+    String places = "{plumb_exclusive: {directories: [" + added.getParent() + "]}}";
+    String kept = "copy: {dest: " + top + "/kept, content: x}";
+    checkout.declare(kept, "copy: {dest: " + top + "/leftover, content: x}");
+    assertThat(checkout.run("apply")).isZero();
+    checkout.declare(kept);
+    assertThat(checkout.run("apply")).isZero();
+
+    checkout.repair(1, "-e", places);
+    assertThat(checkout.output()).contains("with drift").doesNotContain("Repairing");
+    assertThat(added).exists();
+
+    checkout.repair(1, "-e", places, "--prune");
+    assertThat(added).as(checkout::output).doesNotExist();
+    assertThat(top.resolve("leftover")).exists();
+  }
 }

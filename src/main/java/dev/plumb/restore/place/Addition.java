@@ -1,0 +1,56 @@
+package dev.plumb.restore.place;
+
+import dev.plumb.module.Resource;
+import dev.plumb.restore.PathThings;
+import dev.plumb.restore.Thing;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Something in a place, which a task may or may not declare.
+ *
+ * @param thing as the module that manages such things states it
+ * @param ids the identities under which tasks can declare it, its own first
+ * @param source the file that lists it; empty for a path
+ * @param text by which a line or a block of that file shows that it is the same thing
+ * @param age since the last change of its path or its source
+ */
+public record Addition(
+    Thing thing,
+    List<String> ids,
+    String source,
+    String text,
+    String owner,
+    Duration age,
+    Addition.Need need) {
+
+  /** What depends on a thing, whatever the project declares. */
+  public enum Need {
+    NOTHING,
+    /** A package owns it, or plumb logs in with it. It is not reported. */
+    KNOWN,
+    /** It has a rule of sudo for plumb's login, among others. */
+    SUDO_OF_LOGIN,
+    /** It is a key of plumb's login, and the connection does not show which one it has used. */
+    POSSIBLE_KEY,
+    /** It is the primary group of an account, which no membership removes. */
+    PRIMARY_GROUP
+  }
+
+  public String kind() {
+    return thing.isPath() ? PathThings.type(thing) : thing.kind();
+  }
+
+  /** Returns its owner and its age, for people. */
+  public String describe() {
+    long minutes = Math.max(0, age.toMinutes());
+    String time =
+        age.toDays() > 1
+            ? age.toDays() + " days"
+            : age.toHours() > 1 ? age.toHours() + " hours" : minutes + " min";
+    return (thing.kind().equals(Resource.USER) ? "uid " : "owner ")
+        + owner
+        + ", "
+        + (thing.isPath() ? time + " old" : "its file changed " + time + " ago");
+  }
+}

@@ -1,0 +1,422 @@
+package dev.plumb.reversal;
+
+import dev.plumb.diagnostic.BadInputException;
+import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.Place;
+import dev.plumb.engine.EngineRun;
+import dev.plumb.engine.PlayRun;
+import dev.plumb.engine.drift.DriftTracker;
+import dev.plumb.engine.drift.Ledger;
+import dev.plumb.engine.event.RoundTrip;
+import dev.plumb.engine.leftover.Candidate;
+import dev.plumb.engine.leftover.HostSurvey;
+import dev.plumb.engine.leftover.KeepRule;
+import dev.plumb.engine.session.HostSession;
+import dev.plumb.engine.task.HostRun;
+import dev.plumb.engine.task.TaskContext;
+import dev.plumb.engine.vars.Moment;
+import dev.plumb.module.Resource;
+import dev.plumb.project.playbook.Play;
+import dev.plumb.remote.RunAs;
+import dev.plumb.remote.Target;
+import dev.plumb.restore.PathThings;
+import dev.plumb.restore.Thing;
+import dev.plumb.restore.place.Addition;
+import dev.plumb.restore.place.Census;
+import dev.plumb.restore.place.Places;
+import dev.plumb.state.Probe;
+import dev.plumb.state.Reading;
+import dev.plumb.value.HostName;
+import dev.plumb.value.RemotePath;
+import dev.plumb.value.UnknownValueException;
+import dev.plumb.value.UserName;
+import dev.plumb.value.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Finds what no task declares in the exclusive places of a run's hosts. Thread-safe once it is
+ * prepared.
+ */
+final class AdditionSearch {
+
+  private final EngineRun run;
+  private final TaskContext context;
+  private final boolean listsUsual;
+
+  /** Only hosts with places have an entry. */
+  private final Map<HostName, HostPlaces> hosts = new HashMap<>();
+
+  private final Map<HostName, List<String>> problems = new ConcurrentHashMap<>();
+  private final Set<List<Object>> onlyListed = ConcurrentHashMap.newKeySet();
+  private final Queue<Places> usualPlaces = new ConcurrentLinkedQueue<>();
+  private final Map<HostName, Places> exclusive = new ConcurrentHashMap<>();
+
+  private record HostPlaces(List<Play> plays, RunAs as) {}
+
+  /**
+   * @param listsUsual whether it also lists the usual places, which are no drift
+   */
+  AdditionSearch(EngineRun run, boolean listsUsual) {
+    this.run = run;
+    this.context = run.shared().tasks();
+    this.listsUsual = listsUsual;
+  }
+
+  /** Lets the first request to each host read its places. */
+  void prepare(List<PlayRun> plays) {
+    Map<HostRun, List<Play>> playsOfHosts = new LinkedHashMap<>();
+    plays.forEach(
+        play ->
+            play.hosts()
+                .forEach(
+                    host ->
+                        playsOfHosts
+                            .computeIfAbsent(host, _ -> new ArrayList<>())
+                            .add(play.target().play())));
+    playsOfHosts.forEach(
+        (host, own) -> {
+          Optional<Places> places;
+          boolean isLate = false;
+          try {
+            places = places(host, own, Moment.EARLY);
+          } catch (UnknownValueException _) {
+            places = Optional.empty();
+            isLate = true;
+          }
+          if (places.isPresent() || isLate || listsUsual) {
+            RunAs as = becomesRoot(host, own) ? RunAs.user(UserName.ROOT) : RunAs.LOGIN;
+            hosts.put(host.name(), new HostPlaces(own, as));
+            if (context.preparer().looksAhead() && context.applied().findsLeftovers()) {
+              HostSession session = context.sessions().session(host.name(), own.getLast());
+              session.prefetch(RunAs.LOGIN, Census.LoginAccount.PROBE);
+              Stream.concat(places.stream(), Stream.of(Places.USUAL).filter(_ -> listsUsual))
+                  .forEach(each -> session.prefetch(as, probe(each, as)));
+            }
+          }
+          if (places.isPresent() || isLate) {
+            context.applied().ownership().dateAllEntries();
+          }
+        });
+  }
+
+  private Optional<Places> places(HostRun host, List<Play> plays, Moment moment) {
+    return plays.stream()
+        .flatMap(
+            play ->
+                context
+                    .expressions()
+                    .variable(Places.VARIABLE, play, host.vars(), moment)
+                    .filter(value -> !(value instanceof Value.Null))
+                    .map(
+                        value ->
+                            Places.read(
+                                value, (value.place().known() ? value.place() : play.place())))
+                    .stream())
+        .reduce(Places::and);
+  }
+
+  /** plumb uses no more privileges than the playbook does. */
+  private boolean becomesRoot(HostRun host, List<Play> plays) {
+    return plays.stream()
+        .anyMatch(
+            play ->
+                Stream.concat(
+                        Stream.of(play.become()),
+                        play.tasks().stream()
+                            .filter(task -> task.inherited().options().delegateTo().isEmpty())
+                            .map(task -> task.inherited().become()))
+                    .distinct()
+                    .anyMatch(
+                        become ->
+                            context
+                                .expressions()
+                                .becomesRoot(
+                                    become, play, host.vars(), run.options().connection())));
+  }
+
+  private static Probe<Census.Answers> probe(Places places, RunAs as) {
+    return Census.probe(places, !as.equals(RunAs.LOGIN));
+  }
+
+  /** Returns the record that the additions of a host are compared with, if it has places. */
+  Optional<DriftTracker.Owner> record(HostRun host) {
+    return Optional.ofNullable(hosts.get(host.name()))
+        .map(each -> new DriftTracker.Owner(host.session(), each.as()));
+  }
+
+  /** Returns the leftovers of a host together with its additions. */
+  List<Candidate> addTo(
+      List<Candidate> leftovers, HostRun host, HostSurvey survey, boolean removes) {
+    HostPlaces own = hosts.get(host.name());
+    if (own == null) {
+      return leftovers;
+    }
+    Optional<Places> places = Optional.empty();
+    try {
+      places = places(host, own.plays(), Moment.NOW);
+    } catch (UnknownValueException e) {
+      addProblem(host, Places.VARIABLE + " is not known: " + e.getMessage());
+    } catch (BadInputException e) {
+      addProblem(host, e.diagnostics().getFirst().detail());
+    }
+    Map<String, Candidate> all = new LinkedHashMap<>();
+    leftovers.forEach(
+        each ->
+            all.put(
+                all.containsKey(Ledger.thingOf(each.key()))
+                    ? each.key() + all.size()
+                    : Ledger.thingOf(each.key()),
+                each));
+    if (places.isPresent()) {
+      Places named = places.get();
+      exclusive.put(host.name(), named);
+      census(host, named, own.as(), why -> addProblem(host, why))
+          .ifPresent(census -> new Merge(host, survey, own.as(), named, census, all).add(removes));
+    }
+    if (listsUsual) {
+      Places excepting = places.orElse(Places.USUAL);
+      census(
+              host,
+              Places.USUAL,
+              own.as(),
+              why ->
+                  context
+                      .events()
+                      .warn(
+                          Diagnostic.warning(
+                              "Undeclared things unknown",
+                              Place.NONE,
+                              "On "
+                                  + host.name()
+                                  + ", "
+                                  + context.events().withoutSecrets(why)
+                                  + ".")))
+          .ifPresent(
+              census -> {
+                Map<String, Candidate> more = new LinkedHashMap<>(all);
+                new Merge(host, survey, own.as(), excepting, census, more).add(false);
+                more.keySet().removeAll(all.keySet());
+                more.values().forEach(each -> onlyListed.add(List.of(host.name(), each.key())));
+                all.putAll(more);
+                usualPlaces.add(census.present());
+              });
+    }
+    return List.copyOf(all.values());
+  }
+
+  private void addProblem(HostRun host, String why) {
+    problems.computeIfAbsent(host.name(), _ -> new ArrayList<>()).add(why);
+  }
+
+  private Optional<Census> census(HostRun host, Places places, RunAs as, Consumer<String> problem) {
+    HostSession session = host.session();
+    Reading<String> login =
+        session
+            .known(RunAs.LOGIN, Census.LoginAccount.PROBE)
+            .orElseGet(
+                () ->
+                    session.query(
+                        RoundTrip.Cause.LATER_PROBES, RunAs.LOGIN, Census.LoginAccount.PROBE));
+    Optional<String> key =
+        session.target().filter(target -> target.kind() == Target.Kind.SSH).isPresent()
+            ? session.meter().loginKey()
+            : Optional.of("");
+    switch (login.flatMap(
+        account ->
+            session
+                .query(RoundTrip.Cause.LATER_PROBES, as, probe(places, as))
+                .map(answers -> Census.of(answers, Census.LoginAccount.of(account, key))))) {
+      case Reading.Observed<Census>(Census census) -> {
+        census.problems().forEach(problem);
+        return Optional.of(census);
+      }
+      case Reading.Unreadable<Census>(String why) -> {
+        problem.accept(why);
+        return Optional.empty();
+      }
+    }
+  }
+
+  /** Adds a census to the candidates of a host, which it has by the identities of their things. */
+  private final class Merge {
+
+    private final HostRun host;
+    private final HostSurvey survey;
+    private final DriftTracker.Owner owner;
+    private final Places places;
+    private final Census census;
+    private final Map<String, Candidate> all;
+    private final Set<String> directories = new HashSet<>();
+    private final Map<String, List<String>> handlers = new HashMap<>();
+
+    Merge(
+        HostRun host,
+        HostSurvey survey,
+        RunAs as,
+        Places places,
+        Census census,
+        Map<String, Candidate> all) {
+      this.host = host;
+      this.survey = survey;
+      this.owner = survey.ownerFor(new DriftTracker.Owner(host.session(), as));
+      this.places = places;
+      this.census = census;
+      this.all = all;
+      census.entries().stream()
+          .filter(each -> each.kind().equals(PathThings.DIRECTORY))
+          .forEach(each -> directories.add(each.thing().file()));
+    }
+
+    void add(boolean removes) {
+      Set<String> withKnownContent = new HashSet<>();
+      // The content of a directory comes first.
+      for (Addition each : census.entries().reversed()) {
+        List<String> around = directoriesAround(each.thing());
+        if ((each.thing().isPath() && withKnownContent.contains(each.thing().file()))
+            || !add(each, around, removes)) {
+          withKnownContent.addAll(around);
+        }
+      }
+    }
+
+    private List<String> directoriesAround(Thing thing) {
+      return thing.isPath()
+          ? Stream.iterate(
+                  RemotePath.of(thing.file()).parent(),
+                  each -> directories.contains(each.value()),
+                  RemotePath::parent)
+              .map(RemotePath::value)
+              .toList()
+          : List.of();
+    }
+
+    /** Returns whether it is a candidate. */
+    private boolean add(Addition addition, List<String> around, boolean removes) {
+      if (addition.need() == Addition.Need.KNOWN || places.excepts(addition)) {
+        return false;
+      }
+      Optional<String> leftover =
+          addition.ids().stream()
+              .limit(
+                  addition.thing().isPath() || addition.need() == Addition.Need.PRIMARY_GROUP
+                      ? 1
+                      : Long.MAX_VALUE)
+              .filter(all::containsKey)
+              .findFirst();
+      if (leftover.isPresent()) {
+        all.computeIfPresent(leftover.get(), (_, each) -> each.in(addition));
+        return true;
+      }
+      Optional<List<KeepRule.Reason>> doubts = survey.judge(addition, around);
+      if (doubts.isPresent()) {
+        Thing thing = addition.thing();
+        Candidate found =
+            Candidate.foreign(
+                owner,
+                thing,
+                Optional.of(addition),
+                removes && thing.isPath() ? handlersOf(thing) : List.of());
+        for (KeepRule.Reason doubt : doubts.get()) {
+          found = found.keptFor(doubt);
+        }
+        all.put(thing.id(), found);
+        if (removes && thing.isPath()) {
+          census
+              .statesOfUnit(thing)
+              .forEach(
+                  state ->
+                      all.putIfAbsent(
+                          state.id(),
+                          Candidate.foreign(owner, state, Optional.empty(), List.of())));
+        }
+      }
+      return doubts.isPresent();
+    }
+
+    /**
+     * What reads a directory is told of a removal as it is of each declared entry. Units have
+     * nothing in common.
+     */
+    private List<String> handlersOf(Thing path) {
+      return handlers.computeIfAbsent(
+          RemotePath.of(path.file()).parent().value(),
+          directory ->
+              host.coverage().notifiersIn(directory).stream()
+                  .filter(_ -> !directory.contains("/systemd/"))
+                  .flatMap(
+                      call ->
+                          run.plays().stream()
+                              .filter(
+                                  play ->
+                                      play.hosts().contains(host)
+                                          && play.target()
+                                              .play()
+                                              .place()
+                                              .equals(call.instance().play().place()))
+                              .limit(1)
+                              .map(play -> play.handlers().notification(call, host).markers()))
+                  .reduce((one, other) -> one.stream().filter(other::contains).toList())
+                  .orElse(List.of()));
+    }
+  }
+
+  /** Applies the rules for additions, which come after the user's names. */
+  static Candidate withRules(Candidate found) {
+    if (found.addition().isEmpty()) {
+      return found;
+    }
+    // In an exclusive group, the variable has named all members.
+    Candidate named =
+        found.now().kind().equals(Resource.USER)
+            ? found.keptBy(KeepRule.ONLY_BY_NAME)
+            : found.without(KeepRule.ONLY_BY_NAME);
+    return switch (found.addition().get().need()) {
+      case NOTHING, KNOWN -> named;
+      case SUDO_OF_LOGIN -> named.keptBy(KeepRule.OWN_LOGIN);
+      case POSSIBLE_KEY -> found.isForeign() ? named.keptBy(KeepRule.LOGIN_UNKNOWN) : named;
+      case PRIMARY_GROUP -> named.keptBy(KeepRule.NOT_REMOVABLE);
+    };
+  }
+
+  /** Returns whether a candidate is drift. */
+  boolean isDrift(HostName host, Candidate found) {
+    return found.isUndeclared()
+        && !found.now().isAbsent()
+        && !onlyListed.contains(List.of(host, found.key()));
+  }
+
+  /** Returns why some exclusive places of a host could not be read. */
+  List<String> problems(HostName host) {
+    return problems.getOrDefault(host, List.of());
+  }
+
+  /** Returns where the variable of a host is set, or else its last play. */
+  Place placeOf(HostName host) {
+    return Optional.ofNullable(exclusive.get(host))
+        .map(Places::written)
+        .orElseGet(() -> lastPlay(host).place())
+        .withoutText();
+  }
+
+  Play lastPlay(HostName host) {
+    return Objects.requireNonNull(hosts.get(host)).plays().getLast();
+  }
+
+  /** Returns the variable that would watch the usual places of the hosts. */
+  Optional<String> suggestion() {
+    return usualPlaces.stream().reduce(Places::and).map(Places::asVariable);
+  }
+}

@@ -1,0 +1,185 @@
+package dev.plumb.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Additions to a directory. {@code TeamLabTest} has those to accounts, groups, keys and crontabs.
+ */
+class ExclusivePlacesTest extends TeamFixture {
+
+  private static final String SITE = "{name: site, copy: {dest: ~d/site, content: x}}";
+
+  ExclusivePlacesTest(@TempDir Path top) {
+    super(top);
+    sh("mkdir ~d");
+    at.write(
+        "group_vars/all.yml", onHost("plumb_exclusive: {directories: [~d], except: ['*/kept*']}"));
+  }
+
+  private String[] entries() {
+    return top.resolve("h/d").toFile().list();
+  }
+
+  @Test
+  void reportsRemovesAndRestoresWhatNoTaskDeclares() {
+    apply(SITE);
+    sh(
+        "mkdir -p ~outside ~d/sub/deep ~d/mixed; cd ~d; touch ~outside/file kept mixed/kept; echo a >'-rf x'; echo b >'new\nline'; echo c >sub/deep/file; ln -s ~outside link; touch -d '3 days ago' old");
+
+    assertThat(plumb(2, "check site.yml --drift-only --report prometheus=~metrics"))
+        .contains(
+            "file ~d/-rf x",
+            "file ~d/new\\nline",
+            "link ~d/link",
+            "directory ~d/sub",
+            "3 days old -> absent (drift)",
+            "except: [")
+        .doesNotContain("kept", "mixed", "outside", "d/site");
+    assertThat(top.resolve("h/metrics")).content().contains("undeclared");
+    assertThat(plumb(0, "apply site.yml")).contains("7 things are undeclared");
+
+    assertThat(plumb(0, "apply site.yml --prune --format json"))
+        .containsOnlyOnce("\"exit_status\"");
+    assertThat(entries()).containsExactlyInAnyOrder("site", "kept", "mixed");
+    assertThat(top.resolve("h/outside/file")).exists();
+    plumb(0, "check site.yml");
+
+    plumb(0, "undo last");
+    assertThat(top.resolve("h/d/new\nline")).hasContent("b");
+    assertThat(top.resolve("h/d/sub/deep/file")).hasContent("c");
+    assertThat(top.resolve("h/d/link")).isSymbolicLink();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "copy: {src: tree/, dest: ~d/}",
+        "copy: {src: tree/made, dest: ~d}",
+        "lineinfile: {path: ~d/made, line: x, create: true}",
+        "command: {cmd: touch ~d/made, creates: ~d/made}",
+        "unarchive: {src: tree.tar, dest: ~d}",
+        "{copy: {dest: ~d/made, content: x, backup: true}}",
+        "{block: [{stat: {path: ~d/made}, register: st}, {copy: {dest: ~d/made, content: x}, when: '!st.stat.exists'}]}"
+      })
+  void takesWhatAnyModuleKeepsForDeclared(String task) {
+    at.write("files/tree/made", "x");
+    sh("tar -C files/tree -cf files/tree.tar made; echo former >~d/made");
+
+    apply(task);
+
+    assertThat(plumb(0, "check site.yml")).doesNotContain("ndeclared");
+  }
+
+  @Test
+  void claimsNothingThatTheRestOfTheProjectMayDeclare() {
+    at.write("other.yml", play("all", "{copy: {dest: ~d/other, content: x}}"));
+    at.write("shop.ini", "one stage=shop\n");
+    sh("printf x >~d/other; printf x >~d/shop");
+    apply("copy: {dest: '~d/${stage!\"blog\"}', content: x}");
+    plumb(0, "apply site.yml -i shop.ini");
+    assertThat(plumb(0, "check site.yml")).doesNotContain("ndeclared");
+
+    sh("touch ~d/added");
+    plumb(0, "check site.yml --tags none");
+    plumb(5, "apply site.yml --tags none --prune");
+    at.write(
+        "site.yml",
+        play(
+            "all",
+            "{command: echo added, register: name}",
+            "copy: {dest: '~d/${name.stdout}', content: ''}"));
+    assertThat(plumb(2, "check site.yml")).contains("may declare it").doesNotContain("(drift)");
+    plumb(0, "prune site.yml -y");
+    assertThat(entries()).contains("added", "other", "shop");
+  }
+
+  @Test
+  void keepsWhatANewerCommitDeclaresAlthoughItExistedBefore() {
+    sh("printf x >~d/old");
+    apply(SITE);
+    Project behind = cloned("");
+    apply(SITE, "copy: {dest: ~d/old, content: x}");
+
+    at = behind;
+    assertThat(plumb(0, "apply site.yml --prune")).contains("this clone lacks its commit");
+
+    assertThat(entries()).contains("old");
+  }
+
+  @Test
+  void restoresWhatATaskNeedsAndRunsTheHandlersOfTheDirectory() {
+    at.write(
+        "site.yml",
+        play(
+                "all",
+                "{copy: {dest: ~d/site, content: x}, notify: reload}",
+                "{shell: 'cd ~d; test -e needed', changed_when: false, check_mode: false}")
+            + onHost("  handlers: [{name: reload, shell: 'ls ~d >~seen'}]\n"));
+    sh("touch ~d/needed ~d/added");
+
+    assertThat(plumb(0, "apply site.yml --prune")).contains("Leftover restored");
+
+    assertThat(top.resolve("h/seen")).hasContent("needed\nsite");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{directories: [/etc/]}",
+        "{directories: [/]}",
+        "{directories: [etc]}",
+        "{directory: [/srv/x]}",
+        "[/srv/x]"
+      })
+  void refusesAnInvalidVariableBeforeItConnects(String value) {
+    at.write("group_vars/all.yml", "plumb_exclusive: " + value);
+    declare("a");
+
+    assertThat(plumb(5, "apply site.yml")).contains("Invalid variable", "group_vars/all.yml:1");
+
+    assertThat(files()).containsExactly("d");
+  }
+
+  @Test
+  void followsNoLinkInPlaceOfTheDirectory() {
+    sh("mv ~d ~real; ln -s real ~d; touch ~real/file");
+    apply("a");
+
+    assertThat(plumb(2, "check site.yml")).contains("symbolic link");
+    plumb(6, "prune site.yml -y");
+
+    assertThat(top.resolve("h/real/file")).exists();
+  }
+
+  @Test
+  void costsNoRoundTripOnAHostInSync() {
+    apply(SITE);
+    long with = roundTrips();
+    sh("rm -r group_vars");
+
+    assertThat(with).isEqualTo(roundTrips()).isPositive();
+  }
+
+  private long roundTrips() {
+    return plumb(0, "check site.yml -vv --keep-runs 0")
+        .lines()
+        .filter(line -> line.contains("] round trip, "))
+        .count();
+  }
+
+  @Test
+  void listsTheUsualPlacesWithoutAnyStatus() {
+    sh("rm -r group_vars");
+    apply("a");
+
+    assertThat(plumb(0, "check site.yml --undeclared"))
+        .contains("plumb_exclusive:")
+        .endsWith("accounts: true\n");
+  }
+}
