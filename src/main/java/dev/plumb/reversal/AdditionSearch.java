@@ -37,7 +37,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -56,15 +55,15 @@ final class AdditionSearch {
   private final TaskContext context;
   private final boolean listsUsual;
 
-  /** Only hosts with places have an entry. */
-  private final Map<HostName, HostPlaces> hosts = new HashMap<>();
+  private final Map<HostName, List<Play>> playsOfHosts = new HashMap<>();
+
+  /** The user who reads the places of each host that has some. */
+  private final Map<HostName, RunAs> readers = new ConcurrentHashMap<>();
 
   private final Map<HostName, List<String>> problems = new ConcurrentHashMap<>();
   private final Set<List<Object>> onlyListed = ConcurrentHashMap.newKeySet();
   private final Queue<Places> usualPlaces = new ConcurrentLinkedQueue<>();
   private final Map<HostName, Places> exclusive = new ConcurrentHashMap<>();
-
-  private record HostPlaces(List<Play> plays, RunAs as) {}
 
   /**
    * @param listsUsual whether it also lists the usual places, which are no drift
@@ -77,43 +76,58 @@ final class AdditionSearch {
 
   /** Lets the first request to each host read its places. */
   void prepare(List<PlayRun> plays) {
-    Map<HostRun, List<Play>> playsOfHosts = new LinkedHashMap<>();
     plays.forEach(
         play ->
             play.hosts()
                 .forEach(
                     host ->
                         playsOfHosts
-                            .computeIfAbsent(host, _ -> new ArrayList<>())
+                            .computeIfAbsent(host.name(), _ -> new ArrayList<>())
                             .add(play.target().play())));
-    playsOfHosts.forEach(
-        (host, own) -> {
-          Optional<Places> places;
-          boolean isLate = false;
-          try {
-            places = places(host, own, Moment.EARLY);
-          } catch (UnknownValueException _) {
-            places = Optional.empty();
-            isLate = true;
-          }
-          if (places.isPresent() || isLate || listsUsual) {
-            RunAs as = becomesRoot(host, own) ? RunAs.user(UserName.ROOT) : RunAs.LOGIN;
-            hosts.put(host.name(), new HostPlaces(own, as));
-            if (context.preparer().looksAhead() && context.applied().findsLeftovers()) {
-              HostSession session = context.sessions().session(host.name(), own.getLast());
-              session.prefetch(RunAs.LOGIN, Census.LoginAccount.PROBE);
-              Stream.concat(places.stream(), Stream.of(Places.USUAL).filter(_ -> listsUsual))
-                  .forEach(each -> session.prefetch(as, probe(each, as)));
-            }
-          }
-          if (places.isPresent() || isLate) {
-            context.applied().ownership().dateAllEntries();
-          }
-        });
+    for (HostRun host : plays.stream().flatMap(play -> play.hosts().stream()).distinct().toList()) {
+      List<Places> known = new ArrayList<>();
+      try {
+        places(host, Moment.EARLY).ifPresent(known::add);
+      } catch (UnknownValueException _) {
+        // Its places are read at the end.
+        context.applied().ownership().dateAllEntries();
+      }
+      if (!known.isEmpty()) {
+        context.applied().ownership().dateAllEntries();
+      }
+      if (listsUsual) {
+        known.add(Places.USUAL);
+      }
+      if (!known.isEmpty()
+          && context.preparer().looksAhead()
+          && context.applied().findsLeftovers()) {
+        RunAs as = reader(host);
+        HostSession session = context.sessions().session(host.name(), lastPlay(host.name()));
+        session.prefetch(RunAs.LOGIN, Census.LoginAccount.PROBE);
+        known.forEach(each -> session.prefetch(as, probe(each, as)));
+      }
+    }
   }
 
-  private Optional<Places> places(HostRun host, List<Play> plays, Moment moment) {
-    return plays.stream()
+  private RunAs reader(HostRun host) {
+    return readers.computeIfAbsent(
+        host.name(),
+        name -> becomesRoot(host, plays(name)) ? RunAs.user(UserName.ROOT) : RunAs.LOGIN);
+  }
+
+  /** A host that a task has added has the plays of the run as they have turned out. */
+  private List<Play> plays(HostName host) {
+    List<Play> known = playsOfHosts.get(host);
+    return known != null
+        ? known
+        : run.plays().stream()
+            .filter(play -> EngineRun.names(play.hosts()).contains(host))
+            .map(play -> play.target().play())
+            .toList();
+  }
+
+  private Optional<Places> places(HostRun host, Moment moment) {
+    return plays(host.name()).stream()
         .flatMap(
             play ->
                 context
@@ -151,27 +165,31 @@ final class AdditionSearch {
     return Census.probe(places, !as.equals(RunAs.LOGIN));
   }
 
-  /** Returns the record that the additions of a host are compared with, if it has places. */
-  Optional<DriftTracker.Owner> record(HostRun host) {
-    return Optional.ofNullable(hosts.get(host.name()))
-        .map(each -> new DriftTracker.Owner(host.session(), each.as()));
-  }
-
-  /** Returns the leftovers of a host together with its additions. */
-  List<Candidate> addTo(
-      List<Candidate> leftovers, HostRun host, HostSurvey survey, boolean removes) {
-    HostPlaces own = hosts.get(host.name());
-    if (own == null) {
-      return leftovers;
-    }
-    Optional<Places> places = Optional.empty();
+  /**
+   * Finds the places of a host that has reached its end. If it has some, returns the record to
+   * compare them with.
+   */
+  Optional<DriftTracker.Owner> begin(HostRun host) {
     try {
-      places = places(host, own.plays(), Moment.NOW);
+      places(host, Moment.NOW).ifPresent(found -> exclusive.put(host.name(), found));
     } catch (UnknownValueException e) {
       addProblem(host, Places.VARIABLE + " is not known: " + e.getMessage());
     } catch (BadInputException e) {
       addProblem(host, e.diagnostics().getFirst().detail());
     }
+    return exclusive.containsKey(host.name()) || listsUsual
+        ? Optional.of(new DriftTracker.Owner(host.session(), reader(host)))
+        : Optional.empty();
+  }
+
+  /** Returns the leftovers of a host together with its additions, after {@link #begin}. */
+  List<Candidate> addTo(
+      List<Candidate> leftovers, HostRun host, HostSurvey survey, boolean removes) {
+    Optional<Places> places = Optional.ofNullable(exclusive.get(host.name()));
+    if (places.isEmpty() && !listsUsual) {
+      return leftovers;
+    }
+    RunAs as = reader(host);
     Map<String, Candidate> all = new LinkedHashMap<>();
     leftovers.forEach(
         each ->
@@ -182,16 +200,16 @@ final class AdditionSearch {
                 each));
     if (places.isPresent()) {
       Places named = places.get();
-      exclusive.put(host.name(), named);
-      census(host, named, own.as(), why -> addProblem(host, why))
-          .ifPresent(census -> new Merge(host, survey, own.as(), named, census, all).add(removes));
+
+      census(host, named, as, why -> addProblem(host, why))
+          .ifPresent(census -> new Merge(host, survey, as, named, census, all).add(removes));
     }
     if (listsUsual) {
       Places excepting = places.orElse(Places.USUAL);
       census(
               host,
               Places.USUAL,
-              own.as(),
+              as,
               why ->
                   context
                       .events()
@@ -207,7 +225,7 @@ final class AdditionSearch {
           .ifPresent(
               census -> {
                 Map<String, Candidate> more = new LinkedHashMap<>(all);
-                new Merge(host, survey, own.as(), excepting, census, more).add(false);
+                new Merge(host, survey, as, excepting, census, more).add(false);
                 more.keySet().removeAll(all.keySet());
                 more.values().forEach(each -> onlyListed.add(List.of(host.name(), each.key())));
                 all.putAll(more);
@@ -412,7 +430,7 @@ final class AdditionSearch {
   }
 
   Play lastPlay(HostName host) {
-    return Objects.requireNonNull(hosts.get(host)).plays().getLast();
+    return plays(host).getLast();
   }
 
   /** Returns the variable that would watch the usual places of the hosts. */

@@ -222,7 +222,7 @@ record LeftoverSearch(
     HostSurvey survey =
         survey(
             host,
-            Stream.concat(records.stream(), additions.flatMap(each -> each.record(host)).stream())
+            Stream.concat(records.stream(), additions.flatMap(each -> each.begin(host)).stream())
                 .toList());
     if (!context.mode().check()) {
       survey.noteDropped();

@@ -182,4 +182,19 @@ class ExclusivePlacesTest extends TeamFixture {
         .contains("plumb_exclusive:")
         .endsWith("accounts: true\n");
   }
+
+  @Test
+  void takesAVariableThatATaskSetsAndNoneThatOnlyMayBeSet() {
+    sh("mv group_vars/all.yml places.yml; touch ~d/added");
+    at.write("empty.yml", "{}");
+    apply(
+        "{command: echo empty, register: name, changed_when: false}",
+        "include_vars: '${name.stdout}.yml'",
+        "a");
+    at.plumb("check", at.path("site.yml"), "-c", "local");
+    assertThat(at.output()).doesNotContain("ndeclared");
+
+    apply("include_vars: places.yml", "a");
+    assertThat(plumb(2, "check site.yml")).contains("file ~d/added");
+  }
 }

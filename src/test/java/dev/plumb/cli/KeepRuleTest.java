@@ -14,7 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** {@code TeamLabTest} has the rules that need accounts, systemd or a second host. */
+/**
+ * {@code TeamLabTest} and {@code AdditionRulesTest} have the rules that this machine cannot show.
+ */
 class KeepRuleTest extends TeamFixture {
 
   private static final Path PAGE = Path.of("docs/run-reference.md");

@@ -63,13 +63,17 @@ public record TaskExpressions(RunVars run, Templates templates) {
   }
 
   /**
-   * Renders a variable as a play has it for a host.
+   * Renders a variable as a play has it for a host. One that only an unknown result may set is
+   * undefined.
    *
    * @throws UnknownValueException if it depends on what is not known at the moment
    */
   public Optional<Value> variable(String name, Play play, HostVars host, Moment moment) {
     HostScope scope = new HostScope(run, host, play, Optional.empty(), Map.of(), moment);
-    return scope.lookup(name).map(value -> templates.render(value, scope));
+    return scope
+        .lookup(name)
+        .filter(value -> !(value instanceof Value.Unknown))
+        .map(value -> templates.render(value, scope));
   }
 
   /**
