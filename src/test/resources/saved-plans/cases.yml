@@ -4,6 +4,7 @@
 #   needs    functions prepare_NAME of prepare.sh; a case without any runs in CI if it has "sample"
 #   ansible  the tasks are Ansible content
 #   strict   the plan must apply without --allow-declared
+#   unknown_arguments  the plan needs --allow-unknown
 #   between  shell text that runs between the plan and the applies
 #   housekeeping  the tasks need only that, which a check does not promise
 #   handlers those of the play
@@ -112,6 +113,11 @@
   ansible: true
   earlier: [user: {name: plan-fact, create_home: false}]
   tasks: [getent: {database: passwd}, {copy: {dest: /srv/plan/a.txt, content: a}, when: "'plan-fact' in getent_passwd"}]
+- input: the user that it asks for
+  ansible: true
+  earlier: [user: {name: plan-key, create_home: false}, getent: {database: passwd, key: plan-key}, copy: {dest: /srv/plan/b.txt, content: "{{ ansible_facts.getent_passwd['plan-key'][4] }}"}]
+  tasks: [getent: {database: passwd, key: plan-key, fail_key: false}, {copy: {dest: /srv/plan/a.txt, content: a}, when: "getent_passwd['plan-key'] is not none"}]
+  unknown_arguments: true
 - input: a new local fact
   ansible: true
   given: mkdir facts
@@ -227,6 +233,14 @@
   between: touch -d '2 hours ago' /var/lib/apt/lists
   earlier: [copy: {dest: /srv/plan/a.txt, content: a}]
   tasks: [{package: {name: plan-lib, cache_valid_time: 3600}, notify: afterwards}]
+  handlers: [{name: afterwards, command: "true"}]
+- input: its lists get a newer version, with a handler
+  sample: true
+  needs: repository
+  given: only_repository
+  between: apt-get install -qq --allow-downgrades plan-new=1; sed -i '/^Version. 2/s/2/0/' /var/lib/apt/lists/*_Packages; rm -f /var/cache/apt/*.bin; touch -d '2 hours ago' /var/lib/apt/lists /var/lib/apt/lists/*_Packages
+  earlier: [copy: {dest: /srv/plan/a.txt, content: a}]
+  tasks: [{apt: {name: plan-new, state: latest, cache_valid_time: 3600}, notify: afterwards, register: new}, {command: "true", when: new.changed}]
   handlers: [{name: afterwards, command: "true"}]
 - input: a package is no longer held
   needs: repository

@@ -94,7 +94,12 @@ class PlansApplyLabTest {
     Ran applying =
         given.has("strict")
             ? plumb(List.of("apply", "--plan", plan))
-            : plumb(List.of("apply", "--plan", plan, "--allow-declared"));
+            : plumb(
+                List.of(
+                    "apply",
+                    "--plan",
+                    plan,
+                    given.has("unknown_arguments") ? "--allow-unknown" : "--allow-declared"));
     assertThat(applying.status()).as("%s%n%s", planning.out(), applying.out()).isZero();
     Map<String, String> applied = statuses();
     Ran plain = onPlaybook(given, "apply", "node1").endedWith(0);

@@ -344,10 +344,10 @@ public final class AptModule
       }
     }
     List<Change> changes = changes(spec, seen, names(spec, seen, requests), ask, moved);
-    if (changes.isEmpty()
+    if (moved.isEmpty()
         && spec.state() == AptSpec.State.LATEST
         && spec.updates()
-        && seen.listsAge().isEmpty()) {
+        && (seen.listsAge().isEmpty() || (!changes.isEmpty() && !requests.isEmpty()))) {
       // Only current lists show whether there is a newer version.
       return AptSteps.updateFirst(spec, true);
     }
@@ -377,12 +377,7 @@ public final class AptModule
     boolean installs = !ask.isEmpty() && spec.state() != AptSpec.State.ABSENT;
     if (old) {
       String before = seen.listsAge().map(AptModule::inWords).orElse("none");
-      List<Step> steps = new ArrayList<>(List.of(AptSteps.update(spec)));
-      if (moved.isEmpty() && spec.state() == AptSpec.State.LATEST && !all.isEmpty()) {
-        // The newest version in the updated lists is not known yet.
-        steps.add(AptSteps.install(spec, all));
-      }
-      changes.add(lists(before, steps.toArray(Step[]::new)));
+      changes.add(lists(before, AptSteps.update(spec)));
     }
     // Updated lists may have a newer version of any of them.
     List<String> asked = spec.limitsListsAge() && spec.state() == AptSpec.State.LATEST ? all : ask;

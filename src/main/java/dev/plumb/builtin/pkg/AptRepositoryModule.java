@@ -229,7 +229,7 @@ public final class AptRepositoryModule
           Change.of(
               "repository",
               "absent",
-              withoutLogin(normal(spec.repo())),
+              withoutTokens(normal(spec.repo())),
               write(spec, files, text, spec.file())));
     }
     Optional<Ppa> ppa = Ppa.parse(task.repo());
@@ -251,8 +251,10 @@ public final class AptRepositoryModule
     return Plan.of(changes, after);
   }
 
-  private static String withoutLogin(String line) {
-    return line.replaceFirst("://[^/\\s]*@", "://");
+  /** Vendors put a token before the host or into the path. */
+  private static String withoutTokens(String line) {
+    return line.replaceFirst("://(?:[^/\\s]*@)?([^/\\s]*)/\\S+", "://$1/...")
+        .replaceFirst("://[^/\\s]*@", "://");
   }
 
   /** The marker makes the next run repeat an update that failed or was interrupted. */

@@ -70,6 +70,7 @@ public final class PendingChanges {
 
   private final Map<Step, TaskInstance> commands = new HashMap<>();
   private int providedCount;
+  private boolean hasUpdatingTask;
 
   /** The paths whose content changes after each housekeeping, or since the run began. */
   private final Map<Housekeeping, NavigableMap<String, TaskInstance>> sinceHousekeeping =
@@ -93,11 +94,21 @@ public final class PendingChanges {
   }
 
   /** Adds the housekeeping of a plan, whether or not the check reports it. */
-  public synchronized void addHousekeeping(Plan<?> plan) {
+  public synchronized void addHousekeeping(Plan<?> plan, Footprint footprint) {
+    hasUpdatingTask = mayUpdateLists(footprint);
     for (Housekeeping work : Housekeeping.in(plan)) {
       done.add(work);
       sinceHousekeeping.remove(work);
     }
+  }
+
+  /**
+   * Returns whether a task, or an earlier one, updates the package lists if they are old enough.
+   */
+  public synchronized boolean mayUpdateLists(Footprint footprint) {
+    return hasUpdatingTask
+        || footprint.resources().stream()
+            .anyMatch(use -> use.resource().kind().equals(Housekeeping.PACKAGE_LISTS.property()));
   }
 
   /** Returns the housekeeping that earlier tasks would do. */

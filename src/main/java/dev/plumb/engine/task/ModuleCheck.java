@@ -340,9 +340,12 @@ final class ModuleCheck<S extends Record, T> {
       foundWait = Optional.of(waiting);
     }
     Outcome outcome = predict(plan, state, impact, onPendingContent);
+    if (outcome.status() == Status.OK && mayUpgradeWithConsequences()) {
+      outcome = Outcome.unknownUntilApply("updated package lists may have newer versions");
+    }
     addCommand(impact);
     if (task.context().mode().check()) {
-      pending.addHousekeeping(plan);
+      pending.addHousekeeping(plan, impact.footprint());
     }
     return outcome;
   }
@@ -417,13 +420,16 @@ final class ModuleCheck<S extends Record, T> {
 
   /** Returns the outcome of a task that is in sync only as long as an earlier change is missing. */
   private Outcome outdated(Dependency dependency, T state) {
-    Task written = call.instance().task();
-    if (!written.has(ModuleTrait.ADDS_FACTS) || module instanceof OpaqueModule) {
+    if (!addsOwnFacts()) {
       return preview(unknownAfter(dependency), assuming(possible(), state));
     }
-    boolean isSetup = written.has(ModuleTrait.GATHERS_FACTS);
+    boolean isSetup = call.instance().task().has(ModuleTrait.GATHERS_FACTS);
     OpenFacts facts = new OpenFacts(name -> isSetup || pending.changesNamed(name), isSetup);
     return onHost.inSync(state, List.of(), facts::of);
+  }
+
+  private boolean addsOwnFacts() {
+    return call.instance().task().has(ModuleTrait.ADDS_FACTS) && !(module instanceof OpaqueModule);
   }
 
   private Outcome housekeeping(Impact impact, T state, T expected) {
@@ -445,6 +451,19 @@ final class ModuleCheck<S extends Record, T> {
             .map(this::unknownAfter)
             .orElseGet(() -> onHost.inSync(state, List.of()))
         : Outcome.unknownUntilApply("the host has no package lists yet");
+  }
+
+  /**
+   * Returns whether a saved plan needs the handlers and tasks that would follow an upgrade. The age
+   * of the lists must not decide that.
+   */
+  private boolean mayUpgradeWithConsequences() {
+    Task written = call.instance().task();
+    return task.context().inputs().needsAllFiles()
+        && call.spec() instanceof Housekeeping.FollowsLists spec
+        && spec.followsLists()
+        && (written.register().isPresent() || !written.notifies().isEmpty())
+        && pending.mayUpdateLists(call.footprint());
   }
 
   private boolean followsNewLists() {
@@ -508,6 +527,10 @@ final class ModuleCheck<S extends Record, T> {
   private Outcome unblocked(Diagnostic reason, T state) {
     Assumptions possible = possible();
     Impact impact = assuming(possible, state);
+    if (addsOwnFacts()) {
+      // Later tasks use the facts, which must be unknown and not undefined.
+      onHost.inSync(state, List.of(), new OpenFacts(_ -> true, false)::of);
+    }
     List<Dependency> others =
         possible.dependencies().stream()
             .filter(
@@ -569,7 +592,7 @@ final class ModuleCheck<S extends Record, T> {
             changes,
             found,
             warning -> task.context().events().publish(new Event.Warned(warning)));
-    List<Change> following = changes.stream().filter(this::followsEarlierTask).toList();
+    List<Change> following = changes.stream().filter(this::isRoutine).toList();
     task.context().applied().relabel(following, Origin.PENDING);
     if (found
         && changes.stream()
@@ -597,11 +620,12 @@ final class ModuleCheck<S extends Record, T> {
     return Outcome.of(Status.CHANGED, true).with(changes);
   }
 
-  /** Returns whether a change is housekeeping that is not due yet, and therefore no drift. */
-  private boolean followsEarlierTask(Change change) {
-    return Housekeeping.hasProperty(change.property())
-        && Housekeeping.in(module.plan(call.spec(), probed.orElseThrow())).stream()
-            .noneMatch(work -> work.property().equals(change.property()));
+  /** Returns whether only time or an earlier task makes a change due, so that it is no drift. */
+  private boolean isRoutine(Change change) {
+    return change.property().equals(Housekeeping.PACKAGE_LISTS.property())
+        || (change.property().equals(Housekeeping.DAEMON_RELOAD.property())
+            && !Housekeeping.in(module.plan(call.spec(), probed.orElseThrow()))
+                .contains(Housekeeping.DAEMON_RELOAD));
   }
 
   private List<String> lines(Command question) {

@@ -112,6 +112,20 @@ final class PlanOfOtherVersion {
     return only;
   }
 
+  /** Returns the tasks that the plan knew to be skipped. The apply does not permit them. */
+  static Set<String> skippedTasks(PlanFile plan) {
+    Map<String, Boolean> isSkipped =
+        rows(plan)
+            .collect(
+                Collectors.toMap(
+                    PlanRecorder::taskName,
+                    row -> row.status() == Status.SKIPPED,
+                    Boolean::logicalAnd));
+    return isSkipped.keySet().stream()
+        .filter(name -> isSkipped.getOrDefault(name, false))
+        .collect(Collectors.toSet());
+  }
+
   /** Judges the name of a digest that differs. */
   Verdict judge(String name) {
     String planned = plan.digests().get(name);

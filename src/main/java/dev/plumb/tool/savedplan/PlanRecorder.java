@@ -34,7 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 
@@ -328,13 +327,14 @@ final class PlanRecorder implements PlanGuard, InputObserver {
    * those of a rescue.
    *
    * @param onlyDeclared whether to permit only the calls whose arguments the check knew
+   * @param allowsUnknown whether a call may do what the check could not know
    */
-  synchronized RunHooks permitting(boolean onlyDeclared) {
+  synchronized RunHooks permitting(boolean onlyDeclared, boolean allowsUnknown) {
     Map<RecordedTask, Calls> reached = Map.copyOf(tasks);
     Map<String, String> recorded = digests();
     boolean more = hasUnknown && !onlyDeclared;
     Set<String> moved = new ConcurrentSkipListSet<>();
-    Set<HostName> upgraded = ConcurrentHashMap.newKeySet();
+
     InputObserver inputs =
         (file, content) -> {
           if (!recorded.getOrDefault(FILE + file, digest(content)).equals(digest(content))) {
@@ -357,16 +357,15 @@ final class PlanRecorder implements PlanGuard, InputObserver {
             Calls calls = reached.get(RecordedTask.of(host, call.instance().task()));
             String declaration = digest(call.declaration());
             // The plan declares the newest packages, whichever the lists have by now.
-            if (calls != null
+            if (allowsUnknown
+                && calls != null
                 && calls.inSync.contains(declaration)
                 && call.spec() instanceof Housekeeping.FollowsLists spec
                 && spec.followsLists()) {
-              upgraded.add(host);
+
               return Optional.empty();
             }
-            return (calls == null
-                    ? more || (call.instance().isHandler() && upgraded.contains(host))
-                    : calls.permits(declaration, onlyDeclared))
+            return (calls == null ? more : calls.permits(declaration, onlyDeclared))
                 ? Optional.empty()
                 : Optional.of(
                     Diagnostic.error(

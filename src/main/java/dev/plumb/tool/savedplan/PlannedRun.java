@@ -132,7 +132,11 @@ public record PlannedRun(
     }
     compare(planned, now.digests(), names);
     if (onlyDeclared) {
-      refuseUndeclared(now.undeclared(plan));
+      List<String> undeclared = new ArrayList<>(now.undeclared(plan));
+      if (!plan.version().equals(ProcessEnvironment.version())) {
+        undeclared.removeAll(PlanOfOtherVersion.skippedTasks(plan));
+      }
+      refuseUndeclared(undeclared);
     }
     // The check may have changed its inventory, and somebody its files.
     LiveInventory unchanged = inventory.get();
@@ -142,7 +146,10 @@ public record PlannedRun(
     if (runner.options().mode() == Mode.APPLY) {
       claim.on(now.changedHosts());
     }
-    return runner.run(playbooks, unchanged, now.permitting(onlyDeclared));
+    return runner.run(
+        playbooks,
+        unchanged,
+        now.permitting(onlyDeclared, use.allowDeclared() || use.allowUnknown()));
   }
 
   /** Returns the tasks that make the changes of a plan of another version with other commands. */

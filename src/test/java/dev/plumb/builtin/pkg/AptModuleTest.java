@@ -237,19 +237,14 @@ class AptModuleTest {
     }
 
     @Test
-    void installsNewestAfterUpdatingLists() {
-      apt.plan(
-              "{name: etcd, state: latest, update_cache: true, cache_valid_time: 60}",
-              new AptState.Packages(
-                  Map.of("etcd", V1),
-                  Map.of("etcd", "3.4.23-1"),
-                  Optional.of(Duration.ofMinutes(5))))
-          .needs(
-              "package lists: 5 min old -> current\n"
-                  + UPDATE
-                  + "  run "
-                  + APT
-                  + "install -- etcd");
+    void plansAgainAfterUpdatingOldLists() {
+      AptSpec spec =
+          apt.read("{name: etcd, state: latest, update_cache: true, cache_valid_time: 60}");
+      AptState old =
+          new AptState.Packages(
+              Map.of("etcd", V1), Map.of("etcd", "3.4.23-1"), Optional.of(Duration.ofMinutes(5)));
+
+      assertThat(new AptModule().plan(spec, old)).isEqualTo(AptSteps.updateFirst(spec, true));
     }
 
     @Test

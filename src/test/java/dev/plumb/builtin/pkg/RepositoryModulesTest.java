@@ -47,7 +47,7 @@ class RepositoryModulesTest {
         .plan("{repo: '%s', update_cache: false}".formatted(REPO), Map.of(MAIN, "deb x y z\n"))
         .needs(
             """
-            repository: absent -> deb [arch=amd64] https://apt.example.com/x stable main
+            repository: absent -> deb [arch=amd64] https://apt.example.com/... stable main
               write /etc/apt/sources.list.d/apt_example_com_x.list
                 |deb [arch=amd64] https://u:p@apt.example.com/x stable main
             """);
