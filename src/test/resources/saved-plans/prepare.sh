@@ -72,6 +72,18 @@ all_repositories() {
   mv /srv/given/debian-lists /var/lib/apt/lists
 }
 
+# Removes what could disturb other tests.
+clean_up() {
+  dpkg --purge plan-app plan-lib plan-new plan-editor
+  all_repositories
+  systemctl disable --now plan.service plan-job.timer
+  rm -rf /srv/plan /etc/systemd/system/plan* /etc/cron.d/plan /etc/sudoers.d/plan /etc/ssh/sshd_config.d/plan.conf /var/lib/plumb/managed
+  systemctl daemon-reload
+  for name in $(getent passwd | sed -n 's/^\(plan-[^:]*\):.*/\1/p'); do userdel -r "$name"; done
+  iptables -F PLAN && iptables -X PLAN
+  [ ! -L /srv/given/a.device ] || detach_devices
+} >/dev/null 2>&1
+
 # Prints what the cases change, for a comparison of two hosts.
 state() {
   find /srv/plan /etc/plan* /etc/cron.d /etc/sudoers.d /etc/systemd/system/plan* -name .git -prune -o -name venv -prune -o -name node_modules -prune -o \

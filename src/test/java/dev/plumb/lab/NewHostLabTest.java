@@ -35,7 +35,7 @@ class NewHostLabTest {
 
   @AfterEach
   void restoresTheSources() {
-    LabHosts.output(HOST, FUNCTIONS + "only_repository; all_repositories");
+    LabHosts.output(HOST, FUNCTIONS + "clean_up");
   }
 
   @ParameterizedTest

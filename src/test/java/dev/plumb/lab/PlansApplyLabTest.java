@@ -56,8 +56,8 @@ class PlansApplyLabTest {
   }
 
   @AfterAll
-  static void restoresTheSources() {
-    onTwins("all_repositories; [ ! -L /srv/given/a.device ] || detach_devices");
+  static void cleansUp() {
+    onTwins("clean_up");
   }
 
   private Stream<DynamicTest> tests(Stream<SavedPlanCase> cases) throws IOException {
@@ -85,6 +85,7 @@ class PlansApplyLabTest {
     onPlaybook(given, "apply", "node0,node1").endedWith(0);
     Files.writeString(directory.resolve("site.yml"), given.playbook("earlier", "tasks"));
     String plan = directory.resolve("site.plan").toString();
+    List<String> before = onTwins("state");
 
     Ran planning = onPlaybook(given, "plan", "node0", "-o", plan).endedWith(2);
     Map<String, String> planned = statuses();
@@ -106,8 +107,9 @@ class PlansApplyLabTest {
     Map<String, String> ofTwin = statuses();
 
     assertThat(applied).as(plain.out()).isEqualTo(ofTwin);
-    List<String> states = onTwins("state");
-    assertThat(states.getFirst()).isEqualTo(states.getLast());
+    List<String> after = onTwins("state");
+    assertThat(changes(before.getFirst(), after.getFirst()))
+        .isEqualTo(changes(before.getLast(), after.getLast()));
     if (!given.has("housekeeping")) {
       assertThat(ofTwin.entrySet())
           .as("the case makes a task act:%n%s", plain.out())
@@ -116,6 +118,20 @@ class PlansApplyLabTest {
       planned.values().removeIf("unknown"::equals);
       assertThat(ofTwin).as(planning.out()).containsAllEntriesOf(planned);
     }
+  }
+
+  /** Returns the lines that differ. Other tests may have left the twins different. */
+  private static List<String> changes(String before, String after) {
+    return Stream.concat(
+            before
+                .lines()
+                .filter(line -> after.lines().noneMatch(line::equals))
+                .map(line -> "-" + line),
+            after
+                .lines()
+                .filter(line -> before.lines().noneMatch(line::equals))
+                .map(line -> "+" + line))
+        .toList();
   }
 
   private static List<String> onTwins(String line) {
