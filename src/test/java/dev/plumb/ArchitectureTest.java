@@ -103,6 +103,7 @@ class ArchitectureTest {
               "module.internal",
               "What the engine asks of some built-in modules; not published",
               "module",
+              "change",
               "state",
               "remote",
               "value",

@@ -23,6 +23,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -40,6 +42,7 @@ import java.util.stream.Stream;
  * @param home the directory of the launcher, which contains the playbooks that plumb ships
  * @param redaction the secrets known so far
  * @param connections those of earlier runs
+ * @param warned the warnings of connections that this command has printed
  */
 public record ProcessEnvironment(
     PrintStream out,
@@ -54,7 +57,8 @@ public record ProcessEnvironment(
     Optional<Path> home,
     Prompter prompter,
     Redaction redaction,
-    ConnectionPool connections) {
+    ConnectionPool connections,
+    Set<Diagnostic> warned) {
 
   /**
    * Whether standard output and standard error are terminals.
@@ -110,7 +114,8 @@ public record ProcessEnvironment(
         home,
         new RememberingPrompter(prompter, redaction),
         redaction,
-        ConnectionPool.NONE);
+        ConnectionPool.NONE,
+        ConcurrentHashMap.newKeySet());
   }
 
   /** Returns the same environment with another way to ask the user. */
@@ -143,7 +148,8 @@ public record ProcessEnvironment(
         home,
         new RememberingPrompter(other, redaction),
         redaction,
-        connections);
+        connections,
+        warned);
   }
 
   private ProcessEnvironment with(
@@ -161,7 +167,8 @@ public record ProcessEnvironment(
         home,
         newPrompter,
         redaction,
-        newConnections);
+        newConnections,
+        warned);
   }
 
   /** Returns the style of text on {@link #screen}. */

@@ -1,6 +1,5 @@
 package dev.plumb.builtin.docker;
 
-import dev.plumb.module.Resource;
 
 /**
  * The name of an image with its tag or digest, in docker's form.
@@ -29,11 +28,6 @@ public record ImageName(String value) {
               + tag
               + "\"");
     }
-  }
-
-  /** Returns the resource of an image as a Dockerfile or a task names it. */
-  public static Resource resource(String name) {
-    return Resource.of("image", hasTag(name) ? name : name + ":latest");
   }
 
   boolean hasTag() {

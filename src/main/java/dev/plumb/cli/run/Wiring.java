@@ -47,8 +47,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -236,9 +234,9 @@ public final class Wiring {
   }
 
   private static Consumer<Diagnostic> warnOnce(ProcessEnvironment environment) {
-    Set<Diagnostic> warned = ConcurrentHashMap.newKeySet();
+    // The apply of a plan is several runs.
     return warning -> {
-      if (warned.add(warning)) {
+      if (environment.warned().add(warning)) {
         environment.printError(printer -> printer.print(List.of(warning)) + "\n");
       }
     };

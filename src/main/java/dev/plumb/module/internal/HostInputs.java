@@ -14,6 +14,11 @@ public final class HostInputs {
 
   private HostInputs() {}
 
+  /** Returns the resource of an image as a Dockerfile or a task names it. */
+  public static Resource image(String name) {
+    return Resource.of("image", name.matches(".*[:@][^/]*") ? name : name + ":latest");
+  }
+
   /** Adds those of some URLs, paths and names that are files or directories of the host. */
   public static Footprint withSources(Footprint footprint, Stream<String> sources) {
     Footprint all = footprint;

@@ -4,7 +4,6 @@ import dev.plumb.builtin.cluster.calico.CalicoNodeState.CalicoctlConfig;
 import dev.plumb.builtin.cluster.calico.CalicoNodeState.DockerUnavailable;
 import dev.plumb.builtin.cluster.calico.CalicoNodeState.Registration;
 import dev.plumb.builtin.cluster.calico.CalicoNodeState.Snapshot;
-import dev.plumb.builtin.docker.ImageName;
 import dev.plumb.change.Change;
 import dev.plumb.change.Plan;
 import dev.plumb.diagnostic.Diagnostic;
@@ -15,6 +14,7 @@ import dev.plumb.module.Presence;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.HostInputs;
 import dev.plumb.module.internal.Observes;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
@@ -257,7 +257,7 @@ public final class CalicoNodeModule
   @Override
   public List<Resource> observed(CalicoNodeSpec spec) {
     return spec.state() == Presence.PRESENT
-        ? List.of(ImageName.resource(spec.nodeImage()))
+        ? List.of(HostInputs.image(spec.nodeImage()))
         : List.of();
   }
 

@@ -57,7 +57,7 @@ sealed interface ComposeProject {
    * What else the files say.
    *
    * @param files the names of other files that compose reads
-   * @param images with their tags
+   * @param images those of the services
    * @param jobs the services whose successful end another one waits for
    */
   record Sources(List<String> files, List<String> images, List<String> jobs) {
@@ -174,10 +174,7 @@ sealed interface ComposeProject {
     Value.Entries services = entries(config, "services");
     for (String name : services.map().keySet()) {
       Value.Entries service = entries(services, name);
-      service
-          .get("image")
-          .map(Value::toString)
-          .ifPresent(image -> images.add(image.matches(".*[:@][^/]*") ? image : image + ":latest"));
+      service.get("image").map(Value::toString).ifPresent(images::add);
       Value.Entries awaited = entries(service, "depends_on");
       awaited.map().keySet().stream()
           .filter(

@@ -106,8 +106,7 @@ public final class DockerComposeModule implements TaskModule<ComposeSpec, Compos
         footprint(spec)
             .reads(HostInputs.DOCKER)
             .with(
-                sources.images().stream()
-                    .map(name -> ResourceUse.reading(Resource.of("image", name))));
+                sources.images().stream().map(name -> ResourceUse.reading(HostInputs.image(name))));
     for (RemotePath file : ComposeInputs.of(spec, sources.files()).toList()) {
       all = all.storedIn(file);
     }

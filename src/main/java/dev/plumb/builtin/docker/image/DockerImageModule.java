@@ -1,6 +1,5 @@
 package dev.plumb.builtin.docker.image;
 
-import dev.plumb.builtin.docker.ImageName;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.host.docker.DockerInspection;
@@ -9,6 +8,7 @@ import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
 import dev.plumb.module.ResourceUse;
 import dev.plumb.module.internal.BlockedByHosts;
+import dev.plumb.module.internal.HostInputs;
 import dev.plumb.module.internal.Observes;
 import dev.plumb.remote.Command;
 import dev.plumb.state.Probe;
@@ -135,7 +135,7 @@ public final class DockerImageModule
   @Override
   public List<Resource> observed(ImageSpec spec) {
     return Stream.concat(spec.baseImages().stream(), spec.names().stream())
-        .map(ImageName::resource)
+        .map(HostInputs::image)
         .toList();
   }
 
@@ -152,6 +152,6 @@ public final class DockerImageModule
   @Override
   public Footprint outputs(ImageSpec spec) {
     return Footprint.NONE.with(
-        spec.names().stream().map(name -> ResourceUse.of(ImageName.resource(name), spec.state())));
+        spec.names().stream().map(name -> ResourceUse.of(HostInputs.image(name), spec.state())));
   }
 }

@@ -2,7 +2,6 @@ package dev.plumb.builtin.docker.service;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.plumb.builtin.docker.ImageName;
 import dev.plumb.builtin.docker.service.SwarmServiceState.Managed;
 import dev.plumb.change.Change;
 import dev.plumb.change.ClusterPlan;
@@ -11,6 +10,7 @@ import dev.plumb.module.ClusterModule;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Resource;
+import dev.plumb.module.internal.HostInputs;
 import dev.plumb.module.internal.Observes;
 import dev.plumb.state.Probe;
 import dev.plumb.value.HostName;
@@ -125,7 +125,7 @@ public final class DockerSwarmServiceModule
 
   @Override
   public List<Resource> observed(SwarmServiceSpec spec) {
-    return spec.imageOfManager().stream().map(ImageName::resource).toList();
+    return spec.imageOfManager().stream().map(HostInputs::image).toList();
   }
 
   @Override

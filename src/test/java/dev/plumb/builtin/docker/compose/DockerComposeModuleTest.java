@@ -202,7 +202,7 @@ class DockerComposeModuleTest {
                     0,
                     new TreeMap<>(),
                     ComposeListing.NONE,
-                    new ComposeProject.Sources(List.of(), List.of("x:latest"), List.of()))));
+                    new ComposeProject.Sources(List.of(), List.of("x"), List.of()))));
     assertThat(ComposeProject.parse(Exec.Exited.of(126, "", "")))
         .isEqualTo(Reading.of(new ComposeProject.NoCompose()));
   }
