@@ -303,6 +303,9 @@ class History:
         """Takes the way out that the list names after a rename. Names without a holder do no harm."""
         for stage in self.stages:
             self.call(clone, stage, "record", self.playbook, *(f"--adopt={name}" for name in self.playbooks))
+        if self.has_stamp:
+            # The host always has pending changes, so only an apply shows that the adopted things are dropped.
+            self.run(clone, "apply", self.playbook)
         self.run(clone, "prune", self.playbook, "--yes")
         yield from (("a prune removes what is declared", name) for name in sorted(declared - self.present()))
 
