@@ -25,4 +25,5 @@ plumb_exclusive:
   except: ${provider_access}
 
 # The accounts and rules that came with the server. These are those of plumb's lab.
+# Name your provider's key by its Base64 text, because anybody can copy a comment.
 provider_access: [admin, admin in sudo, deploy, /etc/sudoers.d/deploy, plumb lab]

@@ -93,8 +93,8 @@ record AdditionResults(AdditionSearch search, HostRun host, EventPublisher event
   static Diagnostic advice(List<Candidate> drift, UnaryOperator<String> masked) {
     List<String> names =
         drift.stream()
-            .map(each -> each.addition().orElseThrow().thing())
-            .map(thing -> masked.apply(thing.isPath() ? thing.file() : thing.describe()))
+            .map(each -> each.addition().orElseThrow().exception())
+            .map(masked)
             .distinct()
             .sorted()
             .limit(MAX_EXCEPTIONS)

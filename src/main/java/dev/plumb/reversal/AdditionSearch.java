@@ -200,7 +200,16 @@ final class AdditionSearch {
                 each));
     if (places.isPresent()) {
       Places named = places.get();
-
+      named.directories().stream()
+          .filter(directory -> host.coverage().isInWrittenTree(directory + "/"))
+          .forEach(
+              directory ->
+                  addProblem(
+                      host,
+                      "a task writes all of "
+                          + directory
+                          + " without naming its files; declare them in a loop, or remove the place from "
+                          + Places.VARIABLE));
       census(host, named, as, why -> addProblem(host, why))
           .ifPresent(census -> new Merge(host, survey, as, named, census, all).add(removes));
     }

@@ -56,6 +56,31 @@ class ExclusivePlacesTest extends TeamFixture {
     assertThat(top.resolve("h/d/link")).isSymbolicLink();
   }
 
+  @Test
+  void isUnknownWhereATaskWritesTheWholePlace() {
+    sh("mkdir ~tree; touch ~tree/site; tar -C ~tree -cf ~tree.tar site");
+    apply("unarchive: {src: ~tree.tar, dest: ~d, remote_src: true}");
+    sh("touch ~d/hand");
+
+    assertThat(plumb(2, "check site.yml")).contains("1 host unknown", "without naming its files");
+  }
+
+  @Test
+  void findsAnAdditionAlthoughAnotherPlaybookWritesAnotherNameSomewhere() {
+    apply(SITE);
+    at.write(
+        "deploy.yml",
+        """
+        - hosts: all
+          tasks:
+            - {command: mktemp -d, register: made}
+            - copy: {dest: "${made.stdout}/app.tgz", content: x}
+        """);
+    sh("touch ~d/hand");
+
+    assertThat(plumb(2, "check site.yml")).contains("(drift)");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -279,7 +279,7 @@ class OwnersTest extends TeamFixture {
 
   @Test
   void namesAccessFirstAndCountsAThingOnce() {
-    at.write("hosts", "one\ntwo\n");
+    at.write("hosts", "one\n");
     String[] directories = {
       "file: {path: ~x, state: directory}", "file: {path: ~y, state: directory}"
     };
@@ -290,6 +290,8 @@ class OwnersTest extends TeamFixture {
         "lineinfile: {path: ~authorized_keys, line: key of ann}",
         directories[0],
         directories[1]);
+    at.write("hosts", "one\ntwo\n");
+    plumb(0, "apply site.yml");
     sh("touch ~x/data ~y/data");
     declare("a", "lineinfile: {path: ~authorized_keys, line: key of ann}");
     at.write("hosts", "one\n");

@@ -33,15 +33,18 @@ class AdditionRulesTest {
   private static final DriftTracker.Owner NOBODY = new DriftTracker.Owner(null, RunAs.LOGIN);
 
   private static List<Addition> keysOfRoot(Optional<String> loginKey) {
-    String output =
+    return entries(
+        "authorized_keys",
         """
-        now 60 -
-        accounts 0 -
-         root:x:0:0::/root:/bin/sh
         keys 0 root:/root/.ssh/authorized_keys
          ssh-ed25519 AAAAC3NzaC1lZDI1NTE5 ann
-        """;
-    Places places = Places.read(Value.object("authorized_keys", "root"), Place.NONE);
+        """,
+        loginKey);
+  }
+
+  private static List<Addition> entries(String place, String section, Optional<String> loginKey) {
+    String output = "now 60 -\naccounts 0 -\n root:x:0:0::/root:/bin/sh\n" + section;
+    Places places = Places.read(Value.object(place, "root"), Place.NONE);
     return Census.of(
             new Census.Answers(places, List.of(), Reading.of(""), output),
             new Census.LoginAccount("root", List.of(), loginKey))
@@ -60,6 +63,35 @@ class AdditionRulesTest {
     assertThat(key.stays().map(KeepRule.Reason::rule)).contains(KeepRule.LOGIN_UNKNOWN);
     assertThat(key.isUndeclared()).isFalse();
     assertThat(judged(keysOfRoot(Optional.of("")).getFirst()).goes()).isTrue();
+  }
+
+  @Test
+  void exceptsAKeyByItsTextAndNotByItsComment() {
+    assertThat(keysOfRoot(Optional.of("")).getFirst().exception())
+        .isEqualTo("AAAAC3NzaC1lZDI1NTE5");
+  }
+
+  @Test
+  void givesANameInACrontabOnlyToTheEntryThatATaskKeeps() {
+    List<Addition> lines =
+        entries(
+            "crontabs",
+            """
+            crontab 0 root:/var/spool/cron/crontabs/root
+             MAILTO=ann
+             MAILTO=eve
+             #Ansible: backup
+             @daily early
+             #plumb: backup
+             @daily declared
+             #plumb: backup
+             @daily late
+            """,
+            Optional.of(""));
+
+    assertThat(lines)
+        .extracting(Addition::text)
+        .containsExactly("MAILTO", "MAILTO=eve", "@daily early", "backup", "@daily late");
   }
 
   @Test

@@ -140,17 +140,25 @@ public final class Coverage {
       return true;
     }
     String file = thing.isPath() ? thing.file() : addition.source();
-    for (int end = file.indexOf('/', 1); end >= 0; end = file.indexOf('/', end + 1)) {
-      if (affected.contains(file.substring(0, end + 1))
-          || users.containsKey(file.substring(0, end + 1))) {
-        return true;
-      }
+    if (isInWrittenTree(file)) {
+      return true;
     }
     return thing.isPath()
         ? affected.contains(file) || affected.contains(file + "/")
         : writtenWhole.contains(file)
             || partsByFile.getOrDefault(file, List.of()).stream()
                 .anyMatch(part -> hasText(part, addition));
+  }
+
+  /** Returns whether a task writes a directory around a path without stating its entries. */
+  public boolean isInWrittenTree(String path) {
+    for (int end = path.indexOf('/', 1); end >= 0; end = path.indexOf('/', end + 1)) {
+      if (affected.contains(path.substring(0, end + 1))
+          || users.containsKey(path.substring(0, end + 1))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns whether a line or a block has the text of an addition. */

@@ -138,7 +138,7 @@ public final class UnreachedTasks {
    * A gap with its arguments, rendered as far as possible.
    *
    * @param beginnings of the targets that cannot be rendered
-   * @param pathBeginnings of those among them that are paths
+   * @param openPaths of those among them that are paths
    * @param isOpen whether any argument cannot be rendered
    */
   public record Preview(
@@ -147,7 +147,7 @@ public final class UnreachedTasks {
       Set<String> items,
       Set<String> texts,
       List<String> beginnings,
-      List<String> pathBeginnings,
+      List<OpenPath> openPaths,
       boolean isOpen) {
 
     public static Preview of(Gap gap, Function<Value, Optional<Value>> render) {
@@ -186,9 +186,11 @@ public final class UnreachedTasks {
               .filter(each -> render.apply(each).isEmpty())
               .map(
                   each ->
-                      task.language()
-                          .beforeTemplate(
-                              each.toString().replaceFirst("(?s).*\\b(dest|path)=", "")))
+                      new OpenPath(
+                          task.language()
+                              .beforeTemplate(
+                                  each.toString().replaceFirst("(?s).*\\b(dest|path)=", "")),
+                          OpenPath.endOf(each.toString())))
               .toList(),
           !open.isEmpty());
     }
@@ -235,7 +237,7 @@ public final class UnreachedTasks {
       return gap.instance().potential().includes()
           || ((isOpen || isFetched) && hasModuleOf(addition))
           || (!addition.thing().module().equals(Resource.USER)
-              && pathBeginnings.stream().anyMatch(file::startsWith));
+              && openPaths.stream().anyMatch(path -> path.mayLeadTo(file)));
     }
 
     /** Returns whether it is the task and the item that have declared a thing. */

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -111,13 +112,30 @@ final class AccessLists {
     }
     Set<String> own =
         Stream.concat(Stream.of(login.user()), login.groups().stream().map("%"::concat))
-            .collect(Collectors.toSet());
-    return rules.stream()
-            .map(rule -> rule.startsWith("User_Alias") ? rule : rule.split("=", 2)[0])
-            .flatMap(users -> Stream.of(users.split("[\\s,:=\"]+")))
-            .anyMatch(own::contains)
+            .collect(Collectors.toCollection(HashSet::new));
+    addAliases(own);
+    return rules.stream().anyMatch(rule -> rule.matches("ALL\\s.*"))
+            || rules.stream()
+                .map(rule -> rule.startsWith("User_Alias") ? rule : rule.split("=", 2)[0])
+                .flatMap(users -> Stream.of(users.split("[\\s,:=\"]+")))
+                .anyMatch(own::contains)
         ? Addition.Need.SUDO_OF_LOGIN
         : Addition.Need.NOTHING;
+  }
+
+  /** Adds the aliases of sudo that include one of some names. */
+  private void addAliases(Set<String> names) {
+    List<List<String>> aliases =
+        rulesByFile.values().stream()
+            .flatMap(List::stream)
+            .map(rule -> List.of(rule.strip().split("[\\s,:=\"]+")))
+            .filter(words -> words.size() > 2 && words.getFirst().equals("User_Alias"))
+            .toList();
+    for (int depth = 0; depth < aliases.size(); depth++) {
+      aliases.stream()
+          .filter(words -> words.stream().anyMatch(names::contains))
+          .forEach(words -> names.add(words.get(1)));
+    }
   }
 
   List<Addition> entries() {
@@ -225,7 +243,7 @@ final class AccessLists {
     Thing thing =
         new Thing(
             "authorized_key",
-            "authorized key",
+            Addition.KEY,
             name,
             file.file(),
             List.of(key.group(1) + " " + data),
@@ -264,6 +282,7 @@ final class AccessLists {
     // A task that names no user keeps the table of the one that it runs as.
     String owner = table.user().equals(ROOT) ? "" : table.user();
     String above = "";
+    Set<String> names = new HashSet<>();
     for (String line : table.lines()) {
       Matcher marker = MARKER.matcher(above);
       Matcher variable = VARIABLE.matcher(line);
@@ -286,7 +305,13 @@ final class AccessLists {
                     thing.id(),
                     Thing.named("", Thing.LINE, line, true).id(),
                     Thing.line(RemotePath.of(table.file()), line, "").id()));
-        if (isVariable || hasMarker) {
+        // A task keeps only the first entry of its name, and prefers plumb's marker.
+        String name = isVariable ? variable.group(1) : hasMarker ? marker.group(1) : line;
+        String preferred = "#plumb: " + name;
+        boolean isJob =
+            hasMarker && (above.equals(preferred) || !table.lines().contains(preferred));
+        boolean isNamed = (isVariable || isJob) && names.add(isVariable + name);
+        if (isNamed) {
           Stream.of(owner, "")
               .distinct()
               .forEach(
@@ -297,7 +322,7 @@ final class AccessLists {
                                   isVariable ? "cron variable" : "cron job",
                                   "",
                                   "",
-                                  List.of(user, isVariable ? variable.group(1) : marker.group(1)),
+                                  List.of(user, name),
                                   "",
                                   "")
                               .id()));
@@ -307,7 +332,7 @@ final class AccessLists {
                 thing,
                 ids,
                 table.file(),
-                isVariable ? variable.group(1) : hasMarker ? marker.group(1) : line,
+                isNamed ? name : line,
                 table.user(),
                 age(table.time()),
                 Addition.Need.NOTHING));

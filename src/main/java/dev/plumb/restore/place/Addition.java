@@ -24,6 +24,8 @@ public record Addition(
     Duration age,
     Addition.Need need) {
 
+  static final String KEY = "authorized key";
+
   /** What depends on a thing, whatever the project declares. */
   public enum Need {
     NOTHING,
@@ -39,6 +41,11 @@ public record Addition(
 
   public String kind() {
     return thing.isPath() ? PathThings.type(thing) : thing.kind();
+  }
+
+  /** Returns its name for {@code except}. Anybody can give a key the comment of another. */
+  public String exception() {
+    return thing.isPath() || thing.kind().equals(KEY) ? text : thing.describe();
   }
 
   /** Returns its owner and its age, for people. */
