@@ -6,8 +6,6 @@
   tasks:
     - import_role: {name: notebook, tasks_from: copies}
       when: bool(notebook_keep_files)
-    - import_role: {name: backup, tasks_from: first}
-      when: backup_schedule?has_content
 
 - name: verify the notebook
   hosts: proxy:docker
@@ -21,6 +19,8 @@
       when: stack == "mesos" && network_provider == "calico" && group_names?seq_contains("docker")
     - import_role: {name: notebook, tasks_from: announce}
     - import_role: {name: notebook, tasks_from: addresses}
+    - import_role: {name: backup, tasks_from: first}
+      when: backup_schedule?has_content && group_names?seq_contains("docker")
 
 # Last, because it must not prevent the repair of anything else.
 - name: verify the members of etcd

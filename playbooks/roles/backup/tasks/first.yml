@@ -1,4 +1,13 @@
 - name: make the first backup
-  first_backup: {directory: "${backup_dir}/generations", unit_file: "${backup_unit_file}", host: "${inventory_hostname}"}
+  first_backup:
+    directory: ${backup_dir}/generations
+    unit_file: ${backup_unit_file}
+    password_file: ${backup_schedule_password_path}
+    host: ${inventory_hostname}
   timeout: 86400
   when: bool(backup_is_scheduled)
+
+- name: warn of a schedule without effect
+  preflight:
+    warnings: ["backup_schedule is set, but no backup is made, because notebook_keep_files is false or a writable volume of the notebook turns it off. Back up that volume yourself, and set backup_schedule: ''"]
+  when: "!bool(notebook_keep_files)"

@@ -1,17 +1,12 @@
 #!/bin/sh
-# usage: former|obstacle|move CONFIG DIRECTORY
+# usage: former|obstacle|move CONFIG DIRECTORY [ABSENT_HOSTS]
 #
 #   former     prints the directory of CONFIG, if that is another one
 #   obstacle   prints why the files cannot move
 #   move       copies and compares the files, changes CONFIG, and only then deletes the originals. It can be repeated at any point.
 set -eu
-config=$2 new=${3%/}
+config=$2 new=${3%/} absent=${4-}
 parts='files history incoming gate state'
-
-[ -s "$config" ] || exit 0
-# The role writes a damaged configuration again.
-old=$(python3 -IS -c 'import json, sys; print(json.load(sys.stdin)["directory"].rstrip("/"))' <"$config" 2>/dev/null) || exit 0
-[ "$old" != "$new" ] || exit 0
 
 has_files() {
   for part in $parts; do
@@ -19,6 +14,14 @@ has_files() {
   done
   return 1
 }
+
+# A teardown removes the configuration, and leaves the files.
+if ! old=$(python3 -IS -c 'import json, sys; print(json.load(open(sys.argv[1]))["directory"].rstrip("/"))' "$config" 2>/dev/null); then
+  old=/var/lib/plumb-notebooks config=
+  has_files "$old" || exit 0
+  ! has_files "$new" || [ -e "$new/.moving" ] || exit 0
+fi
+[ "$old" != "$new" ] || exit 0
 
 must_copy() {
   [ "$(realpath -m -- "$old")" != "$(realpath -m -- "$new")" ] && has_files "$old"
@@ -31,6 +34,7 @@ size_of() {
 
 obstacle() {
   must_copy || return 0
+  [ -z "$absent" ] || { echo "the notebook's files move from $old to $new only in a run with all hosts, and this one lacks $absent." && return; }
   for part in $parts; do
     [ ! -h "$old/$part" ] || { echo "$old/$part is a symbolic link, so plumb does not move it. Put the directory itself in its place." && return; }
   done
@@ -73,8 +77,10 @@ move() {
     sync -f -- "$new"
     copied=yes
   fi
-  python3 -IS -c 'import json, sys; print(json.dumps(json.load(sys.stdin) | {"directory": sys.argv[1]}))' "$new" <"$config" >"$config.new"
-  chmod 644 "$config.new" && sync -- "$config.new" && mv -fT -- "$config.new" "$config"
+  if [ -n "$config" ]; then
+    python3 -IS -c 'import json, sys; print(json.dumps(json.load(sys.stdin) | {"directory": sys.argv[1]}))' "$new" <"$config" >"$config.new"
+    chmod 644 "$config.new" && sync -- "$config.new" && mv -fT -- "$config.new" "$config"
+  fi
   [ -n "${copied-}" ] || return 0
   rm -- "$new/.moving"
   for part in $parts; do rm -rf --one-file-system -- "${old:?}/$part" || :; done

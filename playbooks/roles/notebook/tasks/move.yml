@@ -1,7 +1,7 @@
 # After a change of notebook_dir. No host moves its files unless all can.
 - name: check that the notebook's files can move
   command:
-    argv: [sh, -s, obstacle, "${notebook_config}", "${notebook_dir}"]
+    argv: [sh, -s, obstacle, "${notebook_config}", "${notebook_dir}", '${difference(groups.docker, ansible_play_hosts)?join(", ")}']
     stdin: ${file("modules/notebook_move.sh")}
   register: notebook_obstacle
   changed_when: false

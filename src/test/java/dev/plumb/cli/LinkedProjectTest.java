@@ -28,7 +28,9 @@ class LinkedProjectTest {
       assertThat(files.filter(file -> !Files.isDirectory(file) || Files.isSymbolicLink(file)))
           .hasSizeBetween(4, 8);
     }
-    assertThat(project.resolve("playbooks/cluster.yml")).isRegularFile();
+    assertThat(plumb(Path.of("").toAbsolutePath(), "lint", "--strict", "site.yml"))
+        .as(this::output)
+        .isZero();
   }
 
   @Test
@@ -45,6 +47,17 @@ class LinkedProjectTest {
   }
 
   @Test
+  void givesTheVariablesBesideItsSiteToTheOtherPlaybooks() throws IOException {
+    Path home = installation("first");
+    assertThat(plumb(home, "init", "--cluster", "--linked")).as(this::output).isZero();
+    write(project, "group_vars/all.yml", "backup_dir: /srv/large\n");
+
+    plumb(home, "vars", "node0", "backup_dir", "--playbook", "playbooks/cluster.yml");
+
+    assertThat(output()).contains("/srv/large");
+  }
+
+  @Test
   void keepsTheSettingsOfACopiedProject() throws IOException {
     Path home = installation("first");
     write(project, "inventory/hosts.yml", "# mine\n");
@@ -54,8 +67,10 @@ class LinkedProjectTest {
     assertThat(output()).contains("first move its directories playbooks and templates away");
 
     Files.delete(project.resolve("playbooks"));
+    write(project, "site.yml", "- import_playbook: playbooks/cluster.yml # mine\n");
     assertThat(plumb(home, "init", "--cluster", "--linked")).as(this::output).isZero();
     assertThat(project.resolve("inventory/hosts.yml")).hasContent("# mine\n");
+    assertThat(project.resolve("site.yml")).content().contains("mine");
     assertThat(up(home)).contains("role of first");
   }
 

@@ -55,6 +55,11 @@ record ClusterProject(Path target, ClusterInventory inventory, ProcessEnvironmen
     return Files.exists(target.resolve(INVENTORY));
   }
 
+  /** Returns whether it has settings, and plays of its own beside them. */
+  boolean hasSite() {
+    return hasSettings() && Files.exists(target.resolve(LinkedProject.SITE));
+  }
+
   /** Writes a linked project around the settings, or with new ones; returns the number of files. */
   int link() {
     if (!Files.isDirectory(home().resolve(LinkedProject.PLAYBOOKS))) {
@@ -67,7 +72,9 @@ record ClusterProject(Path target, ClusterInventory inventory, ProcessEnvironmen
               .formatted(target.resolve(LinkedProject.PLAYBOOKS)));
     }
     NewFiles files = hasSettings() && inventory.isExample() ? new NewFiles() : settings();
-    files.add(LinkedProject.SITE, StarterProject.read("cluster/site.yml", ""));
+    if (!hasSite()) {
+      files.add(LinkedProject.SITE, StarterProject.read("cluster/site.yml", ""));
+    }
     files.add(
         "templates/jupyter/Dockerfile.ftl", StarterProject.read("cluster/Dockerfile.ftl", ""));
     int written = files.writeTo(target);

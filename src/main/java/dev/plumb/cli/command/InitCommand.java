@@ -131,8 +131,12 @@ public final class InitCommand implements Subcommand<InitCommand.Options> {
   private static String writeCluster(Path target, Options options, ProcessEnvironment environment) {
     ClusterProject project = new ClusterProject(target, options.inventory(), environment);
     if (options.linked() && project.hasSettings()) {
-      return "Wrote %d files to %s, and kept its settings. To see what the installed playbooks would change, run there:\n    plumb up -C\n"
-          .formatted(project.link(), options.directory());
+      String site =
+          project.hasSite()
+              ? "plumb up applies your site.yml there, so that must have this line:\n    - import_playbook: playbooks/cluster.yml\n"
+              : "";
+      return "Wrote %d files to %s, and kept its settings.\n%sTo see what the installed playbooks would change, run there:\n    plumb up -C\n"
+          .formatted(project.link(), options.directory(), site);
     }
     int files = options.linked() ? project.link() : project.copy();
     List<String> steps = new ArrayList<>(options.inventory().remainingSteps());

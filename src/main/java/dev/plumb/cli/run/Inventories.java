@@ -1,6 +1,7 @@
 package dev.plumb.cli.run;
 
 import dev.plumb.cli.option.HostOptions;
+import dev.plumb.cli.option.LinkedProject;
 import dev.plumb.cli.option.ProjectOptions;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.language.dialect.AnsibleRule;
@@ -61,7 +62,12 @@ public final class Inventories {
     return new InventoryLoader(decryption, project.inventoryRules())
         .liveInventory(
             sourcesOrNone(named, defaultFile, environment),
-            playbooks.stream().map(file -> file.resolveSibling("")).toList());
+            Stream.concat(
+                    playbooks.stream().map(file -> file.resolveSibling("")),
+                    // The cluster's other playbooks must have the settings of site.yml.
+                    Stream.of(Path.of("")).filter(_ -> LinkedProject.isHere(environment)))
+                .distinct()
+                .toList());
   }
 
   /**

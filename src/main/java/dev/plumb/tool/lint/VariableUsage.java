@@ -113,9 +113,10 @@ final class VariableUsage {
 
   void read(Playbook playbook) {
     // The other roles and templates of a project may use variables of these.
-    for (String folder : List.of("roles", "templates", "../templates")) {
+    for (String folder : List.of("roles", "templates")) {
       included(Path.of(playbook.file()).resolveSibling(folder).normalize());
     }
+    SearchPath.shared(playbook.file(), "templates", "").forEach(this::included);
     playbook.plays().forEach(play -> read(play, playbook.file()));
   }
 
@@ -186,6 +187,12 @@ final class VariableUsage {
   }
 
   private void read(Role role, boolean ansible) {
+    // A linked project imports its playbooks, whose templates are beside their link's target.
+    Path owner = Path.of(role.folder()).resolve("../../playbook").normalize();
+    if (Files.isSymbolicLink(owner.resolveSibling(""))) {
+      SearchPath.shared(owner.toString(), "templates", "").forEach(this::included);
+      included(owner.resolveSibling("roles"));
+    }
     Stream.of(role.defaults(), role.vars(), role.params())
         .filter(roleVariables::add)
         .forEach(this::templates);
