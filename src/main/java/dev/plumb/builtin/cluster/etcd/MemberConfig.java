@@ -219,6 +219,7 @@ final class MemberConfig {
     return Stream.of(running, wanted)
         .flatMap(settings -> restartRelevant(settings).keySet().stream())
         .filter(name -> !Objects.equals(running.get(name), wanted.get(name)))
+        .map(name -> name.equals(UNIT_DIGEST) ? "its unit" : name)
         .distinct()
         .sorted()
         .toList();
