@@ -101,7 +101,7 @@ class ReadmeClusterLabTest {
         .containsPattern(drift("node2", "configure and run dockerd", "max-concurrent-downloads: 7"))
         .containsPattern(drift("node0", "run the Calico node", "absent"))
         .containsPattern(drift("node0", "create the IP pool", "pool 192.0.2.0/24: absent"))
-        .containsPattern(drift("node2", "run the proxy", "running: no -> yes"));
+        .containsPattern(drift("node2", "run the proxy", "serving: no -> yes"));
 
     LabHosts.launchWith("", "up", "--lab").endedWith(0);
 

@@ -49,14 +49,30 @@ public final class CalicoIpPoolModule implements ClusterModule<CalicoIpPoolSpec,
   public ClusterPlan<PoolsState> plan(
       Map<HostName, CalicoIpPoolSpec> specs, Map<HostName, PoolsState> states) {
     Map<HostName, Pools> seen = new TreeMap<>();
+    List<Diagnostic> unread = new ArrayList<>();
     for (Map.Entry<HostName, PoolsState> entry : new TreeMap<>(states).entrySet()) {
       switch (entry.getValue()) {
-        case Unavailable silent -> {
-          return new ClusterPlan.Blocked<>(unavailable(entry.getKey(), silent), true);
-        }
+        case Unavailable silent -> unread.add(unavailable(entry.getKey(), silent));
         case Pools pools -> seen.put(entry.getKey(), pools);
       }
     }
+    if (unread.isEmpty()) {
+      return planWith(specs, seen);
+    }
+    // A host whose own member of etcd is stopped must not hide what the others miss.
+    if (!seen.isEmpty()
+        && planWith(specs, seen)
+            instanceof ClusterPlan.Needed<PoolsState>(var changes, var expected)) {
+      Map<HostName, PoolsState> everywhere = new TreeMap<>(expected);
+      PoolsState shared = everywhere.values().iterator().next();
+      states.keySet().forEach(host -> everywhere.putIfAbsent(host, shared));
+      return new ClusterPlan.Needed<>(changes, everywhere);
+    }
+    return new ClusterPlan.Blocked<>(unread.getFirst(), true);
+  }
+
+  private static ClusterPlan<PoolsState> planWith(
+      Map<HostName, CalicoIpPoolSpec> specs, Map<HostName, Pools> seen) {
     Optional<Diagnostic> twoClusters = conflictingDatastores(seen);
     if (twoClusters.isPresent()) {
       return new ClusterPlan.Blocked<>(twoClusters.get(), false);

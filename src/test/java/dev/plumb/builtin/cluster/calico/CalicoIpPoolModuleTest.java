@@ -265,6 +265,21 @@ class CalicoIpPoolModuleTest {
     }
 
     @Test
+    void namesAMissingPoolAlthoughOneHostCannotReadThem() {
+      String task = "{cidr: 192.0.2.0/24, " + ETCD + "}";
+
+      pool.scenario()
+          .host("node0", task, new Unavailable("dial tcp: refused"))
+          .host("node1", task, found())
+          .plan()
+          .needs(
+              """
+              node1: pool 192.0.2.0/24: absent -> present
+                run /usr/local/bin/calicoctl apply --filename=- --config=/etc/calico/calicoctl.cfg
+              """);
+    }
+
+    @Test
     void isBlockedWhenCalicoctlFails() {
       both("cidr: 192.0.2.0/24", new Unavailable("Failed to get resources: dial tcp: refused"))
           .plan()
