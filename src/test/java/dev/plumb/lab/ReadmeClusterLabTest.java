@@ -27,8 +27,8 @@ class ReadmeClusterLabTest {
 
   private static final int ROUND_TRIPS = 27;
   private static final int COMMANDS = 2972;
-  private static final int PREPARATIONS = 1578;
-  private static final int CLASSES_NOT_IN_THE_CACHE = 1640;
+  private static final int PREPARATIONS = 1887;
+  private static final int CLASSES_NOT_IN_THE_CACHE = 1872;
 
   @TempDir Path folder;
 
