@@ -257,7 +257,8 @@ public final class Argument {
     if (defaultValue.startsWith("~")) {
       return RemotePath.of(context.absolutePath(defaultValue));
     }
-    if (!defaultValue.isEmpty()) {
+    // An optional flag tells the module whether a task has turned it off.
+    if (!defaultValue.isEmpty() && !(isA(Optional.class) && defaultValue.equals("false"))) {
       return convert(type, Value.text(defaultValue));
     }
     if (isA(Optional.class)) {

@@ -31,8 +31,9 @@ record AptSpec(
         @Arg(
             doc =
                 "Whether to update the package lists before installing. With state present, a task whose packages are"
-                    + " all installed updates nothing. Default: false; in Ansible content, true on a host without lists.",
+                    + " all installed updates nothing. Without the argument, Ansible content gets them on a host that has none.",
             example = "true",
+            defaultValue = "false",
             aliases = {"update-cache"})
         Optional<Boolean> updateCache,
     @Arg(

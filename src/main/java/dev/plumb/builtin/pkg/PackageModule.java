@@ -76,8 +76,9 @@ public final class PackageModule
           @Arg(
               doc =
                   "Whether to update the package lists before installing. A task whose packages are"
-                      + " all installed updates nothing. With state latest, apk and pacman always do, which is a change. Default: false; in Ansible content, true on a Debian host without lists.",
+                      + " all installed updates nothing. With state latest, apk and pacman always do, which is a change. Without the argument, Ansible content gets them on a Debian host that has none.",
               example = "true",
+              defaultValue = "false",
               aliases = {"update-cache", "refresh", "expire-cache"})
           Optional<Boolean> updateCache,
       @Arg(
