@@ -407,7 +407,7 @@ final class AdditionSearch {
     }
     // In an exclusive group, the variable has named all members.
     Candidate named =
-        found.now().kind().equals(Resource.USER)
+        found.now().kind().equals(Resource.USER) || mayCarryLogin(found.now())
             ? found.keptBy(KeepRule.ONLY_BY_NAME)
             : found.without(KeepRule.ONLY_BY_NAME);
     return switch (found.addition().get().need()) {
@@ -416,6 +416,11 @@ final class AdditionSearch {
       case POSSIBLE_KEY -> found.isForeign() ? named.keptBy(KeepRule.LOGIN_UNKNOWN) : named;
       case PRIMARY_GROUP -> named.keptBy(KeepRule.NOT_REMOVABLE);
     };
+  }
+
+  /** sshd misses a removed setting only at its next reload, so no verification would notice. */
+  private static boolean mayCarryLogin(Thing thing) {
+    return thing.isPath() && thing.file().startsWith("/etc/ssh/");
   }
 
   /** Returns whether a candidate is drift. */

@@ -109,6 +109,26 @@ class TeamLabTest {
   }
 
   @Test
+  void removesAnUndeclaredSettingOfSshdOnlyByName() throws IOException {
+    String file = "/etc/ssh/sshd_config.d/team/a.conf";
+    String site =
+        Files.writeString(
+                folder.resolve("site.yml"),
+                "[{hosts: %s, vars: {plumb_exclusive: {directories: [/etc/ssh/sshd_config.d/team]}}, tasks: [%s]}]"
+                    .formatted(HOST, "file: {path: /etc/ssh/sshd_config.d/team, state: directory}"))
+            .toString();
+    LabHosts.plumb("apply", site).endedWith(0);
+    LabHosts.output(HOST, "echo 'Port 22' >" + file);
+
+    LabHosts.plumb("check", site).endedWith(2);
+    LabHosts.plumb("apply", site, "--prune");
+    LabHosts.output(HOST, "test -e " + file);
+    LabHosts.plumb("prune", site, "--yes", "--also", file).endedWith(0);
+
+    LabHosts.output(HOST, "rmdir /etc/ssh/sshd_config.d/team");
+  }
+
+  @Test
   void removesAdditionsButNotItsOwnLoginKeyOrSudo() throws IOException {
     String site =
         Files.writeString(

@@ -8,8 +8,8 @@ public enum KeepRule {
       Strength.DOUBT,
       true,
       "it goes only by name",
-      "It is an account, a group, a group membership or a package.",
-      "Name it with `--also`. Only a membership can be restored afterwards."),
+      "It is an account, a group, a group membership, a package, or an undeclared file of sshd.",
+      "Name it with `--also`. Only a membership or a file can be restored afterwards."),
   TASK_NOT_RUN(
       Strength.DOUBT,
       true,

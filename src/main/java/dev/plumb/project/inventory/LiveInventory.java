@@ -60,17 +60,17 @@ public final class LiveInventory {
    *
    * @param groups are created if they are missing
    */
-  public record Addition(HostName host, List<String> groups, Map<String, Value> vars) {}
+  public record AddedEntry(HostName host, List<String> groups, Map<String, Value> vars) {}
 
   /**
    * Adds hosts. The variables of all hosts are computed again, but only once.
    *
    * @throws BadInputException when variables files of the new groups are invalid
    */
-  public Inventory addHosts(List<Addition> additions) {
+  public Inventory addHosts(List<AddedEntry> additions) {
     Set<HostName> listed = new HashSet<>(current.hosts());
     addedHosts.stream().filter(each -> !each.listed).map(AddedHost::host).forEach(listed::remove);
-    for (Addition each : additions) {
+    for (AddedEntry each : additions) {
       AddedHost added =
           new AddedHost(each.host, each.groups, each.vars, listed.contains(each.host));
       addedHosts.add(added);
