@@ -161,7 +161,7 @@ final class AdditionSearch {
                                     become, play, host.vars(), run.options().connection())));
   }
 
-  private static Probe<Census.Answers> probe(Places places, RunAs as) {
+  private static Probe<Census.Replies> probe(Places places, RunAs as) {
     return Census.probe(places, !as.equals(RunAs.LOGIN));
   }
 

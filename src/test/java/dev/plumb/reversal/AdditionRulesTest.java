@@ -46,7 +46,7 @@ class AdditionRulesTest {
     String output = "now 60 -\naccounts 0 -\n root:x:0:0::/root:/bin/sh\n" + section;
     Places places = Places.read(Value.object(place, "root"), Place.NONE);
     return Census.of(
-            new Census.Answers(places, List.of(), Reading.of(""), output),
+            new Census.Replies(places, List.of(), Reading.of(""), output),
             new Census.LoginAccount("root", List.of(), loginKey))
         .entries();
   }

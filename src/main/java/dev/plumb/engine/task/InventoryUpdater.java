@@ -39,13 +39,13 @@ public final class InventoryUpdater {
 
   /** Adds the hosts and groups of tasks, host by host and item by item. */
   public void addHosts(List<HostTask> tasks) {
-    List<LiveInventory.Addition> additions = new ArrayList<>();
+    List<LiveInventory.AddedEntry> additions = new ArrayList<>();
     for (HostTask task : tasks) {
       for (ModuleCall<?, ?> call : task.callsWithEffects()) {
         for (Effect effect : call.effects()) {
           if (effect instanceof Effect.AddHost(Optional<String> name, var groups, var vars)) {
             HostName host = name.map(HostName::new).orElse(task.host().name());
-            additions.add(new LiveInventory.Addition(host, groups, vars));
+            additions.add(new LiveInventory.AddedEntry(host, groups, vars));
           }
         }
       }

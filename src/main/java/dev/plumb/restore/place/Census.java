@@ -58,13 +58,13 @@ public record Census(
   }
 
   /** The answers of a host. */
-  public record Answers(
+  public record Replies(
       Places places, List<Reading<String>> directories, Reading<String> packaged, String access) {}
 
   /**
    * @param becomesRoot whether the login needs sudo or the like
    */
-  public static Probe<Answers> probe(Places places, boolean becomesRoot) {
+  public static Probe<Replies> probe(Places places, boolean becomesRoot) {
     List<String> wanted = new ArrayList<>();
     places.groups().forEach(group -> wanted.add("group:" + group));
     places.authorizedKeys().forEach(user -> wanted.add("keys:" + user));
@@ -91,7 +91,7 @@ public record Census(
                 .toList()),
         parts.isEmpty() ? Probe.constant(Reading.of("")) : part(PACKAGED.command(parts)),
         part(ACCESS.command(wanted.toArray(String[]::new)).inEnglish()).flatMap(reading -> reading),
-        (directories, packaged, access) -> new Answers(places, directories, packaged, access));
+        (directories, packaged, access) -> new Replies(places, directories, packaged, access));
   }
 
   /** One place that cannot be read must not hide the others. */
@@ -105,7 +105,7 @@ public record Census(
                     : Reading.<String>unreadable(answer.err().strip())));
   }
 
-  public static Census of(Answers answers, LoginAccount login) {
+  public static Census of(Replies answers, LoginAccount login) {
     AccessLists access = new AccessLists(answers.access(), answers.places(), login);
     List<Addition> entries = new ArrayList<>();
     List<String> problems = new ArrayList<>(access.problems());

@@ -23,7 +23,7 @@ class LiveInventoryTest {
         new InventoryLoader().liveInventory(List.of(file.toString()), List.of());
     inventory.addHosts(
         Stream.of("a", "b", "new")
-            .map(name -> new LiveInventory.Addition(new HostName(name), List.of("old"), Map.of()))
+            .map(name -> new LiveInventory.AddedEntry(new HostName(name), List.of("old"), Map.of()))
             .toList());
 
     Files.writeString(file, "all: {hosts: {b: , c: }}\n");
