@@ -319,6 +319,7 @@ class ArchitectureTest {
           row(
               "engine.predict",
               "What earlier tasks of a check would change, by their footprints",
+              "module.internal",
               "engine.prepare",
               "project.playbook",
               "module",
@@ -656,6 +657,7 @@ class ArchitectureTest {
           row(
               "tool.savedplan",
               "Saved plans: their file, their key, and the comparison with a run",
+              "module.internal",
               "process",
               "report",
               "engine..",

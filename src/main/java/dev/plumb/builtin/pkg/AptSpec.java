@@ -118,7 +118,8 @@ record AptSpec(
     deb = deb.filter(file -> !file.isEmpty());
     defaultRelease = defaultRelease.filter(release -> !release.isEmpty());
     name = name.filter(names -> !names.equals(List.of("")));
-    updateCache = cacheValidTime.isPositive() ? Optional.of(true) : updateCache;
+    updateCache =
+        cacheValidTime.isPositive() ? Optional.of(true) : orDefault(updateCache, language);
     if (deb.isPresent() && state != State.PRESENT && state != State.LATEST) {
       throw new IllegalArgumentException(
           "must have \"state: present\" for \"deb\"; remove a package by its \"name\"");
@@ -139,6 +140,13 @@ record AptSpec(
     if (requests.stream().map(PackageRequest::name).distinct().count() < requests.size()) {
       throw new IllegalArgumentException("must not have two versions of a package in \"name\"");
     }
+  }
+
+  /** Only Ansible content tells a missing {@code update_cache} from a false one. */
+  static Optional<Boolean> orDefault(Optional<Boolean> updateCache, Language language) {
+    return AnsibleRule.APT_FETCHES_MISSING_LISTS.appliesTo(language)
+        ? updateCache
+        : Optional.of(updateCache.orElse(false));
   }
 
   /** Returns the spec of a task that only updates the package lists. */
@@ -203,7 +211,7 @@ record AptSpec(
   /** Whether a host without any lists gets them. Ansible fetches them to install python3-apt. */
   boolean fetchesMissingLists() {
     return state != State.ABSENT
-        && updateCache.orElse(AnsibleRule.APT_FETCHES_MISSING_LISTS.appliesTo(language))
+        && updateCache.orElse(true)
         && (name.isPresent() || deb.isPresent() || upgrades());
   }
 

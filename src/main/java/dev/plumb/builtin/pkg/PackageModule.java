@@ -145,6 +145,7 @@ public final class PackageModule
       implements Housekeeping.FollowsLists {
 
     Spec {
+      updateCache = AptSpec.orDefault(updateCache, language);
       name =
           name.map(
               names -> names.stream().map(String::strip).filter(one -> !one.isEmpty()).toList());

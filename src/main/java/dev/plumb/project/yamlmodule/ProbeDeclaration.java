@@ -11,6 +11,7 @@ import dev.plumb.state.Reading;
 import dev.plumb.value.Bytes;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,9 @@ sealed interface ProbeDeclaration {
 
   /** What sh ends with when there is no such program. */
   int NO_SUCH_PROGRAM = 127;
+
+  /** A probe may ask a daemon several times, and a busy host is no failure. */
+  Duration TIMEOUT = Duration.ofMinutes(5);
 
   Probe<Answer> probe(Environment environment);
 
@@ -40,7 +44,7 @@ sealed interface ProbeDeclaration {
 
     @Override
     public Probe<Answer> probe(Environment environment) {
-      Command plain = Command.of(environment.words(words));
+      Command plain = Command.of(environment.words(words)).withTimeout(TIMEOUT);
       Command command =
           input.map(text -> plain.withInput(Bytes.utf8(environment.text(text)))).orElse(plain);
       return Probe.of(command, exited -> read(command, exited));
