@@ -3,7 +3,6 @@ package dev.plumb.engine;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Diagnostics;
-import dev.plumb.diagnostic.Language;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.engine.RunOptions.Mode;
@@ -20,6 +19,7 @@ import dev.plumb.engine.vars.HostVars;
 import dev.plumb.engine.vars.InventoryChanges;
 import dev.plumb.engine.vars.Moment;
 import dev.plumb.engine.vars.RunVars;
+import dev.plumb.language.dialect.AnsibleRule;
 import dev.plumb.language.template.Templates;
 import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Play;
@@ -301,7 +301,7 @@ public final class PlayTargets {
     if (named instanceof Value.Items items
         && items.list().isEmpty()
         && play.hosts() instanceof Value.Text
-        && play.place().language() == Language.FREEMARKER
+        && !AnsibleRule.EMPTY_HOST_LIST_IS_REPORTED.appliesTo(play.place().language())
         && !hosts.all().isEmpty()) {
       return List.of();
     }

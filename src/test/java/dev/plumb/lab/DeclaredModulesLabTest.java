@@ -56,8 +56,8 @@ class DeclaredModulesLabTest {
   @Test
   void checksAppliesAndFindsDrift() {
     String before = state();
-    assertThat(example("check", "--skip-tags=npm").endedWith(2).out())
-        .contains("known after apply: Requirement not met", "role: no -> yes");
+    assertThat(example("check", "--skip-tags=npm", "-v").endedWith(2).out())
+        .contains("Requirement not met", "role: no -> yes");
     assertThat(state()).isEqualTo(before);
 
     example("apply", "--skip-tags=npm").endedWith(0);

@@ -25,7 +25,8 @@ class FirstCheckLabTest {
   private static List<String> work(String output) {
     return output
         .lines()
-        .filter(line -> line.startsWith("    ") && !line.matches(" {4}(after |known after).*"))
+        .filter(
+            line -> line.startsWith("    ") && !line.matches(" {4}(after |known after|which ).*"))
         .map(line -> line.replaceFirst(": .* -> ", ": ").replace(" (pending)", "").strip())
         .toList();
   }

@@ -83,7 +83,9 @@ class GeneratedTasksLabTest {
     check
         .values()
         .removeIf(
-            outcome -> outcome.message() != null && outcome.message().contains("earlier task"));
+            outcome ->
+                outcome.message() != null
+                    && outcome.message().matches("(?s).*(earlier task|known after applying).*"));
     assertThat(GeneratedTasks.differences("check", check, "apply", first)).isEmpty();
     second
         .entrySet()

@@ -304,7 +304,7 @@ class ValidationLabTest {
               check(
                   2,
                   "- {name: cache, apt: {name: redis-server}}\n- apt: {name: htop}\n- lineinfile: {path: /etc/redis/redis.conf, line: x}"))
-          .contains("earlier task \"cache\"");
+          .contains("known after applying \"cache\"");
     } finally {
       output(
           HOST,

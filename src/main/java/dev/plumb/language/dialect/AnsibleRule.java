@@ -8,6 +8,9 @@ import dev.plumb.diagnostic.Language;
  */
 public enum AnsibleRule {
   // Playbooks
+  EMPTY_HOST_LIST_IS_REPORTED(
+      "`hosts` with an expression that gives an empty list",
+      "is a warning even if other plays have hosts"),
   ERRORS_WHEN_REACHED(
       "an error in a task, a variable or an included file",
       "fails only the hosts that reach it, and is a warning before the run"),

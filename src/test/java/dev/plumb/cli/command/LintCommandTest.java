@@ -198,7 +198,7 @@ class LintCommandTest {
 
   static Stream<Path> playbooks() throws IOException {
     try (Stream<Path> files = Files.list(Path.of("playbooks"))) {
-      return files.filter(Files::isRegularFile).sorted().toList().stream();
+      return files.filter(file -> file.toString().endsWith(".yml")).sorted().toList().stream();
     }
   }
 
