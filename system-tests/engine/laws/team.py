@@ -340,7 +340,7 @@ class History:
         try:
             found = next(self.play(first, knows_names), None)
         except Violation as violation:
-            found = violation.args
+            found = violation.args[0], violation.args[1]
         except ChildProcessError as error:
             found = "a command fails", str(error)
         if found:

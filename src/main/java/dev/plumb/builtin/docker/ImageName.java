@@ -1,6 +1,5 @@
 package dev.plumb.builtin.docker;
 
-
 /**
  * The name of an image with its tag or digest, in docker's form.
  *
