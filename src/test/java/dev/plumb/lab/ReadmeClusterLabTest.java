@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReadmeClusterLabTest {
 
   private static final int ROUND_TRIPS = 27;
-  private static final int COMMANDS = 2972;
+  private static final int COMMANDS = 3288;
   private static final int PREPARATIONS = 1887;
   private static final int CLASSES_NOT_IN_THE_CACHE = 1872;
 
