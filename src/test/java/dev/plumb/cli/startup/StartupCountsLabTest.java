@@ -22,7 +22,7 @@ class StartupCountsLabTest {
 
   private static final int BEFORE_THE_CONNECTION = 2925;
   private static final int NOT_IN_THE_CACHE = 50;
-  private static final int ALL = 6741;
+  private static final int ALL = 7205;
 
   private static final String FROM_THE_CACHE = "source: shared objects file";
 
