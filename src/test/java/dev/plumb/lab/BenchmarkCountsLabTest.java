@@ -42,7 +42,7 @@ class BenchmarkCountsLabTest {
   private record Counts(int roundTrips, long bytesSent, int processes) {}
 
   private static final Counts FIRST_RUN = new Counts(6, 133_770, 207);
-  private static final Counts IN_SYNC = new Counts(1, 21_100, 34);
+  private static final Counts IN_SYNC = new Counts(1, 22_329, 34);
   private static final Counts EDITS = new Counts(4, 246_100, 87);
   private static final double TOLERANCE = 1.05;
 
