@@ -466,6 +466,7 @@ class ArchitectureTest {
           row(
               "engine.leftover",
               "Leftovers and additions, and the rules that keep them",
+              "module.internal",
               "restore.place",
               "engine.vars",
               "engine.hook",

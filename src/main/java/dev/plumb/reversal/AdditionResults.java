@@ -29,13 +29,15 @@ record AdditionResults(AdditionSearch search, HostRun host, EventPublisher event
 
   private static final int MAX_EXCEPTIONS = 20;
 
-  void publish(List<Candidate> drift) {
+  /**
+   * @param doubts why more may be undeclared
+   */
+  void publish(List<Candidate> drift, List<String> doubts) {
     Map<Boolean, List<Candidate>> byRemoval =
         drift.stream().collect(Collectors.partitioningBy(Candidate::goes));
     publish(Leftover.REMOVABLE_TASK, byRemoval.getOrDefault(true, List.of()));
     publish(Leftover.KEPT_TASK, byRemoval.getOrDefault(false, List.of()));
-    List<String> problems = search.problems(host.name());
-    if (!problems.isEmpty()) {
+    if (!doubts.isEmpty()) {
       events.publish(
           new Event.TaskEnded(
               result(
@@ -43,7 +45,7 @@ record AdditionResults(AdditionSearch search, HostRun host, EventPublisher event
                   Optional.empty(),
                   Status.UNKNOWN,
                   List.of(),
-                  Optional.of(String.join("; ", problems))),
+                  Optional.of(String.join("; ", doubts))),
               false));
       host.count(Status.UNKNOWN, Excuse.NONE);
     }

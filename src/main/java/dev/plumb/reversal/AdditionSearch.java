@@ -19,21 +19,18 @@ import dev.plumb.module.Resource;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.remote.RunAs;
 import dev.plumb.remote.Target;
-import dev.plumb.restore.PathThings;
 import dev.plumb.restore.Thing;
-import dev.plumb.restore.place.Addition;
 import dev.plumb.restore.place.Census;
 import dev.plumb.restore.place.Places;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
-import dev.plumb.value.RemotePath;
+import dev.plumb.value.Samples;
 import dev.plumb.value.UnknownValueException;
 import dev.plumb.value.UserName;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,13 +83,13 @@ final class AdditionSearch {
                             .add(play.target().play())));
     for (HostRun host : plays.stream().flatMap(play -> play.hosts().stream()).distinct().toList()) {
       List<Places> known = new ArrayList<>();
+      boolean isKnownLater = false;
       try {
         places(host, Moment.EARLY).ifPresent(known::add);
       } catch (UnknownValueException _) {
-        // Its places are read at the end.
-        context.applied().ownership().dateAllEntries();
+        isKnownLater = true;
       }
-      if (!known.isEmpty()) {
+      if (isKnownLater || !known.isEmpty()) {
         context.applied().ownership().dateAllEntries();
       }
       if (listsUsual) {
@@ -200,18 +197,10 @@ final class AdditionSearch {
                 each));
     if (places.isPresent()) {
       Places named = places.get();
-      named.directories().stream()
-          .filter(directory -> host.coverage().isInWrittenTree(directory + "/"))
-          .forEach(
-              directory ->
-                  addProblem(
-                      host,
-                      "a task writes all of "
-                          + directory
-                          + " without naming its files; declare them in a loop, or remove the place from "
-                          + Places.VARIABLE));
+      named.directories().forEach(host.coverage()::listTreesAround);
       census(host, named, as, why -> addProblem(host, why))
-          .ifPresent(census -> new Merge(host, survey, as, named, census, all).add(removes));
+          .ifPresent(
+              census -> new CensusMerge(run, host, survey, as, named, census, all).add(removes));
     }
     if (listsUsual) {
       Places excepting = places.orElse(Places.USUAL);
@@ -234,7 +223,7 @@ final class AdditionSearch {
           .ifPresent(
               census -> {
                 Map<String, Candidate> more = new LinkedHashMap<>(all);
-                new Merge(host, survey, as, excepting, census, more).add(false);
+                new CensusMerge(run, host, survey, as, excepting, census, more).add(false);
                 more.keySet().removeAll(all.keySet());
                 more.values().forEach(each -> onlyListed.add(List.of(host.name(), each.key())));
                 all.putAll(more);
@@ -277,129 +266,6 @@ final class AdditionSearch {
     }
   }
 
-  /** Adds a census to the candidates of a host, which it has by the identities of their things. */
-  private final class Merge {
-
-    private final HostRun host;
-    private final HostSurvey survey;
-    private final DriftTracker.Owner owner;
-    private final Places places;
-    private final Census census;
-    private final Map<String, Candidate> all;
-    private final Set<String> directories = new HashSet<>();
-    private final Map<String, List<String>> handlers = new HashMap<>();
-
-    Merge(
-        HostRun host,
-        HostSurvey survey,
-        RunAs as,
-        Places places,
-        Census census,
-        Map<String, Candidate> all) {
-      this.host = host;
-      this.survey = survey;
-      this.owner = survey.ownerFor(new DriftTracker.Owner(host.session(), as));
-      this.places = places;
-      this.census = census;
-      this.all = all;
-      census.entries().stream()
-          .filter(each -> each.kind().equals(PathThings.DIRECTORY))
-          .forEach(each -> directories.add(each.thing().file()));
-    }
-
-    void add(boolean removes) {
-      Set<String> withKnownContent = new HashSet<>();
-      // The content of a directory comes first.
-      for (Addition each : census.entries().reversed()) {
-        List<String> around = directoriesAround(each.thing());
-        if ((each.thing().isPath() && withKnownContent.contains(each.thing().file()))
-            || !add(each, around, removes)) {
-          withKnownContent.addAll(around);
-        }
-      }
-    }
-
-    private List<String> directoriesAround(Thing thing) {
-      return thing.isPath()
-          ? Stream.iterate(
-                  RemotePath.of(thing.file()).parent(),
-                  each -> directories.contains(each.value()),
-                  RemotePath::parent)
-              .map(RemotePath::value)
-              .toList()
-          : List.of();
-    }
-
-    /** Returns whether it is a candidate. */
-    private boolean add(Addition addition, List<String> around, boolean removes) {
-      if (addition.need() == Addition.Need.KNOWN || places.excepts(addition)) {
-        return false;
-      }
-      Optional<String> leftover =
-          addition.ids().stream()
-              .limit(
-                  addition.thing().isPath() || addition.need() == Addition.Need.PRIMARY_GROUP
-                      ? 1
-                      : Long.MAX_VALUE)
-              .filter(all::containsKey)
-              .findFirst();
-      if (leftover.isPresent()) {
-        all.computeIfPresent(leftover.get(), (_, each) -> each.in(addition));
-        return true;
-      }
-      Optional<List<KeepRule.Reason>> doubts = survey.judge(addition, around);
-      if (doubts.isPresent()) {
-        Thing thing = addition.thing();
-        Candidate found =
-            Candidate.foreign(
-                owner,
-                thing,
-                Optional.of(addition),
-                removes && thing.isPath() ? handlersOf(thing) : List.of());
-        for (KeepRule.Reason doubt : doubts.get()) {
-          found = found.keptFor(doubt);
-        }
-        all.put(thing.id(), found);
-        if (removes && thing.isPath()) {
-          census
-              .statesOfUnit(thing)
-              .forEach(
-                  state ->
-                      all.putIfAbsent(
-                          state.id(),
-                          Candidate.foreign(owner, state, Optional.empty(), List.of())));
-        }
-      }
-      return doubts.isPresent();
-    }
-
-    /**
-     * What reads a directory is told of a removal as it is of each declared entry. Units have
-     * nothing in common.
-     */
-    private List<String> handlersOf(Thing path) {
-      return handlers.computeIfAbsent(
-          RemotePath.of(path.file()).parent().value(),
-          directory ->
-              host.coverage().notifiersIn(directory).stream()
-                  .filter(_ -> !directory.contains("/systemd/"))
-                  .flatMap(
-                      call ->
-                          run.plays().stream()
-                              .filter(
-                                  play ->
-                                      play.hosts().contains(host)
-                                          && play.target()
-                                              .play()
-                                              .place()
-                                              .equals(call.instance().play().place()))
-                              .limit(1)
-                              .map(play -> play.handlers().notification(call, host).markers()))
-                  .reduce((one, other) -> one.stream().filter(other::contains).toList())
-                  .orElse(List.of()));
-    }
-  }
-
   /** Applies the rules for additions, which come after the user's names. */
   static Candidate withRules(Candidate found) {
     if (found.addition().isEmpty()) {
@@ -425,9 +291,29 @@ final class AdditionSearch {
 
   /** Returns whether a candidate is drift. */
   boolean isDrift(HostName host, Candidate found) {
-    return found.isUndeclared()
-        && !found.now().isAbsent()
-        && !onlyListed.contains(List.of(host, found.key()));
+    return found.isUndeclared() && isExclusive(host, found);
+  }
+
+  private boolean isExclusive(HostName host, Candidate found) {
+    return !found.now().isAbsent() && !onlyListed.contains(List.of(host, found.key()));
+  }
+
+  /** Returns why a check cannot call the exclusive places of a host in sync. */
+  List<String> doubts(HostName host, List<Candidate> found) {
+    Map<String, List<String>> byReason = new LinkedHashMap<>();
+    found.stream()
+        .filter(each -> isExclusive(host, each))
+        .forEach(
+            each ->
+                each.guess()
+                    .ifPresent(
+                        reason ->
+                            byReason
+                                .computeIfAbsent(reason.text(), _ -> new ArrayList<>())
+                                .add(each.on(host).name())));
+    List<String> all = new ArrayList<>(problems(host));
+    byReason.forEach((reason, names) -> all.add(Samples.of(names) + ": " + reason));
+    return all;
   }
 
   /** Returns why some exclusive places of a host could not be read. */

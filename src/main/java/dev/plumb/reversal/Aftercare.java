@@ -95,7 +95,10 @@ public final class Aftercare implements RunFollower {
       Supplier<List<OtherPlaybook>> others,
       SortedMap<HostName, List<Candidate>> found) {
     Map<HostName, List<Candidate>> withAdditions = new TreeMap<>(found);
-    withAdditions.values().removeIf(all -> all.stream().noneMatch(Candidate::isUndeclared));
+    withAdditions
+        .values()
+        .removeIf(
+            all -> all.stream().noneMatch(each -> each.isUndeclared() || each.guess().isPresent()));
     if (withAdditions.isEmpty()) {
       return;
     }
@@ -117,7 +120,7 @@ public final class Aftercare implements RunFollower {
     found.forEach(
         (host, all) -> {
           List<Candidate> own = all.stream().filter(each -> additions.isDrift(host, each)).toList();
-          if (!own.isEmpty() || !additions.problems(host).isEmpty()) {
+          if (!own.isEmpty() || !additions.doubts(host, all).isEmpty()) {
             drift.put(host, own);
             all.removeIf(each -> additions.isDrift(host, each));
           }
@@ -132,7 +135,8 @@ public final class Aftercare implements RunFollower {
         new Event.TaskStarted(Leftover.REMOVABLE_TASK, Places.VARIABLE, additions.placeOf(first)));
     drift.forEach(
         (host, own) ->
-            new AdditionResults(additions, run.host(host).orElseThrow(), events).publish(own));
+            new AdditionResults(additions, run.host(host).orElseThrow(), events)
+                .publish(own, additions.doubts(host, found.getOrDefault(host, List.of()))));
     List<Candidate> all = drift.values().stream().flatMap(List::stream).toList();
     if (!all.isEmpty()) {
       // Reports print results once the next task begins, and these belong before the advice.

@@ -57,12 +57,49 @@ class ExclusivePlacesTest extends TeamFixture {
   }
 
   @Test
-  void isUnknownWhereATaskWritesTheWholePlace() {
+  void tellsAnAdditionFromTheEntriesOfAnArchive() {
+    sh(
+        "mkdir -p ~tree/d/sub; touch ~tree/d/site ~tree/d/sub/file; tar -C ~tree -cf ~tree.tar ./d/site ./d/sub/file");
+    apply("unarchive: {src: ~tree.tar, dest: ~., remote_src: true}");
+    sh("touch ~d/hand ~d/sub/hand");
+
+    assertThat(plumb(2, "check site.yml"))
+        .contains("file ~d/hand", "file ~d/sub/hand")
+        .doesNotContain("d/site", "sub/file", "stays");
+    plumb(0, "apply site.yml --prune");
+
+    assertThat(entries()).containsExactlyInAnyOrder("site", "sub");
+    plumb(0, "check site.yml");
+  }
+
+  @Test
+  void isUnknownWhereATaskWritesTheWholePlaceWithoutAList() {
     sh("mkdir ~tree; touch ~tree/site; tar -C ~tree -cf ~tree.tar site");
-    apply("unarchive: {src: ~tree.tar, dest: ~d, remote_src: true}");
+    apply("unarchive: {src: ~tree.tar, dest: ~d, remote_src: true, creates: ~d/site}");
+    plumb(0, "check site.yml");
     sh("touch ~d/hand");
 
     assertThat(plumb(2, "check site.yml")).contains("1 host unknown", "without naming its files");
+    plumb(0, "prune site.yml -y");
+    assertThat(entries()).contains("hand");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[{command: mktemp, register: made}, {copy: {dest: '${made.stdout}', content: x}}]",
+        "[{command: echo x, register: made}, {include_tasks: '${made.stdout}.yml'}]",
+        "[{copy: {dest: ~d/hand, content: x}, when: false}]",
+        "[{unarchive: {src: ~tree.tar, dest: ~d, remote_src: true, creates: ~d/site}}]",
+        "[{nothing: {}}]"
+      })
+  void isNotInSyncWithAnAdditionThatAnotherPlaybookOnlyMayDeclare(String tasks) {
+    apply(SITE);
+    at.write("deploy.yml", onHost("- {hosts: all, tasks: " + tasks + "}\n"));
+    plumb(0, "check site.yml");
+    sh("touch ~d/hand");
+
+    assertThat(plumb(2, "check site.yml")).contains("1 host unknown", "~d/hand: ", "deploy.yml");
   }
 
   @Test
@@ -158,6 +195,7 @@ class ExclusivePlacesTest extends TeamFixture {
       strings = {
         "{directories: [/etc/]}",
         "{directories: [/]}",
+        "{directories: [/var/lib/docker/volumes]}",
         "{directories: [etc]}",
         "{directory: [/srv/x]}",
         "[/srv/x]"

@@ -67,6 +67,11 @@ class KeepRuleTest extends TeamFixture {
         plumb(0, "apply site.yml");
         at.write("hosts", "one\n[web]\n");
       }
+      case IN_WRITTEN_TREE -> {
+        at.write("group_vars/all.yml", onHost("plumb_exclusive: {directories: [~.]}"));
+        sh("tar -C ~. -cf tree.tar a; touch ~b");
+        apply("a", "unarchive: {src: ../tree.tar, dest: ~., creates: ~a}");
+      }
       case HOST_NOT_APPLIED -> {
         apply("b");
         declare("c");

@@ -13,6 +13,7 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.TaskModule;
+import dev.plumb.module.internal.ListsEntries;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
@@ -82,7 +83,8 @@ public final class UnarchiveModule
       @Canonical.Added @Arg(doc = "Accepted for Ansible compatibility; ignored.")
           boolean unsafeWrites,
       @Canonical.Added FileLabels labels,
-      @Canonical.Added Language language) {
+      @Canonical.Added Language language)
+      implements ListsEntries {
 
     Spec {
       if (src.file().orElse(null) instanceof FileSource.Folder folder) {
@@ -116,6 +118,16 @@ public final class UnarchiveModule
       return src.url()
           .map(url -> HostDownload.of(url, validateCerts.orElse(true)).applyTo(command))
           .orElse(command);
+    }
+
+    @Override
+    public Probe<List<String>> entries() {
+      return query(this, true)
+          .flatMap(
+              found ->
+                  found.directory() == Comparison.SAME
+                      ? Reading.of(found.files())
+                      : Reading.unreadable("The archive was not compared with the directory."));
     }
 
     /** Returns the path of an archive that is on the host. */
@@ -196,6 +208,13 @@ public final class UnarchiveModule
 
   @Override
   public Probe<Found> probe(Spec spec) {
+    return query(spec, spec.listFiles())
+        .and(
+            FileEntry.probeFollowingLinks(spec.dest().value()),
+            (found, dest) -> new Found(found.directory(), found.files(), found.difference(), dest));
+  }
+
+  private static Probe<Found> query(Spec spec, boolean listsFiles) {
     String archive =
         switch (spec.src().file().orElse(null)) {
           case FileSource.Upload(String _, var content, var _) -> content.sha256().hex();
@@ -204,18 +223,15 @@ public final class UnarchiveModule
           case FileSource.Folder folder -> throw new IllegalStateException(folder.name());
         };
     return Probe.of(
-            spec.applyTo(
-                    QUERY.command(
-                        spec.dest().value(),
-                        spec.creates().map(RemotePath::value).orElse(""),
-                        archive,
-                        spec.options(),
-                        spec.listFiles() ? "yes" : ""))
-                .withTimeout(Duration.ofMinutes(10)),
-            UnarchiveModule::parse)
-        .and(
-            FileEntry.probeFollowingLinks(spec.dest().value()),
-            (found, dest) -> new Found(found.directory(), found.files(), found.difference(), dest));
+        spec.applyTo(
+                QUERY.command(
+                    spec.dest().value(),
+                    spec.creates().map(RemotePath::value).orElse(""),
+                    archive,
+                    spec.options(),
+                    listsFiles ? "yes" : ""))
+            .withTimeout(Duration.ofMinutes(10)),
+        UnarchiveModule::parse);
   }
 
   private static Reading<Found> parse(Exec.Exited answer) {

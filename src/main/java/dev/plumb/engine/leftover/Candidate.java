@@ -88,6 +88,15 @@ public record Candidate(
         && reasons.stream().noneMatch(reason -> reason.rule().mayBeDeclared());
   }
 
+  /** Returns the doubt about an addition that nothing shows to be the project's. */
+  public Optional<KeepRule.Reason> guess() {
+    List<KeepRule.Reason> doubts =
+        reasons.stream().filter(reason -> reason.rule().mayBeDeclared()).toList();
+    return isForeign() && doubts.stream().allMatch(reason -> reason.rule().isGuess())
+        ? doubts.stream().findFirst()
+        : Optional.empty();
+  }
+
   public Candidate keptBy(KeepRule rule, Object... details) {
     return keptFor(rule.because(details));
   }

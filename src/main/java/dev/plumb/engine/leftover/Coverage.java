@@ -3,14 +3,17 @@ package dev.plumb.engine.leftover;
 import dev.plumb.engine.drift.DriftTracker;
 import dev.plumb.engine.drift.LedgerEntry;
 import dev.plumb.engine.drift.Ownership;
+import dev.plumb.engine.event.RoundTrip;
 import dev.plumb.engine.prepare.ModuleCall;
 import dev.plumb.engine.prepare.TaskInstance;
 import dev.plumb.module.Footprint;
 import dev.plumb.module.PathUse;
 import dev.plumb.module.ResourceUse;
+import dev.plumb.module.internal.ListsEntries;
 import dev.plumb.restore.ProbedCall;
 import dev.plumb.restore.Thing;
 import dev.plumb.restore.place.Addition;
+import dev.plumb.state.Reading;
 import dev.plumb.value.Value;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What the tasks of a run declare and use on one host. Used by one thread at a time. */
@@ -38,8 +42,21 @@ public final class Coverage {
   /** The names of the tasks that use a path, a tree, the content of a file or a resource. */
   private final Map<String, Value> users = new HashMap<>();
 
-  /** The paths that tasks change without stating things. With a final slash, all below them. */
+  /** The paths that tasks change without stating things. */
   private final Set<String> affected = new HashSet<>();
+
+  /** By a directory with a final slash, the calls that write all of it. */
+  private final Map<String, List<TreeWriter>> trees = new HashMap<>();
+
+  private record TreeWriter(DriftTracker.Owner owner, ModuleCall<?, ?> call) {
+    Optional<List<String>> entries() {
+      return call.spec() instanceof ListsEntries spec
+              && owner.session().query(RoundTrip.Cause.LATER_PROBES, owner.as(), spec.entries())
+                  instanceof Reading.Observed<List<String>>(List<String> names)
+          ? Optional.of(names)
+          : Optional.empty();
+    }
+  }
 
   /** By directory, a call of each task that keeps an entry there and notifies handlers. */
   private final Map<String, Map<TaskInstance, ModuleCall<?, ?>>> notifiers = new HashMap<>();
@@ -64,8 +81,15 @@ public final class Coverage {
     Footprint footprint = call.footprint();
     for (PathUse use : footprint.paths()) {
       String path = use.path().value();
-      if (use.access() == PathUse.Access.AFFECTS || use.access() == PathUse.Access.CREATES) {
-        affected.add(use.tree() ? path + "/" : path);
+      boolean affects =
+          use.access() == PathUse.Access.AFFECTS || use.access() == PathUse.Access.CREATES;
+      boolean writes =
+          use.access() == PathUse.Access.WRITES || use.access() == PathUse.Access.EDITS;
+      if (affects) {
+        affected.add(path);
+      }
+      if (use.tree() && (affects || (writes && !found.statesThings()))) {
+        trees.computeIfAbsent(path + "/", _ -> new ArrayList<>()).add(new TreeWriter(owner, call));
       }
       if (use.changes() && !call.instance().task().notifies().isEmpty()) {
         notifiers
@@ -76,8 +100,7 @@ public final class Coverage {
         users.put(path, task);
       } else if (use.access() == PathUse.Access.WRITES && !use.tree()) {
         writtenWhole.add(path);
-      } else if (!found.statesThings()
-          && (use.access() == PathUse.Access.WRITES || use.access() == PathUse.Access.EDITS)) {
+      } else if (writes && !found.statesThings()) {
         users.put(path + "/", task);
       }
     }
@@ -139,26 +162,56 @@ public final class Coverage {
     if (addition.ids().stream().anyMatch(things::contains) || (thing.isPath() && includes(thing))) {
       return true;
     }
-    String file = thing.isPath() ? thing.file() : addition.source();
-    if (isInWrittenTree(file)) {
-      return true;
-    }
+    String file = addition.file();
     return thing.isPath()
-        ? affected.contains(file) || affected.contains(file + "/")
+        ? affected.contains(file)
+            || treesAround(file).anyMatch(tree -> tree.length() > addition.directory().length() + 1)
         : writtenWhole.contains(file)
             || partsByFile.getOrDefault(file, List.of()).stream()
                 .anyMatch(part -> hasText(part, addition));
   }
 
-  /** Returns whether a task writes a directory around a path without stating its entries. */
-  public boolean isInWrittenTree(String path) {
-    for (int end = path.indexOf('/', 1); end >= 0; end = path.indexOf('/', end + 1)) {
-      if (affected.contains(path.substring(0, end + 1))
-          || users.containsKey(path.substring(0, end + 1))) {
-        return true;
+  private Stream<String> treesAround(String path) {
+    return IntStream.range(1, path.length())
+        .filter(end -> path.charAt(end) == '/')
+        .mapToObj(end -> path.substring(0, end + 1))
+        .filter(trees::containsKey);
+  }
+
+  /** Asks the tasks that write all of a place for their entries, which costs a round trip each. */
+  public void listTreesAround(String directory) {
+    for (String tree : treesAround(directory + "/").toList()) {
+      List<TreeWriter> writers = trees.getOrDefault(tree, new ArrayList<>());
+      writers.removeIf(
+          writer -> {
+            Optional<List<String>> entries = writer.entries();
+            entries.orElse(List.of()).forEach(name -> addWritten(tree + name));
+            return entries.isPresent();
+          });
+      if (writers.isEmpty()) {
+        trees.remove(tree);
+        users.remove(tree);
       }
     }
-    return false;
+  }
+
+  private void addWritten(String path) {
+    String normal = path.replaceAll("/(\\.?/)+", "/").replaceFirst("/$", "");
+    files.add(normal);
+    writtenWhole.add(normal);
+  }
+
+  /** Returns the doubt about an addition in a directory of which a task writes all. */
+  Optional<KeepRule.Reason> treeOf(Addition addition) {
+    return treesAround(addition.file())
+        .flatMap(
+            tree ->
+                trees.getOrDefault(tree, List.of()).stream()
+                    .map(
+                        each ->
+                            KeepRule.IN_WRITTEN_TREE.because(
+                                each.call().instance().task().name(), tree)))
+        .findFirst();
   }
 
   /** Returns whether a line or a block has the text of an addition. */

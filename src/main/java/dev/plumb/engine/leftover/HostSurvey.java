@@ -304,6 +304,7 @@ public final class HostSurvey {
                                       && each.mayName(addition)))
                       .findFirst())
           .map(each -> each.gap().reason())
+          .or(() -> leftover.addition().flatMap(coverage::treeOf))
           .or(() -> coverage.use(leftover.now()));
     }
     String task = leftover.entry().neededBy();

@@ -22,6 +22,12 @@ public enum KeepRule {
       "the task \"%s\" may declare it, but %s",
       "The host has left the group of a play.",
       "Apply the playbook, then prune. If no play has the host any more, select it with `--limit`, and use `--also`."),
+  IN_WRITTEN_TREE(
+      Strength.DOUBT,
+      true,
+      "the task \"%s\" writes all of %s without naming its files",
+      "It is in an exclusive place of which a task, such as `git`, writes all.",
+      "Add it to `except`, or name it with `--also`."),
   HOST_NOT_APPLIED(
       Strength.DOUBT,
       true,
@@ -249,18 +255,22 @@ public enum KeepRule {
    * drift.
    */
   boolean mayBeDeclared() {
-    return EnumSet.of(
-            TASK_NOT_RUN,
-            PLAY_LEFT,
-            NEWER_COMMIT,
-            UNKNOWN_AGE,
-            OTHER_HOLDER,
-            FORMER_HOLDER,
-            OLDER_PLUMB,
-            DECLARED_ELSEWHERE,
-            UNCHECKED_PLAYBOOK,
-            LOGIN_UNKNOWN)
-        .contains(this);
+    return isGuess()
+        || EnumSet.of(
+                PLAY_LEFT,
+                NEWER_COMMIT,
+                UNKNOWN_AGE,
+                OTHER_HOLDER,
+                FORMER_HOLDER,
+                OLDER_PLUMB,
+                DECLARED_ELSEWHERE,
+                LOGIN_UNKNOWN)
+            .contains(this);
+  }
+
+  /** Returns whether it applies to a stranger's thing as well, since it rests on no record. */
+  boolean isGuess() {
+    return EnumSet.of(TASK_NOT_RUN, IN_WRITTEN_TREE, UNCHECKED_PLAYBOOK).contains(this);
   }
 
   public boolean needsDecision() {

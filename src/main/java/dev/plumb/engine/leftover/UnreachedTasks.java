@@ -203,6 +203,16 @@ public final class UnreachedTasks {
           : module.equals(addition.thing().module());
     }
 
+    private boolean writesWhole() {
+      Value args = gap.instance().task().args();
+      return Stream.of("src", "content")
+          .anyMatch(
+              name ->
+                  args instanceof Value.Entries entries
+                      ? entries.get(name).isPresent()
+                      : texts.contains(name));
+    }
+
     /** Returns whether its arguments name something in an exclusive place. */
     boolean names(Addition addition) {
       Thing thing = addition.thing();
@@ -225,17 +235,18 @@ public final class UnreachedTasks {
                         texts.stream()
                             .anyMatch(text -> List.of(text.split("[, ]+")).contains(name)));
       }
-      return texts.contains(addition.source())
-          || (hasModuleOf(addition)
+      boolean hasFile = texts.contains(addition.source());
+      return (hasFile && writesWhole())
+          || ((hasFile || hasModuleOf(addition))
               && texts.stream().anyMatch(text -> text.contains(addition.text())));
     }
 
     /** Returns whether what cannot be rendered may name it. */
     boolean mayName(Addition addition) {
-      String file = addition.thing().isPath() ? addition.thing().file() : addition.source();
+      String file = addition.file();
       boolean isFetched = texts.stream().anyMatch(text -> text.contains("://"));
       return gap.instance().potential().includes()
-          || ((isOpen || isFetched) && hasModuleOf(addition))
+          || ((isOpen || isFetched) && (hasModuleOf(addition) || texts.contains(addition.source())))
           || (!addition.thing().module().equals(Resource.USER)
               && openPaths.stream().anyMatch(path -> path.mayLeadTo(file)));
     }

@@ -12,6 +12,7 @@ import java.util.List;
  * @param thing as the module that manages such things states it
  * @param ids the identities under which tasks can declare it, its own first
  * @param source the file that lists it; empty for a path
+ * @param directory the place of a path; else empty
  * @param text by which a line or a block of that file shows that it is the same thing
  * @param age since the last change of its path or its source
  */
@@ -19,6 +20,7 @@ public record Addition(
     Thing thing,
     List<String> ids,
     String source,
+    String directory,
     String text,
     String owner,
     Duration age,
@@ -41,6 +43,11 @@ public record Addition(
 
   public String kind() {
     return thing.isPath() ? PathThings.type(thing) : thing.kind();
+  }
+
+  /** Returns its path, or the file that lists it. */
+  public String file() {
+    return thing.isPath() ? thing.file() : source;
   }
 
   /** Returns its name for {@code except}. Anybody can give a key the comment of another. */

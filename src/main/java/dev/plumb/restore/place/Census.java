@@ -180,6 +180,7 @@ public record Census(
             ""),
         names.stream().filter(name -> !name.endsWith("/..")).map(PathThings::id).toList(),
         "",
+        directory,
         path,
         fields[2],
         access.age(fields[1]),

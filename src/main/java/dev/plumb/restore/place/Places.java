@@ -61,7 +61,9 @@ public record Places(
               + "|/(boot|dev|proc|sys|run/plumb|var/lib/(plumb|dpkg|rpm))(/.*)?"
               + "|/usr/(bin|include|lib|lib32|lib64|libexec|local|sbin|share)"
               + "|/var/(cache|lib|lock|log|run|spool|tmp)"
-              + "|/etc/(alternatives|apt|default|network|pam\\.d|security|ssh|ssl|ssl/certs|systemd)"
+              + "|/var/lib/(apt|containerd|containers|docker|etcd|kubelet|mysql|pgsql|postgresql|private|systemd)(/.*)?"
+              + "|/var/(log/journal|spool/cron|spool/cron/crontabs)|(/usr)?/lib/(modules|firmware)(/.*)?"
+              + "|/etc/(alternatives|apt|default|network|pam\\.d|security|ssh|ssl|ssl/certs|ssl/private|systemd)"
               + "|/home/[^/]+|.*/\\.ssh");
 
   static boolean isSystemDirectory(String path) {
