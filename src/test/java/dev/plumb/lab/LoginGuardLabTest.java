@@ -61,6 +61,35 @@ class LoginGuardLabTest {
   }
 
   @Test
+  void protectsTheLoginRunsScriptsAndCopiesTreesWithoutTar() throws IOException {
+    Path tree = Files.createDirectories(folder.resolve("tree/" + "long".repeat(30) + "/ü"));
+    for (int i = 0; i < 12; i++) {
+      Files.write(tree.resolve("-a\n" + i + " \n"), new byte[i * 256]);
+    }
+    Files.writeString(folder.resolve("run.sh"), "#!/bin/sh\ntouch /run/no-tar/ran\n");
+    String before = output("node0", STATE);
+    output("node0", "mv /usr/bin/tar /root/tar");
+    try {
+      Ran run =
+          apply(
+              """
+              - hosts: node0
+                tasks:
+                  - copy: {src: tree/, dest: /run/no-tar/}
+                  - script: run.sh
+                  - lineinfile: {path: /etc/sudoers, line: "deploy ALL=(ALL) !ALL"}
+              """);
+
+      assertThat(run.endedWith(6).out()).contains("Change locks plumb out");
+      assertThat(output("node0", STATE)).isEqualTo(before);
+      assertThat(output("node0", "cd /run/no-tar && test -e ran && cat long*/ü/-a* | wc -c"))
+          .isEqualTo(String.valueOf(66 * 256));
+    } finally {
+      output("node0", "mv /root/tar /usr/bin/tar; rm -rf /run/no-tar");
+    }
+  }
+
+  @Test
   void removesSeveralKeysInARow() throws IOException {
     output("node0", "printf 'ssh-rsa AAAA%s\\n' a b c >/run/several-keys");
 

@@ -87,8 +87,15 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
    *
    * @param trusted those in the keyring of the task, or else all that apt trusts
    * @param wanted those of the key that the task names
+   * @param renewed those of them that are trusted, but have expired, unlike in the source
    */
-  record State(Set<String> trusted, Set<String> wanted) {}
+  record State(Set<String> trusted, Set<String> wanted, Set<String> renewed) {
+    State(Set<String> trusted, Set<String> wanted) {
+      this(trusted, wanted, Set.of());
+    }
+  }
+
+  private static final String VALID = "valid ";
 
   private static final ShellScript QUERY = ShellScript.of(AptKeyModule.class, "apt-key-query.sh");
 
@@ -131,7 +138,14 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
   public Probe<State> probe(Spec spec) {
     boolean asks = spec.id().isEmpty();
     return Probe.of(
-        command(spec, QUERY.text(), asks ? source(spec) : "", ""), answer -> parse(spec, answer));
+        command(
+            spec,
+            QUERY.text(),
+            asks ? source(spec) : "",
+            "",
+            spec.id().filter(_ -> spec.state() == Presence.PRESENT).orElse(""),
+            source(spec)),
+        answer -> parse(spec, answer));
   }
 
   static Reading<State> parse(Spec spec, Exec.Exited answer) {
@@ -139,15 +153,38 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
       return Reading.unreadable("The keys of apt could not be read: " + answer.err().strip());
     }
     String[] parts = ("\n" + answer.out()).split("\n\n", 2);
-    Set<String> wanted = new TreeSet<>(parts[1].strip().lines().toList());
+    List<String> ofSource = parts[1].strip().lines().toList();
+    Set<String> wanted = new TreeSet<>(ofSource);
+    wanted.removeIf(line -> line.startsWith(VALID));
     spec.id().ifPresent(wanted::add);
-    return Reading.of(new State(new TreeSet<>(parts[0].strip().lines().toList()), wanted));
+    Set<String> trusted = new TreeSet<>(parts[0].strip().lines().toList());
+    Set<String> renewed = new TreeSet<>(trusted);
+    renewed.removeIf(
+        key -> !ofSource.contains(VALID + key) || wanted.stream().noneMatch(key::endsWith));
+    return Reading.of(new State(trusted, wanted, renewed));
   }
 
   @Override
   public Plan<State> plan(Spec spec, State state) {
     boolean present = state.wanted().stream().allMatch(key -> isTrusted(state, key));
     String key = state.wanted().iterator().next();
+    if (spec.state() == Presence.PRESENT && !state.renewed().isEmpty()) {
+      String expired = state.renewed().iterator().next();
+      return Plan.of(
+          List.of(
+              Change.of(
+                  "key " + key,
+                  "expired",
+                  "renewed",
+                  new Step.Run(
+                      command(
+                          spec,
+                          ADD.text(),
+                          source(spec),
+                          expired,
+                          spec.keyring().isEmpty() ? "everywhere" : "")))),
+          new State(state.trusted(), state.wanted()));
+    }
     if (spec.state() == Presence.PRESENT) {
       Set<String> after = new TreeSet<>(state.trusted());
       after.addAll(state.wanted());
@@ -193,14 +230,18 @@ public final class AptKeyModule implements TaskModule<AptKeyModule.Spec, AptKeyM
         : spec.file().isPresent() ? "file" : spec.keyserver().isPresent() ? "keyserver" : "data";
   }
 
-  private static Command command(Spec spec, String script, String source, String key) {
+  private static Command command(
+      Spec spec, String script, String source, String key, String... more) {
     String name =
         spec.url().or(() -> spec.file().map(RemotePath::value)).or(spec::keyserver).orElse("");
     String file =
         spec.keyring()
             .map(RemotePath::value)
             .orElse(key.isEmpty() ? "" : "/etc/apt/trusted.gpg.d/" + key + ".gpg");
-    return Command.shell(script, source, name, file, key)
+    return Command.shell(
+            script,
+            Stream.concat(Stream.of(source, name, file, key), Stream.of(more))
+                .toArray(String[]::new))
         .withInput(Bytes.utf8(spec.data().orElse("")))
         .withEnvironment(spec.validateCerts().orElse(true) ? Map.of() : Map.of("INSECURE", "yes"))
         .withTimeout(Duration.ofMinutes(2));

@@ -323,7 +323,8 @@ public final class LoginGuard {
     if (firewall.isEmpty() && saved.now().filter(saved.files()::isSameAs).isPresent()) {
       return Optional.empty();
     }
-    Optional<PossibleLogin> working = attempts.first(candidates(saved, declared));
+    SshdSettings sshd = sshd(saved, keyOwners);
+    Optional<PossibleLogin> working = attempts.first(candidates(saved, declared, sshd));
     if (working.filter(declared::equals).isEmpty() && lacksOnlyNewPassword(saved, attempts)) {
       endTrials(saved.session());
       warn.accept(
@@ -360,7 +361,31 @@ public final class LoginGuard {
               "This run has ended its login on %s. Another one works. For the next run, set in the inventory:%s"
                   .formatted(declared.target().host(), working.get().variables())));
     }
+    working.flatMap(login -> unusedPort(saved, sshd, login)).ifPresent(warn);
     return Optional.empty();
+  }
+
+  /** Settings without a port yield 22, and leave the choice to the socket. */
+  private static Optional<Diagnostic> unusedPort(
+      Backup saved, SshdSettings sshd, PossibleLogin working) {
+    return sshd.newPort()
+        .filter(
+            port ->
+                sshd.hasSocket()
+                    && port != 22
+                    && !working.target().login().port().equals(sshd.newPort()))
+        .map(
+            port ->
+                Diagnostic.warning(
+                    "Port of sshd not changed",
+                    saved.task().task().location().place(),
+                    """
+                    On %s, the settings of sshd have port %d, but ssh.socket listens in its place, and still on port %s. \
+                    On Ubuntu, the port would change with the next boot, untested. To change it now, add the handler:
+                        systemd: {name: ssh.socket, state: restarted, daemon_reload: true}
+                    On Debian, also set ListenStream in a drop-in of that unit.\
+                    """
+                        .formatted(working.target().host(), port, sshd.port())));
   }
 
   /** Whoever replaces a password knows the new one, so that the host can still be managed. */
@@ -393,9 +418,8 @@ public final class LoginGuard {
   }
 
   /** Returns the logins that show that the host can still be managed, the likeliest first. */
-  private List<PossibleLogin> candidates(Backup saved, PossibleLogin declared) {
+  private List<PossibleLogin> candidates(Backup saved, PossibleLogin declared, SshdSettings sshd) {
     boolean isRoot = saved.user().equals("root");
-    SshdSettings sshd = sshd(saved, keyOwners);
     PossibleLogin moved = declared.onPort(sshd.newPort());
     List<PossibleLogin> logins = new ArrayList<>(List.of(moved));
     if (sshd.newPort().isEmpty()) {

@@ -11,6 +11,7 @@ import java.util.Optional;
  *
  * @param port the port of the present connection
  * @param newPort empty while they have the port of the present connection
+ * @param hasSocket whether systemd listens in its place, so that a restart of sshd changes no port
  * @param administrators those of some users whom sudo lets start a shell as root
  * @param withPassword those of these users who have a password that is not locked
  */
@@ -18,11 +19,12 @@ record SshdSettings(
     String port,
     Optional<Integer> newPort,
     boolean forbidsRoot,
+    boolean hasSocket,
     List<String> administrators,
     List<String> withPassword) {
 
   static final SshdSettings UNKNOWN =
-      new SshdSettings("unknown", Optional.empty(), false, List.of(), List.of());
+      new SshdSettings("unknown", Optional.empty(), false, false, List.of(), List.of());
 
   static Probe<SshdSettings> probe(Collection<String> users) {
     return Probe.output(
@@ -39,6 +41,7 @@ record SshdSettings(
             ? Optional.empty()
             : ports.stream().findFirst().map(Integer::valueOf),
         !values(text, "permitrootlogin ").isEmpty(),
+        !values(text, "socket ").isEmpty(),
         values(text, "administrator "),
         values(text, "password "));
   }

@@ -97,7 +97,21 @@ public final class SshConfig {
     return SshTokens.expand(directive, word, tokens(word, host, options), machine.variables());
   }
 
-  /** The same for a line for the shell, which expands variables itself. */
+  /**
+   * Returns the words of a command that ssh runs without a shell.
+   *
+   * @param more the tokens that only this option has
+   */
+  public List<String> expandWords(
+      SshDirective directive, String host, SshOptions options, Map<String, String> more) {
+    Map<String, String> tokens = new HashMap<>(tokens(directive.value(), host, options));
+    tokens.putAll(more);
+    return SshDirective.words(directive.value(), false, directive.place()).stream()
+        .map(word -> SshTokens.expand(directive, word, tokens, machine.variables()))
+        .toList();
+  }
+
+  /** Replaces the tokens in a line for the shell, which expands variables itself. */
   public String expandLine(SshDirective directive, String line, String host, SshOptions options) {
     Map<String, String> tokens = tokens(line, host, options);
     // An inventory sets these.

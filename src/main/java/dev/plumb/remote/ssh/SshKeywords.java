@@ -36,6 +36,7 @@ final class SshKeywords {
           "include",
           "kbdinteractiveauthentication",
           "kexalgorithms",
+          "knownhostscommand",
           "macs",
           "match",
           "passwordauthentication",
@@ -74,7 +75,8 @@ final class SshKeywords {
               afstokenpassing cipher dsaauthentication fallbacktorsh globalknownhostsfile2
               kerberosauthentication kerberostgtpassing rhostsauthentication rhostsrsaauthentication
               rsaauthentication skeyauthentication tisauthentication useblacklistedkeys
-              useprivilegedport userknownhostsfile2 usersh\
+              useprivilegedport userknownhostsfile2 usersh
+              applemultipath nohostauthenticationforproxycommand usekeychain\
               """
                   .split("\\s+"))
           .collect(Collectors.toUnmodifiableSet());
@@ -93,14 +95,13 @@ final class SshKeywords {
           entry(
               "canonicalizehostname", new Refused("no", true, "Write the full name in HostName.")),
           entry("hostbasedauthentication", new Refused("no", false, "plumb logs in with keys.")),
-          entry("knownhostscommand", new Refused("none", true, "Use UserKnownHostsFile.")),
           entry(
               "pkcs11provider",
               new Refused("none", true, "Add the keys to ssh-agent: ssh-add -s PROVIDER")),
           entry(
               "proxyusefdpass",
               new Refused("no", true, "The ProxyCommand must pass the data itself.")),
-          entry("remotecommand", new Refused("none", true, "plumb runs its own commands.")),
+          entry("remotecommand", new Refused("none", false, "plumb runs its own commands.")),
           entry(
               "revokedhostkeys",
               new Refused("none", true, "Mark the keys with @revoked in known_hosts.")),

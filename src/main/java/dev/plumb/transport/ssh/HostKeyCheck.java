@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import net.schmizz.sshj.common.Buffer;
 import net.schmizz.sshj.common.KeyType;
@@ -62,19 +63,41 @@ final class HostKeyCheck implements HostKeyVerifier {
     for (Path file : files) {
       try {
         entries.addAll(knownHosts.read(file, name));
-        if (alias.isEmpty() && settings.port() != 22) {
+        if (hasOtherPort()) {
           defaultPortEntries.addAll(knownHosts.read(file, KnownHosts.name(settings.address(), 22)));
         }
       } catch (IOException e) {
         refusal = unusable(file, e);
       }
     }
+    askCommand(KnownHostsCommand.BEFORE_KEY);
+  }
+
+  private boolean hasOtherPort() {
+    return settings.options().text("hostkeyalias").isEmpty() && settings.port() != 22;
+  }
+
+  /** Adds the entries of KnownHostsCommand, and settles those for the default port. */
+  private void askCommand(Map<String, String> tokens) {
+    try {
+      entries.addAll(KnownHostsCommand.entries(settings, name, tokens));
+      if (hasOtherPort()) {
+        defaultPortEntries.addAll(
+            KnownHostsCommand.entries(settings, KnownHosts.name(settings.address(), 22), tokens));
+      }
+    } catch (IOException e) {
+      refusal =
+          Diagnostic.error(
+              "KnownHostsCommand failed",
+              "plumb cannot verify the key of %s: %s. Nothing was sent to it."
+                  .formatted(settings.label(), e.getMessage()));
+    }
     // Keys for the port replace those for the name, but not its authorities.
     if (entries.stream().anyMatch(entry -> entry.marker() == KnownHosts.Marker.KEY)) {
       defaultPortEntries.removeIf(entry -> entry.marker() == KnownHosts.Marker.KEY);
     }
     defaultPortEntries.stream()
-        .filter(entry -> entry.marker() != KnownHosts.Marker.KEY)
+        .filter(entry -> entry.marker() != KnownHosts.Marker.KEY && !entries.contains(entry))
         .forEach(entries::add);
   }
 
@@ -114,6 +137,20 @@ final class HostKeyCheck implements HostKeyVerifier {
 
   @Override
   public boolean verify(String hostname, int port, PublicKey key) {
+    if (mode != LoginOptions.HostKeys.OFF
+        && refusal == null
+        && settings.options().first("knownhostscommand").isPresent()) {
+      askCommand(
+          Map.of(
+              "I",
+              "HOSTNAME",
+              "f",
+              fingerprint(blob(key)),
+              "t",
+              KeyType.fromKey(key).toString(),
+              "K",
+              Base64.getEncoder().encodeToString(blob(key))));
+    }
     if (mode != LoginOptions.HostKeys.OFF && refusal == null) {
       refusal =
           key instanceof Certificate<?> certificate

@@ -81,6 +81,15 @@ final class KnownHosts {
       index = new Index(content);
       indexes.put(file, index);
     }
+    return entries(index, file, name);
+  }
+
+  /** Returns the entries of a host in the output of a program. */
+  static List<Entry> parse(byte[] output, Path program, String name) {
+    return entries(new Index(output), program, name);
+  }
+
+  private static List<Entry> entries(Index index, Path file, String name) {
     List<Entry> entries = new ArrayList<>();
     for (int position : index.linesFor(name)) {
       read(index.lines[position].strip(), file, position + 1, name, entries);

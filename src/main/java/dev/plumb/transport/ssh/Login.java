@@ -79,12 +79,15 @@ final class Login {
     List<String> rsa = RsaSignatures.of(settings.options(), client.isOpenSsh());
     if (!tryKeys(rsa.getFirst())
         && !tryPassword()
+        && !trySecondMethod()
         && !tryRsaKeysAgain(rsa.subList(1, rsa.size()))) {
       throw new UnreachableException(refused());
     }
   }
 
-  /** Returns the key that has completed the login, in Base64; an empty string for a password. */
+  /**
+   * Returns the key that the host has accepted, in Base64; an empty string for a password alone.
+   */
   String key() {
     return Base64.getEncoder().encodeToString(accepted);
   }
@@ -98,8 +101,13 @@ final class Login {
         if (!offered.add(ByteBuffer.wrap(key.publicKey()))) {
           continue;
         }
-        if (attempt(key.description(), new PublicKeyLogin(key, rsaAlgorithm, early))) {
+        boolean hadPart = auth.hadPartialSuccess();
+        boolean isComplete =
+            attempt(key.description(), new PublicKeyLogin(key, rsaAlgorithm, early));
+        if (isComplete || auth.hadPartialSuccess() != hadPart) {
           accepted = key.publicKey();
+        }
+        if (isComplete) {
           return true;
         }
         if (PublicKeyLogin.type(key.publicKey()).startsWith("ssh-rsa")) {
@@ -149,6 +157,20 @@ final class Login {
                     "password (keyboard-interactive)",
                     new AuthKeyboardInteractive(
                         new PasswordResponseProvider(finder(password.get()), ANY_PROMPT)))));
+  }
+
+  /**
+   * A host may require keyboard-interactive after a key, and then ask an exempt user nothing.
+   * Without the key's success, an attempt would only count as a failed login.
+   */
+  private boolean trySecondMethod() throws TransportException, KeyFile.LockedException {
+    return settings.password().isEmpty()
+        && auth.hadPartialSuccess()
+        && accepts("keyboard-interactive")
+        && attempt(
+            "keyboard-interactive after the key, with empty answers",
+            new AuthKeyboardInteractive(
+                new PasswordResponseProvider(PasswordUtils.createOneOff(new char[0]), ANY_PROMPT)));
   }
 
   private static PasswordFinder finder(Secret password) {

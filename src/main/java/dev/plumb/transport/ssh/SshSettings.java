@@ -16,8 +16,10 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -270,6 +272,21 @@ final class SshSettings {
                 control.sshFolder().resolve("ssh_known_hosts2"))
             : global);
     return files;
+  }
+
+  /**
+   * Returns the program that prints more host keys, with its arguments; no word if there is none.
+   *
+   * @param name the host's name in known_hosts
+   */
+  List<String> knownHostsCommand(String name, Map<String, String> ofKey) {
+    Map<String, String> tokens = new HashMap<>(ofKey);
+    tokens.put("H", name);
+    return options
+        .first("knownhostscommand")
+        .filter(command -> !command.value().equalsIgnoreCase("none"))
+        .map(command -> config.expandWords(command, destination, options, tokens))
+        .orElse(List.of());
   }
 
   /** The command that passes the data to the host and back. */

@@ -1,6 +1,7 @@
 # title: script
 # Arguments: the interpreter, if any, then those of the script, which is in an archive on standard input.
 # include remote/cleanup.sh
+# include remote/untar.sh
 task_path=$PATH PATH=$PATH:SYSTEM_PATH
 interpreter=$1
 shift
@@ -12,6 +13,6 @@ for directory in "${TMPDIR:-/tmp}" /var/tmp "$HOME" /dev/shm; do
   _tmp=
 done
 [ "$_tmp" ] || { echo 'plumb: no temporary directory allows programs; set TMPDIR to one, or set executable' >&2; exit 126; }
-# tar detects a stream that ends too early.
-rm -f -- "$_tmp/script" && tar -xf - -C "$_tmp" || exit
+# The archive reveals a stream that ends too early.
+rm -f -- "$_tmp/script" && (cd -- "$_tmp" && untar -xf) || exit
 PATH=$task_path $interpreter "$_tmp/script" "$@" </dev/null

@@ -5,11 +5,11 @@
 # include remote/enter.sh
 # include remote/place.sh
 # include remote/merge.sh
-command -v tar >/dev/null || no "to copy so many files, the host needs the program tar"
+# include remote/untar.sh
 visit "$1"
 exec 6<.
 scratch
-tar -xmpf - || exit
+untar -xmpf || exit
 [ -e ./end ] || no "the connection was lost before all files had arrived"
 cd files || exit
 if [ "$2" ]; then chown -hR -- "$2" . || exit; fi

@@ -22,7 +22,7 @@ exec <"$trial"
 rm "$trial" || exit
 # sshd needs this directory, which a shutdown removes.
 mkdir -p /run/sshd
-ports=$(sshd -T | sed -n 's/^listenaddress .*:\([0-9]*\).*/\1/p')
+ports=$(sshd -T | sed -n 's/^[Ll]isten[Aa]ddress .*:\([0-9]*\).*/\1/p')
 # shellcheck disable=SC2086 # a list of numbers
 if admits_one ${ports:-$port}; then
   # Until sshd restarts, only the old port counts.

@@ -4,15 +4,33 @@
 # include remote/cleanup.sh
 temporary /run || exit
 while IFS= read -r line && [ "$line" != files ]; do printf '%s\n' "$line"; done >"$_tmp/account"
-cat >"$_tmp/files" || exit
-cd / && tar -tf "$_tmp/files" >"$_tmp/names" || exit
-tar -xpf "$_tmp/files"
-status=$?
+cd / || exit
+# put_back FILE TYPE MODE OWNER. Neither sshd nor sudo reads a name with the suffix of the new file.
+put_back() {
+  new=$1.plumb
+  mkdir -p -- "${1%/*}" && rm -f -- "$new" || return
+  case $2 in
+    4???) { [ -d "$1" ] || { rm -f -- "$1" && mkdir -- "$1"; }; } && chown -- "$4" "$1" && chmod -- "$3" "$1" ;;
+    8???) (umask 077 && set -C && base64 -d <"$_tmp/content" >"$new") && chmod -- "$3" "$new" && chown -h -- "$4" "$new" && mv -fT -- "$new" "$1" ;;
+    a???) ln -s -- "$(base64 -d <"$_tmp/content")" "$new" && chown -h -- "$4" "$new" && mv -fT -- "$new" "$1" ;;
+  esac
+}
+status=0
+while IFS= read -r entry; do
+  file=${entry#* * * }
+  printf '%s\n' "$file" >&3
+  while IFS= read -r line && [ "$line" != . ]; do printf '%s\n' "$line"; done >"$_tmp/content"
+  # Without its end, the copy is incomplete: files that it lacks are not new.
+  [ "$line" = . ] || exit 1
+  # shellcheck disable=SC2086 # three words
+  put_back "$file" ${entry%" $file"} || status=1
+done 3>"$_tmp/names"
+[ -s "$_tmp/names" ] || exit 1
 for file in etc/ssh/sshd_config.d/* etc/sudoers.d/*; do
-  tar -tf "$_tmp/files" "$file" || rm -f "$file"
+  grep -qxF -- "$file" "$_tmp/names" || rm -f "$file"
 done
 for file in etc/doas.d/* etc/polkit-1/rules.d/*; do
-  ! grep -qxF "${file%/*}/" "$_tmp/names" || tar -tf "$_tmp/files" "$file" || rm -f "$file"
+  ! grep -qxF "${file%/*}" "$_tmp/names" || grep -qxF -- "$file" "$_tmp/names" || rm -f "$file"
 done
 restorecon -f "$_tmp/names"
 # restore_group USER NAME GID MEMBERS: a group that has the number and the members was renamed.

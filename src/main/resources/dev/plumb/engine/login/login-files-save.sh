@@ -1,6 +1,7 @@
 # title: login files of
 # usage: USER OTHER_ACCOUNT PATH...
-# Prints the lines of the account, the line "files", and a tar file. Only root can restore them.
+# Prints the lines of the account, the line "files", and each entry: "TYPE MODE OWNER PATH", its content in Base64, and a dot.
+# Only root can restore them. tar would be shorter, but a minimal Red Hat has none.
 [ "$(id -u)" = 0 ] || exit 0
 user=$1 other=$2
 shift 2
@@ -23,4 +24,13 @@ for file; do
   shift
   [ ! -e "$file" ] || set -- "$@" "$file"
 done
-exec tar -cf - -- "$@"
+[ $# != 0 ] || exit 0
+entries=$(find "$@" ! -path "$(printf '*\n*')" -exec stat -c '%f %a %u:%g %n' -- {} +) || exit
+printf '%s\n' "$entries" | while IFS= read -r entry; do
+  printf '%s\n' "$entry"
+  case ${entry%% *} in
+    8???) base64 <"${entry#* * * }" ;;
+    a???) readlink -- "${entry#* * * }" | base64 ;;
+  esac || exit
+  echo .
+done

@@ -143,12 +143,12 @@ class SshConfigTest {
   void reportsOptionsThatItDoesNotSupport() throws Exception {
     SshConfig config =
         config(
-            "Host a\n CanonicalizeHostname yes\nHost b\n UseKeychain yes\nHost c\n HostbasedAuthentication yes");
+            "Host a\n CanonicalizeHostname yes\nHost b\n UseKeyring yes\nHost c\n HostbasedAuthentication yes");
 
     assertThatThrownBy(() -> config.of("a", List.of()))
         .hasMessageContaining("plumb does not support \"canonicalizehostname yes\"");
     assertThatThrownBy(() -> config.of("b", List.of()))
-        .hasMessageContaining("\"usekeychain\" is not an option of ssh that plumb supports");
+        .hasMessageContaining("\"usekeyring\" is not an option of ssh that plumb supports");
     assertThat(
             config.of("b", SshArguments.parse("-o IgnoreUnknown=UseKey*", Place.NONE)).warnings())
         .isEmpty();

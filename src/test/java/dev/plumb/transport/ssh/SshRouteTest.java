@@ -116,6 +116,33 @@ class SshRouteTest {
   }
 
   @Test
+  void ignoresKeywordsThatChangeNeitherRouteNorIdentity() throws Exception {
+    config("UseKeychain yes\nRemoteCommand tmux\nHostName 127.0.0.1\nPort " + server.port());
+
+    assertThat(connection("")).endsWith("127.0.0.1 " + server.port());
+  }
+
+  @Test
+  void verifiesTheHostKeyWithKnownHostsCommand() throws Exception {
+    String host =
+        "StrictHostKeyChecking yes\nHostName 127.0.0.1\nPort "
+            + server.port()
+            + "\nKnownHostsCommand ";
+
+    config(host + "/bin/echo %H %t %K");
+    assertThat(connection("")).endsWith("127.0.0.1 " + server.port());
+
+    config(host + "/bin/echo other %t %K");
+    assertThat(refusal("").summary()).isEqualTo("Unknown host key");
+
+    config(host + "/bin/sh -c 'echo %H %t %K; test %I = ORDER || echo @revoked %H %t %K'");
+    assertThat(refusal("").summary()).isEqualTo("Host key revoked");
+
+    config(host + "/bin/sh -c 'echo %H %t %K; exit 1'");
+    assertThat(refusal("").detail()).contains("/bin/sh ended with status 1");
+  }
+
+  @Test
   void reportsTheJumpHostAndEachKeyThatItTries() throws Exception {
     try (OpenSshServer jump = start("jump")) {
       jump.authorize(Files.readString(folder.resolve("lab.pub")).strip());
