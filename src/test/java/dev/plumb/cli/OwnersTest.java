@@ -378,6 +378,18 @@ class OwnersTest extends TeamFixture {
   }
 
   @Test
+  void listsWhatBothInventoriesHaveLeftUnderAFormerNameOfTheHost() {
+    apply("a", "b");
+    plumb(0, "apply site.yml -i shop.ini");
+    sh("sed -i s/^one/two/ hosts shop.ini");
+    apply("a");
+    plumb(0, "apply site.yml -i shop.ini");
+
+    assertThat(prune()).contains("file ~b", "see plumb record");
+    assertThat(files()).contains("b");
+  }
+
+  @Test
   void adoptsNothingOfARenamedInventoryByItsPlaybook() {
     plumb(0, "apply site.yml");
     plumb(0, "apply site.yml -i shop.ini");

@@ -1,6 +1,7 @@
 package dev.plumb.engine.leftover;
 
 import dev.plumb.engine.drift.DriftTracker;
+import dev.plumb.engine.drift.Holder;
 import dev.plumb.engine.drift.Holders;
 import dev.plumb.engine.drift.Holders.Held;
 import dev.plumb.engine.drift.Holders.Relation;
@@ -108,6 +109,17 @@ public final class HostSurvey {
         .toList();
   }
 
+  /**
+   * Another inventory with the same former names may have been renamed too, and would leave the
+   * thing to this one.
+   */
+  private static boolean listsInPlaceOf(Held other, Held former) {
+    Holder one = other.entry().holder();
+    Holder renamed = former.entry().holder();
+    return other.isOfNeighbour()
+        && !(one.host().equals(renamed.host()) && one.playbook().equals(renamed.playbook()));
+  }
+
   /** Access that the run no longer declares stays in its list, whoever else holds it. */
   private static boolean takesOver(Held other) {
     return other.isOfNeighbour()
@@ -136,7 +148,8 @@ public final class HostSurvey {
                 .anyMatch(each -> each.gap().mayRunLater() && each.hasDeclared(entry));
     if (isOfOtherPlaybook
         || mayRunLater
-        || holders.stream().anyMatch(isOwn ? HostSurvey::takesOver : Held::isOfNeighbour)) {
+        || holders.stream()
+            .anyMatch(each -> isOwn ? takesOver(each) : listsInPlaceOf(each, first))) {
       return Optional.empty();
     }
     List<KeepRule.Reason> doubts = new ArrayList<>();
