@@ -289,7 +289,8 @@ class History:
         self.totals["additions listed"] += len(self.planted)
         self.totals["prunes"] += 1
         yield from (("a prune removes what is declared", name) for name in sorted(declared - after))
-        yield from (("a leftover is hidden", name) for name in sorted(after - declared) if not any(name in each["name"] for each in listed))
+        unlisted = [name for name in sorted(after - declared) if not any(name in each["name"] for each in listed)]
+        yield from (("a leftover is hidden", name) for name in unlisted if not self.is_listed_for_staging(clone, name))
         if any(not each["stays"] for each in listed):
             self.run(clone, "check", self.playbook, "split.yml", "--ignore=stamp", "--ignore=undeclared*")
         if clone != CI:
@@ -298,6 +299,14 @@ class History:
                 yield from self.adopt(clone, declared)
             self.totals["deleted and gone"] += len(self.deleted & before - self.present())
             self.deleted.clear()
+
+    def is_listed_for_staging(self, clone: Path, name: str) -> bool:
+        """What both inventories had is left to the one that was applied last without it."""
+        if STAGING not in self.stages:
+            return False
+        self.call(clone, STAGING, "check", self.playbook, "--format=jsonl")
+        self.totals["left to the other inventory"] += 1
+        return any(name in each["name"] for line in (WORK / "out").read_text().splitlines() for each in json.loads(line).get("leftovers", []))
 
     def adopt(self, clone: Path, declared: set[str]) -> Violations:
         """Takes the way out that the list names after a rename. Names without a holder do no harm."""

@@ -35,6 +35,7 @@ import dev.plumb.project.playbook.Role;
 import dev.plumb.project.playbook.Task;
 import dev.plumb.remote.UnreachableException;
 import dev.plumb.restore.Thing;
+import dev.plumb.restore.place.Addition;
 import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import dev.plumb.value.HostName;
@@ -230,10 +231,17 @@ record LeftoverSearch(
     List<Candidate> made = survey.find(prune.isPresent());
     List<Candidate> listed =
         additions.map(each -> each.addTo(made, host, survey, prune.isPresent())).orElse(made);
-    // Only a removal needs more of an addition than its listing.
+    // Only a removal needs more of an addition than its listing. No module sees a primary group.
     Map<Boolean, List<Candidate>> inspected =
         listed.stream()
-            .collect(Collectors.partitioningBy(each -> prune.isPresent() || !each.isForeign()));
+            .collect(
+                Collectors.partitioningBy(
+                    each ->
+                        !each.isForeign()
+                            || (prune.isPresent()
+                                && each.addition()
+                                    .filter(found -> found.need() == Addition.Need.PRIMARY_GROUP)
+                                    .isEmpty())));
     List<Candidate> probed = inspected.getOrDefault(true, List.of());
     Optional<Diagnostic> problem =
         Stream.concat(records.stream(), listed.stream().map(Candidate::owner))

@@ -148,10 +148,13 @@ class TeamLabTest {
           tasks:
             - group: {name: team}
             - cron: {name: declared, user: daemon, job: /bin/true}
+            - blockinfile: {path: /home/deploy/.ssh/authorized_keys, block: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5 ann}
+            - {command: 'true', register: ran, changed_when: false, check_mode: false}
+            - {file: {path: /home/deploy/.ssh/authorized_keys, mode: '0600'}, when: ran.changed}
         """
                     .formatted(HOST))
             .toString();
-    LabHosts.plumb("apply", site).endedWith(0);
+    assertThat(LabHosts.plumb("apply", site).endedWith(0).out()).doesNotContain("undeclared");
     LabHosts.plumb("check", site).endedWith(0);
     String state =
         "cat /etc/sudoers.d/* ~deploy/.ssh/authorized_keys; getent group team; crontab -u daemon -l";
@@ -176,6 +179,18 @@ class TeamLabTest {
 
     LabHosts.output(HOST, "rm /etc/sudoers.d/shared && ! id team");
     assertThat(LabHosts.output(HOST, state)).isEqualTo(before);
-    LabHosts.output(HOST, "crontab -u daemon -r");
+    LabHosts.output(
+        HOST,
+        "crontab -u daemon -r; sed -i '/^team:/s/$/gone/' /etc/group; useradd -Mrg team primary");
+
+    // A member without an account cannot be added again, which must not fail the undo.
+    assertThat(LabHosts.plumb("apply", site, "--prune", "--keep-undo", "1").endedWith(0).out())
+        .contains("primary in team");
+    LabHosts.plumb("undo", "last", "--limit", HOST).endedWith(0);
+    assertThat(
+            LabHosts.output(
+                HOST,
+                "getent group team; crontab -u daemon -r; userdel primary; sed -i '/BEGIN/,/END/d' ~deploy/.ssh/authorized_keys"))
+        .doesNotContain("gone");
   }
 }

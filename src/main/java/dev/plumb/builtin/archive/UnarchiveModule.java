@@ -125,7 +125,9 @@ public final class UnarchiveModule
       return query(this, true)
           .flatMap(
               found ->
-                  found.directory() == Comparison.SAME
+
+                  // With -j, unzip leaves out the directories that the names have.
+                  found.directory() == Comparison.SAME && !extraOpts.contains("-j")
                       ? Reading.of(found.files())
                       : Reading.unreadable("The archive was not compared with the directory."));
     }

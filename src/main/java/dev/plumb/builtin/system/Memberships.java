@@ -1,6 +1,7 @@
 package dev.plumb.builtin.system;
 
 import dev.plumb.change.Change;
+import dev.plumb.change.Plan;
 import dev.plumb.remote.Command;
 import dev.plumb.remote.CommandBuilder;
 import dev.plumb.restore.Restorer;
@@ -53,14 +54,30 @@ final class Memberships {
             new CommandBuilder("gpasswd")
                 .add(joins ? "-a" : "-d", user, "--", group)
                 .uninterruptedStep());
-    return Probe.<Boolean>of(
-            Command.of("getent", "group", group),
+    Probe<Restorer.Found> membership =
+        Probe.<Boolean>of(
+                Command.of("getent", "group", group),
+                getent ->
+                    getent.succeeded() || UserProbe.isNotFound(getent)
+                        ? Reading.of(
+                            List.of(getent.out().strip().replaceFirst(".*:", "").split(","))
+                                .contains(user))
+                        : UserProbe.unreadable("the group", getent))
+            .map(
+                isMember ->
+                    Restorer.Found.of(left.with(Thing.presence(isMember)), desired, change));
+    if (!joins) {
+      return membership;
+    }
+    // A group can list a name without an account. That grants nothing, and gpasswd cannot add it.
+    return membership.and(
+        Probe.<Boolean>of(
+            Command.of("getent", "passwd", "--", user),
             getent ->
                 getent.succeeded() || UserProbe.isNotFound(getent)
-                    ? Reading.of(
-                        List.of(getent.out().strip().replaceFirst(".*:", "").split(","))
-                            .contains(user))
-                    : UserProbe.unreadable("the group", getent))
-        .map(isMember -> Restorer.Found.of(left.with(Thing.presence(isMember)), desired, change));
+                    ? Reading.of(getent.succeeded())
+                    : UserProbe.unreadable("the user", getent)),
+        (found, exists) ->
+            exists ? found : new Restorer.Found(found.thing(), Plan.inSync(), UndoScope.NOTHING));
   }
 }

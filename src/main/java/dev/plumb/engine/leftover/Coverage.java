@@ -89,7 +89,9 @@ public final class Coverage {
         affected.add(path);
       }
       if (use.tree() && (affects || (writes && !found.statesThings()))) {
-        trees.computeIfAbsent(path + "/", _ -> new ArrayList<>()).add(new TreeWriter(owner, call));
+        trees
+            .computeIfAbsent(path.replaceFirst("/?$", "/"), _ -> new ArrayList<>())
+            .add(new TreeWriter(owner, call));
       }
       if (use.changes() && !call.instance().task().notifies().isEmpty()) {
         notifiers
@@ -119,11 +121,20 @@ public final class Coverage {
       things.addAll(List.of(id, ownership.id(thing, call)));
       files.add(thing.file());
       if (thing.isInFile()) {
-        partsByFile.computeIfAbsent(thing.file(), _ -> new ArrayList<>()).add(thing);
+        addPart(thing);
       } else if (writtenWhole.contains(thing.file())) {
         ownership.addWritten(id);
       }
     }
+  }
+
+  /** Adds the lines that a call has written, which its first probe could not see. */
+  public void changed(ProbedCall<?, ?> after) {
+    after.things().values().stream().filter(Thing::isInFile).forEach(this::addPart);
+  }
+
+  private void addPart(Thing part) {
+    partsByFile.computeIfAbsent(part.file(), _ -> new ArrayList<>()).add(part);
   }
 
   /** Returns whether the last item of a loop may be gone, so that no task has led to a record. */
@@ -172,7 +183,7 @@ public final class Coverage {
   }
 
   private Stream<String> treesAround(String path) {
-    return IntStream.range(1, path.length())
+    return IntStream.range(0, path.length())
         .filter(end -> path.charAt(end) == '/')
         .mapToObj(end -> path.substring(0, end + 1))
         .filter(trees::containsKey);

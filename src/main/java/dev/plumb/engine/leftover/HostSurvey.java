@@ -233,7 +233,10 @@ public final class HostSurvey {
             .toList());
   }
 
-  /** The record has only a digest of a block, so all of its file counts as declared. */
+  /**
+   * The record has only a digest of a block, so all of its file counts as declared. Another
+   * playbook gets a check, which sees the lines.
+   */
   private boolean isInRecordedPart(Addition addition) {
     return !addition.source().isEmpty()
         && filesWithBlocks.computeIfAbsent(
@@ -244,6 +247,7 @@ public final class HostSurvey {
                     .anyMatch(
                         each ->
                             !coverage.things.contains(Ledger.thingOf(each.key()))
+                                && !each.is(Relation.OTHER_PLAYBOOK)
                                 && each.entry()
                                     .made()
                                     .filter(
@@ -313,6 +317,7 @@ public final class HostSurvey {
                       .filter(
                           each ->
                               each.names(addition)
+                                  || each.mayList(addition)
                                   || (each.gap().cause() != UnreachedTasks.Cause.SKIPPED
                                       && each.mayName(addition)))
                       .findFirst())

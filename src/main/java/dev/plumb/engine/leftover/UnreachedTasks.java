@@ -205,7 +205,7 @@ public final class UnreachedTasks {
 
     private boolean writesWhole() {
       Value args = gap.instance().task().args();
-      return Stream.of("src", "content")
+      return Stream.of("src", "content", "url")
           .anyMatch(
               name ->
                   args instanceof Value.Entries entries
@@ -241,12 +241,17 @@ public final class UnreachedTasks {
               && texts.stream().anyMatch(text -> text.contains(addition.text())));
     }
 
+    /** Returns whether it writes a text that cannot be rendered into the file that lists it. */
+    boolean mayList(Addition addition) {
+      return isOpen && !addition.source().isEmpty() && texts.contains(addition.source());
+    }
+
     /** Returns whether what cannot be rendered may name it. */
     boolean mayName(Addition addition) {
       String file = addition.file();
       boolean isFetched = texts.stream().anyMatch(text -> text.contains("://"));
       return gap.instance().potential().includes()
-          || ((isOpen || isFetched) && (hasModuleOf(addition) || texts.contains(addition.source())))
+          || ((isOpen || isFetched) && hasModuleOf(addition))
           || (!addition.thing().module().equals(Resource.USER)
               && openPaths.stream().anyMatch(path -> path.mayLeadTo(file)));
     }

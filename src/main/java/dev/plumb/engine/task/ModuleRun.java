@@ -375,6 +375,9 @@ final class ModuleRun<S extends Record, T> {
 
   private void recordApplied(T before, T after, List<Change> changes) {
     context.services().verified(session, call);
+    if (context.applied().findsLeftovers()) {
+      host.coverage().changed(onHost.probed(after));
+    }
     DriftTracker.Call found = DriftTracker.Call.of(session, call, after);
     PathObserver.Observed observed = context.applied().paths().take(session, call);
     context
