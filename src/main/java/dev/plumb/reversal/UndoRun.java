@@ -16,6 +16,7 @@ import dev.plumb.project.playbook.Task;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
+import dev.plumb.value.Samples;
 import dev.plumb.value.Value;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -64,8 +65,17 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
                       Diagnostic.warning(
                           "Nothing to restore",
                           Place.NONE,
-                          "The run is undone already. To find the ID of an earlier one:\n    plumb undo --list"));
+                          "The run is undone already, or has only finished one that failed. To find the ID of an earlier one:\n    plumb undo --list"));
             }
+          } else if (undo.resumed().isEmpty() && !plan.hostsWithoutChanges().isEmpty()) {
+            context()
+                .events()
+                .warn(
+                    Diagnostic.warning(
+                        "Nothing to restore on some hosts",
+                        Place.NONE,
+                        "The run has changed nothing on %s that is left to restore. If it has finished a run that failed there, the changes of that run stay. To find its ID, and undo it too:\n    plumb undo --list"
+                            .formatted(Samples.of(plan.hostsWithoutChanges()))));
           }
           List<PlayRun> plays = plan.hasHandlers() ? playsWithHandlers() : List.of();
           Optional<Diagnostic> obstacle =

@@ -109,6 +109,23 @@ class OwnersTest extends TeamFixture {
   }
 
   @Test
+  void handsAPendingHandlerToARenamedOneAndWarnsIfNoneDoesTheSame() throws IOException {
+    plumb(0, "apply site.yml");
+    leavePending("apply site.yml -i shop.ini");
+    sh(
+        "sed -i s/restart/bounce/ roles/app/*/main.yml; sed -i s/cat/head/ roles/app/handlers/main.yml");
+    assertThat(plumb(0, "apply site.yml -i shop.ini"))
+        .contains("Pending handler is gone", "restart");
+
+    sh("sed -i s/head/cat/ roles/app/handlers/main.yml");
+    assertThat(plumb(0, "apply site.yml")).doesNotContain("bounce", "Warning");
+    plumb(0, "apply site.yml -i shop.ini");
+
+    assertThat(starts()).isEqualTo("shop 2, blog 2");
+    plumb(0, "check site.yml -i shop.ini");
+  }
+
+  @Test
   void runsAHandlerThatAReleaseHasLeftPending() throws IOException {
     plumb(0, "apply site.yml");
     sh(

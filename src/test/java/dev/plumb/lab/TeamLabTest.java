@@ -109,6 +109,33 @@ class TeamLabTest {
   }
 
   @Test
+  void namesAHostWhoseChangeBelongsToTheFailedRunBefore() throws IOException {
+    String site =
+        Files.writeString(
+                folder.resolve("retried.yml"),
+                """
+        - hosts: node1,node2
+          serial: 1
+          tasks:
+            - {copy: {dest: /run/team-release, content: "${release}"}, notify: reload}
+            - {command: "${gate}", changed_when: false}
+          handlers: [{name: reload, service: {name: ssh, state: reloaded}}]
+        """)
+            .toString();
+    LabHosts.plumb("apply", site, "-e", "release=a gate=true").endedWith(0);
+    LabHosts.plumb("apply", site, "-e", "release=b gate=false", "--keep-undo", "2").endedWith(3);
+    LabHosts.plumb("apply", site, "-e", "release=b gate=true", "--keep-undo", "2").endedWith(0);
+
+    assertThat(LabHosts.plumb("undo", "last").endedWith(0).out())
+        .contains("changed nothing on node1", "plumb undo --list");
+
+    assertThat(LabHosts.output("node1", "cat /run/team-release; rm /run/team-release"))
+        .isEqualTo("b");
+    assertThat(LabHosts.output("node2", "cat /run/team-release; rm /run/team-release"))
+        .isEqualTo("a");
+  }
+
+  @Test
   void removesAnUndeclaredSettingOfSshdOnlyByName() throws IOException {
     String file = "/etc/ssh/sshd_config.d/team/a.conf";
     String site =

@@ -75,9 +75,14 @@ final class HandlerRecovery {
     if (!host.handlers().isPending(file)) {
       return;
     }
-    for (TaskInstance handler : find(file, host, false)) {
+    String content = note.substring(file.length()).strip();
+    List<TaskInstance> found = find(file, host, false);
+    if (found.isEmpty() && lacksName(file) && !instances.isEmpty()) {
+      owners.warnIfLost(file, content, instances.getFirst().play(), host.vars());
+    }
+    for (TaskInstance handler : found) {
       if (!host.handlers().isHandled(handler)
-          && owners.isOwn(file, note.substring(file.length()).strip(), handler, host.vars())) {
+          && owners.isOwn(file, content, handler, host.vars())) {
         host.handlers().restore(handler, as, List.of(file, HandlerMarkers.name(file)));
       }
     }
@@ -89,6 +94,15 @@ final class HandlerRecovery {
    * @param allUses whether it stands for each handler that a template names, unless it shows which
    */
   List<TaskInstance> find(String marker, HandlerHost host, boolean allUses) {
+    if (lacksName(marker)) {
+      return handlers.stream()
+          .filter(
+              handler ->
+                  owners.hasActionOf(marker, handler, host.vars())
+                      && owners.isOfPlay(marker, handler))
+          .limit(1)
+          .toList();
+    }
     String name = HandlerMarkers.name(marker);
     List<TaskInstance> alike =
         handlers.stream()
@@ -109,6 +123,13 @@ final class HandlerRecovery {
                         && text.template())
                     || !isShadowed(handler, possible, host))
         .toList();
+  }
+
+  /** Returns whether the handler of a marker, or its role, may have been renamed. */
+  private boolean lacksName(String marker) {
+    String name = HandlerMarkers.name(marker);
+    return handlers.stream().noneMatch(handler -> HandlerMarkers.name(handler.task()).equals(name))
+        && !owners.hasHandler(name);
   }
 
   /** Handlers with equal names share a marker, but that name notifies only one of them. */

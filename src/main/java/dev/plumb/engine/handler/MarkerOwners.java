@@ -95,8 +95,8 @@ public final class MarkerOwners {
         });
   }
 
-  /** Returns the plays that may have a handler. Those with includes have more than they show. */
-  private synchronized List<Play> playsWith(TaskInstance handler) {
+  /** Returns the plays by the names of their handlers' markers, and those with includes by "". */
+  private synchronized Map<String, List<Play>> playsByHandler() {
     List<Play> all = checkout.map(ProjectCheckout::plays).orElse(List.of());
     if (playsByHandler == null) {
       Map<String, List<Play>> found = new HashMap<>();
@@ -111,10 +111,21 @@ public final class MarkerOwners {
       }
       playsByHandler = found;
     }
-    List<Play> named = playsByHandler.getOrDefault(HandlerMarkers.name(handler.task()), List.of());
+    return playsByHandler;
+  }
+
+  /** Returns whether a play of the run shows a handler with this name of a marker. */
+  boolean hasHandler(String name) {
+    return playsByHandler().containsKey(name);
+  }
+
+  /** Returns the plays that may have a handler. Those with includes have more than they show. */
+  private List<Play> playsWith(TaskInstance handler) {
+    List<Play> named =
+        playsByHandler().getOrDefault(HandlerMarkers.name(handler.task()), List.of());
     return handler.play().handlers().contains(handler.task())
         ? named
-        : Stream.concat(named.stream(), playsByHandler.getOrDefault("", List.of()).stream())
+        : Stream.concat(named.stream(), playsByHandler().getOrDefault("", List.of()).stream())
             .toList();
   }
 
@@ -145,6 +156,35 @@ public final class MarkerOwners {
         .isPresent();
   }
 
+  /** Returns whether a marker was written for a handler that does the same. */
+  boolean hasActionOf(String marker, TaskInstance handler, HostVars host) {
+    return checkout.isPresent()
+        && MarkerPlace.of(marker)
+            .filter(stored -> stored.action().equals(place(handler, host).action()))
+            .isPresent();
+  }
+
+  /** Warns of a marker of this very play that no handler takes. An include may still bring one. */
+  void warnIfLost(String file, String content, Play play, HostVars host) {
+    boolean isOwn =
+        checkout.isPresent()
+            && content.equals(content(host.host()))
+            && MarkerPlace.of(file)
+                .filter(stored -> stored.play().equals(traitsOf(play)))
+                .isPresent();
+    if (isOwn && !playsByHandler().getOrDefault("", List.of()).contains(play)) {
+      warnOnce(
+          Diagnostic.warning(
+              "Pending handler is gone",
+              play.place(),
+              "An earlier apply has left \"%s\" pending on %s, and the play has no such handler any more. Do its work by hand, and delete handlers/%s* in /var/lib/plumb, or in the state directory of the task's user."
+                  .formatted(
+                      HandlerMarkers.label(HandlerMarkers.name(file)),
+                      host.host(),
+                      HandlerMarkers.name(file))));
+    }
+  }
+
   /** Returns the files of markers on a host. */
   public List<String> files(HostName host, Collection<String> markers) {
     return notes(host, markers).stream().map(note -> note.split(" ", 2)[0]).toList();
@@ -154,12 +194,16 @@ public final class MarkerOwners {
     return HandlerMarkers.write(notes(host, markers));
   }
 
+  private String content(HostName host) {
+    RunOwner owner = checkout.orElseThrow().owner();
+    return Words.join(owner.project(), owner.inventory(), owner.playbook(), host.value());
+  }
+
   private List<String> notes(HostName host, Collection<String> markers) {
     if (checkout.isEmpty()) {
       return markers.stream().distinct().toList();
     }
-    RunOwner owner = checkout.get().owner();
-    String content = Words.join(owner.project(), owner.inventory(), owner.playbook(), host.value());
+    String content = content(host);
     String id = Bytes.utf8(content).sha256().hex().substring(0, 8);
     return markers.stream()
         .flatMap(
@@ -250,6 +294,10 @@ public final class MarkerOwners {
                         expressions.name(handler, host),
                         ownerHost,
                         file)));
+    warnOnce(warning);
+  }
+
+  private void warnOnce(Diagnostic warning) {
     if (warned.add(warning)) {
       warn.accept(warning);
     }

@@ -158,7 +158,11 @@ public final class HostSurvey {
         .filter(Held::isListed)
         .forEach(each -> doubtOfAge(each).ifPresent(doubts::add));
     (isOwn ? holders.stream().filter(Held::mayStillDeclare) : Stream.of(first))
-        .forEach(each -> doubts.add(doubtOfHolder(each)));
+        .forEach(
+            // The list shows one reason, and --also must not end another inventory's access unseen.
+            each ->
+                doubts.add(
+                    each.is(Relation.OTHER_INVENTORY) ? 0 : doubts.size(), doubtOfHolder(each)));
     if (applied.hasGapAfter(owner, entry)) {
       doubts.add(KeepRule.OLDER_PLUMB.because());
     }
