@@ -46,6 +46,24 @@ class LargeAnsibleProjectsTest {
   }
 
   @Test
+  void appliesTagsThatTheItemOfAnIncludeNames() {
+    project.write("roles/web/tasks/main.yml", "- debug: {msg: in web}");
+    project.write("roles/db/tasks/main.yml", "- debug: {msg: in db}");
+    project.write("more.yml", "- debug: {msg: 'file of {{ item }}'}");
+    String tasks =
+        """
+        - {include_role: {name: "{{ item }}", apply: {tags: "{{ item }}"}}, loop: [web, db], tags: always}
+        - {include_tasks: {file: more.yml, apply: {tags: [more, "{{ item }}"]}}, loop: [web, db], tags: always}
+        """;
+
+    assertThat(run(0, tasks)).contains("in web", "in db", "file of web", "file of db");
+    assertThat(run(0, tasks, "--tags", "db"))
+        .contains("in db", "file of db")
+        .doesNotContain("in web", "file of web");
+    assertThat(run(0, tasks, "--skip-tags", "more")).contains("in db").doesNotContain("file of");
+  }
+
+  @Test
   void knowsTheGroupOfACollectionThatIsNotInstalled() {
     assertThat(
             run(

@@ -62,6 +62,7 @@ public final class IncludeRoleModule implements ControlModule<IncludeRoleModule.
     spec.handlersFrom().ifPresent(file -> target.put("handlers_from", file));
     target.put("rolespec_validate", String.valueOf(spec.rolespecValidate()));
     spec.public_().ifPresent(shared -> target.put("public", shared.toString()));
+    IncludeTasksModule.addTags(spec.apply(), target);
     return List.of(new Effect.ReadInclude(target));
   }
 }

@@ -5,6 +5,7 @@ import dev.plumb.module.Effect;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.ModuleTrait;
 import dev.plumb.value.Value;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,19 @@ public final class IncludeTasksModule implements ControlModule<IncludeTasksModul
 
   @Override
   public List<Effect> effects(Spec spec) {
-    return List.of(new Effect.ReadInclude(Map.of("file", spec.file())));
+    Map<String, String> target = new LinkedHashMap<>(Map.of("file", spec.file()));
+    addTags(spec.apply(), target);
+    return List.of(new Effect.ReadInclude(target));
+  }
+
+  /** Of the applied keywords, only tags with the variables of the task are left at this point. */
+  static void addTags(Optional<Value.Entries> apply, Map<String, String> target) {
+    apply
+        .flatMap(keywords -> keywords.get("tags"))
+        .ifPresent(
+            tags ->
+                tags.forEachScalar(
+                    tag ->
+                        target.merge("tags", tag.toString(), (one, other) -> one + "," + other)));
   }
 }

@@ -34,7 +34,7 @@ public interface Include {
    * Reads the included files.
    *
    * @param args the rendered arguments: {@code file}, or {@code name} and the entry points of a
-   *     role
+   *     role; and {@code tags} if {@code apply} has some that only the run knows
    * @throws BadInputException with every problem of the included files
    */
   IncludedTasks read(Map<String, String> args);

@@ -26,13 +26,11 @@ final class DaemonChangeText {
   }
 
   static String restarted(DaemonProcess.Running running) {
-    return running.containers() == 0 || stopsContainers(running)
-        ? "restarted"
-        : "restarted: containers keep running (live-restore)";
-  }
-
-  static boolean stopsContainers(DaemonProcess.Running running) {
-    return running.containers() > 0
-        && !Value.bool(true).equals(running.inUse().get("live-restore"));
+    if (running.containers() == 0) {
+      return "restarted";
+    }
+    return Value.bool(true).equals(running.inUse().get("live-restore"))
+        ? "restarted: containers keep running (live-restore)"
+        : "restarted: containers stop; those with a restart policy start again";
   }
 }

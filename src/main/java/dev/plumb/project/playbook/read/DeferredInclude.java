@@ -64,15 +64,19 @@ final class DeferredInclude implements Include {
   }
 
   IncludedTasks read(Map<String, String> args, LoadContext context) {
+    InheritedKeywords around =
+        args.containsKey("tags")
+            ? inherited.mergedWith(context.fields(Value.object("tags", args.get("tags")), ""))
+            : inherited;
     TaskListReader lists = new TaskListReader(context, playbookFolder);
     Handlers handlers = new Handlers();
     String name = args.getOrDefault(kind == Kind.ROLE ? "name" : "file", "");
     List<Task> tasks =
         context.including(
-            inherited,
+            around,
             () ->
                 switch (kind) {
-                  case TASKS -> lists.imports().tasks(name, inherited, requestedAt, handlers);
+                  case TASKS -> lists.imports().tasks(name, around, requestedAt, handlers);
                   case ROLE ->
                       lists
                           .roles()
@@ -85,9 +89,9 @@ final class DeferredInclude implements Include {
                                   IncludeArgs.isSet(
                                       args, "public", lists.roles().isShared(requestedAt, false))),
                               requestedAt,
-                              inherited,
+                              around,
                               handlers);
-                  case VARS -> lists.imports().vars(args, Map.of(), inherited, requestedAt);
+                  case VARS -> lists.imports().vars(args, Map.of(), around, requestedAt);
                 },
             () -> read(args));
     context.problems().throwIfErrors();

@@ -31,6 +31,7 @@ final class ImportReader {
   private static final String IMPORT_TASKS = "import_tasks";
   private static final String IMPORT_ROLE = "import_role";
   private static final String APPLY = "apply";
+  private static final String TAGS = "tags";
   private static final Set<String> LOOP_KEYWORDS = loopKeywords();
 
   /** Keywords for the include and not for the tasks that it includes. */
@@ -112,9 +113,7 @@ final class ImportReader {
         && args.get(APPLY).orElse(null) instanceof Value.Entries keywords) {
       checkKeywords(
           loading.fields(keywords, TaskReader.context(entries)), Set.of(), "The argument " + APPLY);
-      Value.Entries others = IncludeArgs.without(APPLY, entries, key, args);
-      Fields otherFields = loading.fields(others, TaskReader.context(entries));
-      return deferred(kind, others, key, otherFields, around, keywords);
+      return withApply(kind, entries, key, args, around, keywords);
     }
     if (include
         && (isDeferred(kind, entries, key)
@@ -145,6 +144,31 @@ final class ImportReader {
             || (kind == DeferredInclude.Kind.TASKS && read.result().isEmpty())
         ? deferredUnconditional(kind, entries, key, fields, around)
         : read.result();
+  }
+
+  /** Tags that need the variables of the include, such as its item, stay among its arguments. */
+  private List<Task> withApply(
+      DeferredInclude.Kind kind,
+      Value.Entries entries,
+      String key,
+      Value.Entries args,
+      InheritedKeywords around,
+      Value.Entries keywords) {
+    Value.Entries task = IncludeArgs.without(APPLY, entries, key, args);
+    Map<String, Value> early = new LinkedHashMap<>(keywords.map());
+    if (!loading.attempt(() -> loading.fields(keywords, "").tags()).errors().isEmpty()
+        && IncludeArgs.hasTemplate(keywords.get(TAGS).orElseThrow(), true)) {
+      Value.Entries late =
+          Value.object(APPLY, Value.object(TAGS, Objects.requireNonNull(early.remove(TAGS))));
+      task = task.overriddenBy(Value.object(key, args.overriddenBy(late)));
+    }
+    return deferred(
+        kind,
+        task,
+        key,
+        loading.fields(task, TaskReader.context(entries)),
+        around,
+        new Value.Entries(early, keywords.keyPlaces(), false, keywords.place()));
   }
 
   /** Reads an import, or an include whose file is known before the run. */

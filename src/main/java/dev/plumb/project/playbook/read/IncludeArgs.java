@@ -59,12 +59,17 @@ record IncludeArgs(DeferredInclude.Kind kind, Fields fields, String key) {
 
   /** Returns whether the name of the file or role is known only in the run. */
   static boolean hasTemplate(Value value) {
+    return hasTemplate(value, false);
+  }
+
+  static boolean hasTemplate(Value value, boolean isTags) {
     return switch (value) {
       case Value.Text text -> text.template();
+      case Value.Items items -> isTags && items.list().stream().anyMatch(IncludeArgs::hasTemplate);
       case Value.Entries entries ->
           entries.map().entrySet().stream()
               .filter(arg -> !FLAGS.contains(arg.getKey()))
-              .anyMatch(arg -> hasTemplate(arg.getValue()));
+              .anyMatch(arg -> hasTemplate(arg.getValue(), arg.getKey().equals("tags")));
       default -> false;
     };
   }
