@@ -110,6 +110,9 @@ public final class PlayRun {
               force ? !host.isUnreachable() && !host.hasEndedPlay() : host.isActive() && !isStopped,
           List.of());
     }
+    if (!isStopped) {
+      runner.forEach(hosts(HostRun::isActive), handlers::warnOfLostMarkers);
+    }
     stopIfFailed(moreBatches);
   }
 

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ends the logs of an apply. With {@code --undo-on-failure} it first takes a failed host's changes
@@ -35,6 +36,7 @@ final class FailureUndo {
   private final BiConsumer<HostName, List<String>> undone;
   private final Set<HostName> attempted = new HashSet<>();
   private final Set<HostName> restored = new HashSet<>();
+  private @Nullable List<HostRun> failedAtEnd;
 
   /**
    * @param undone gets each host with the changes that remain
@@ -137,6 +139,20 @@ final class FailureUndo {
             || context.interruption().isRequested()
             || hosts.stream()
                 .anyMatch(host -> attempted.contains(host) && !restored.contains(host));
-    return Optional.of(isNeeded ? UndoRecorder.End.FINISHED : UndoRecorder.End.DISCARDED);
+    if (!isNeeded) {
+      return Optional.of(UndoRecorder.End.DISCARDED);
+    }
+    if (failedAtEnd == null) {
+      failedAtEnd = restorations.shared().hosts().all().stream().filter(HostRun::isFailed).toList();
+    }
+    // A host that is down for weeks must not make each run a failed one.
+    boolean hasFailed =
+        context.interruption().isRequested()
+            || failedAtEnd.stream()
+                .anyMatch(host -> !host.isUnreachable() || hosts.contains(host.name()));
+    return Optional.of(
+        hasFailed && !restored.containsAll(hosts)
+            ? UndoRecorder.End.FAILED
+            : UndoRecorder.End.FINISHED);
   }
 }

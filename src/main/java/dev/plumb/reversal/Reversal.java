@@ -34,12 +34,14 @@ public sealed interface Reversal {
    * @param hosts a play for all hosts that may have a log
    * @param resumed the unfinished undo of the same run
    * @param otherInventory the run's, if the undo has another one
+   * @param failedBefore the IDs of the failed runs that it has continued
    */
   record Undo(
       SavedRun run,
       Play hosts,
       Optional<SavedRun> resumed,
       boolean partial,
-      Optional<String> otherInventory)
+      Optional<String> otherInventory,
+      List<String> failedBefore)
       implements Reversal {}
 }

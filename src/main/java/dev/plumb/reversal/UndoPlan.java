@@ -263,18 +263,6 @@ final class UndoPlan {
     return work.stream().anyMatch(each -> !each.recordLines().isEmpty());
   }
 
-  /** Returns the hosts on which the run has only acted, as when it restarted a service. */
-  List<String> hostsWithoutChanges() {
-    return work.stream()
-        .filter(
-            each ->
-                each.recordLines().isEmpty()
-                    && !logs.getOrDefault(each.host().name(), Map.of()).isEmpty()
-                    && remaining(each.host()).isEmpty())
-        .map(each -> each.host().name().value())
-        .toList();
-  }
-
   /** Describes what the undo has not taken back on a host. */
   List<String> remaining(HostRun host) {
     List<String> all = new ArrayList<>(stays(host.name()));

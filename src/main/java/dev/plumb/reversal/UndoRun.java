@@ -16,7 +16,6 @@ import dev.plumb.project.playbook.Task;
 import dev.plumb.value.Canonical;
 import dev.plumb.value.HostName;
 import dev.plumb.value.Redaction;
-import dev.plumb.value.Samples;
 import dev.plumb.value.Value;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -28,6 +27,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -65,17 +65,8 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
                       Diagnostic.warning(
                           "Nothing to restore",
                           Place.NONE,
-                          "The run is undone already, or has only finished one that failed. To find the ID of an earlier one:\n    plumb undo --list"));
+                          "The run is undone already. To find the ID of an earlier one:\n    plumb undo --list"));
             }
-          } else if (undo.resumed().isEmpty() && !plan.hostsWithoutChanges().isEmpty()) {
-            context()
-                .events()
-                .warn(
-                    Diagnostic.warning(
-                        "Nothing to restore on some hosts",
-                        Place.NONE,
-                        "The run has changed nothing on %s that is left to restore. If it has finished a run that failed there, the changes of that run stay. To find its ID, and undo it too:\n    plumb undo --list"
-                            .formatted(Samples.of(plan.hostsWithoutChanges()))));
           }
           List<PlayRun> plays = plan.hasHandlers() ? playsWithHandlers() : List.of();
           Optional<Diagnostic> obstacle =
@@ -97,8 +88,24 @@ record UndoRun(EngineRun run, Function<EventSink, EngineRun> checks) {
                     each -> context().undo().resume(each.host().name(), each.host().session()));
           }
           plan.reportRefusals();
+          warnOfFailedRuns(undo.failedBefore());
         },
         _ -> Optional.of(finished.get() ? UndoRecorder.End.FINISHED : UndoRecorder.End.OPEN));
+  }
+
+  private void warnOfFailedRuns(List<String> ids) {
+    if (!ids.isEmpty()) {
+      context()
+          .events()
+          .warn(
+              Diagnostic.warning(
+                  "Changes of a failed run stay",
+                  Place.NONE,
+                  "The run has continued one that had failed, so some hosts still have what that one changed. To take it back too:"
+                      + ids.stream()
+                          .map(id -> "\n    plumb undo " + id)
+                          .collect(Collectors.joining())));
+    }
   }
 
   /** An undo belongs to the project of its run, also if this copy has another identity. */

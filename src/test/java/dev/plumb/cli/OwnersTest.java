@@ -108,6 +108,63 @@ class OwnersTest extends TeamFixture {
     assertThat(starts()).isEqualTo("shop 2, blog 2");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      - {hosts: all, roles: [app], tasks: [{include_tasks: "${'more'}.yml"}]} | s/cat/head/
+      - {hosts: all, name: renamed, roles: [app]} | s/cat/head/
+      - {hosts: all, roles: [app]} | s/shell/command/
+      """)
+  void warnsOfAPendingHandlerThatIsGone(String play, String edit) {
+    leavePending("apply site.yml -i shop.ini");
+    at.write("site.yml", play);
+    at.write("more.yml", "- debug:");
+    sh(
+        "sed -i s/restart/bounce/ roles/app/*/main.yml; sed -i "
+            + edit
+            + " roles/app/handlers/main.yml");
+
+    assertThat(plumb(0, "apply site.yml -i shop.ini"))
+        .containsOnlyOnce("Pending handler is gone")
+        .doesNotContain("bounce");
+  }
+
+  @Test
+  void namesTheFailedRunOfARetryThatHasChangedMore() throws IOException {
+    at.write(
+        "site.yml",
+        onHost(
+            "- {hosts: all, roles: [app], tasks: [{copy: {dest: '~${app}.last', content: '${workers!2}'}}]}"));
+    plumb(0, "apply site.yml");
+    plumb(0, "apply site.yml -i shop.ini");
+    leavePending("apply site.yml -i shop.ini -e workers=4");
+    plumb(0, "apply site.yml -e workers=3");
+    plumb(0, "apply site.yml -i shop.ini -e workers=4");
+    assertThat(plumb(0, "undo last -i " + at.path("hosts"))).doesNotContain("Warning");
+
+    String out = plumb(0, "undo last -i shop.ini");
+
+    assertThat(out).containsOnlyOnce("plumb undo ");
+    assertThat(plumb(0, "undo -i shop.ini " + out.replaceFirst("(?s).*plumb undo (\\S+).*", "$1")))
+        .doesNotContain("Warning");
+    assertThat(starts()).isEqualTo("shop 242, blog 232");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"people.yml site.yml, site.yml", "site.yml, people.yml site.yml"})
+  void prunesWhatAPlaybookHasMadeBesideAnother(String then, String now) {
+    at.write("people.yml", play("all", "key"));
+    declare("a", "b");
+    plumb(0, "apply " + then);
+    declare("a");
+
+    assertThat(plumb(0, "apply --prune " + now)).doesNotContain("stays");
+
+    assertThat(files()).containsExactlyInAnyOrder("a", "key");
+  }
+
   @Test
   void handsAPendingHandlerToARenamedOneAndWarnsIfNoneDoesTheSame() throws IOException {
     plumb(0, "apply site.yml");

@@ -109,7 +109,7 @@ class TeamLabTest {
   }
 
   @Test
-  void namesAHostWhoseChangeBelongsToTheFailedRunBefore() throws IOException {
+  void namesTheFailedRunThatAnUndoneOneHasContinued() throws IOException {
     String site =
         Files.writeString(
                 folder.resolve("retried.yml"),
@@ -126,11 +126,14 @@ class TeamLabTest {
     LabHosts.plumb("apply", site, "-e", "release=b gate=false", "--keep-undo", "2").endedWith(3);
     LabHosts.plumb("apply", site, "-e", "release=b gate=true", "--keep-undo", "2").endedWith(0);
 
-    assertThat(LabHosts.plumb("undo", "last").endedWith(0).out())
-        .contains("changed nothing on node1", "plumb undo --list");
+    String out = LabHosts.plumb("undo", "last").endedWith(0).out();
 
+    assertThat(out).contains("Changes of a failed run stay");
+    assertThat(LabHosts.output("node1", "cat /run/team-release")).isEqualTo("b");
+    String failed = out.replaceFirst("(?s).*plumb undo (\\S+).*", "$1");
+    assertThat(LabHosts.plumb("undo", failed).endedWith(0).out()).doesNotContain("Warning");
     assertThat(LabHosts.output("node1", "cat /run/team-release; rm /run/team-release"))
-        .isEqualTo("b");
+        .isEqualTo("a");
     assertThat(LabHosts.output("node2", "cat /run/team-release; rm /run/team-release"))
         .isEqualTo("a");
   }

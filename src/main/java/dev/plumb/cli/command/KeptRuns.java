@@ -161,6 +161,26 @@ final class KeptRuns {
         .toList();
   }
 
+  /**
+   * Returns the failed applies right before an apply, which has continued them; the latest first.
+   */
+  List<SavedRun> failedBefore(SavedRun run) {
+    Set<String> undone =
+        saved.stream().map(each -> each.run().undoes()).collect(Collectors.toSet());
+    return undoable().stream()
+        .filter(
+            each ->
+                run.kind().equals(SavedRun.APPLY)
+                    && each.owner().equals(run.owner())
+                    && each.id().compareTo(run.id()) < 0)
+        .takeWhile(
+            each ->
+                each.kind().equals(SavedRun.APPLY)
+                    && !undone.contains(each.id())
+                    && logsOf(each).anyMatch(HostLogs.Stored::failed))
+        .toList();
+  }
+
   Optional<SavedRun> unfinishedUndoOf(SavedRun run) {
     return saved.stream()
         .filter(each -> !each.finished() && each.run().undoes().equals(run.id()))

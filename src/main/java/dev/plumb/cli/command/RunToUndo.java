@@ -237,6 +237,7 @@ record RunToUndo(UndoCommand.Options options, LoadedProject project, KeptRuns ke
                 loaded.allHosts(),
                 kept.unfinishedUndoOf(run),
                 options.partial(),
-                otherInventory()));
+                otherInventory(),
+                kept.failedBefore(run).stream().map(SavedRun::id).toList()));
   }
 }

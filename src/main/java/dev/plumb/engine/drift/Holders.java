@@ -133,6 +133,9 @@ public final class Holders {
         return new Standing(Relation.UNCLEAR, who + ", which this checkout lacks");
       }
     }
+    if (standing.relation() != Relation.OTHER_PROJECT && isOfSameFiles(entry)) {
+      return new Standing(Relation.OWN, own.playbook());
+    }
     if (standing.relation() != Relation.OTHER_PLAYBOOK) {
       return standing;
     }
@@ -147,6 +150,19 @@ public final class Holders {
             && entry.uses().stream().allMatch(use -> use.playFile().equals(own.playbook()))
         ? new Standing(Relation.REPLACED, who)
         : standing;
+  }
+
+  /** A playbook declares the same things whichever others one command names with it. */
+  private boolean isOfSameFiles(LedgerEntry entry) {
+    Holder holder = entry.holder();
+    if (!holder.playbook().contains(",") && !own.playbook().contains(",")) {
+      return false;
+    }
+    List<String> files = entry.uses().stream().map(TaskUse::playFile).toList();
+    return holder.host().equals(own.host())
+        && checkout.identities().contains(holder.project())
+        && List.of(holder.playbook().split(",")).containsAll(files)
+        && List.of(own.playbook().split(",")).containsAll(files);
   }
 
   private boolean hasTask(List<String> keys) {

@@ -77,8 +77,10 @@ final class HandlerRecovery {
     }
     String content = note.substring(file.length()).strip();
     List<TaskInstance> found = find(file, host, false);
-    if (found.isEmpty() && lacksName(file) && !instances.isEmpty()) {
-      owners.warnIfLost(file, content, instances.getFirst().play(), host.vars());
+    if (found.isEmpty()) {
+      host.handlers().unclaimed().put(file, content);
+    } else {
+      host.handlers().unclaimed().remove(file);
     }
     for (TaskInstance handler : found) {
       if (!host.handlers().isHandled(handler)
@@ -86,6 +88,17 @@ final class HandlerRecovery {
         host.handlers().restore(handler, as, List.of(file, HandlerMarkers.name(file)));
       }
     }
+  }
+
+  void warnOfLostMarkers(HandlerHost host) {
+    Map<String, String> unclaimed = host.handlers().unclaimed();
+    unclaimed.forEach(
+        (file, content) -> {
+          if (lacksName(file)) {
+            owners.warnIfLost(file, content, instances.getFirst().play(), host.vars());
+          }
+        });
+    unclaimed.clear();
   }
 
   /**

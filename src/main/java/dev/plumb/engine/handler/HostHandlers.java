@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** The notified handlers of a host, and the markers that name them there. */
 public final class HostHandlers {
@@ -30,6 +31,9 @@ public final class HostHandlers {
 
   /** The markers of the handlers that have run, with and without their places. */
   private final Set<String> started = new HashSet<>();
+
+  /** The files of markers that no handler of the present play has taken, with their content. */
+  private final Map<String, String> unclaimed = new TreeMap<>();
 
   private final Set<String> ignored = new HashSet<>();
   private final Set<String> ownMarkers = new HashSet<>();
@@ -99,6 +103,10 @@ public final class HostHandlers {
     certain.remove(handler);
     Set<MarkerFile> files = handled.remove(handler);
     return files == null ? Set.of() : files;
+  }
+
+  Map<String, String> unclaimed() {
+    return unclaimed;
   }
 
   public void addOwnMarkers(Collection<String> names) {

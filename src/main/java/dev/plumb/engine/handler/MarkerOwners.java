@@ -70,7 +70,11 @@ public final class MarkerOwners {
         traitsOf(handler.play()),
         MarkerPlace.digest(expressions.name(handler, host)),
         MarkerPlace.digest(
-            List.of(handler.task().args(), expressions.stableValues(handler, host, _ -> true))));
+            List.of(
+                handler.task().module(),
+                handler.task().inherited().options().delegateTo(),
+                handler.task().args(),
+                expressions.stableValues(handler, host, _ -> true))));
   }
 
   private List<String> traitsOf(Play play) {
@@ -140,13 +144,13 @@ public final class MarkerOwners {
   boolean isOfPlay(String marker, TaskInstance handler) {
     return checkout.isEmpty()
         || MarkerPlace.of(marker)
-            .map(
-                place -> {
-                  int own = place.likeness(traitsOf(handler.play()));
-                  return playsWith(handler).stream()
-                      .allMatch(other -> place.likeness(traitsOf(other)) <= own);
-                })
+            .map(place -> isMostLike(place, handler.play(), playsWith(handler)))
             .orElse(true);
+  }
+
+  private boolean isMostLike(MarkerPlace place, Play play, List<Play> among) {
+    int own = place.likeness(traitsOf(play));
+    return among.stream().allMatch(other -> place.likeness(traitsOf(other)) <= own);
   }
 
   /** Returns whether a marker has the rendered name of a handler. */
@@ -164,20 +168,20 @@ public final class MarkerOwners {
             .isPresent();
   }
 
-  /** Warns of a marker of this very play that no handler takes. An include may still bring one. */
+  /** Warns of a marker that no handler has taken, unless another play is more like its own. */
   void warnIfLost(String file, String content, Play play, HostVars host) {
     boolean isOwn =
         checkout.isPresent()
             && content.equals(content(host.host()))
             && MarkerPlace.of(file)
-                .filter(stored -> stored.play().equals(traitsOf(play)))
+                .filter(stored -> isMostLike(stored, play, checkout.get().plays()))
                 .isPresent();
-    if (isOwn && !playsByHandler().getOrDefault("", List.of()).contains(play)) {
+    if (isOwn) {
       warnOnce(
           Diagnostic.warning(
               "Pending handler is gone",
               play.place(),
-              "An earlier apply has left \"%s\" pending on %s, and the play has no such handler any more. Do its work by hand, and delete handlers/%s* in /var/lib/plumb, or in the state directory of the task's user."
+              "An earlier apply has left \"%s\" pending on %s, and this run has no such handler. If it is gone for good, do its work by hand, and delete handlers/%s* in /var/lib/plumb, or in the state directory of the task's user."
                   .formatted(
                       HandlerMarkers.label(HandlerMarkers.name(file)),
                       host.host(),

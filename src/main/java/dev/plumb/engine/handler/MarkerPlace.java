@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  *
  * @param play its file, name, variables and position in the file, the most lasting trait first
  * @param name of the handler, as rendered
- * @param action its arguments, as far as they can be rendered
+ * @param action its module, delegate and arguments, as far as they can be rendered
  */
 record MarkerPlace(List<String> play, String name, String action) {
 

@@ -128,6 +128,11 @@ public final class PlayHandlers {
     recovery.restoreNotifications(host);
   }
 
+  /** Warns of the pending handlers that the play, with all its includes, has lacked. */
+  public void warnOfLostMarkers(HandlerHost host) {
+    recovery.warnOfLostMarkers(host);
+  }
+
   /** Removes the markers of the handlers that have run. */
   public void removeMarkers(HandlerHost host) {
     recovery.removeMarkers(host);

@@ -38,9 +38,16 @@ public final class HostLogs {
    * A log on the host.
    *
    * @param hosts how many have a log of its run; 0 if that is not known
+   * @param failed whether its run has stopped before its end
    */
   public record Stored(
-      SavedRun run, int hosts, boolean finished, boolean hasState, RunAs as, String directory) {}
+      SavedRun run,
+      int hosts,
+      boolean finished,
+      boolean failed,
+      boolean hasState,
+      RunAs as,
+      String directory) {}
 
   /**
    * @throws UnreachableException if the host is
@@ -63,7 +70,8 @@ public final class HostLogs {
                 new Stored(
                     run,
                     lines.get(i + 3).matches("\\d{1,9}") ? Integer.parseInt(lines.get(i + 3)) : 0,
-                    lines.get(i + 4).equals("finished"),
+                    !lines.get(i + 4).equals("open"),
+                    !lines.get(i + 4).equals("finished"),
                     lines.get(i + 5).equals("state"),
                     as,
                     lines.get(i)));

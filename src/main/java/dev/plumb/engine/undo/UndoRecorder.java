@@ -70,6 +70,8 @@ public final class UndoRecorder {
   public enum End {
     OPEN,
     FINISHED,
+    /** It has ended, but with a failure or an interruption, and its changes are in place. */
+    FAILED,
     DISCARDED
   }
 
