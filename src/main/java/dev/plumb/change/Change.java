@@ -25,6 +25,12 @@ public record Change(
   /** The properties under which changes of a file's permissions are reported. */
   public static final Set<String> PERMISSIONS = Set.of("mode", "owner", "group");
 
+  /**
+   * Joins the texts of {@link #describedAs} to {@code before}. A published record cannot get a
+   * further component.
+   */
+  private static final String DESCRIBED = "\0described\0";
+
   public Change {
     Objects.requireNonNull(property, "property");
     Objects.requireNonNull(before, "before");
@@ -37,9 +43,31 @@ public record Change(
         property, before.toString(), after.toString(), List.of(steps), Optional.empty());
   }
 
+  @Override
+  public String before() {
+    int end = before.indexOf(DESCRIBED);
+    return end < 0 ? before : before.substring(0, end);
+  }
+
+  /**
+   * Returns the same change with more exact words for people. The JSON report, registered results
+   * and the host's record keep the words that scripts may rely on.
+   */
+  public Change describedAs(String subject, String from, String to) {
+    return new Change(
+        property, String.join(DESCRIBED, before(), subject, from, to), after, steps, file);
+  }
+
+  /** Returns the change in the words of {@link #describedAs}, if it has any. */
+  public Change described() {
+    String[] texts = before.split(DESCRIBED, -1);
+    return texts.length == 4 ? new Change(texts[1], texts[2], texts[3], steps, file) : this;
+  }
+
   /** Describes the change in one line, for people. */
   public String describe() {
-    return property + ": " + before + " -> " + after;
+    Change shown = described();
+    return shown.property + ": " + shown.before + " -> " + shown.after;
   }
 
   public Change withFileText(FileText text) {

@@ -125,7 +125,7 @@ public final class RecordedEvents {
         place("at"),
         seconds(),
         changes(),
-        problem.isPresent() ? Optional.empty() : optional("message"),
+        problem.isPresent() ? Optional.empty() : optional("cause").or(() -> optional("message")),
         problem,
         is("rescued") ? Excuse.RESCUED : is("ignored") ? Excuse.IGNORED : Excuse.NONE,
         is("prints_message"),
@@ -153,11 +153,12 @@ public final class RecordedEvents {
     for (Value change : list("changes")) {
       RecordedEvents part = new RecordedEvents(((Value.Entries) change).map());
       String diff = changes.size() < diffs.size() ? diffs.get(changes.size()).toString() : "";
+      RecordedEvents shown = part.part("described").orElse(part);
       changes.add(
           new TaskResult.PropertyChange(
-              part.text("property"),
-              part.text("before"),
-              part.text("after"),
+              shown.text("property"),
+              shown.text("before"),
+              shown.text("after"),
               diff.isEmpty() ? List.of() : List.of(diff.split("\n", -1)),
               Origin.valueOf(part.optional("origin").orElse("none").toUpperCase(Locale.ROOT)),
               part.part("last_applied")
@@ -169,7 +170,9 @@ public final class RecordedEvents {
                               by.text("user"),
                               by.text("project"),
                               by.text("playbook"),
-                              by.optional("commit").orElse("")))));
+                              by.optional("commit").orElse(""))),
+              new TaskResult.PropertyChange.Words(
+                  part.text("property"), part.text("before"), part.text("after"))));
     }
     return changes;
   }

@@ -8,6 +8,7 @@ import dev.plumb.engine.event.LastApplied;
 import dev.plumb.engine.event.Leftover;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.event.Outage;
+import dev.plumb.engine.event.Status;
 import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.event.ValidationResult;
 import dev.plumb.value.Digits;
@@ -122,9 +123,12 @@ final class ReportJson {
     json.writeArrayFieldStart("changes");
     for (TaskResult.PropertyChange difference : result.differences()) {
       json.writeStartObject();
-      json.writeStringField("property", difference.property());
-      json.writeStringField("before", difference.before());
-      json.writeStringField("after", difference.after());
+      words(json, difference.forScripts());
+      if (!difference.forPeople().equals(difference.forScripts())) {
+        json.writeObjectFieldStart("described");
+        words(json, difference.forPeople());
+        json.writeEndObject();
+      }
       if (difference.origin() != Origin.NONE) {
         json.writeStringField("origin", difference.origin().toString());
       }
@@ -134,10 +138,42 @@ final class ReportJson {
       json.writeEndObject();
     }
     json.writeEndArray();
-    optional(json, "message", result.problem().map(ReportJson::text).or(result::message));
+    Optional<String> cause =
+        result
+            .message()
+            .filter(
+                text ->
+                    result.status() == Status.UNKNOWN && text.startsWith(TaskResult.KNOWN_AFTER));
+    optional(
+        json,
+        "message",
+        result
+            .problem()
+            .map(ReportJson::text)
+            .or(() -> cause.map(ReportJson::asReleased))
+            .or(result::message));
+    if (cause.isPresent()) {
+      json.writeStringField("cause", cause.get());
+    }
     if (result.declared().isPresent()) {
       json.writeStringField("declared", result.declared().get());
     }
+  }
+
+  private static void words(JsonGenerator json, TaskResult.PropertyChange.Words words)
+      throws IOException {
+    json.writeStringField("property", words.property());
+    json.writeStringField("before", words.before());
+    json.writeStringField("after", words.after());
+  }
+
+  /** Returns the cause of an unknown result in the form that scripts have always got. */
+  private static String asReleased(String cause) {
+    String rest = cause.substring(TaskResult.KNOWN_AFTER.length());
+    return "known after apply: "
+        + (rest.contains("\nwhich ")
+            ? "the earlier task " + rest.replaceFirst("\nwhich", "")
+            : "it depends on " + rest);
   }
 
   /** Writes the details from which {@link RecordedEvents} restores a result; most have none. */

@@ -85,7 +85,7 @@ class GeneratedTasksLabTest {
         .removeIf(
             outcome ->
                 outcome.message() != null
-                    && outcome.message().matches("(?s).*(earlier task|known after applying).*"));
+                    && outcome.message().matches("(?s).*(earlier task|it depends on).*"));
     assertThat(GeneratedTasks.differences("check", check, "apply", first)).isEmpty();
     second
         .entrySet()

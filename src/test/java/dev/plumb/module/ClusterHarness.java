@@ -175,6 +175,17 @@ public final class ClusterHarness<S extends Record, T> {
       assertThat(show(rounds)).isEqualTo(shown.stripTrailing());
     }
 
+    /** Asserts that people read this line for one of the changes of the first round. */
+    public Planned<T> describes(String line) {
+      assertThat(
+              first() instanceof ClusterPlan.Needed<T> needed
+                  ? needed.changes()
+                  : List.<HostChange>of())
+          .map(each -> each.change().describe())
+          .contains(line);
+      return this;
+    }
+
     public void isInSync() {
       assertThat(show(first())).isEqualTo("in sync");
     }

@@ -148,6 +148,14 @@ public final class ModuleHarness<S extends Record, T> {
       assertThat(plan).isInstanceOf(Plan.Needed.class);
     }
 
+    /** Asserts that people read this line for one of the changes. */
+    public Planned<T> describes(String line) {
+      assertThat(plan instanceof Plan.Needed<T> needed ? needed.changes() : List.<Change>of())
+          .map(Change::describe)
+          .contains(line);
+      return this;
+    }
+
     /** As {@link #needs}, for changes that no probe can foresee. */
     public void acts(Plan.CheckVerdict foresight, String changes) {
       assertThat(show(plan)).isEqualTo("acts, " + foresight + "\n" + changes.stripTrailing());

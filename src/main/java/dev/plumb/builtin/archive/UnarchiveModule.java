@@ -286,7 +286,9 @@ public final class UnarchiveModule
                           : "program for its compression"));
       case DIFFERENT ->
           Plan.of(
-              List.of(Change.of("files", found.difference(), "as in the archive", unpack(spec))),
+              List.of(
+                  Change.of("files", "absent or different", "as in the archive", unpack(spec))
+                      .describedAs("files", found.difference(), "as in the archive")),
               new Found(Comparison.SAME, List.of()));
     };
   }

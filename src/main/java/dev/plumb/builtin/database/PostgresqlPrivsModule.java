@@ -343,10 +343,14 @@ public final class PostgresqlPrivsModule
         : Plan.of(
             List.of(
                 Change.of(
-                    spec.subject(),
-                    grants ? "not all granted" : "granted",
-                    grants ? "granted" : "revoked",
-                    new Step.Run(spec.login().psql(spec.database(), spec.statements())))),
+                        "as declared",
+                        "no",
+                        "yes",
+                        new Step.Run(spec.login().psql(spec.database(), spec.statements())))
+                    .describedAs(
+                        spec.subject(),
+                        grants ? "not all granted" : "granted",
+                        grants ? "granted" : "revoked")),
             true);
   }
 

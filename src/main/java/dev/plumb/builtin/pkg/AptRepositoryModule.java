@@ -226,11 +226,8 @@ public final class AptRepositoryModule
               + "\n";
       after.put(spec.file(), text);
       changes.add(
-          Change.of(
-              "repository",
-              "absent",
-              withoutTokens(normal(spec.repo())),
-              write(spec, files, text, spec.file())));
+          Change.of("repository", "absent", "present", write(spec, files, text, spec.file()))
+              .describedAs("repository", "absent", withoutTokens(normal(spec.repo()))));
     }
     Optional<Ppa> ppa = Ppa.parse(task.repo());
     // As in Ansible, a PPA that the host has already keeps its key, wherever that is.

@@ -14,7 +14,6 @@ import dev.plumb.module.Footprint;
 import dev.plumb.module.ModuleInfo;
 import dev.plumb.module.Presence;
 import dev.plumb.module.TaskModule;
-import dev.plumb.module.internal.ExplainsChange;
 import dev.plumb.remote.Exec;
 import dev.plumb.remote.ShellScript;
 import dev.plumb.remote.Step;
@@ -36,8 +35,7 @@ import java.util.Optional;
 
 /** Manages a repository in apt's sources, in the format deb822. */
 public final class Deb822RepositoryModule
-    implements ExplainsChange<Deb822RepositoryModule.Spec, Deb822RepositoryModule.State>,
-        TaskModule<Deb822RepositoryModule.Spec, Deb822RepositoryModule.State>,
+    implements TaskModule<Deb822RepositoryModule.Spec, Deb822RepositoryModule.State>,
         Reversible<Deb822RepositoryModule.Spec, Deb822RepositoryModule.State> {
 
   record Spec(
@@ -236,24 +234,18 @@ public final class Deb822RepositoryModule
     if (!now.sources().equals(spec.text())) {
       changes.add(
           Change.of(
-              "repository",
-              now.sources().isEmpty() ? "absent" : "different",
-              "present",
-              write(spec.sources(), spec.text(), spec.mode())));
+                  "repository",
+                  now.sources().isEmpty() ? "absent" : "different",
+                  "present",
+                  write(spec.sources(), spec.text(), spec.mode()))
+              .describedAs(
+                  "repository",
+                  otherFields(now.sources(), spec.text()),
+                  otherFields(spec.text(), now.sources())));
     }
     return Plan.of(
         changes,
         new State(spec.text(), key, now.keyExists() || spec.hasKeyText() || spec.downloadsKey()));
-  }
-
-  @Override
-  public String explain(Spec spec, State found, State expected) {
-    return found.sources().equals(expected.sources())
-        ? ""
-        : "repository: "
-            + otherFields(found.sources(), expected.sources())
-            + " -> "
-            + otherFields(expected.sources(), found.sources());
   }
 
   /** Returns the fields of a file that another one lacks. */

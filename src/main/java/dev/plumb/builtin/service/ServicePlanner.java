@@ -170,12 +170,10 @@ final class ServicePlanner {
   /** Adds what brings the unit up, down or up to date; or a wait, when that is all there is. */
   private Optional<Plan<UnitState>> planRunning() {
     if (restartIsDue() && spec.state().filter(s -> s != State.STARTED).isEmpty()) {
+      String why = "started before " + found.changedSinceStart().get() + " changed";
       changes.add(
-          Change.of(
-              "process",
-              "started before " + found.changedSinceStart().get() + " changed",
-              "restarted",
-              launch("restart")));
+          Change.of("up to date", why, "yes", launch("restart"))
+              .describedAs("process", why, "restarted"));
       return Optional.empty();
     }
     if (spec.state().isEmpty()) {

@@ -44,6 +44,9 @@ public record TaskResult(
   /** Begins the message that names the tasks on which a predicted change relies. */
   public static final String AFTER = "after ";
 
+  /** Begins the message of an unknown result that earlier tasks explain; they follow. */
+  public static final String KNOWN_AFTER = "known after applying ";
+
   /** The result of a task outside roles and handlers. */
   public TaskResult(
       String play,
@@ -137,6 +140,7 @@ public record TaskResult(
    *
    * @param diff the lines of a unified diff, when a file's text changes and diffs were asked for
    * @param origin why the host differs or differed
+   * @param forScripts the words of the JSON report, which stay as they were released
    */
   public record PropertyChange(
       String property,
@@ -144,10 +148,29 @@ public record TaskResult(
       String after,
       List<String> diff,
       Origin origin,
-      Optional<LastApplied> lastApplied) {
+      Optional<LastApplied> lastApplied,
+      Words forScripts) {
+
+    /** The name of a property and its two values. */
+    public record Words(String property, String before, String after) {}
 
     public PropertyChange {
       diff = List.copyOf(diff);
+    }
+
+    /** A change that has the same words for people and scripts. */
+    public PropertyChange(
+        String property,
+        String before,
+        String after,
+        List<String> diff,
+        Origin origin,
+        Optional<LastApplied> lastApplied) {
+      this(property, before, after, diff, origin, lastApplied, new Words(property, before, after));
+    }
+
+    public Words forPeople() {
+      return new Words(property, before, after);
     }
 
     /** A change that a run made. */

@@ -290,17 +290,27 @@ public final class EventPublisher {
 
     private TaskResult.PropertyChange difference(Change change, boolean hidden) {
       boolean secret = !hidden && writesSecret(change);
+      TaskResult.PropertyChange.Words shown =
+          words(hidden ? change : change.described(), hidden, secret);
       return new TaskResult.PropertyChange(
-          redaction.apply(change.property()),
-          hidden ? HIDDEN : value(change.before(), secret),
-          hidden ? HIDDEN : value(change.after(), secret),
+          shown.property(),
+          shown.before(),
+          shown.after(),
           hidden || !instance.task().inherited().options().diff().orElse(diffs)
               ? List.of()
               : change.file().map(this::lines).orElse(List.of()),
           applied.origin(change),
           applied
               .lastApplied(change)
-              .map(by -> by.map(text -> Redaction.withoutControls(redaction.apply(text)))));
+              .map(by -> by.map(text -> Redaction.withoutControls(redaction.apply(text)))),
+          words(change, hidden, secret));
+    }
+
+    private TaskResult.PropertyChange.Words words(Change change, boolean hidden, boolean secret) {
+      return new TaskResult.PropertyChange.Words(
+          redaction.apply(change.property()),
+          hidden ? HIDDEN : value(change.before(), secret),
+          hidden ? HIDDEN : value(change.after(), secret));
     }
 
     private boolean writesSecret(Change change) {

@@ -556,7 +556,13 @@ final class ModuleCheck<S extends Record, T> {
             .map(
                 each ->
                     new Change(
-                        each.property(), Change.UNKNOWN, each.after(), each.steps(), each.file()))
+                            each.property(),
+                            Change.UNKNOWN,
+                            each.after(),
+                            each.steps(),
+                            each.file())
+                        .describedAs(
+                            each.described().property(), Change.UNKNOWN, each.described().after()))
             .toList());
   }
 

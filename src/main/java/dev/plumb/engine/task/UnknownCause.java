@@ -1,5 +1,6 @@
 package dev.plumb.engine.task;
 
+import dev.plumb.engine.event.TaskResult;
 import dev.plumb.engine.predict.Dependency;
 import dev.plumb.engine.predict.Reasons;
 import dev.plumb.engine.prepare.TaskInstance;
@@ -11,7 +12,7 @@ import java.util.Optional;
  */
 public record UnknownCause(TaskContext context, HostRun host) {
 
-  private static final String AFTER = "known after applying ";
+  private static final String AFTER = TaskResult.KNOWN_AFTER;
 
   /** Returns the message for a task whose input an earlier task changes. */
   String of(Dependency dependency) {

@@ -33,7 +33,7 @@ public record RollingMember<T>(
   /** One property of the running daemon that is not as asked for. */
   public record RestartReason(String property, String before, String after) {
     public static RestartReason startedBefore(RemotePath changed) {
-      return new RestartReason("process", "started before " + changed + " changed", "restarted");
+      return new RestartReason("up to date", "started before " + changed + " changed", "yes");
     }
 
     /** Returns the reason if the daemon accepts connections without answering them. */

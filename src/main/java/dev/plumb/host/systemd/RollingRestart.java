@@ -82,15 +82,13 @@ public record RollingRestart<T>(
       return ClusterPlan.refused(
           "Restart would end the service",
           """
-          The %s on %s must be restarted (%s: %s -> %s), and only %d of the others serve; %d are required. \
+          The %s on %s must be restarted (%s), and only %d of the others serve; %d are required. \
           Repair the others first, or run with all hosts: one that --limit omits is not counted.\
           """
               .formatted(
                   label,
                   member.host(),
-                  member.restart().orElseThrow().property(),
-                  member.restart().orElseThrow().before(),
-                  member.restart().orElseThrow().after(),
+                  restartChange(member, List.of()).describe(),
                   others,
                   quorum));
     }
@@ -164,7 +162,14 @@ public record RollingRestart<T>(
 
   private static <T> Change restartChange(RollingMember<T> member, List<Step> steps) {
     RollingMember.RestartReason due = member.restart().orElseThrow();
-    return Change.of(due.property(), due.before(), due.after(), steps.toArray(Step[]::new));
+    Change change =
+        Change.of(due.property(), due.before(), due.after(), steps.toArray(Step[]::new));
+    if (due.property().equals("up to date")) {
+      return change.describedAs("process", due.before(), "restarted");
+    }
+    return due.after().equals("as declared")
+        ? change.describedAs("process", "started with other settings", "restarted")
+        : change;
   }
 
   private static <T> void addChanges(

@@ -146,9 +146,13 @@ public record ServiceState(
     Content after = Content.utf8(wanted);
     return Change.of(
             path.value(),
-            found.map(old -> difference(old.utf8(), wanted)).orElse("absent"),
-            "written",
+            found.isPresent() ? "differs" : "absent",
+            "as declared",
             Step.Write.of(path, after, Optional.of(FileMode.of("0644"))))
+        .describedAs(
+            path.value(),
+            found.map(old -> difference(old.utf8(), wanted)).orElse("absent"),
+            "written")
         .withFileText(new FileText(path, found.map(Content.Inline::new), after));
   }
 

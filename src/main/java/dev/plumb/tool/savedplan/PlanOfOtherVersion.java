@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,14 +35,10 @@ final class PlanOfOtherVersion {
       return new Reported(
           result.status(),
           result.differences().stream()
+              .map(TaskResult.PropertyChange::forScripts)
               .filter(change -> !Housekeeping.hasProperty(change.property()))
               .map(change -> List.of(change.property(), change.before(), change.after()))
               .toList());
-    }
-
-    /** Returns whether an earlier version did not name what differs, as a later one may. */
-    boolean isVague() {
-      return changes.stream().flatMap(List::stream).anyMatch(VAGUE.asMatchPredicate());
     }
 
     Reported asUnknown() {
@@ -54,10 +49,6 @@ final class PlanOfOtherVersion {
               .toList());
     }
   }
-
-  private static final Pattern VAGUE =
-      Pattern.compile(
-          "as declared|up to date|absent or different|repository|dockerfile|\\d+ of \\d+ differ");
 
   /** How many digits of the digest of a file a change reports. */
   private static final int REPORTED_DIGITS = 12;
@@ -168,10 +159,7 @@ final class PlanOfOtherVersion {
     return then.size() == now.size()
         && IntStream.range(0, now.size())
             .allMatch(
-                i ->
-                    then.get(i).equals(now.get(i))
-                        || (then.get(i).isVague() && then.get(i).status() == now.get(i).status())
-                        || then.get(i).asUnknown().equals(now.get(i)));
+                i -> then.get(i).equals(now.get(i)) || then.get(i).asUnknown().equals(now.get(i)));
   }
 
   /** A template file can use any value, and the digest of a file with a secret is hidden. */

@@ -43,9 +43,10 @@ class UnarchiveModuleTest {
         .plan(
             "{src: /a.tgz, remote_src: true, dest: /opt, owner: app, extra_opts: --strip-components=1}",
             found(Comparison.DIFFERENT))
+        .describes("files: not unpacked from this archive -> as in the archive")
         .needs(
             """
-            files: not unpacked from this archive -> as in the archive
+            files: absent or different -> as in the archive
               run unpack /opt /a.tgz \t\t--strip-components=1\t\tapp\t  app    --strip-components=1
             """);
   }

@@ -45,9 +45,10 @@ class RepositoryModulesTest {
   void addsARepository() {
     repository
         .plan("{repo: '%s', update_cache: false}".formatted(REPO), Map.of(MAIN, "deb x y z\n"))
+        .describes("repository: absent -> deb [arch=amd64] https://apt.example.com/... stable main")
         .needs(
             """
-            repository: absent -> deb [arch=amd64] https://apt.example.com/... stable main
+            repository: absent -> present
               write /etc/apt/sources.list.d/apt_example_com_x.list
                 |deb [arch=amd64] https://u:p@apt.example.com/x stable main
             """);

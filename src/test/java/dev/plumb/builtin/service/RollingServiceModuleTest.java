@@ -28,13 +28,14 @@ class RollingServiceModuleTest {
         .host("a", ARGS, state("active", true, false))
         .host("b", ARGS, state("active", true, false))
         .plan()
+        .describes("process: started before /etc/web changed -> restarted")
         .leadsTo(
             """
-            a: process: started before /etc/web changed -> restarted
+            a: up to date: started before /etc/web changed -> yes
               run systemctl restart -- web.service
               wait until cat /run/web
             then
-            b: process: started before /etc/web changed -> restarted
+            b: up to date: started before /etc/web changed -> yes
               run systemctl restart -- web.service
               wait until cat /run/web
             then

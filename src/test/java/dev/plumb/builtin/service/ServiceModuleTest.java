@@ -264,7 +264,7 @@ class ServiceModuleTest {
               """
               daemon_reload: outdated -> current
                 run systemctl daemon-reload
-              process: started before /etc/etcd.conf changed -> restarted
+              up to date: started before /etc/etcd.conf changed -> yes
                 run systemctl restart -- etcd.service
               """);
     }

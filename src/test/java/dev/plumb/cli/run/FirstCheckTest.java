@@ -61,6 +61,27 @@ class FirstCheckTest {
   }
 
   @Test
+  void keepsTheReleasedWordsInTheJsonReport() throws IOException {
+    Files.writeString(Files.createDirectory(directory.resolve("tree")).resolve("file"), "");
+    given(
+        """
+        - {name: modes, file: {path: DIR/tree, state: directory, recurse: true, mode: "0700"}}
+        - {name: unpack, command: {cmd: mkdir DIR/opt, creates: DIR/opt}}
+        - {name: settings, copy: {content: "a=1\\n", dest: DIR/opt/conf}}
+        """);
+
+    assertThat(run("check", "--report", "json=" + directory.resolve("report.json")))
+        .contains("1 of 1 differ (");
+
+    assertThat(Files.readString(directory.resolve("report.json")))
+        .contains(
+            "\"before\" : \"1 of 1 differ\",",
+            "\"before\" : \"1 of 1 differ (",
+            "\"message\" : \"known after apply: ",
+            "\"cause\" : \"known after applying ");
+  }
+
+  @Test
   void showsTheDiffOfATaskThatStaysUnknown() throws IOException {
     given(
         """

@@ -187,8 +187,11 @@ final class RoundBuilder {
   RoundBuilder restart(HostName host) {
     Step healthy = Etcdctl.healthy(view.spec(host));
     loadUnit(host);
-    change(
-        host, "process", view.whyOutdated(host), "restarted", systemctl("restart", host), healthy);
+    changes.add(
+        new HostChange(
+            host,
+            Change.of("up to date", "no", "yes", systemctl("restart", host), healthy)
+                .describedAs("process", view.whyOutdated(host), "restarted")));
     expected.started(host, view.state(host).status().orElseThrow().ids());
     return this;
   }

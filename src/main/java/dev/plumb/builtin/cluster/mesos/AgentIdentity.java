@@ -15,7 +15,17 @@ final class AgentIdentity {
 
   private static final List<String> PARTS = List.of("hostname", "port", "attributes", "resources");
 
+  /** The reason if the agent has not reported which part differs. */
+  private static final RollingMember.RestartReason UNKNOWN_PART =
+      new RollingMember.RestartReason("the agent", "different", "as declared");
+
   private AgentIdentity() {}
+
+  static String describe(RollingMember.RestartReason due) {
+    return due.equals(UNKNOWN_PART)
+        ? "one of %s is not as it was recorded".formatted(String.join(", ", PARTS))
+        : "%s is %s, but %s is declared".formatted(due.property(), due.before(), due.after());
+  }
 
   /** Returns the difference that would make the agent exit at its next start, if any. */
   static Optional<RollingMember.RestartReason> change(
@@ -33,9 +43,7 @@ final class AgentIdentity {
                   part ->
                       MesosValue.same(
                           part, declared.getOrDefault(part, ""), wanted.getOrDefault(part, "")))
-          ? Optional.of(
-              new RollingMember.RestartReason(
-                  "one of " + String.join(", ", PARTS), "recorded with its id", "another value"))
+          ? Optional.of(UNKNOWN_PART)
           : Optional.empty();
     }
     Map<String, String> had = found.flags().orElse(declared);

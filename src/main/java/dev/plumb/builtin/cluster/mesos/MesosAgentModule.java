@@ -185,14 +185,14 @@ public final class MesosAgentModule
     return Diagnostic.error(
         "Agent would need a new id",
         """
-        The Mesos agent on %s would not start with its current id: %s is %s, but %s is declared. With a \
+        The Mesos agent on %s would not start with its current id: %s. With a \
         new id, all its tasks are lost, and frameworks relaunch them, perhaps elsewhere. Revert the \
         change, or drain the agent and set once:
             allow_agent_id_change: true (in the cluster's playbooks: -e mesos_allow_agent_id_change=true)
         Since Mesos 1.5, changes that only add something need no new id with:
             flags: {reconfiguration_policy: additive}\
         """
-            .formatted(host, due.property(), due.before(), due.after()));
+            .formatted(host, AgentIdentity.describe(due)));
   }
 
   @Override

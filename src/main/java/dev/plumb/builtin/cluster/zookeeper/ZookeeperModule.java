@@ -187,10 +187,7 @@ public final class ZookeeperModule
     var writes = daemon.fileChanges(spec.files());
     Optional<RollingMember.RestartReason> due = Optional.empty();
     if (daemon.running() && !writes.isEmpty()) {
-      due =
-          Optional.of(
-              RollingMember.RestartReason.startedBefore(
-                  RemotePath.of(writes.getFirst().property())));
+      due = Optional.of(new RollingMember.RestartReason("settings", "different", "as declared"));
     } else if (daemon.running() && daemon.changedSinceStart().isPresent()) {
       due = daemon.changedSinceStart().map(RollingMember.RestartReason::startedBefore);
     } else if (daemon.running()) {

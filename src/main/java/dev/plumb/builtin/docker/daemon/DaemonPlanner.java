@@ -189,11 +189,6 @@ final class DaemonPlanner {
                 DaemonChangeText.running(running),
                 reload ? "reloaded without a restart" : DaemonChangeText.restarted(running),
                 reload ? new Step[] {DaemonSteps.reload(spec.configFile())} : restart(running)));
-        if (!reload && DaemonChangeText.stopsContainers(running)) {
-          changes.add(
-              Change.of(
-                  "containers", "running", "stopped; those with a restart policy start again"));
-        }
       }
     }
   }
@@ -209,7 +204,9 @@ final class DaemonPlanner {
     }
     if (!running.hasReadCurrentFile() && changedKeys.isEmpty()) {
       changes.add(
-          Change.of(spec.configFile().value(), "changed since dockerd read it", "read again"));
+          Change.of("up to date", "has not read " + spec.configFile() + " since it changed", "yes")
+              .describedAs(
+                  spec.configFile().value(), "changed since dockerd read it", "read again"));
     }
     if (!changedKeys.contains("cluster-store-opts")) {
       running

@@ -207,7 +207,11 @@ final class ImagePlanner {
         (label, wanted) -> {
           if (label.equals(ImageFingerprint.DOCKERFILE) && !old.label(label).equals(wanted)) {
             differences.add(
-                KeptDockerfile.change(
+                KeptDockerfile.withLines(
+                    Change.of(
+                        ImageFingerprint.propertyName(label),
+                        shortId(old.label(label)),
+                        shortId(wanted)),
                     spec,
                     hosts.values().stream()
                         .map(Images::dockerfile)
@@ -215,12 +219,12 @@ final class ImagePlanner {
                         .findFirst()));
           } else if (!old.label(label).equals(wanted)) {
             // The digest of a short secret would reveal it by brute force.
-            boolean shown = label.equals(ImageFingerprint.CONTEXT);
+            String name = ImageFingerprint.propertyName(label);
             differences.add(
-                Change.of(
-                    ImageFingerprint.propertyName(label),
-                    shown ? shortId(old.label(label)) : "those of the last build",
-                    shown ? shortId(wanted) : "the declared ones"));
+                label.equals(ImageFingerprint.CONTEXT)
+                    ? Change.of(name, shortId(old.label(label)), shortId(wanted))
+                    : Change.of(name, "different", "as declared")
+                        .describedAs(name, "those of the last build", "the declared ones"));
           }
         });
     String[] before = old.label(ImageFingerprint.BASE).split(",", -1);

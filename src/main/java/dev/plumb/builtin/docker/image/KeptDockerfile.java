@@ -58,11 +58,11 @@ final class KeptDockerfile {
   }
 
   /**
-   * Returns the change to the declared text, with the lines as its diff.
+   * Returns the change of the digest, described by its lines and with them as its diff.
    *
    * @param built the text from which the present image was built, if a host has it
    */
-  static Change change(ImageSpec spec, Optional<Bytes> built) {
+  static Change withLines(Change ofDigest, ImageSpec spec, Optional<Bytes> built) {
     List<String> after = declared(spec).utf8().lines().toList();
     List<String> before = built.orElse(Bytes.EMPTY).utf8().lines().toList();
     int same = 0;
@@ -70,8 +70,9 @@ final class KeptDockerfile {
         && before.get(same).equals(after.get(same))) {
       same++;
     }
-    return Change.of(
-            "dockerfile",
+    return ofDigest
+        .describedAs(
+            ofDigest.property(),
             built.isPresent() ? before.size() + " lines" : "lines that no host has kept",
             after.size()
                 + " lines"

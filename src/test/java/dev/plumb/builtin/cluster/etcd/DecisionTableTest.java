@@ -919,9 +919,9 @@ class DecisionTableTest {
                         "%s: %s: %s -> %s"
                             .formatted(
                                 one.host(),
-                                one.change().property(),
-                                one.change().before(),
-                                one.change().after())));
+                                one.change().described().property(),
+                                one.change().described().before(),
+                                one.change().described().after())));
         yield told;
       }
       case ClusterPlan.Waiting<HostState> waits -> List.of("waits on " + waits.host());

@@ -99,9 +99,11 @@ class MesosAgentModuleTest {
           .host("a", args(1, more), runs(args(1, "")))
           .host("b", args(2, more), runs(args(2, "")))
           .plan()
+          .describes(
+              "/etc/mesos/agent.env: differs in MESOS_EXECUTOR_REGISTRATION_TIMEOUT -> written")
           .leadsTo(
               """
-              a: /etc/mesos/agent.env: differs in MESOS_EXECUTOR_REGISTRATION_TIMEOUT -> written
+              a: /etc/mesos/agent.env: differs -> as declared
                 write /etc/mesos/agent.env
                   |# Written by plumb.
                   |MESOS_CONTAINERIZERS=docker,mesos
@@ -115,7 +117,7 @@ class MesosAgentModuleTest {
                 run systemctl restart -- mesos-agent.service
                 %s
               then
-              b: /etc/mesos/agent.env: differs in MESOS_EXECUTOR_REGISTRATION_TIMEOUT -> written
+              b: /etc/mesos/agent.env: differs -> as declared
                 write /etc/mesos/agent.env
                   |# Written by plumb.
                   |MESOS_CONTAINERIZERS=docker,mesos
@@ -163,7 +165,7 @@ class MesosAgentModuleTest {
           .plan()
           .leadsTo(
               """
-              a: /etc/mesos/agent.env: differs in MESOS_ATTRIBUTES -> written
+              a: /etc/mesos/agent.env: differs -> as declared
                 write /etc/mesos/agent.env
                   |# Written by plumb.
                   |MESOS_ATTRIBUTES=rack:2
@@ -196,7 +198,7 @@ class MesosAgentModuleTest {
           .plan()
           .needs(
               """
-              a: /etc/mesos/agent.env: differs in MESOS_ATTRIBUTES, MESOS_RESOURCES -> written
+              a: /etc/mesos/agent.env: differs -> as declared
                 write /etc/mesos/agent.env
                   |# Written by plumb.
                   |MESOS_ATTRIBUTES=rack:1
@@ -246,7 +248,7 @@ class MesosAgentModuleTest {
           .plan()
           .needs(
               """
-              a: /etc/mesos/agent.env: differs in MESOS_ATTRIBUTES -> written
+              a: /etc/mesos/agent.env: differs -> as declared
                 write /etc/mesos/agent.env
                   |# Written by plumb.
                   |MESOS_ATTRIBUTES=rack:1
@@ -275,7 +277,7 @@ class MesosAgentModuleTest {
           .plan()
           .leadsTo(
               """
-              a: one of hostname, port, attributes, resources: recorded with its id -> another value
+              a: the agent: different -> as declared
                 run systemctl stop -- mesos-agent.service
                 run rm -f /var/lib/mesos/agent/meta/slaves/latest
                 run systemctl start -- mesos-agent.service
@@ -296,7 +298,7 @@ class MesosAgentModuleTest {
           .plan()
           .needs(
               """
-              a: /etc/mesos/agent.env: differs in MESOS_ATTRIBUTES -> written
+              a: /etc/mesos/agent.env: differs -> as declared
                 write /etc/mesos/agent.env
                   |# Written by plumb.
                   |MESOS_ATTRIBUTES="rack:2;zone:a"

@@ -116,7 +116,7 @@ class MesosMasterModuleTest {
           .plan()
           .leadsTo(
               """
-              b: /etc/mesos/master.env: differs in MESOS_AGENT_PING_TIMEOUT -> written
+              b: /etc/mesos/master.env: differs -> as declared
                 write /etc/mesos/master.env
                   |# Written by plumb.
                   |MESOS_AGENT_PING_TIMEOUT=20secs
@@ -130,7 +130,7 @@ class MesosMasterModuleTest {
                 run systemctl restart -- mesos-master.service
                 %s
               then
-              a: /etc/mesos/master.env: differs in MESOS_AGENT_PING_TIMEOUT -> written
+              a: /etc/mesos/master.env: differs -> as declared
                 write /etc/mesos/master.env
                   |# Written by plumb.
                   |MESOS_AGENT_PING_TIMEOUT=20secs
@@ -169,7 +169,7 @@ class MesosMasterModuleTest {
           .plan()
           .leadsTo(
               """
-              a: /etc/mesos/master.env: differs in MESOS_HOSTNAME, MESOS_IP, MESOS_PORT, MESOS_QUORUM, MESOS_WORK_DIR, MESOS_ZK -> written
+              a: /etc/mesos/master.env: differs -> as declared
                 write /etc/mesos/master.env
                   |# Written by plumb.
                   |MESOS_HOSTNAME=192.0.2.1
@@ -340,7 +340,7 @@ class MesosMasterModuleTest {
           .plan()
           .leadsTo(
               """
-              a: /etc/mesos/master.env: differs in MESOS_QUORUM -> written
+              a: /etc/mesos/master.env: differs -> as declared
                 write /etc/mesos/master.env
                   |# Written by plumb.
                   |MESOS_HOSTNAME=192.0.2.1
@@ -381,7 +381,7 @@ class MesosMasterModuleTest {
           .plan()
           .leadsTo(
               """
-              b: /etc/mesos/master.env: differs in MESOS_QUORUM -> written
+              b: /etc/mesos/master.env: differs -> as declared
                 write /etc/mesos/master.env
                   |# Written by plumb.
                   |MESOS_HOSTNAME=192.0.2.2
@@ -394,7 +394,7 @@ class MesosMasterModuleTest {
                 run systemctl restart -- mesos-master.service
                 %s
               then
-              c: /etc/mesos/master.env: differs in MESOS_QUORUM -> written
+              c: /etc/mesos/master.env: differs -> as declared
                 write /etc/mesos/master.env
                   |# Written by plumb.
                   |MESOS_HOSTNAME=192.0.2.3
@@ -407,7 +407,7 @@ class MesosMasterModuleTest {
                 run systemctl restart -- mesos-master.service
                 %s
               then
-              a: /etc/mesos/master.env: differs in MESOS_QUORUM -> written
+              a: /etc/mesos/master.env: differs -> as declared
                 write /etc/mesos/master.env
                   |# Written by plumb.
                   |MESOS_HOSTNAME=192.0.2.1

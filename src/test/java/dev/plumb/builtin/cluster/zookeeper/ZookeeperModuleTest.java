@@ -85,7 +85,7 @@ class ZookeeperModuleTest {
           .plan()
           .leadsTo(
               """
-              a: /etc/zookeeper/conf/zoo.cfg: absent -> written
+              a: /etc/zookeeper/conf/zoo.cfg: absent -> as declared
                 write /etc/zookeeper/conf/zoo.cfg
                   |# Written by plumb.
                   |tickTime=2000
@@ -98,7 +98,7 @@ class ZookeeperModuleTest {
                   |server.1=192.0.2.1:2888:3888
                   |server.2=192.0.2.2:2888:3888
                   |server.3=192.0.2.3:2888:3888
-              a: /var/lib/zookeeper/myid: absent -> written
+              a: /var/lib/zookeeper/myid: absent -> as declared
                 write /var/lib/zookeeper/myid
                   |1
               a: enabled: no -> yes
@@ -131,11 +131,11 @@ class ZookeeperModuleTest {
           .plan()
           .leadsTo(
               """
-              b: process: started before /etc/systemd/system/zookeeper.service changed -> restarted
+              b: up to date: started before /etc/systemd/system/zookeeper.service changed -> yes
                 run systemctl restart -- zookeeper.service
                 wait until ZooKeeper serves at port 2181
               then
-              a: process: started before /etc/systemd/system/zookeeper.service changed -> restarted
+              a: up to date: started before /etc/systemd/system/zookeeper.service changed -> yes
                 run systemctl restart -- zookeeper.service
                 wait until ZooKeeper serves at port 2181
               then
@@ -153,7 +153,7 @@ class ZookeeperModuleTest {
           .plan()
           .isRefused("Restart would end the service")
           .withDetail(
-              "The ZooKeeper server on a must be restarted (process: started before /etc/zookeeper/conf/zoo.cfg changed -> restarted),"
+              "The ZooKeeper server on a must be restarted (process: started with other settings -> restarted),"
                   + " and only 1 of the others serve; 2 are required. Repair the others first, or"
                   + " run with all hosts: one that --limit omits is not counted.");
     }

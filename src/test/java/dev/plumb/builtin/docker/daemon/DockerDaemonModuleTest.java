@@ -65,11 +65,10 @@ class DockerDaemonModuleTest {
                   |  "cluster-advertise": "192.168.199.108:2375",
                   |  "cluster-store": "etcd://192.168.199.108:2379"
                   |}
-              node0: dockerd: running, with 3 containers -> restarted
+              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
                 run systemctl reset-failed -- docker.service
                 run systemctl restart -- docker.service
                 %s
-              node0: containers: running -> stopped; those with a restart policy start again
               """
                   .formatted(WAIT));
     }
@@ -89,11 +88,10 @@ class DockerDaemonModuleTest {
           .needs(
               """
               node0: certificate: has not read /tls/renewed.crt since it changed -> read
-              node0: dockerd: running, with 3 containers -> restarted
+              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
                 run systemctl reset-failed -- docker.service
                 run systemctl restart -- docker.service
                 %s
-              node0: containers: running -> stopped; those with a restart policy start again
               """
                   .formatted(WAIT));
     }
@@ -111,11 +109,10 @@ class DockerDaemonModuleTest {
                   |  "cluster-store": "etcd://192.168.199.108:2379",
                   |  "log-level": "warn"
                   |}
-              node0: dockerd: running, with 3 containers -> restarted
+              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
                 run systemctl reset-failed -- docker.service
                 run systemctl restart -- docker.service
                 %s
-              node0: containers: running -> stopped; those with a restart policy start again
               """
                   .formatted(WAIT));
     }
@@ -139,11 +136,10 @@ class DockerDaemonModuleTest {
                   |  "debug": false,
                   |  "log-level": "warn"
                   |}
-              node0: dockerd: running, with 3 containers -> restarted
+              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
                 run systemctl reset-failed -- docker.service
                 run systemctl restart -- docker.service
                 %s
-              node0: containers: running -> stopped; those with a restart policy start again
               """
                   .formatted(WAIT));
     }
@@ -181,11 +177,10 @@ class DockerDaemonModuleTest {
                   |  "cluster-store": "etcd://192.0.2.1:2379"
                   |}
               node0: cluster-store: etcd://192.168.199.108:2379 -> etcd://192.0.2.1:2379
-              node0: dockerd: running, with 3 containers -> restarted
+              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
                 run systemctl reset-failed -- docker.service
                 run systemctl restart -- docker.service
                 wait until dockerd answers and is connected to its store etcd://192.0.2.1:2379
-              node0: containers: running -> stopped; those with a restart policy start again
               """);
     }
 
@@ -218,12 +213,11 @@ class DockerDaemonModuleTest {
       plan(settings(""), DaemonFixture.running().fileChanged("1795613742.900000000"))
           .needs(
               """
-              node0: /etc/docker/daemon.json: changed since dockerd read it -> read again
-              node0: dockerd: running, with 3 containers -> restarted
+              node0: up to date: has not read /etc/docker/daemon.json since it changed -> yes
+              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
                 run systemctl reset-failed -- docker.service
                 run systemctl restart -- docker.service
                 %s
-              node0: containers: running -> stopped; those with a restart policy start again
               """
                   .formatted(WAIT));
     }
@@ -246,11 +240,10 @@ class DockerDaemonModuleTest {
           .needs(
               """
               node0: cluster-store in use: etcd://192.0.2.9:2379 -> etcd://192.168.199.108:2379
-              node0: dockerd: running, with 3 containers -> restarted
+              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
                 run systemctl reset-failed -- docker.service
                 run systemctl restart -- docker.service
                 %s
-              node0: containers: running -> stopped; those with a restart policy start again
               """
                   .formatted(WAIT));
     }
@@ -279,11 +272,10 @@ class DockerDaemonModuleTest {
                   |  "cluster-store": "etcd://192.168.199.108:2379",
                   |  "mtu": 1400
                   |}
-              node0: dockerd: running, with 3 containers -> restarted
+              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
                 run systemctl reset-failed -- docker.service
                 run systemctl restart -- docker.service
                 %s
-              node0: containers: running -> stopped; those with a restart policy start again
               """
                   .formatted(WAIT, WAIT));
       daemon
@@ -334,11 +326,10 @@ class DockerDaemonModuleTest {
                   |ExecStart=
                   |ExecStart=/usr/sbin/dockerd --containerd=/run/containerd/containerd.sock --label=a=1 "--label=b=$$ 2" --debug=true
                 run systemctl daemon-reload
-              node0: dockerd: running, with 3 containers -> restarted
+              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
                 run systemctl reset-failed -- docker.service
                 run systemctl restart -- docker.service
                 wait until dockerd answers and is connected to its store
-              node0: containers: running -> stopped; those with a restart policy start again
               """);
     }
 
@@ -350,12 +341,11 @@ class DockerDaemonModuleTest {
           .needs(
               """
               node0: command line: /usr/sbin/dockerd -H fd:// --debug --containerd=/run/containerd/containerd.sock -> /usr/sbin/dockerd -H fd:// --containerd=/run/containerd/containerd.sock
-              node0: dockerd: running, with 3 containers -> restarted
+              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
                 run systemctl stop -- docker.service docker.socket
                 run systemctl reset-failed -- docker.service
                 run systemctl start -- docker.service
                 %s
-              node0: containers: running -> stopped; those with a restart policy start again
               """
                   .formatted(WAIT));
     }
@@ -442,11 +432,10 @@ class DockerDaemonModuleTest {
                   |{
                   |  "new-setting": 1
                   |}
-              node0: dockerd: running, with 3 containers -> restarted
+              node0: dockerd: running, with 3 containers -> restarted: containers stop; those with a restart policy start again
                 run systemctl reset-failed -- docker.service
                 run systemctl restart -- docker.service
                 wait until dockerd answers and is connected to its store
-              node0: containers: running -> stopped; those with a restart policy start again
               """);
     }
 

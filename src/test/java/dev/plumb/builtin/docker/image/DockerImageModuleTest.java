@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.plumb.builtin.docker.image.ImageState.Image;
 import dev.plumb.builtin.docker.image.ImageState.Images;
+import dev.plumb.change.Change;
 import dev.plumb.change.ClusterPlan;
 import dev.plumb.change.HostChange;
 import dev.plumb.host.docker.DockerInspection;
@@ -268,7 +269,7 @@ class DockerImageModuleTest {
     private List<String> told(String yaml, Images found) {
       return changes(image.read(yaml), found).stream()
           .map(HostChange::change)
-          .map(c -> c.property() + ": " + c.before() + " -> " + c.after())
+          .map(Change::describe)
           .toList();
     }
 
