@@ -21,6 +21,12 @@ record FileLinkPlanner(FileSpec spec) {
   }
 
   Plan<FileFound> plan(FileFound found) {
+    if (spec.onlyRepoints() && !(found.entry() instanceof FileEntry.Link)) {
+      return Plan.blocked(
+          "Link not found",
+          "Without \"state\", \"src\" only changes a link that exists, and %s is none. To create one, add \"state: link\"; to bring a file's content there, use the module copy."
+              .formatted(spec.path()));
+    }
     if (!spec.force()
         && found.entry() instanceof FileEntry.Directory
         && found.inside().isPresent()) {

@@ -38,7 +38,7 @@ record FileSpec(
     @Arg(
             doc =
                 "For state link and hard: what the link leads to. For state link it may be relative"
-                    + " to the link's directory. Without it, the task sets only mode, owner and group of an existing link.",
+                    + " to the link's directory. Without it, the task sets only mode, owner and group of an existing link. Without a state, it changes a link that exists.",
             example = "/opt/etcd/bin/etcd",
             from = Arg.Source.HOST_PATH)
         Optional<String> src,
@@ -88,7 +88,7 @@ record FileSpec(
     if (link && src.isEmpty() && new Permissions(mode, owner, group).isUnspecified()) {
       throw new IllegalArgumentException("needs \"src\" for a link: what it leads to");
     }
-    if (!link && src.isPresent()) {
+    if (!link && src.isPresent() && (state.isPresent() || recurse)) {
       throw new IllegalArgumentException(
           "takes \"src\" only with state link or hard; to bring a file's content there is copy");
     }
@@ -110,6 +110,16 @@ record FileSpec(
     if (recurse && state.isEmpty()) {
       state = Optional.of(State.DIRECTORY);
     }
+  }
+
+  /** With "src" and without "state", the task is for a link that exists. */
+  @Override
+  public Optional<State> state() {
+    return onlyRepoints() ? Optional.of(State.LINK) : state;
+  }
+
+  boolean onlyRepoints() {
+    return state.isEmpty() && src.isPresent();
   }
 
   @Override

@@ -177,6 +177,20 @@ class FileModuleTest {
     }
 
     @Test
+    void retargetsOnlyALinkThatExistsWithoutAState() {
+      file.plan(
+              "{path: /b, src: /c}", linking(new FileEntry.Link("/a", attributes("0777")), FOLDER))
+          .needs(
+              """
+              state: link to /a -> link to /c
+                run ln -s /c /b
+              """);
+      file.plan("{path: /b, src: /c}", linking(MISSING, FOLDER)).isBlocked("Link not found");
+      file.plan("{path: /b, src: /c, force: true}", linking(regular("0644"), FOLDER))
+          .isBlocked("Link not found");
+    }
+
+    @Test
     void isBlockedByALinksMissingSourceUnlessForced() {
       file.plan("{path: /b, state: link, src: c}", linking(MISSING, MISSING))
           .isBlocked("Link leads nowhere")
