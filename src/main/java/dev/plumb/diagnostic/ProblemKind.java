@@ -24,6 +24,8 @@ public enum ProblemKind {
   TOO_MANY_INCLUDES("Too many includes"),
   PLAY_WITHOUT_HOSTS("Play without hosts"),
   UNSAFE_SETTINGS("Unsafe settings ignored"),
+  DEFAULT_IN_CONDITION("Default takes the rest of the condition"),
+  DEFAULT_IN_SUM("Default takes the rest of the calculation"),
   JINJA_EXPRESSION("Jinja2 expression");
 
   /** Begins the last part of a detail, which translates syntax of Jinja2. */

@@ -8,6 +8,7 @@ import dev.plumb.diagnostic.ProblemKind;
 import dev.plumb.value.Value;
 import freemarker.core.InvalidReferenceException;
 import freemarker.core.NonBooleanException;
+import freemarker.core.NonMethodException;
 import freemarker.core.StopException;
 import freemarker.template.TemplateException;
 import java.util.LinkedHashSet;
@@ -75,8 +76,22 @@ final class RenderErrors {
             + (e instanceof NonBooleanException
                 ? booleanHint(plain, rendering) + comparisonHint(plain, written)
                 : "")
+            + (e instanceof NonMethodException && Functions.names().contains(plain)
+                ? hiddenFunctionHint(plain, rendering)
+                : "")
             + (Functions.names().contains(compared) ? namedArgumentHint(compared, written) : "")
             + filterHint(written));
+  }
+
+  private static String hiddenFunctionHint(String name, Rendering rendering) {
+    return rendering
+        .scope()
+        .lookup(name)
+        .map(
+            value ->
+                "\nThe variable \"%1$s\"%2$s hides the function %1$s(). To call it, rename the variable."
+                    .formatted(name, value.place().known() ? " of " + value.place() : ""))
+        .orElse("");
   }
 
   /** The option -e and INI inventories make strings of what looks like a boolean. */

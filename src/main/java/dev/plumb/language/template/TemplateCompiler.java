@@ -4,6 +4,7 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
 import freemarker.cache.NullCacheStorage;
 import freemarker.core.ParseException;
+import freemarker.core.SwallowedOperator;
 import freemarker.core.TemplateClassResolver;
 import freemarker.core.TemplateGuard;
 import freemarker.log.Logger;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -54,7 +56,7 @@ final class TemplateCompiler {
    * @param typed whether it yields a value, in the variable {@link #RESULT}, instead of a text
    * @param shift the number of columns added to the first line for FreeMarker
    */
-  record Compiled(Template template, boolean typed, int shift) {}
+  record Compiled(Template template, boolean typed, int shift, List<SwallowedOperator> traps) {}
 
   /** Returns the template in a form that does not need FreeMarker, or null. */
   @Nullable FastTemplate fastTemplate(TemplateSource written) {
@@ -115,7 +117,7 @@ final class TemplateCompiler {
 
   private Compiled plain(TemplateSource written) {
     try {
-      return new Compiled(template(written.text()), false, 0);
+      return compiled(written.text(), false, 0);
     } catch (ParseException e) {
       throw new BadInputException(TemplateSyntaxErrors.explain(e, written, 0));
     }
@@ -123,7 +125,7 @@ final class TemplateCompiler {
 
   private Compiled typed(TemplateSource written, String expression, int prefix) {
     try {
-      return new Compiled(template(PREFIX + expression + SUFFIX), true, PREFIX.length() - prefix);
+      return compiled(PREFIX + expression + SUFFIX, true, PREFIX.length() - prefix);
     } catch (ParseException e) {
       throw new BadInputException(asInterpolation(written, expression, prefix, e));
     }
@@ -141,9 +143,16 @@ final class TemplateCompiler {
     }
   }
 
+  private Compiled compiled(String text, boolean typed, int shift) throws ParseException {
+    Template template = template(text);
+    List<SwallowedOperator> traps =
+        text.indexOf('!') < 0 ? List.of() : SwallowedOperator.in(template);
+    return new Compiled(TemplateGuard.instrument(template), typed, shift, traps);
+  }
+
   private Template template(String text) throws ParseException {
     try {
-      return TemplateGuard.instrument(new Template(null, new StringReader(text), freeMarker()));
+      return new Template(null, new StringReader(text), freeMarker());
     } catch (ParseException e) {
       throw e;
     } catch (IOException e) {

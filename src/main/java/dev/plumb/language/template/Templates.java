@@ -349,7 +349,9 @@ public final class Templates {
             bounded(
                 written.place(), () -> JinjaChecks.problems(compiler.jinja(), written, plugins)));
       } else if (compiler.fastTemplate(written) == null) {
-        bounded(written.place(), () -> compiler.compile(written));
+        TemplateCompiler.Compiled compiled =
+            bounded(written.place(), () -> compiler.compile(written));
+        compiled.traps().forEach(trap -> problems.add(written.problem(trap, compiled.shift())));
       }
     } catch (BadInputException e) {
       problems.addAll(e.diagnostics());

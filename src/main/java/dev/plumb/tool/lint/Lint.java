@@ -74,6 +74,11 @@ public final class Lint {
     usage
         .jinjaFiles()
         .forEach(file -> syntax.apply(file).forEach(problem -> found.add(problem.asWarning())));
+    // Their errors come with the check of a host, which knows whether a task renders them.
+    usage.ownFiles().stream()
+        .flatMap(file -> syntax.apply(file).stream())
+        .filter(problem -> !problem.isError())
+        .forEach(found::add);
     found.addAll(usage.untranslated());
     usage.nondeterministic().forEach(this::warnNondeterministic);
     usage

@@ -18,6 +18,8 @@ public enum LintRule {
   COMMAND_INSTEAD_OF_MODULE("Command instead of module"),
   CRLF_TEMPLATE("Template with CRLF line endings"),
   DECIMAL_MODE("Mode is a decimal number"),
+  DEFAULT_IN_CALCULATION(ProblemKind.DEFAULT_IN_SUM.summary()),
+  DEFAULT_IN_CONDITION(ProblemKind.DEFAULT_IN_CONDITION.summary()),
   JINJA(ProblemKind.JINJA_EXPRESSION.summary()),
   LITERAL_SECRET("Secret in plain text"),
   MISSING_MODE("Missing mode"),
@@ -54,13 +56,14 @@ public enum LintRule {
 
   /**
    * Returns whether {@code --strict} fails for this rule. A new rule must not fail a job that
-   * passed.
+   * passed, unless that job has let a wrong result through.
    */
   public boolean isStrict() {
     return switch (this) {
       case COMMAND_INSTEAD_OF_MODULE,
           CRLF_TEMPLATE,
           DECIMAL_MODE,
+          DEFAULT_IN_CONDITION,
           JINJA,
           LITERAL_SECRET,
           MISSING_MODE,

@@ -62,6 +62,7 @@ final class VariableUsage {
   private final Set<Path> includedFiles = new HashSet<>();
   private final Set<Value> roleVariables = Collections.newSetFromMap(new IdentityHashMap<>());
   private final Set<Path> jinjaFiles = new LinkedHashSet<>();
+  private final Set<Path> ownFiles = new LinkedHashSet<>();
   private final List<Diagnostic> untranslated = new ArrayList<>();
   private final List<Place> nondeterministic = new ArrayList<>();
   private final Map<Place, JinjaExpression> jinja = new LinkedHashMap<>();
@@ -89,6 +90,13 @@ final class VariableUsage {
                 text(file)
                     .map(text -> new SourceText(file.toString(), text).in(Language.JINJA2))
                     .stream())
+        .toList();
+  }
+
+  /** Returns the template files that tasks in plumb's own language name. */
+  List<SourceText> ownFiles() {
+    return ownFiles.stream()
+        .flatMap(file -> text(file).map(text -> new SourceText(file.toString(), text)).stream())
         .toList();
   }
 
@@ -163,6 +171,14 @@ final class VariableUsage {
     }
     if (task.args() instanceof Value.Entries args && !task.isAnsible()) {
       args.get("src").ifPresent(src -> file(src.toString(), task, playbook));
+      templateNames
+          .apply(task)
+          .forEach(
+              name ->
+                  paths(name.toString(), task, playbook).stream()
+                      .filter(Files::isRegularFile)
+                      .limit(1)
+                      .forEach(ownFiles::add));
       if (args.get("newline_sequence").isEmpty()) {
         templateNames.apply(task).forEach(name -> findCrlf(name, task, playbook));
       }
