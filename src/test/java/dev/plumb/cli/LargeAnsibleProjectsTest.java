@@ -64,6 +64,23 @@ class LargeAnsibleProjectsTest {
   }
 
   @Test
+  void findsARoleRelativeToTheWorkingDirectory() {
+    project.write("elsewhere/web/tasks/main.yml", "- debug: {msg: in web}");
+    Path name = Path.of("").toAbsolutePath().relativize(project.file("elsewhere/web"));
+    // From a playbook near the root, the same name would lead to the role too.
+    String site =
+        project.write(
+            "a/b/c/d/e/f/g/h/site.yml",
+            "- {hosts: all, gather_facts: false, roles: [" + name + "]}");
+
+    assertThat(project.plumb("check", site, "-i", "localhost,", "-c", "local")).isEqualTo(5);
+    assertThat(project.plumb("check", site, "-i", "localhost,", "-c", "local", "--ansible"))
+        .as(project::output)
+        .isZero();
+    assertThat(project.output()).contains("in web");
+  }
+
+  @Test
   void knowsTheGroupOfACollectionThatIsNotInstalled() {
     assertThat(
             run(

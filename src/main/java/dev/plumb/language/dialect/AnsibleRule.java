@@ -95,6 +95,8 @@ public enum AnsibleRule {
   ROLE_VARS_DIRECTORY_FIRST(
       "`include_vars` in a role",
       "takes the file in `vars/` before a mapping next to the including file"),
+  ROLE_IN_WORKING_DIRECTORY(
+      "a role that is nowhere else", "can be a directory relative to the working directory"),
   VARS_DIRECTORY_ORDER(
       "`include_vars` with `dir`",
       "follows symbolic links, and reads a directory before its subdirectories; `ignore_files` has regular expressions"),

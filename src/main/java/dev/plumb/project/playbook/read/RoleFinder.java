@@ -2,6 +2,7 @@ package dev.plumb.project.playbook.read;
 
 import dev.plumb.diagnostic.DidYouMean;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.language.dialect.AnsibleRule;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds the directories of roles. */
 final class RoleFinder {
@@ -101,6 +103,12 @@ final class RoleFinder {
     if (name.matches("\\w+\\.\\w+\\.\\w+")) {
       int dot = name.lastIndexOf('.');
       found.add(rolesOf(name.substring(0, dot)).resolve(name.substring(dot + 1)));
+    }
+    if (AnsibleRule.ROLE_IN_WORKING_DIRECTORY.appliesTo(
+        loading.layout().language(playbookFolder))) {
+      Stream.of(loading.paths().locate(Path.of(name)))
+          .filter(Files::isDirectory)
+          .forEach(found::add);
     }
     return found.stream().map(Path::normalize).distinct().toList();
   }
