@@ -104,8 +104,8 @@ final class RoleFinder {
       int dot = name.lastIndexOf('.');
       found.add(rolesOf(name.substring(0, dot)).resolve(name.substring(dot + 1)));
     }
-    if (AnsibleRule.ROLE_IN_WORKING_DIRECTORY.appliesTo(
-        loading.layout().language(playbookFolder))) {
+    if (AnsibleRule.ROLE_IN_WORKING_DIRECTORY.appliesTo(loading.layout().language(playbookFolder))
+        && found.stream().map(Path::normalize).noneMatch(Files::isDirectory)) {
       Stream.of(loading.paths().locate(Path.of(name)))
           .filter(Files::isDirectory)
           .forEach(found::add);
