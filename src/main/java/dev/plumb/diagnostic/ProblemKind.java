@@ -24,8 +24,7 @@ public enum ProblemKind {
   TOO_MANY_INCLUDES("Too many includes"),
   PLAY_WITHOUT_HOSTS("Play without hosts"),
   UNSAFE_SETTINGS("Unsafe settings ignored"),
-  DEFAULT_IN_CONDITION("Default takes the rest of the condition"),
-  DEFAULT_IN_SUM("Default takes the rest of the calculation"),
+
   JINJA_EXPRESSION("Jinja2 expression");
 
   /** Begins the last part of a detail, which translates syntax of Jinja2. */
@@ -57,6 +56,12 @@ public enum ProblemKind {
 
   /** The summary for plugins of Ansible that plumb never runs. */
   public static final String PLUGINS_NOT_RUN = "Plugins of Ansible not run";
+
+  /** The summary for a default of FreeMarker that takes a comparison or a logical operator. */
+  public static final String DEFAULT_IN_CONDITION = "Default takes the rest of the condition";
+
+  /** The same for an arithmetic operator. */
+  public static final String DEFAULT_IN_CALCULATION = "Default takes the rest of the calculation";
 
   /** The summary for a task that Ansible's module runs in place of the built-in one. */
   public static final String RUN_BY_ORIGINAL = "Task needs Ansible's module";

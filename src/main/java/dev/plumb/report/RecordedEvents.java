@@ -171,7 +171,7 @@ public final class RecordedEvents {
                               by.text("project"),
                               by.text("playbook"),
                               by.optional("commit").orElse(""))),
-              new TaskResult.PropertyChange.Words(
+              new TaskResult.PropertyChange.Wording(
                   part.text("property"), part.text("before"), part.text("after"))));
     }
     return changes;

@@ -160,7 +160,7 @@ final class ReportJson {
     }
   }
 
-  private static void words(JsonGenerator json, TaskResult.PropertyChange.Words words)
+  private static void words(JsonGenerator json, TaskResult.PropertyChange.Wording words)
       throws IOException {
     json.writeStringField("property", words.property());
     json.writeStringField("before", words.before());

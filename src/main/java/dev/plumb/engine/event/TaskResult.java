@@ -149,10 +149,10 @@ public record TaskResult(
       List<String> diff,
       Origin origin,
       Optional<LastApplied> lastApplied,
-      Words forScripts) {
+      Wording forScripts) {
 
     /** The name of a property and its two values. */
-    public record Words(String property, String before, String after) {}
+    public record Wording(String property, String before, String after) {}
 
     public PropertyChange {
       diff = List.copyOf(diff);
@@ -166,11 +166,12 @@ public record TaskResult(
         List<String> diff,
         Origin origin,
         Optional<LastApplied> lastApplied) {
-      this(property, before, after, diff, origin, lastApplied, new Words(property, before, after));
+      this(
+          property, before, after, diff, origin, lastApplied, new Wording(property, before, after));
     }
 
-    public Words forPeople() {
-      return new Words(property, before, after);
+    public Wording forPeople() {
+      return new Wording(property, before, after);
     }
 
     /** A change that a run made. */

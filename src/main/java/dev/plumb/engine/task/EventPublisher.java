@@ -290,7 +290,7 @@ public final class EventPublisher {
 
     private TaskResult.PropertyChange difference(Change change, boolean hidden) {
       boolean secret = !hidden && writesSecret(change);
-      TaskResult.PropertyChange.Words shown =
+      TaskResult.PropertyChange.Wording shown =
           words(hidden ? change : change.described(), hidden, secret);
       return new TaskResult.PropertyChange(
           shown.property(),
@@ -306,8 +306,8 @@ public final class EventPublisher {
           words(change, hidden, secret));
     }
 
-    private TaskResult.PropertyChange.Words words(Change change, boolean hidden, boolean secret) {
-      return new TaskResult.PropertyChange.Words(
+    private TaskResult.PropertyChange.Wording words(Change change, boolean hidden, boolean secret) {
+      return new TaskResult.PropertyChange.Wording(
           redaction.apply(change.property()),
           hidden ? HIDDEN : value(change.before(), secret),
           hidden ? HIDDEN : value(change.after(), secret));

@@ -58,8 +58,7 @@ record TemplateSource(String text, Kind kind, Place place) {
    */
   Diagnostic problem(SwallowedOperator found, int shift) {
     return Diagnostic.warning(
-        (found.isCondition() ? ProblemKind.DEFAULT_IN_CONDITION : ProblemKind.DEFAULT_IN_SUM)
-            .summary(),
+        found.isCondition() ? ProblemKind.DEFAULT_IN_CONDITION : ProblemKind.DEFAULT_IN_CALCULATION,
         placeAt(found.line(), found.column() - (found.line() == 1 ? shift : 0), 1),
         "FreeMarker takes all that follows \"!\" as the default, so the rest has no effect when the variable is set. If you mean that, put the default in parentheses. Otherwise write:\n    "
             + found.meant());
