@@ -31,6 +31,15 @@ class TwinsLabTest {
           - {name: later, copy: {dest: /etc/later, content: "${made.stdout}"}}
       """;
 
+  private static final String LOST_AT_BOOT =
+      """
+          - file: {path: /run/shop, state: directory, mode: "0755"}
+          - copy:
+              dest: /etc/systemd/system/shop.service
+              content: "[Service]\\nWorkingDirectory=/run/shop\\nExecStart=sleep 999\\n[Install]\\nWantedBy=multi-user.target\\n"
+          - systemd: {name: shop, state: started, enabled: true, daemon_reload: true}
+      """;
+
   @TempDir Path directory;
 
   @AfterEach
@@ -88,6 +97,8 @@ class TwinsLabTest {
     assertThat(test(3)).contains("using the kept state", "tests/verify.yml");
     write("site.yml", SITE + "    - {name: new repeat, command: date}\n");
     assertThat(test(3)).contains("Task changes on every run", "new repeat");
+    write("site.yml", SITE + LOST_AT_BOOT);
+    assertThat(test(3)).contains("twins: reboot of the change", "shop.service");
     write("site.yml", SITE.replace("command: \"false\"", "command: flase"));
     assertThat(test(3)).contains("flase");
     write("site.yml", SITE.replace("/etc/later", "/etc/latest"));

@@ -4,6 +4,7 @@ import dev.plumb.cli.option.HostOptions;
 import dev.plumb.cli.option.ReportOptions;
 import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.diagnostic.Diagnostic;
+import dev.plumb.diagnostic.SourceText;
 import dev.plumb.engine.Engine;
 import dev.plumb.engine.RecordOptions;
 import dev.plumb.engine.RunHooks;
@@ -19,6 +20,7 @@ import dev.plumb.project.inventory.Inventory;
 import dev.plumb.project.inventory.LiveInventory;
 import dev.plumb.project.playbook.Play;
 import dev.plumb.project.playbook.Playbook;
+import dev.plumb.project.playbook.read.PlaybookLoader;
 import dev.plumb.remote.RemoteHost;
 import dev.plumb.remote.Target;
 import dev.plumb.report.RunSubject;
@@ -167,6 +169,11 @@ public final class TwinRuns implements TwinTrial.Runner {
           case APPLY -> plan.in(Mode.APPLY);
         },
         hooks.recording(Wiring.checkout(playbooks, hosts, environment)));
+  }
+
+  @Override
+  public Playbook read(SourceText text) {
+    return new PlaybookLoader(modules).load(text);
   }
 
   @Override

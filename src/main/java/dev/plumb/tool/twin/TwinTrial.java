@@ -2,6 +2,7 @@ package dev.plumb.tool.twin;
 
 import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
+import dev.plumb.diagnostic.SourceText;
 import dev.plumb.engine.RunHooks;
 import dev.plumb.engine.event.EventSink;
 import dev.plumb.engine.event.Excuse;
@@ -34,6 +35,16 @@ import java.util.stream.Collectors;
 public final class TwinTrial {
   private static final int MAX_NAMED = 20;
 
+  private static final String REBOOT =
+      """
+      - name: Reboot
+        hosts: all
+        become: true
+        gather_facts: false
+        tasks:
+          - {name: Reboot the twin, reboot: {reboot_timeout: 300}}
+      """;
+
   /** The kinds of run. */
   public enum RunKind {
     /** A check with validators and diffs. */
@@ -46,6 +57,9 @@ public final class TwinTrial {
   /** Runs playbooks on the twins. */
   public interface Runner {
     void run(String stage, List<Playbook> playbooks, RunKind kind, RunHooks hooks, EventSink sink);
+
+    /** Returns a playbook that is given as text. */
+    Playbook read(SourceText text);
 
     /** Returns the inventory, with what the last run has added to it. */
     Inventory inventory();
@@ -117,22 +131,41 @@ public final class TwinTrial {
       }
     }
     nameOtherPlays(playbooks);
-    if (judge(applied)) {
-      StageLog again = stage("second apply", playbooks, RunKind.APPLY, RunHooks.NONE);
-      again.rows().stream()
-          .filter(TwinTrial::changesHost)
-          .map(TwinTrial::repeated)
-          .forEach(this::judge);
-      if (judge(again) && !verification.isEmpty()) {
-        StageLog verified = stage("verify", verification, RunKind.APPLY, RunHooks.NONE);
-        judge(verified);
-        if (verified.rows().isEmpty()) {
-          report.untested(
-              "No task of %s runs on a twin.".formatted(verification.getFirst().file()));
-        }
-      }
+    boolean hasChanged = applied.rows().stream().anyMatch(row -> row.status() == Status.CHANGED);
+    if (judge(applied)
+        && staysInSync(playbooks)
+        && verifies(verification)
+        && (hasChanged || base.isTested())) {
+      // A service can depend on what a boot loses, or on a file that it has not read since its
+      // start.
+      judge(
+          stage(
+              "reboot",
+              List.of(runner.read(new SourceText("reboot", REBOOT))),
+              RunKind.APPLY,
+              RunHooks.NONE));
     }
-    return applied.rows().stream().anyMatch(row -> row.status() == Status.CHANGED);
+    return hasChanged;
+  }
+
+  private boolean staysInSync(List<Playbook> playbooks) {
+    StageLog again = stage("second apply", playbooks, RunKind.APPLY, RunHooks.NONE);
+    again.rows().stream()
+        .filter(TwinTrial::changesHost)
+        .map(TwinTrial::repeated)
+        .forEach(this::judge);
+    return judge(again);
+  }
+
+  private boolean verifies(List<Playbook> verification) {
+    if (verification.isEmpty()) {
+      return true;
+    }
+    StageLog verified = stage("verify", verification, RunKind.APPLY, RunHooks.NONE);
+    if (verified.rows().isEmpty()) {
+      report.untested("No task of %s runs on a twin.".formatted(verification.getFirst().file()));
+    }
+    return judge(verified);
   }
 
   private StageLog stage(String name, List<Playbook> playbooks, RunKind kind, RunHooks hooks) {
