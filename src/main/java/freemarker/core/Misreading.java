@@ -19,7 +19,7 @@ public record Misreading(Trap trap, int line, int column, String meant) {
   public enum Trap {
     /** {@code wipe!false && other} is {@code wipe!(false && other)}. */
     DEFAULT_TAKES_CONDITION,
-    /** The same for {@code port!80 + 1} and {@code name!"a"?upper_case}. */
+    /** The same for {@code port!80 + 1}, {@code name!"a"?upper_case} and {@code a!b && c}. */
     DEFAULT_TAKES_CALCULATION,
     /** {@code tls!other?then(443, 80)}, of which both readings are usual. */
     DEFAULT_MAY_TAKE_BUILT_IN,
@@ -80,7 +80,8 @@ public record Misreading(Trap trap, int line, int column, String meant) {
       return Optional.empty();
     }
     Trap trap =
-        isCondition(fallback)
+        // In "a!b && c", the whole default can be meant.
+        isCondition(fallback) && target.isLiteral()
             ? Trap.DEFAULT_TAKES_CONDITION
             // A built-in of a constant can only be meant for the result.
             : isOperation(fallback) || target.isLiteral()

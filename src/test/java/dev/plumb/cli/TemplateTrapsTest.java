@@ -51,6 +51,14 @@ class TemplateTrapsTest {
   }
 
   @Test
+  void failsOnlyOnRequestWhereTheWholeDefaultCanBeMeant() {
+    String task = "- {debug: {msg: reached}, vars: {b: true, c: true}, when: 'a!b && c'}";
+
+    assertThat(lint(0, task, "--strict")).contains("(a!b) && c");
+    lint(5, task, "--fail-on-rule", "default-in-calculation");
+  }
+
+  @Test
   void acceptsADefaultInParenthesesOrAtTheEnd() {
     assertThat(
             lint(
