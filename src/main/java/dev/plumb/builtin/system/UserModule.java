@@ -553,6 +553,7 @@ public final class UserModule
 
   @Override
   public List<String> programs(UserSpec spec, UserState found) {
-    return spec.sshKey().generateSshKey() ? List.of("ssh-keygen") : List.of();
+    boolean hasKey = found instanceof UserState.Present user && user.key().isPresent();
+    return spec.sshKey().generateSshKey() && !hasKey ? List.of("ssh-keygen") : List.of();
   }
 }

@@ -168,18 +168,18 @@ final class Login {
    * host that rejects the key would ask for a password, and count a failed login.
    */
   private boolean tryWithoutPassword() throws TransportException, KeyFile.LockedException {
-    return settings.password().isEmpty()
-        && (auth.hadPartialSuccess()
-            || !accepts("publickey")
-            || (tried.isEmpty() && auth.getAllowedMethods().isEmpty() && namesOnlyQuestions()))
+    if (settings.password().isPresent()) {
+      return false;
+    }
+    if (tried.isEmpty() && auth.getAllowedMethods().isEmpty()) {
+      // No rejected key has shown the host's methods. A host may also need none.
+      if (attempt("no credentials", new AuthNone())) {
+        return true;
+      }
+      tried.clear();
+    }
+    return (auth.hadPartialSuccess() || !accepts("publickey"))
         && tryQuestions("keyboard-interactive", false);
-  }
-
-  /** Asks a host for its methods, which no rejected key has shown. */
-  private boolean namesOnlyQuestions() throws TransportException, KeyFile.LockedException {
-    boolean isIn = attempt("no credentials", new AuthNone());
-    tried.clear();
-    return !isIn && !accepts("publickey");
   }
 
   private boolean tryQuestions(String description, boolean hasUsedPassword)

@@ -13,9 +13,8 @@ cat /proc/[0-9]*/comm 2>/dev/null | grep -xE 'bird|calico-bgp-daem' | sort -u | 
 ! stays calico-felix || echo process calico-felix
 # A mount keeps the file that was replaced on the host.
 if test -n "$ETCD_CA_CERT_FILE$ETCD_CERT_FILE"; then
-  felix=$(grep -lsx calico-felix /proc/[0-9]*/comm | head -n 1)
   for pair in "ca_cert.crt:$ETCD_CA_CERT_FILE" "cert.crt:$ETCD_CERT_FILE" "key.pem:$ETCD_KEY_FILE"; do
-    cmp -s "${felix%/comm}/root/etc/calico/certs/${pair%%:*}" "${pair#*:}"
+    cmp -s "${process%/comm}/root/etc/calico/certs/${pair%%:*}" "${pair#*:}"
     test $? != 1 || echo "replaced ${pair#*:}"
   done
 fi

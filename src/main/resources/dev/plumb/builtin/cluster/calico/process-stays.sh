@@ -1,5 +1,6 @@
 # stays NAME   whether a process of that name runs and reaches an age of 5 seconds, for which it waits
 #
+# It leaves the path of that process's comm in "$process".
 # A Felix that cannot work is started again and again, so one of them runs at most moments.
 
 stays() {
