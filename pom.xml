@@ -22,6 +22,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Tests tagged "lab" need root and three lab hosts; -DskipLab skips them. -->
     <skipLab>false</skipLab>
+    <!-- Runs of lab tests at the same time need separate summaries. -->
+    <lab.summary>failsafe-summary</lab.summary>
     <!-- Tests tagged "long" are too slow for every build; -DleftOut=none runs them too. -->
     <leftOut>long</leftOut>
     <!-- Tests tagged "process" start servers or JVMs, and run in "verify". -->
@@ -374,6 +376,7 @@
             <configuration>
               <groups>lab</groups>
               <forkCount>1</forkCount>
+              <summaryFile>${project.build.directory}/failsafe-reports/${lab.summary}.xml</summaryFile>
               <skipITs>${skipLab}</skipITs>
               <systemPropertyVariables>
                 <plumb.packaged>${release.packaged}</plumb.packaged>
