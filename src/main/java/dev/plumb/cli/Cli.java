@@ -39,6 +39,7 @@ import dev.plumb.process.ColorMode;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.process.RefusedException;
+import dev.plumb.process.warm.WarmUse;
 import dev.plumb.project.catalog.Modules;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -89,7 +90,7 @@ public final class Cli {
           new VersionCommand(),
           new ManualCommand(),
           new CompleteCommand(),
-          new WarmCommand((environment, args) -> new Cli(environment).run(args)),
+          new WarmCommand((environment, args) -> new Cli(environment, true).run(args)),
           new TrainCommand((environment, args) -> new Cli(environment).run(args)));
 
   /** What replaces commands that users know from Ansible and other tools. */
@@ -114,13 +115,22 @@ public final class Cli {
 
   private final ProcessEnvironment environment;
 
+  /** Whether a warm process runs the command. */
+  private final boolean isWarm;
+
   public Cli(ProcessEnvironment environment) {
+    this(environment, false);
+  }
+
+  private Cli(ProcessEnvironment environment, boolean isWarm) {
     this.environment = environment;
+    this.isWarm = isWarm;
   }
 
   /** Runs a command and returns the exit status. */
   public int run(String... args) {
-    return new Cli(environment.withColors(ColorMode.of(List.of(args)))).runReportingErrors(args);
+    return new Cli(environment.withColors(ColorMode.of(List.of(args))), isWarm)
+        .runReportingErrors(args);
   }
 
   private int runReportingErrors(String... args) {
@@ -189,9 +199,9 @@ public final class Cli {
           words.addAll(1, defaults);
           innermost = parse(words);
         }
-        Optional<String> warm = WarmCommand.wanted(innermost);
+        Optional<WarmUse> warm = WarmCommand.begin(innermost, isWarm, environment);
         int status = run(command, innermost);
-        warm.ifPresent(time -> WarmCommand.leaveProcess(time, environment));
+        warm.ifPresent(WarmUse::leaveProcess);
         return status;
       } catch (BadInputException e) {
         AbortedRun.report(innermost, e.diagnostics(), ExitStatus.BAD_INPUT, environment);

@@ -48,6 +48,7 @@ public final class AdHocCommand implements Subcommand<AdHocCommand.Options> {
         spec, "DIR", "Write the result of each host to a JSON file in DIR.", "-t", "--tree");
     HostOptions.declare(spec);
     ReportOptions.declare(spec);
+    WarmCommand.declareOption(spec);
   }
 
   @Override

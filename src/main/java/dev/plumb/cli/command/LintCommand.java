@@ -97,6 +97,7 @@ public final class LintCommand implements Subcommand<LintCommand.Options> {
     Flags.flag(spec, "Exit with status 5 on warnings too.", "--strict");
     Flags.values(spec, "RULE", "Exit with status 5 on warnings of this rule.", "--fail-on-rule");
     Flags.flag(spec, "List the tasks as well.", "--list-tasks");
+    WarmCommand.declareOption(spec);
   }
 
   @Override

@@ -29,6 +29,7 @@ public final class PlanCommand extends PlaybookCommand {
     Flags.value(spec, "FILE", "File to save the plan in.", "-o", "--output");
     HostOptions.declareFleet(spec);
     declareRun(spec);
+    WarmCommand.declareOption(spec);
   }
 
   @Override

@@ -119,8 +119,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
       Flags.flag(spec, "Then remove leftovers and undeclared things, without asking.", PRUNE);
       HostOptions.declareFleet(spec);
       declareRun(spec);
-      Flags.value(
-          spec, "TIME", "Keep plumb and its connections for the next run, as in 10m.", "--warm");
+      WarmCommand.declareOption(spec);
     }
 
     @Override
@@ -206,8 +205,7 @@ public abstract class PlaybookCommand implements Subcommand<PlaybookCommand.Opti
       ReportOptions.declareDifferences(spec);
       HostOptions.declareFleet(spec);
       declareRun(spec);
-      Flags.value(
-          spec, "TIME", "Keep plumb and its connections for the next run, as in 10m.", "--warm");
+      WarmCommand.declareOption(spec);
     }
 
     @Override

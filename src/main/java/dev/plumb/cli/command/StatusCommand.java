@@ -41,6 +41,7 @@ public final class StatusCommand implements Subcommand<StatusCommand.Options> {
     Flags.value(
         spec, "NAME", "Name of the lab, if there are several; implies --lab.", "--lab-name");
     HostOptions.declare(spec);
+    WarmCommand.declareOption(spec);
   }
 
   @Override

@@ -5,19 +5,19 @@ import dev.plumb.diagnostic.BadInputException;
 import dev.plumb.process.ExitStatus;
 import dev.plumb.process.ProcessEnvironment;
 import dev.plumb.process.warm.WarmServer;
+import dev.plumb.process.warm.WarmSetting;
+import dev.plumb.process.warm.WarmUse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntBiFunction;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code plumb warm stop}; and {@code plumb warm serve TIME}, which only plumb itself starts. */
+/**
+ * {@code plumb warm status} and {@code stop}; and {@code serve}, which only plumb itself starts.
+ */
 public final class WarmCommand implements Subcommand<List<String>> {
 
   private static final String OPTION = "--warm";
@@ -28,48 +28,53 @@ public final class WarmCommand implements Subcommand<List<String>> {
     this.plumb = plumb;
   }
 
-  /** Returns how long the user wants a warm process to stay after the command, if at all. */
-  public static Optional<String> wanted(ParseResult given) {
-    Optional<String> time =
-        given.commandSpec().findOption(OPTION) == null
+  /** Declares the option of a command that the launcher passes to a warm process. */
+  static void declareOption(CommandSpec spec) {
+    Flags.value(
+        spec,
+        "TIME",
+        "Keep plumb and its logins for the next run: auto, or a time such as 10m.",
+        OPTION);
+  }
+
+  /**
+   * Begins a command's use of a warm process, if it has any.
+   *
+   * @param isWarm whether this is the warm process
+   */
+  public static Optional<WarmUse> begin(
+      ParseResult given, boolean isWarm, ProcessEnvironment environment) {
+    CommandSpec spec = given.commandSpec();
+    Optional<WarmUse> use =
+        spec.findOption(OPTION) == null
             ? Optional.empty()
-            : Flags.text(given, OPTION);
-    time.ifPresent(WarmCommand::duration);
-    return time;
+            : WarmUse.of(
+                spec.name(),
+                isWarm,
+                Flags.text(given, OPTION).map(WarmCommand::setting),
+                environment);
+    use.ifPresent(it -> it.announce(Flags.has(given, "--verbose")));
+    return use;
   }
 
-  /** Leaves a warm process unless one exists. */
-  public static void leaveProcess(String time, ProcessEnvironment environment) {
-    if (environment.home().isPresent() && !WarmServer.exists(environment)) {
-      Path launcher = environment.home().get().resolve("plumb");
-      try {
-        new ProcessBuilder(launcher.toString(), "warm", "serve", time)
-            .redirectInput(Path.of("/dev/null").toFile())
-            .redirectOutput(Redirect.DISCARD)
-            .redirectError(Redirect.DISCARD)
-            .start();
-      } catch (IOException e) {
-        environment.err().println("plumb: no warm process was started: " + e.getMessage());
-      }
-    }
-  }
-
-  private static Duration duration(String text) {
-    try {
-      return Duration.parse("PT" + text);
-    } catch (DateTimeParseException _) {
-      throw Flags.invalid(OPTION, "must be a time such as 10m or 1h, but is \"" + text + "\"");
-    }
+  private static WarmSetting setting(String text) {
+    return WarmSetting.parse(text)
+        .orElseThrow(
+            () ->
+                Flags.invalid(
+                    OPTION, "must be auto or a time such as 10m or 1h, but is \"" + text + "\""));
   }
 
   @Override
   public Usage usage() {
-    return new Usage("warm", "Stop the processes that --warm left.");
+    return new Usage("warm", "Show or stop the processes that --warm left.");
   }
 
   @Override
   public List<Verb> verbs() {
-    return List.of(new Verb("stop", "Stop all warm processes of this user."));
+    return List.of(
+        new Verb("status", "Show this directory's process, and whether its last command was warm."),
+        new Verb("stop", "Stop all warm processes of this user."));
   }
 
   @Override
@@ -86,12 +91,14 @@ public final class WarmCommand implements Subcommand<List<String>> {
   public int run(List<String> words, ProcessEnvironment environment) {
     try {
       if (words.size() == 2 && words.getFirst().equals("serve")) {
-        new WarmServer(environment, plumb).serve(duration(words.get(1)));
+        new WarmServer(environment, setting(words.get(1)), plumb).serve();
+      } else if (words.equals(List.of("status"))) {
+        environment.out().print(WarmUse.status(environment));
       } else if (words.equals(List.of("stop"))) {
         WarmServer.stopAll(environment);
       } else {
         throw new BadInputException(
-            "Unknown subcommand", "The only subcommand of plumb warm is stop.");
+            "Unknown subcommand", "The subcommands of plumb warm are status and stop.");
       }
       return ExitStatus.DONE.number();
     } catch (IOException e) {

@@ -63,6 +63,7 @@ public final class Reference {
               "Maximum number of characters of the markdown report (default: "
                   + MarkdownReport.DEFAULT_LIMIT
                   + ")."),
+          new Item("CI", "If it is set and not false, --warm auto has no effect."),
           new Item("PLUMB_PLAN_KEY", "Key that signs saved plans, instead of .plumb/plan-key."),
           new Item(
               "PLUMB_WARM",

@@ -9,7 +9,7 @@ import picocli.CommandLine.ParseResult;
 /** The command and the options that lead to the same run, to repeat it later. */
 public final class RunWords {
 
-  /** They concern the output of one command, not the run. */
+  /** They concern the output or the process of one command, not the run. */
   private static final Set<String> LEFT_OUT =
       Set.of(
           "--output",
@@ -25,7 +25,8 @@ public final class RunWords {
           "--recalled-run",
           "--own-inventory",
           "--own-vars",
-          "--keep-runs");
+          "--keep-runs",
+          "--warm");
 
   private RunWords() {}
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Finds out whether a command needs descriptors or the terminal of its caller. */
@@ -22,8 +23,8 @@ final class CallerFiles {
 
   private CallerFiles() {}
 
-  /** Returns whether options, variables or settings name such a file, or a password program. */
-  static boolean areNeeded(WarmRequest request, Path directory) throws IOException {
+  /** Returns why options, variables or settings need them: such a file, or a password program. */
+  static Optional<String> need(WarmRequest request, Path directory) throws IOException {
     List<String> texts = new ArrayList<>(request.command());
     request
         .variables()
@@ -43,17 +44,24 @@ final class CallerFiles {
     for (int i = 0; i < words.length; i++) {
       try {
         Path file = directory.resolve(words[i]);
-        // Such a program may ask on the terminal. A label may follow the option first.
         if (leadsToOwnFile(file)
-            || (i - option <= 2 && Files.isRegularFile(file) && Files.isExecutable(file))) {
-          return true;
+            || (words[i].equals("-") && i > 0 && words[i - 1].contains("pass"))) {
+          return Optional.of("an option or setting names a file of the caller, such as /dev/stdin");
+        }
+        // A label may follow the option first.
+        if (i - option <= 2 && Files.isRegularFile(file) && Files.isExecutable(file)) {
+          return Optional.of("a program prints a password");
         }
       } catch (InvalidPathException _) {
         // The word is no file name.
       }
-      option = words[i].toLowerCase(Locale.ROOT).contains("vault") ? i : option;
+      String word = words[i].toLowerCase(Locale.ROOT);
+      // The errors of a password program reach the caller only through a terminal.
+      if (word.contains("vault") || (word.contains("pass") && !request.terminals().err())) {
+        option = i;
+      }
     }
-    return false;
+    return Optional.empty();
   }
 
   private static boolean leadsToOwnFile(Path named) throws IOException {

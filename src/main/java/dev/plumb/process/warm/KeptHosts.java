@@ -2,6 +2,7 @@ package dev.plumb.process.warm;
 
 import dev.plumb.process.ConnectionPool;
 import dev.plumb.remote.Command;
+import dev.plumb.remote.Exec;
 import dev.plumb.remote.RemoteHost;
 import dev.plumb.remote.Reply;
 import dev.plumb.remote.Request;
@@ -12,7 +13,11 @@ import dev.plumb.remote.Target;
 import dev.plumb.remote.TransportObserver;
 import java.io.File;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,34 +32,64 @@ public final class KeptHosts implements ConnectionPool {
 
   private static final int MAX = 500;
 
-  private final Map<Target, RemoteHost> idle = new ConcurrentHashMap<>();
+  /**
+   * A connection between two runs.
+   *
+   * @param keys the versions of the files that its target names
+   */
+  private record KeptLogin(RemoteHost host, Instant opened, Instant lastUse, List<String> keys) {}
+
+  private final Map<Target, KeptLogin> idle = new ConcurrentHashMap<>();
   private final Set<Target> used = ConcurrentHashMap.newKeySet();
 
   private final List<Path> settings;
+  private final Optional<WarmSetting> warm;
+  private final InstantSource clock;
   private List<String> versions = List.of();
 
   /**
    * @param settings the files and directories that decide where a connection leads and whether it
    *     is made
+   * @param warm that of a warm process, whose runs must get what a new login would give them
+   * @param clock must go on while the machine sleeps
    */
-  KeptHosts(List<Path> settings) {
+  KeptHosts(List<Path> settings, Optional<WarmSetting> warm, InstantSource clock) {
     this.settings = settings;
+    this.warm = warm;
+    this.clock = clock;
   }
 
   /** Returns a pool for connections that the OpenSSH configuration of this user describes. */
   public static KeptHosts ofUser() {
+    return ofUser(Optional.empty());
+  }
+
+  static KeptHosts ofUser(Optional<WarmSetting> warm) {
     return new KeptHosts(
         List.of(
             Path.of(System.getProperty("user.home"), ".ssh"),
             Path.of("/etc/ssh"),
-            Path.of("/etc/hosts")));
+            Path.of("/etc/hosts")),
+        warm,
+        InstantSource.system());
+  }
+
+  /** Closes the connections that no run has used for some time. */
+  void closeIdle(Duration limit) {
+    Instant oldest = clock.instant().minus(limit);
+    idle.forEach(
+        (target, login) -> {
+          if (login.lastUse().isBefore(oldest) && idle.remove(target, login)) {
+            login.host().close();
+          }
+        });
   }
 
   /** Closes the connections that no run has used since the last call. */
   public void closeUnused() {
     for (Target target : Set.copyOf(idle.keySet())) {
       if (!used.contains(target)) {
-        Objects.requireNonNull(idle.remove(target)).close();
+        Objects.requireNonNull(idle.remove(target)).host().close();
       }
     }
     used.clear();
@@ -79,35 +114,89 @@ public final class KeptHosts implements ConnectionPool {
     }
   }
 
+  private static List<String> keyVersions(Target target) {
+    List<String> found = new ArrayList<>();
+    Stream.concat(target.login().keys().stream(), target.login().knownHosts().stream())
+        .map(
+            name ->
+                name.startsWith("~/") ? System.getProperty("user.home") + name.substring(1) : name)
+        .forEach(name -> addVersions(new File(name), 0, found));
+    return found;
+  }
+
   @Override
   public RemoteHost get(Target target, Supplier<RemoteHost> connector) {
     used.add(target);
-    RemoteHost kept = idle.remove(target);
-    return new Borrowed(target, kept == null ? connector.get() : kept);
+    return new Borrowed(target, Optional.ofNullable(idle.remove(target)), connector);
   }
 
   public void closeAll() {
-    idle.values().forEach(RemoteHost::close);
+    idle.values().forEach(login -> login.host().close());
     idle.clear();
   }
 
   private final class Borrowed implements RemoteHost {
 
     private final Target target;
-    private final RemoteHost host;
-    private final int earlierRoundTrips;
+    private final Supplier<RemoteHost> connector;
+    private volatile RemoteHost host;
+    private volatile TransportObserver observer = TransportObserver.NONE;
+    private volatile boolean isAborted;
+    private Instant opened;
+    private int earlierRoundTrips;
+
+    /** The login of an earlier run, until the first request has examined it. */
+    private Optional<KeptLogin> unexamined;
 
     /** The lock belongs to the shell on the host, so it lasts as long as the connection. */
     private boolean mayHaveLock;
 
-    Borrowed(Target target, RemoteHost host) {
+    Borrowed(Target target, Optional<KeptLogin> kept, Supplier<RemoteHost> connector) {
       this.target = target;
-      this.host = host;
+      this.connector = connector;
+      this.host = kept.map(KeptLogin::host).orElseGet(connector);
+      this.opened = kept.map(KeptLogin::opened).orElseGet(clock::instant);
+      this.unexamined = kept.filter(_ -> warm.isPresent());
       this.earlierRoundTrips = host.roundTrips();
+    }
+
+    /** Replaces a kept login that differs from a new one. This is part of connecting. */
+    private void renewIfOutdated() {
+      if (unexamined.isEmpty()) {
+        return;
+      }
+      KeptLogin kept = unexamined.get();
+      unexamined = Optional.empty();
+      boolean isCurrent = false;
+      host.observe(TransportObserver.NONE);
+      try {
+        isCurrent =
+            kept.keys().equals(keyVersions(target))
+                && LoginInputs.areUnchanged(
+                    host.send(LoginInputs.probe()).answers().getFirst(),
+                    Duration.between(opened, clock.instant()));
+      } finally {
+        if (!isCurrent) {
+          host.close();
+          host = connector.get();
+          opened = clock.instant();
+        }
+        earlierRoundTrips = host.roundTrips();
+        host.observe(observer);
+      }
+      observer.connecting(
+          isCurrent
+              ? "using the login of an earlier run"
+              : "closed the login of an earlier run: it is lost, or its keys or rights may have changed");
     }
 
     @Override
     public List<Reply> send(List<Request> requests) {
+      isAborted = false;
+      renewIfOutdated();
+      if (isAborted) {
+        return requests.stream().map(Borrowed::abandoned).toList();
+      }
       mayHaveLock |=
           requests.stream()
               .flatMap(request -> request.steps().stream())
@@ -115,8 +204,16 @@ public final class KeptHosts implements ConnectionPool {
       return host.send(requests);
     }
 
+    private static Reply abandoned(Request request) {
+      Exec lost = new Exec.Lost("the request was abandoned");
+      return request.steps().isEmpty()
+          ? new Reply(List.of(), Collections.nCopies(request.questions().size(), lost))
+          : new Reply(List.of(lost), List.of());
+    }
+
     @Override
     public StreamedProcess stream(RunAs as, Command command) {
+      renewIfOutdated();
       return host.stream(as, command);
     }
 
@@ -131,8 +228,9 @@ public final class KeptHosts implements ConnectionPool {
     }
 
     @Override
-    public void observe(TransportObserver observer) {
-      host.observe(observer);
+    public void observe(TransportObserver other) {
+      observer = other;
+      host.observe(other);
     }
 
     @Override
@@ -142,6 +240,7 @@ public final class KeptHosts implements ConnectionPool {
 
     @Override
     public void abort() {
+      isAborted = true;
       host.abort();
     }
 
@@ -150,12 +249,18 @@ public final class KeptHosts implements ConnectionPool {
       host.observe(TransportObserver.NONE);
       // A shell on this machine stays in the process group of this run, without the next terminal.
       boolean isKept =
-          !mayHaveLock && target.kind() != Target.Kind.LOCAL && target.kind() != Target.Kind.CHROOT;
+          !mayHaveLock
+              && target.kind() != Target.Kind.LOCAL
+              && target.kind() != Target.Kind.CHROOT
+              && warm.map(setting -> setting.keeps(target)).orElse(true);
       if (isKept) {
         // By the next run, their users may have other groups.
         host.renewShells();
       }
-      if (!isKept || idle.size() >= MAX || idle.putIfAbsent(target, host) != null) {
+      KeptLogin login =
+          unexamined.orElseGet(
+              () -> new KeptLogin(host, opened, clock.instant(), keyVersions(target)));
+      if (!isKept || idle.size() >= MAX || idle.putIfAbsent(target, login) != null) {
         host.close();
       }
     }

@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -19,8 +21,13 @@ import java.util.stream.Stream;
  */
 record WarmAddress(Path folder, Path file) {
 
+  private static final String LAST_COMMAND = ".last-command";
+
   private static final FileAttribute<?> PRIVATE =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+
+  /** A server whose process exists. */
+  record RunningServer(long processId, WarmSetting setting) {}
 
   static WarmAddress of(ProcessEnvironment environment) {
     Path folder = folder(environment);
@@ -41,6 +48,69 @@ record WarmAddress(Path folder, Path file) {
       return files.filter(file -> file.endsWith("address") && Files.isRegularFile(file)).toList();
     } catch (NoSuchFileException _) {
       return List.of();
+    }
+  }
+
+  boolean exists() {
+    return Files.exists(file);
+  }
+
+  /** Returns the server that has announced itself, unless it was killed. */
+  Optional<RunningServer> server() {
+    try {
+      String stem = Files.readString(file);
+      long processId = Long.parseLong(stem.substring(stem.lastIndexOf('/') + 1));
+      return ProcessHandle.of(processId)
+          .flatMap(process -> process.info().arguments())
+          .map(List::of)
+          .filter(words -> Collections.indexOfSubList(words, List.of("warm", "serve")) >= 0)
+          .flatMap(words -> WarmSetting.parse(words.getLast()))
+          .map(setting -> new RunningServer(processId, setting));
+    } catch (IOException | NumberFormatException _) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Returns whether this user can create the address. Under sudo or su, the variables may still
+   * name the directories of another user, who could not use what root creates there.
+   */
+  boolean isUsable() {
+    for (Path each = file.getParent(); each != null; each = each.getParent()) {
+      if (Files.exists(each)) {
+        try {
+          return Files.isDirectory(each)
+              && Files.isWritable(each)
+              && Files.getOwner(each).getName().equals(System.getProperty("user.name"));
+        } catch (IOException _) {
+          break;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether the working directory has or had a server. */
+  boolean wasUsed() {
+    return exists() || Files.exists(file.resolveSibling(LAST_COMMAND));
+  }
+
+  void noteCommand(String line) {
+    try {
+      if (isUsable()) {
+        Files.createDirectories(file.resolveSibling(""), PRIVATE);
+        Files.writeString(file.resolveSibling(LAST_COMMAND), line);
+      }
+    } catch (IOException _) {
+      // The command does not depend on it.
+    }
+  }
+
+  Optional<String> lastCommand() {
+    try {
+      return Optional.of(Files.readString(file.resolveSibling(LAST_COMMAND)));
+    } catch (IOException _) {
+      return Optional.empty();
     }
   }
 

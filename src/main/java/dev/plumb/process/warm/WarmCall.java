@@ -26,8 +26,8 @@ import java.util.concurrent.LinkedBlockingQueue;
  *   <li>{@code request}: a {@link WarmRequest}.
  *   <li>{@code out} and {@code err}: the output. If both lead to one file, {@code out} has all of
  *       it, which keeps its order.
- *   <li>{@code reply}, in lines: {@code refused}; or {@code started}, any number of {@code ask} and
- *       {@code ask-hidden}, and the exit status.
+ *   <li>{@code reply}, in lines: {@code refused REASON}; or {@code started}, any number of {@code
+ *       ask} and {@code ask-hidden}, and the exit status.
  *   <li>{@code input}, in lines: {@code interrupt} at any time; for a question {@code ready}, and
  *       then {@code answer TEXT}, or {@code again} after a signal.
  * </ul>
@@ -93,8 +93,8 @@ final class WarmCall implements Prompter, Closeable {
   }
 
   /** Makes the launcher run the command by itself. */
-  void refuse() throws IOException {
-    send("refused");
+  void refuse(String reason) throws IOException {
+    send("refused " + reason.replaceAll("\\p{Cntrl}", "?"));
   }
 
   /** Accepts the command. From now on, the launcher's signals are those of this process. */

@@ -9,18 +9,19 @@ import java.io.FileReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
+import java.net.URLConnection;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.security.Security;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -53,12 +54,16 @@ public final class WarmServer implements Prompter {
   /** A line among the calls. */
   private static final String STOP = "stop";
 
+  /** The next command may come before the last one has released the server. */
+  private static final long RELEASE_MILLIS = 100;
+
   /** What ends a server of plumb 0.1.0, which listens on a socket. */
   private static final byte[] STOP_OF_SOCKETS = {10, 0, 0, 0, 0};
 
   private final ProcessEnvironment own;
   private final ToIntBiFunction<ProcessEnvironment, String[]> plumb;
-  private final KeptHosts hosts = KeptHosts.ofUser();
+  private final WarmSetting setting;
+  private final KeptHosts hosts;
   private final CallerTerminal terminal = new CallerTerminal();
   private final Semaphore free = new Semaphore(1);
   private final CountDownLatch ending = new CountDownLatch(1);
@@ -73,14 +78,14 @@ public final class WarmServer implements Prompter {
    *
    * @param own its environment, which commands must share
    */
-  public WarmServer(ProcessEnvironment own, ToIntBiFunction<ProcessEnvironment, String[]> plumb) {
+  public WarmServer(
+      ProcessEnvironment own,
+      WarmSetting setting,
+      ToIntBiFunction<ProcessEnvironment, String[]> plumb) {
     this.own = own;
+    this.setting = setting;
+    this.hosts = KeptHosts.ofUser(Optional.of(setting));
     this.plumb = plumb;
-  }
-
-  /** Returns whether a server has announced itself for the working directory. */
-  public static boolean exists(ProcessEnvironment environment) {
-    return Files.exists(WarmAddress.of(environment).file());
   }
 
   /** Ends all servers of the user, each after its current command. */
@@ -90,7 +95,7 @@ public final class WarmServer implements Prompter {
     }
   }
 
-  private static void stop(Path address) throws IOException {
+  static void stop(Path address) throws IOException {
     Path stem = Path.of(Files.readString(address));
     if (Files.exists(WarmAddress.calls(stem))) {
       // Opened also for reading, it does not wait for a server that was killed.
@@ -112,7 +117,8 @@ public final class WarmServer implements Prompter {
    *
    * @throws IOException if the pipes cannot be created
    */
-  public void serve(Duration idle) throws IOException {
+  public void serve() throws IOException {
+    disableCaches();
     WarmAddress address = WarmAddress.of(own);
     String context = ProcessContext.ofThis();
     Path stem = address.createPipes();
@@ -124,7 +130,7 @@ public final class WarmServer implements Prompter {
       Thread.ofPlatform().daemon().start(() -> listen(lines, stem, context));
       address.publish(stem);
       try {
-        awaitEnd(idle);
+        awaitEnd();
       } finally {
         // Before the launchers learn of the end: they may leave a new server.
         address.remove(stem);
@@ -133,16 +139,24 @@ public final class WarmServer implements Prompter {
     }
   }
 
+  /** The JVM would remember the addresses of hosts, and the scripts in a rebuilt jar of modules. */
+  private static void disableCaches() {
+    Security.setProperty("networkaddress.cache.ttl", "0");
+    Security.setProperty("networkaddress.cache.negative.ttl", "0");
+    URLConnection.setDefaultUseCaches("jar", false);
+  }
+
   /** Returns when the server must end; no command runs or begins afterwards. */
-  private void awaitEnd(Duration idle) {
+  private void awaitEnd() {
     try {
       while (true) {
         boolean ends = ending.await(1, TimeUnit.SECONDS);
         free.acquire();
-        if (ends || System.nanoTime() - lastUse >= idle.toNanos()) {
+        if (ends || System.nanoTime() - lastUse >= setting.idle().toNanos()) {
           return;
         }
         free.release();
+        hosts.closeIdle(setting.logins());
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -168,49 +182,67 @@ public final class WarmServer implements Prompter {
   /** Runs the command of a launcher. Another one that comes meanwhile runs without this server. */
   private void answer(Path stem, long caller, String context) {
     try (WarmCall call = new WarmCall(Path.of(stem + "." + caller), caller)) {
-      if (ending.getCount() == 0 || !free.tryAcquire()) {
-        call.refuse();
+      if (ending.getCount() == 0 || !free.tryAcquire(RELEASE_MILLIS, TimeUnit.MILLISECONDS)) {
+        call.refuse("the warm process was busy");
         return;
       }
       try {
-        if (accepts(call, caller, context)) {
+        Optional<String> refusal = refusal(call, caller, context);
+        if (refusal.isEmpty()) {
           hosts.closeIfOutdated();
           run(call);
         } else {
           terminal.leave();
-          call.refuse();
+          call.refuse(refusal.get());
         }
       } finally {
         terminal.leave();
-        lastUse = System.nanoTime();
         free.release();
       }
     } catch (IOException _) {
       // The launcher has ended.
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
     }
   }
 
-  /** A command that inherits something else also ends this server, and leaves a new one. */
-  private boolean accepts(WarmCall call, long caller, String context) {
+  /** Returns why a command would not do here what it does in a process of its own. */
+  private Optional<String> refusal(WarmCall call, long caller, String context) {
     WarmRequest request = call.request();
+    if (!setting.appliesTo(request.terminals(), request.variables())) {
+      return Optional.of(WarmSetting.NOT_AT_TERMINAL);
+    }
     try {
-      if (!call.hasProcessId()
-          || !ProcessContext.ofLauncher(caller, request).equals(context)
-          || !relevant(request.variables()).equals(relevant(own.variables()))
-          || !terminal.join(caller, request)) {
-        ending.countDown();
-        return false;
+      Optional<String> difference = joinUnlessDifferent(call, caller, context);
+      if (difference.isEmpty()) {
+        return CallerFiles.need(request, own.workingDirectory());
       }
-      return !CallerFiles.areNeeded(request, own.workingDirectory());
+      // The command leaves a new server. Not lint, which editors and hooks run beside the user.
+      if (!request.command().getFirst().equals("lint")) {
+        ending.countDown();
+      }
+      return Optional.of("the warm process had " + difference.get());
     } catch (IOException _) {
-      return false;
+      return Optional.of("the warm process could not examine the command");
     }
   }
 
-  private static Map<String, String> relevant(Map<String, String> variables) {
-    Map<String, String> relevant = new TreeMap<>(variables);
-    relevant.keySet().removeAll(OF_TERMINALS);
-    return relevant;
+  /** Takes the caller's terminal, or returns what this process has inherited differently. */
+  private Optional<String> joinUnlessDifferent(WarmCall call, long caller, String context)
+      throws IOException {
+    WarmRequest request = call.request();
+    if (!call.hasProcessId() || !ProcessContext.ofLauncher(caller, request).equals(context)) {
+      return Optional.of("another build, directory, user, group, umask, limit or namespace");
+    }
+    Set<String> names = new TreeSet<>(own.variables().keySet());
+    names.addAll(request.variables().keySet());
+    names.removeAll(OF_TERMINALS);
+    names.removeIf(
+        name -> Objects.equals(own.variables().get(name), request.variables().get(name)));
+    if (!names.isEmpty()) {
+      return Optional.of("other environment variables: " + String.join(", ", names));
+    }
+    return terminal.join(caller, request) ? Optional.empty() : Optional.of("another terminal");
   }
 
   private void run(WarmCall call) throws IOException {
@@ -232,6 +264,7 @@ public final class WarmServer implements Prompter {
       status = plumb.applyAsInt(environment, request.command().toArray(String[]::new));
     } finally {
       client = null;
+      lastUse = System.nanoTime();
     }
     terminal.leave();
     call.end(status);
@@ -257,6 +290,11 @@ public final class WarmServer implements Prompter {
   @Override
   public Optional<String> prompt(String text, boolean hidden) {
     WarmCall to = client;
+    if (hidden && setting.isAuto() && isInteractive()) {
+      // After this command. A JVM cannot erase a password from its memory.
+      ending.countDown();
+    }
+
     return to == null ? Optional.empty() : to.prompt(text, hidden);
   }
 

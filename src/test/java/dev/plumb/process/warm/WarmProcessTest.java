@@ -144,6 +144,7 @@ class WarmProcessTest {
   void runsCommandsWithOneLoginAndLeavesNoPipes(String shell) throws Exception {
     assumeTrue(
         shell(shell + " -c :", List.of()).start().waitFor() == 0, shell + " is not installed");
+    Thread.sleep(KeptHostsTest.SETTLING);
     playbook("{debug: {msg: '${word}'}}\n    - {file: {path: /, state: directory}}");
 
     for (int i = 0; i < 2; i++) {
@@ -204,6 +205,7 @@ class WarmProcessTest {
     assertThat(folder.resolve("later")).doesNotExist();
   }
 
+  @Tag("long")
   @Test
   void reportsAServerThatIsKilledDuringTheRun() throws Exception {
     Process run = startLongCommand();
@@ -215,6 +217,7 @@ class WarmProcessTest {
     assertThat(address).doesNotExist();
   }
 
+  @Tag("long")
   @Test
   void runsASecondCommandWithoutTheServer() throws Exception {
     Process first = startLongCommand();
@@ -226,6 +229,7 @@ class WarmProcessTest {
     assertThat(runsCold(PLAIN)).isFalse();
   }
 
+  @Tag("long")
   @Test
   void runsWithoutTheServerIfItNeedsFilesOfItsCaller() throws Exception {
     Files.createSymbolicLink(folder.resolve("link"), Path.of("/dev/stderr"));
@@ -239,6 +243,7 @@ class WarmProcessTest {
     assertThat(runsCold(PLAIN)).isFalse();
   }
 
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -296,6 +301,7 @@ class WarmProcessTest {
     return Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
   }
 
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -336,6 +342,7 @@ class WarmProcessTest {
     assertThat(folder.resolve("answers")).hasContent("warm inventory\nwarm proxy");
   }
 
+  @Tag("long")
   @Test
   void showsTheQuestionOfAPasswordProgram() throws Exception {
     playbook("ping:");
@@ -351,6 +358,7 @@ class WarmProcessTest {
     assertThat(folder.resolve("answers")).hasContent("warm one");
   }
 
+  @Tag("long")
   @Test
   void endsIfACommandHasAnotherTerminal() throws Exception {
     playbook("{command: %s, delegate_to: localhost}".formatted(askingProgram("")));
@@ -364,6 +372,7 @@ class WarmProcessTest {
     assertThat(server.waitFor(60, TimeUnit.SECONDS)).isTrue();
   }
 
+  @Tag("long")
   @Test
   void countsACtrlCOnceAndIsNotStoppedByCtrlZ() throws Exception {
     playbook(

@@ -8,3 +8,5 @@ validate: true
 safe: true
 # What FreeMarker would silently misread is an error.
 strict_templates: true
+# At a terminal, plumb stays in the background for ten minutes, so the next run is faster.
+warm: auto
