@@ -45,7 +45,19 @@ final class IncludeConditions {
       HostVars host,
       Templates templates,
       HostScope scope) {
-    BooleanSupplier holds = () -> templates.holds(condition.expression(), scope);
+    return holds(
+        condition, instance, host, scope, () -> templates.holds(condition.expression(), scope));
+  }
+
+  /**
+   * @param holds evaluates the expression in this scope
+   */
+  static boolean holds(
+      WhenCondition condition,
+      TaskInstance instance,
+      HostVars host,
+      HostScope scope,
+      BooleanSupplier holds) {
     return host.decision(condition)
         .or(() -> condition.include().map(include -> scope.as(instance.in(include), holds)))
         .orElseGet(holds::getAsBoolean);

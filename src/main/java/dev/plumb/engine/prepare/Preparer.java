@@ -62,6 +62,7 @@ public final class Preparer {
   private final ProbeOptions probes;
   private final boolean predicts;
   private final boolean repairs;
+  private final ConditionCache conditions;
 
   /**
    * @param predicts whether changes must be known before they are made: in a check, or with a guard
@@ -89,6 +90,7 @@ public final class Preparer {
     this.connection = connection;
     this.inputs = new RunInputs(run, files);
     this.tags = tags;
+    this.conditions = new ConditionCache(run, templates);
   }
 
   public PreparedTask prepare(TaskInstance instance, HostVars host, Moment moment) {
@@ -490,7 +492,8 @@ public final class Preparer {
       Optional<UnknownValueException> unknown = Optional.empty();
       for (WhenCondition condition : task.inherited().when()) {
         try {
-          if (!IncludeConditions.holds(condition, instance, host, templates, scope)) {
+          if (!IncludeConditions.holds(
+              condition, instance, host, scope, () -> holds(condition, scope))) {
             return Optional.of(
                 new PreparedTask.Item.Skipped(
                     item, "the condition " + condition + " does not hold"));
@@ -507,6 +510,12 @@ public final class Preparer {
       return unknown
           .filter(_ -> !assumesConditions)
           .map(e -> new PreparedTask.Item.Deferred(item, reason(e)));
+    }
+
+    private boolean holds(WhenCondition condition, HostScope scope) {
+      return looksAhead()
+          ? conditions.holds(condition.expression(), host, scope)
+          : templates.holds(condition.expression(), scope);
     }
 
     private void trackUse(HostScope scope) {

@@ -55,7 +55,7 @@ final class DataLookups {
       case "random_choice" ->
           terms.isEmpty()
               ? terms
-              : List.of(terms.get(ValueFilters.generator(Py.NONE).below(terms.size())));
+              : List.of(terms.get(ValueFilters.generator(Py.NONE, around).below(terms.size())));
       case "vars" -> each(terms, term -> List.of(variable(Py.string(term), args, around)));
       case "varnames" -> each(terms, term -> names(Py.string(term), around));
       case "env" ->

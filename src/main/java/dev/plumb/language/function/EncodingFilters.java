@@ -57,6 +57,9 @@ final class EncodingFilters {
 
   private static Object apply(String name, CallArgs args, Surroundings around) {
     Object value = args.get("value");
+    if (name.equals("password_hash") || name.equals("vault")) {
+      around.noteRandom();
+    }
     return switch (name) {
       case "to_json" -> JsonDump.of(args, Py.NONE, false).write(value);
       case "to_nice_json" -> {

@@ -5,6 +5,7 @@ import dev.plumb.language.function.python.Py;
 import dev.plumb.language.function.python.PyError;
 import dev.plumb.language.function.python.StringMethods;
 import dev.plumb.value.Secret;
+import dev.plumb.value.Value;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,9 @@ final class PasswordLookup {
     }
     Object seed = term.options().get("seed", Py.NONE);
     IntUnaryOperator below =
-        seed == Py.NONE ? new SecureRandom()::nextInt : ValueFilters.generator(Py.str(seed))::below;
+        seed == Py.NONE
+            ? new SecureRandom()::nextInt
+            : new PythonRandom(Value.text(Py.str(seed)))::below;
     return StringMethods.join(
         "",
         Stream.generate(() -> characters.get(below.applyAsInt(characters.size())))

@@ -44,6 +44,9 @@ public interface Surroundings {
 
   Optional<JinjaPlugins> plugins();
 
+  /** Notes that the result may be random, so that it is not reused. */
+  void noteRandom();
+
   /** Counts a round of a loop against the limit of work. */
   void countStep();
 

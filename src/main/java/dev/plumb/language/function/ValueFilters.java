@@ -88,13 +88,13 @@ final class ValueFilters {
       case "to_datetime" ->
           TimeFormat.parse(Py.string(value), args.string("format", "%Y-%m-%d %H:%M:%S"));
       case "strftime" -> strftime(args, around);
-      case "random" -> random(value, args);
+      case "random" -> random(value, args, around);
       case "shuffle" -> {
         if (!Py.isIterable(value)) {
           yield value;
         }
         List<Object> items = Py.list(value);
-        PythonRandom random = generator(args.flag("seed") ? args.get("seed") : Py.NONE);
+        PythonRandom random = generator(args.flag("seed") ? args.get("seed") : Py.NONE, around);
         for (int i = items.size() - 1; i > 0; i--) {
           Collections.swap(items, i, random.below(i + 1));
         }
@@ -102,7 +102,8 @@ final class ValueFilters {
       }
       case "random_mac" ->
           macAddress(
-              Py.string(value).toLowerCase(Locale.ROOT), generator(args.get("seed", Py.NONE)));
+              Py.string(value).toLowerCase(Locale.ROOT),
+              generator(args.get("seed", Py.NONE), around));
       case "version_sort" -> {
         List<Object> items = Py.list(value);
         Comparator<Object> order = (a, b) -> VersionSchemes.compare("loose", Py.str(a), Py.str(b));
@@ -157,15 +158,18 @@ final class ValueFilters {
   }
 
   /** Returns Python's generator for a seed; without one, its numbers are unpredictable. */
-  static PythonRandom generator(Object seed) {
+  static PythonRandom generator(Object seed, Surroundings around) {
+    if (seed == Py.NONE) {
+      around.noteRandom();
+    }
     return new PythonRandom(
         seed == Py.NONE
             ? Value.text(new BigInteger(256, new SecureRandom()).toString())
             : PyValues.toValue(seed));
   }
 
-  private static Object random(Object value, CallArgs args) {
-    PythonRandom random = generator(args.get("seed", Py.NONE));
+  private static Object random(Object value, CallArgs args, Surroundings around) {
+    PythonRandom random = generator(args.get("seed", Py.NONE), around);
     BigInteger step = args.flag("step") ? PyNumbers.big(args.get("step")) : BigInteger.ONE;
     BigInteger start = args.flag("start") ? PyNumbers.big(args.get("start")) : BigInteger.ZERO;
     if (value instanceof Long || value instanceof BigInteger) {

@@ -38,7 +38,7 @@ final class IncludedTemplates implements TemplateLoader {
           .traps()
           .report(
               TemplateSource.file(source),
-              new TemplateCompiler.Compiled(included, false, 0, found, indented));
+              new TemplateCompiler.Compiled(included, false, 0, found, indented, true));
     }
   }
 

@@ -156,6 +156,11 @@ final class JinjaHost implements InterpreterHost {
   }
 
   @Override
+  public void noteRandom() {
+    rendering.scope().noteVarying();
+  }
+
+  @Override
   public void countStep() {
     rendering.meter().step();
   }

@@ -445,6 +445,9 @@ final class Rendering implements TemplateHashModel {
   private Environment process(
       TemplateSource written, TemplateCompiler.Compiled compiled, Writer out) {
     compiler.traps().report(written, compiled);
+    if (compiled.mayReadClock()) {
+      scope.noteVarying();
+    }
     long outer = meter.suspend();
     try {
       Environment environment = compiled.template().createProcessingEnvironment(this, out);

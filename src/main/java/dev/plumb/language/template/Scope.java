@@ -67,4 +67,7 @@ public interface Scope {
    *     here
    */
   default void refuseIfSpeculative() {}
+
+  /** Called when the same variables may give another result: by chance, or at another time. */
+  default void noteVarying() {}
 }

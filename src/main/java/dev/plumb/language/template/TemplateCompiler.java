@@ -61,13 +61,15 @@ final class TemplateCompiler {
    * @param typed whether it yields a value, in the variable {@link #RESULT}, instead of a text
    * @param shift the number of columns added to the first line for FreeMarker
    * @param indented the first directive, if its indentation stays in the results
+   * @param mayReadClock whether it may reach FreeMarker's {@code .now}, also in code that it makes
    */
   record Compiled(
       Template template,
       boolean typed,
       int shift,
       List<Misreading> traps,
-      Optional<FirstDirective> indented) {}
+      Optional<FirstDirective> indented,
+      boolean mayReadClock) {}
 
   TemplateTraps traps() {
     return traps;
@@ -162,7 +164,10 @@ final class TemplateCompiler {
     Template template = template(text);
     Optional<FirstDirective> indented = unindentIfStrict(template);
     List<Misreading> found = traps.in(template, indented);
-    return new Compiled(TemplateGuard.instrument(template), typed, shift, found, indented);
+    boolean mayReadClock =
+        text.contains("now") || text.contains("eval") || text.contains("interpret");
+    return new Compiled(
+        TemplateGuard.instrument(template), typed, shift, found, indented, mayReadClock);
   }
 
   /** Returns the first directive if its indentation stays. */
