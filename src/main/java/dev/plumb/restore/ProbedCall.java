@@ -14,6 +14,7 @@ import dev.plumb.remote.Step;
 import dev.plumb.state.Probe;
 import dev.plumb.value.RemotePath;
 import dev.plumb.value.Value;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,9 +88,18 @@ public record ProbedCall<S extends Record, T>(
 
   /** Returns the things by their identity. Those of which the module states nothing are unknown. */
   public Map<String, Thing> things() {
+    return things(module.footprint(spec), module.findings(spec, state));
+  }
+
+  /**
+   * As {@link #things()}, but the state of the footprint's paths may be unknown, which is cheaper.
+   */
+  public Map<String, Thing> declaredThings(Footprint footprint) {
+    return things(footprint, Findings.NONE);
+  }
+
+  private Map<String, Thing> things(Footprint footprint, Findings findings) {
     Map<String, Thing> things = new LinkedHashMap<>();
-    Footprint footprint = module.footprint(spec);
-    Findings findings = module.findings(spec, state);
     Consumer<Thing> add = thing -> things.put(thing.id(), thing);
     for (PathUse use : footprint.paths()) {
       if (use.changes() && use.access() != PathUse.Access.AFFECTS) {
@@ -109,6 +119,18 @@ public record ProbedCall<S extends Record, T>(
       }
     }
     return things;
+  }
+
+  /** Returns those of its things that are parts of files. */
+  public Collection<Thing> parts() {
+    Map<String, Thing> parts = new LinkedHashMap<>();
+    for (Thing thing :
+        reversible().map(own -> own.things(spec, inner(module, state))).orElse(List.of())) {
+      if (thing.isInFile()) {
+        parts.put(thing.id(), thing);
+      }
+    }
+    return parts.values();
   }
 
   /** Returns whether the module names the parts of files that it manages. */

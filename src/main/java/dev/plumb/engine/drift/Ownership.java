@@ -206,9 +206,14 @@ public final class Ownership {
 
   /** Returns the identity under which a thing is stored. */
   public String id(Thing thing, ModuleCall<?, ?> call) {
-    return isSecret(thing, call)
-        ? digests.slow(thing.id(), thing.kind() + thing.file())
-        : thing.id();
+    return id(thing.id(), thing, call);
+  }
+
+  /**
+   * @param plainId the thing's own, which takes a digest to compute
+   */
+  public String id(String plainId, Thing thing, ModuleCall<?, ?> call) {
+    return isSecret(thing, call) ? digests.slow(plainId, thing.kind() + thing.file()) : plainId;
   }
 
   private boolean isSecret(Thing thing, ModuleCall<?, ?> call) {
@@ -265,7 +270,7 @@ public final class Ownership {
     replaced.ifPresent(id -> ledger.of(id).keySet().forEach(ledger::remove));
     after.forEach(
         (plainId, now) -> {
-          String id = id(now, call);
+          String id = id(plainId, now, call);
           Map<String, LedgerEntry> known = ledger.of(id);
           Thing was = before.getOrDefault(plainId, now);
           if (now.isAbsent()) {

@@ -116,9 +116,11 @@ public final class Coverage {
                         : List.of(resource.name()))
                     .forEach(name -> users.put(resource.kind() + " " + name, task)));
     found.replaced().ifPresent(thing -> things.add(thing.id()));
-    for (Thing thing : found.things().values()) {
-      String id = thing.id();
-      things.addAll(List.of(id, ownership.id(thing, call)));
+    for (Map.Entry<String, Thing> declared : found.declaredThings(footprint).entrySet()) {
+      String id = declared.getKey();
+      Thing thing = declared.getValue();
+      things.add(id);
+      things.add(ownership.id(id, thing, call));
       files.add(thing.file());
       if (thing.isInFile()) {
         addPart(thing);
@@ -130,7 +132,7 @@ public final class Coverage {
 
   /** Adds the lines that a call has written, which its first probe could not see. */
   public void changed(ProbedCall<?, ?> after) {
-    after.things().values().stream().filter(Thing::isInFile).forEach(this::addPart);
+    after.parts().forEach(this::addPart);
   }
 
   private void addPart(Thing part) {
