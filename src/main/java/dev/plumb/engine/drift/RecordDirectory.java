@@ -5,8 +5,6 @@ import dev.plumb.diagnostic.Diagnostic;
 import dev.plumb.diagnostic.Place;
 import dev.plumb.engine.event.Origin;
 import dev.plumb.engine.prepare.ModuleCall;
-import dev.plumb.remote.ShellScript;
-import dev.plumb.state.Probe;
 import dev.plumb.state.Reading;
 import java.util.HashMap;
 import java.util.List;
@@ -32,9 +30,6 @@ record RecordDirectory(
     Optional<Diagnostic> problem) {
 
   private static final String HEADING = "\n== ";
-
-  static final ShellScript READ = ShellScript.of(RecordDirectory.class, "read-record.sh");
-  static final Probe<String> PROBE = Probe.output(READ.command());
 
   static RecordDirectory of(Reading<?> reading) {
     if (!(reading instanceof Reading.Observed<?>(String text))) {

@@ -36,10 +36,7 @@ final class RecordReader {
 
   RecordReader(int hosts) {
     usesStamps = hosts > FEW_HOSTS;
-    firstProbe =
-        usesStamps
-            ? Probe.output(RecordDirectory.READ.command(String.valueOf(BUDGET / hosts)))
-            : RecordDirectory.PROBE;
+    firstProbe = usesStamps ? RecordProbe.upTo(BUDGET / hosts) : RecordProbe.WHOLE;
   }
 
   Probe<String> firstProbe() {
@@ -81,7 +78,7 @@ final class RecordReader {
       }
       Reading<List<String>> both =
           session.queryNow(
-              Cause.LAST_APPLIED, as, Probe.all(List.of(RecordDirectory.PROBE, firstProbe)));
+              Cause.LAST_APPLIED, as, Probe.all(List.of(RecordProbe.WHOLE, firstProbe)));
       RecordReading own = new RecordReading(both.map(List::getFirst));
       // Clones of a machine have equal stamps too, and this one may have changed since.
       if (both.map(List::getLast).equals(Reading.of(stamp))) {

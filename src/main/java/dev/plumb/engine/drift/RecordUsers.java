@@ -64,8 +64,7 @@ public final class RecordUsers {
 
   public static Changers changers(HostSession session, RunAs as) {
     RecordDirectory stored =
-        RecordDirectory.of(
-            session.queryNow(RoundTrip.Cause.LAST_APPLIED, as, RecordDirectory.PROBE));
+        RecordDirectory.of(session.queryNow(RoundTrip.Cause.LAST_APPLIED, as, RecordProbe.WHOLE));
     List<AppliedCall> entries = stored.file().entries();
     return new Changers(
         entries.stream()

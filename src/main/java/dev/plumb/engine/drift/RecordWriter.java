@@ -97,7 +97,7 @@ final class RecordWriter {
   }
 
   synchronized void readAgain() {
-    snapshot = new RecordReading(session.queryNow(Cause.LAST_APPLIED, as, RecordDirectory.PROBE));
+    snapshot = new RecordReading(session.queryNow(Cause.LAST_APPLIED, as, RecordProbe.WHOLE));
   }
 
   synchronized void addOnce(Declaration declaration) {

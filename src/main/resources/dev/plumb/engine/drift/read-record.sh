@@ -1,6 +1,7 @@
 # title: read the last-applied state
 # usage: [LIMIT]
 # Prints each file between a line with its name and a dot, which shows how it ends.
+# The file managed is the last. If the host has gzip, it is compressed and has no dot.
 # If they have more than LIMIT bytes, it prints only a stamp that identifies them.
 # include record-directory.sh
 has() {
@@ -28,6 +29,8 @@ stamp() {
 }
 if [ "$1" ] && stamp "$1"; then exit 0; fi
 printf 'files %s' "$d"
-show managed
 show applied.1
 if has_older_notes; then show applied; fi
+has managed || exit 0
+printf '\n== managed.gz\n'
+gzip -1 <"$d/managed" 2>/dev/null || show managed
