@@ -16,16 +16,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Evaluates a condition once for each host, as long as the variables that it has read stay the
  * same. Thread-safe.
  *
  * <p>The condition of a block or an import applies to each of its tasks and items, and any of them
- * may see other values. So each use looks these variables up again, in their order and in its own
- * scope. That is what an evaluation would do up to the first difference, so the scope notes the
- * same uses and gathers the same facts.
+ * may see other values. So each use repeats the reads of the last evaluation, in their order and in
+ * its own scope. That is what an evaluation would do up to the first difference, so the scope notes
+ * the same uses and gathers the same facts.
  */
 final class ConditionCache {
   /** For all hosts together. */
@@ -33,8 +35,11 @@ final class ConditionCache {
 
   private static final int MIN_PER_HOST = 16;
 
-  /** A condition that searches a list can look a variable up for each item. */
-  private static final int MAX_LOOKUPS = 100;
+  /** A condition that searches a list can read a variable for each item. */
+  private static final int MAX_READS = 200;
+
+  /** With more, a version of {@code hostvars} for each host would take quadratic memory. */
+  private static final int FEW_HOSTS = 20;
 
   private final RunVars run;
   private final Templates templates;
@@ -53,10 +58,12 @@ final class ConditionCache {
         byHost.computeIfAbsent(host, _ -> Collections.synchronizedMap(new IdentityHashMap<>(4)));
     Evaluation evaluation = known.get(condition);
     if (evaluation == null || !evaluation.isValidIn(scope)) {
-      RecordingScope recording = new RecordingScope(scope);
-      evaluation = new Evaluation(recording.lookups, evaluate(condition, recording));
-      if (recording.isRepeatable) {
-        if (known.size() > Math.max(MIN_PER_HOST, MAX_CONDITIONS / (run.inventorySize() + 1))) {
+      Recording recording = new Recording();
+      evaluation =
+          new Evaluation(recording.reads, evaluate(condition, new RecordedScope(scope, recording)));
+      int hosts = run.inventorySize();
+      if (recording.isRepeatable && (hosts <= FEW_HOSTS || !scope.usedHostVars())) {
+        if (known.size() > Math.max(MIN_PER_HOST, MAX_CONDITIONS / (hosts + 1))) {
           known.clear();
         }
         known.put(condition, evaluation);
@@ -76,103 +83,131 @@ final class ConditionCache {
     }
   }
 
-  private record Evaluation(List<Lookup> lookups, BooleanSupplier result) {
+  /**
+   * A call of a scope.
+   *
+   * @param scope its number: that of the task is the first, and those of other hosts follow
+   * @param isSame repeats the call, and adds a scope that it opens to the list
+   */
+  private record Read(int scope, BiPredicate<Scope, List<Scope>> isSame) {}
+
+  private record Evaluation(List<Read> reads, BooleanSupplier result) {
     boolean isValidIn(Scope scope) {
+      List<Scope> scopes = new ArrayList<>(List.of(scope));
       try {
-        for (Lookup lookup : lookups) {
-          if (!lookup.hasFound(scope.lookup(lookup.name()))) {
+        for (Read read : reads) {
+          if (!read.isSame().test(scopes.get(read.scope()), scopes)) {
             return false;
           }
         }
         return true;
       } catch (BadInputException | UnknownValueException _) {
-        // The facts could not be gathered. An evaluation reports that at its place.
+        // An evaluation reports it at its place, or does without the value.
         return false;
       }
     }
   }
 
-  private record Lookup(String name, Optional<Value> found) {
-    boolean hasFound(Optional<Value> other) {
-      return found.isPresent() && other.isPresent()
-          ? isSame(found.get(), other.get())
-          : found.isEmpty() && other.isEmpty();
+  /** The reads of one evaluation, and whether its result follows from them alone. */
+  private static final class Recording {
+    private final List<Read> reads = new ArrayList<>();
+    private int scopes;
+    private boolean isRepeatable = true;
+
+    /** A template can go on after a call has thrown. */
+    <T> T call(Supplier<T> call) {
+      boolean wasRepeatable = isRepeatable;
+      isRepeatable = false;
+      T result = call.get();
+      isRepeatable = wasRepeatable;
+      return result;
     }
 
-    /**
-     * Equal values can differ in their language, and in what is a template. But each lookup makes
-     * magic and unknown variables anew.
-     */
-    @SuppressWarnings("ReferenceEquality")
-    private static boolean isSame(Value one, Value other) {
-      if (one == other) {
-        return true;
+    void add(Read read) {
+      isRepeatable &= reads.size() < MAX_READS;
+      if (isRepeatable) {
+        reads.add(read);
       }
-      if (one instanceof Value.Unknown first && other instanceof Value.Unknown second) {
-        return first.why().equals(second.why());
-      }
-      return isPlain(one) && isPlain(other) && one.equals(other);
-    }
-
-    private static boolean isPlain(Value value) {
-      return value instanceof Value.Bool
-          || (value instanceof Value.Text text && !text.template() && !text.place().known());
     }
   }
 
-  /** Notes the lookups of one evaluation, and whether its result follows from them alone. */
-  private static final class RecordingScope implements Scope {
-    private final Scope scope;
-    private final List<Lookup> lookups = new ArrayList<>();
-    private boolean isRepeatable = true;
+  /**
+   * Equal values can differ in their language, and in what is a template. But each lookup makes
+   * magic and unknown variables anew.
+   */
+  @SuppressWarnings("ReferenceEquality")
+  private static boolean isSame(Value one, Value other) {
+    if (one == other) {
+      return true;
+    }
+    if (one instanceof Value.Unknown first && other instanceof Value.Unknown second) {
+      return first.why().equals(second.why());
+    }
+    return isPlain(one) && isPlain(other) && one.equals(other);
+  }
 
-    RecordingScope(Scope scope) {
+  private static boolean isSame(Optional<Value> one, Optional<Value> other) {
+    return one.isPresent() == other.isPresent()
+        && (one.isEmpty() || isSame(one.get(), other.get()));
+  }
+
+  private static boolean isPlain(Value value) {
+    return value instanceof Value.Bool
+        || (value instanceof Value.Text text && !text.template() && !text.place().known());
+  }
+
+  /** A scope whose calls go into a recording. Its reads must not keep it alive. */
+  private static final class RecordedScope implements Scope {
+    private final Scope scope;
+    private final Recording recording;
+    private final int number;
+
+    RecordedScope(Scope scope, Recording recording) {
       this.scope = scope;
+      this.recording = recording;
+      this.number = recording.scopes++;
     }
 
     @Override
     public Optional<Value> lookup(String name) {
-      // The members of hostvars are made on use.
-      boolean staysRepeatable =
-          isRepeatable && !name.equals("hostvars") && lookups.size() < MAX_LOOKUPS;
-      // A template can go on after a lookup has thrown.
-      isRepeatable = false;
-      Optional<Value> found = scope.lookup(name);
-      if (staysRepeatable) {
-        lookups.add(new Lookup(name, found));
-        isRepeatable = true;
-      }
+      Optional<Value> found = recording.call(() -> scope.lookup(name));
+      recording.add(new Read(number, (now, _) -> isSame(found, now.lookup(name))));
       return found;
     }
 
     @Override
     public Value.Entries complete(Value.Entries known, String path, Optional<String> member) {
-      isRepeatable &= !path.equals(HostVars.FACTS);
-      return scope.complete(known, path, member);
+      Value.Entries all = recording.call(() -> scope.complete(known, path, member));
+      recording.add(new Read(number, (now, _) -> isSame(all, now.complete(known, path, member))));
+      return all;
     }
 
     @Override
     public Optional<Scope> scopeOf(String path) {
-      Optional<Scope> other = scope.scopeOf(path);
-      isRepeatable &= other.isEmpty();
-      return other;
+      Optional<Scope> other = recording.call(() -> scope.scopeOf(path));
+      boolean isPresent = other.isPresent();
+      recording.add(
+          new Read(
+              number,
+              (now, scopes) -> now.scopeOf(path).map(scopes::add).isPresent() == isPresent));
+      return other.map(each -> new RecordedScope(each, recording));
     }
 
     @Override
     public List<String> folders() {
-      isRepeatable = false;
+      noteVarying();
       return scope.folders();
     }
 
     @Override
     public List<String> hosts(String pattern) {
-      isRepeatable = false;
+      noteVarying();
       return scope.hosts(pattern);
     }
 
     @Override
     public Set<String> names() {
-      isRepeatable = false;
+      noteVarying();
       return scope.names();
     }
 
@@ -183,13 +218,13 @@ final class ConditionCache {
 
     @Override
     public void refuseIfSpeculative() {
-      isRepeatable = false;
+      noteVarying();
       scope.refuseIfSpeculative();
     }
 
     @Override
     public void noteVarying() {
-      isRepeatable = false;
+      recording.isRepeatable = false;
     }
   }
 }

@@ -62,6 +62,20 @@ class ConditionReuseTest {
   }
 
   @Test
+  void reusesAConditionOnOtherHostsOnlyForTheSameVariablesThere() throws Exception {
+    Files.writeString(root.resolve("hosts.yml"), "all: {hosts: {other: {alias: '${level}'}}}");
+    String play =
+        "- {hosts: localhost, gather_facts: false, vars: {level: %d}, tasks: [import_tasks: tasks.yml]}\n";
+    Files.writeString(root.resolve("tasks.yml"), "- " + block("hostvars.other.alias == 1", 5));
+    Files.writeString(
+        root.resolve("site.yml"), play.formatted(1) + play.formatted(2) + play.formatted(2));
+
+    // Each of the 15 tasks is prepared at least twice.
+    assertThat(evaluations(FREEMARKER, "-i", root + "/hosts.yml")).isBetween(2L, 7L);
+    assertThat(checkout.output()).contains("ok=5 ", "skipped=10 ");
+  }
+
+  @Test
   void evaluatesForEachTaskWhatDependsOnMoreThanVariables() throws Exception {
     List<String> conditions =
         List.of(
