@@ -9,4 +9,4 @@
     - import_role: {name: notebook, tasks_from: find}
       when: ansible_check_mode && !notebook_runs_here??
     - import_role: {name: notebook}
-      when: bool(notebook_keep_files) && !notebook_prepared??
+      when: "!notebook_prepared?? && bool(notebook_keep_files)"
